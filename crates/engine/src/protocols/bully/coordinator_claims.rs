@@ -60,10 +60,7 @@ impl Bully {
     fn accept(&mut self, coordinator: ProcessId, fx: &mut Fx<'_>) {
         self.state = State::Follower { coordinator: Some(coordinator) };
         fx.cancel_timer(BullyTimer::Answer);
-        fx.cancel_timer(BullyTimer::Coordinator);
-        fx.cancel_timer(BullyTimer::Heartbeat);
-        fx.cancel_timer(BullyTimer::Settling);
-        fx.cancel_timer(BullyTimer::QuorumCheck);
+        self.cancel_coordinator_timers(fx);
         fx.set_timer(BullyTimer::Silence, fx.settings.silence_timeout);
     }
 

@@ -1,5 +1,4 @@
-//! The Bully election: send Election to all higher nodes, wait for an OK, and announce victory if none arrives (B-2 to
-//! B-6, B-9).
+//! The election: send Election to all higher nodes, and announce victory if no OK arrives (B-2 to B-6, B-9).
 
 use super::message::{Attempt, BullyMessage};
 use super::process::{Bully, BullyTimer, Fx, State, rule};
@@ -9,15 +8,11 @@ use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
 
 impl Bully {
-    /// Sends Election to every higher node and waits for the answer timeout T. The highest node announces itself at
-    /// once (B-2).
+    /// Sends Election to every higher node and waits T for an OK. The highest node announces itself at once (B-2).
     pub(super) fn start_election(&mut self, fx: &mut Fx<'_>) {
         self.attempt.number += 1;
         fx.cancel_timer(BullyTimer::Silence);
-        fx.cancel_timer(BullyTimer::Coordinator);
-        fx.cancel_timer(BullyTimer::Heartbeat);
-        fx.cancel_timer(BullyTimer::Settling);
-        fx.cancel_timer(BullyTimer::QuorumCheck);
+        self.cancel_coordinator_timers(fx);
         self.responders = NodeSet::default();
         if self.me.number() == self.node_count && !fx.settings.requires_quorum() {
             // A recovered highest node preempts a healthy lower coordinator (B-8).
@@ -30,6 +25,13 @@ impl Bully {
             fx.send(peer, BullyMessage::Election { attempt: self.attempt });
         }
         fx.set_timer(BullyTimer::Answer, fx.settings.effective_answer_timeout());
+    }
+
+    /// Cancels the wait for an announcement and the timers that run only on a coordinator.
+    pub(super) fn cancel_coordinator_timers(&self, fx: &mut Fx<'_>) {
+        for timer in [BullyTimer::Coordinator, BullyTimer::Heartbeat, BullyTimer::Settling, BullyTimer::QuorumCheck] {
+            fx.cancel_timer(timer);
+        }
     }
 
     /// Replies OK to a lower node and starts an election unless one is in progress (B-3). Ignores a higher node (B-4).

@@ -6,6 +6,8 @@ use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, Worl
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::time::Micros;
 
+type View<'a> = WorldView<'a, Bully>;
+
 const HIGHEST_LIVE_WINS: usize = 0;
 
 /// Kinds of violation, reported as the first number of a `Violation`.
@@ -45,7 +47,7 @@ impl InvariantChecker<Bully> for Invariants {
         Invariant { id: "partition_or_pause", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &WorldView<'_, Bully>, process: ProcessId, verdicts: &mut Verdicts) {
+    fn check(&mut self, view: &View<'_>, process: ProcessId, verdicts: &mut Verdicts) {
         self.check_synchrony(view, verdicts);
         if view.kernel.disruption.from_action {
             self.mark_changed(view.now);
@@ -56,7 +58,7 @@ impl InvariantChecker<Bully> for Invariants {
         self.check_cluster(view, slot, verdicts);
     }
 
-    fn on_action(&mut self, view: &WorldView<'_, Bully>, verdicts: &mut Verdicts) {
+    fn on_action(&mut self, view: &View<'_>, verdicts: &mut Verdicts) {
         // An idle cluster produces no events, so use the action to check for a missed convergence deadline.
         self.check_cluster(view, 0, verdicts);
         self.mark_changed(view.now);
@@ -66,7 +68,7 @@ impl InvariantChecker<Bully> for Invariants {
 
 impl Invariants {
     /// Suspends the invariant while the system is not synchronous, and resumes it once the cluster has converged.
-    fn check_synchrony(&mut self, view: &WorldView<'_, Bully>, verdicts: &mut Verdicts) {
+    fn check_synchrony(&mut self, view: &View<'_>, verdicts: &mut Verdicts) {
         if let Some(reason) = asynchrony_reason(view) {
             self.asynchronous_at = Some(view.now);
             self.mark_changed(view.now);
@@ -86,10 +88,8 @@ impl Invariants {
     }
 
     /// Updates a node's snapshot and returns the previous one.
-    fn observe(&mut self, view: &WorldView<'_, Bully>, slot: usize) -> NodeSnapshot {
-        if self.snapshots.len() < view.processes.len() {
-            self.snapshots.resize(view.processes.len(), NodeSnapshot::default());
-        }
+    fn observe(&mut self, view: &View<'_>, slot: usize) -> NodeSnapshot {
+        self.snapshots.resize(view.processes.len(), NodeSnapshot::default());
         let previous = self.snapshots[slot];
         let snapshot = &mut self.snapshots[slot];
         let process = view.processes[slot].as_ref();
@@ -110,13 +110,7 @@ impl Invariants {
         previous
     }
 
-    fn check_node(
-        &mut self,
-        view: &WorldView<'_, Bully>,
-        slot: usize,
-        previous: NodeSnapshot,
-        verdicts: &mut Verdicts,
-    ) {
+    fn check_node(&mut self, view: &View<'_>, slot: usize, previous: NodeSnapshot, verdicts: &mut Verdicts) {
         let Some(process) = &view.processes[slot] else { return };
         let me = view.topology.process_at(slot);
         if let State::Follower { coordinator: Some(lower) } = process.state
@@ -137,7 +131,7 @@ impl Invariants {
         }
     }
 
-    fn check_cluster(&mut self, view: &WorldView<'_, Bully>, slot: usize, verdicts: &mut Verdicts) {
+    fn check_cluster(&mut self, view: &View<'_>, slot: usize, verdicts: &mut Verdicts) {
         let mut coordinators = (0..self.snapshots.len()).filter(|&slot| self.snapshots[slot].is_coordinator);
         if let (Some(first), Some(second)) = (coordinators.next(), coordinators.next()) {
             let since = *self.split_brain_since.get_or_insert(view.now);
@@ -161,9 +155,8 @@ impl Invariants {
         self.converged = true;
     }
 
-    /// The first live node that doesn't follow the highest live node. Without a quorum, nodes must have no coordinator
-    /// (B-10).
-    fn find_dissenter(&self, view: &WorldView<'_, Bully>) -> Option<ProcessId> {
+    /// The first live node that doesn't follow the highest live node or, without a quorum, has a coordinator (B-10).
+    fn find_dissenter(&self, view: &View<'_>) -> Option<ProcessId> {
         let live = view.processes.iter().flatten().count() as u64;
         let has_quorum = view.settings.iter().all(|settings| live >= settings.quorum);
         let highest = view.processes.iter().rposition(Option::is_some).filter(|_| has_quorum);
@@ -172,13 +165,7 @@ impl Invariants {
         view.processes.iter().flatten().find(disagrees).map(|process| process.me)
     }
 
-    fn report_violation(
-        &mut self,
-        view: &WorldView<'_, Bully>,
-        verdicts: &mut Verdicts,
-        nodes: [Option<ProcessId>; 2],
-        kind: u64,
-    ) {
+    fn report_violation(&mut self, view: &View<'_>, verdicts: &mut Verdicts, nodes: [Option<ProcessId>; 2], kind: u64) {
         // Inconsistent timeouts also break the algorithm's assumptions.
         if let Some(reason) = bad_timeouts_reason(view) {
             self.asynchronous_at = Some(view.now);
@@ -189,16 +176,16 @@ impl Invariants {
 }
 
 /// The longest convergence time that any node's settings allow.
-fn convergence_time(view: &WorldView<'_, Bully>) -> Micros {
+fn convergence_time(view: &View<'_>) -> Micros {
     view.settings.iter().map(|settings| settings.convergence_time()).max().unwrap_or(0)
 }
 
 /// Why the system is not synchronous right now, if it isn't (docs/protocols/bully.md).
-fn asynchrony_reason(view: &WorldView<'_, Bully>) -> Option<&'static str> {
+fn asynchrony_reason(view: &View<'_>) -> Option<&'static str> {
     view.why_not_synchronous(view.settings.iter().map(|settings| settings.answer_timeout).min().unwrap_or(0))
 }
 
-fn bad_timeouts_reason(view: &WorldView<'_, Bully>) -> Option<&'static str> {
+fn bad_timeouts_reason(view: &View<'_>) -> Option<&'static str> {
     let consistent = view.settings.iter().all(|settings| settings.has_consistent_timeouts());
     (!consistent).then_some("timeouts_do_not_fit")
 }

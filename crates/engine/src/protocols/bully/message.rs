@@ -1,7 +1,8 @@
 //! Messages between Bully nodes.
 
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+use crate::sim::network::message::Purpose::{Candidacy, Election, Heartbeat, Rejection};
+use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 
 /// Identifies one election attempt by a node. The incarnation is durable (Stoller), so a reply meant for an earlier
 /// incarnation can't be mistaken for a current one.
@@ -13,39 +14,25 @@ pub struct Attempt {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum BullyMessage {
-    Election {
-        attempt: Attempt,
-    },
+    /// Asks whether a higher node is alive.
+    Election { attempt: Attempt },
     /// Reply to `Election`: a higher node is alive and takes over.
-    Ok {
-        attempt: Attempt,
-    },
+    Ok { attempt: Attempt },
     /// Announces the new coordinator. `reply_to` is the receiver's latest attempt known to the sender.
-    Coordinator {
-        reply_to: Option<Attempt>,
-    },
+    Coordinator { reply_to: Option<Attempt> },
+    /// The coordinator's periodic claim to lead.
     Heartbeat,
     /// Counts the sender toward the quorum of a candidate's attempt, or of the coordinator (B-10).
-    Here {
-        attempt: Option<Attempt>,
-    },
+    Here { attempt: Option<Attempt> },
 }
 
 impl Message for BullyMessage {
     const KINDS: &'static [MessageKind] = &[
-        MessageKind {
-            id: "election",
-            fields: &["incarnation", "attempt"],
-            purposes: &[Purpose::Election, Purpose::Candidacy],
-        },
-        MessageKind {
-            id: "ok",
-            fields: &["incarnation", "attempt"],
-            purposes: &[Purpose::Election, Purpose::Rejection],
-        },
-        MessageKind { id: "coordinator", fields: &["incarnation", "attempt"], purposes: &[Purpose::Election] },
-        MessageKind { id: "heartbeat", fields: &[], purposes: &[Purpose::Heartbeat] },
-        MessageKind { id: "here", fields: &["incarnation", "attempt"], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "election", fields: &["incarnation", "attempt"], purposes: &[Election, Candidacy] },
+        MessageKind { id: "ok", fields: &["incarnation", "attempt"], purposes: &[Election, Rejection] },
+        MessageKind { id: "coordinator", fields: &["incarnation", "attempt"], purposes: &[Election] },
+        MessageKind { id: "heartbeat", fields: &[], purposes: &[Heartbeat] },
+        MessageKind { id: "here", fields: &["incarnation", "attempt"], purposes: &[Heartbeat] },
     ];
 
     fn kind(&self) -> u8 {

@@ -23,15 +23,12 @@ pub(super) const fn rule(number: u8) -> Rule {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
     /// No election is in progress. The coordinator may still be unknown.
-    Follower {
-        coordinator: Option<ProcessId>,
-    },
+    Follower { coordinator: Option<ProcessId> },
     /// Sent Election to the higher nodes and is waiting for an OK.
     Electing,
     /// Received an OK and is waiting for the announcement. `highest` is the highest node that replied.
-    Waiting {
-        highest: ProcessId,
-    },
+    Waiting { highest: ProcessId },
+    /// Won the election and sends heartbeats.
     Coordinator,
 }
 

@@ -46,8 +46,7 @@ impl BullySettings {
         }
     }
 
-    /// Elasticsearch before 7.0: 3 s election pings, and fault detection pings every second that fail after three 30 s
-    /// timeouts.
+    /// Elasticsearch before 7.0: 3 s election pings, and a ping every second that fails after three 30 s timeouts.
     fn elasticsearch() -> BullySettings {
         BullySettings {
             answer_timeout: 3 * SECOND,
@@ -73,11 +72,8 @@ impl BullySettings {
     /// detection, at most one missed announcement, and a complete election.
     pub fn convergence_time(&self) -> Micros {
         let quorum_time = if self.requires_quorum() { self.silence_timeout + 2 * self.answer_timeout } else { 0 };
-        self.silence_timeout
-            + self.heartbeat_interval
-            + 2 * (self.answer_timeout + self.coordinator_timeout)
-            + self.answer_timeout
-            + quorum_time
+        let election_time = self.answer_timeout + self.coordinator_timeout;
+        self.silence_timeout + self.heartbeat_interval + 2 * election_time + self.answer_timeout + quorum_time
     }
 
     /// Whether the timeouts satisfy the inequalities that the algorithm assumes (B-2).

@@ -1,5 +1,4 @@
-//! Broker state and the follower side of replication: applying controller updates, fetching and truncating (A-7 to
-//!
+//! Broker state and the follower side of replication: controller updates, fetching and truncating.
 
 use super::disk::{Disk, PartitionState, Record};
 use super::leader::LeaderState;
@@ -58,15 +57,11 @@ impl Broker {
 
     pub(super) fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match message {
-            Message::LeaderAndIsr { partition, incarnation }
-                if incarnation.is_none_or(|incarnation| incarnation == self.incarnation) =>
-            {
-                self.on_leader_and_isr(partition, fx);
+            Message::LeaderAndIsr { incarnation: Some(addressee), .. } if addressee != self.incarnation => {
+                fx.ignore(Reason("meant_for_an_earlier_life"));
             }
-            Message::LeaderAndIsr { .. } => fx.ignore(Reason("meant_for_an_earlier_life")),
-            Message::Fetch { epoch, offset, last_epoch } => {
-                self.on_fetch(from.number(), epoch, offset, last_epoch, fx);
-            }
+            Message::LeaderAndIsr { partition, .. } => self.on_leader_and_isr(partition, fx),
+            Message::Fetch { epoch, offset, last_epoch } => self.on_fetch(from.number(), epoch, offset, last_epoch, fx),
             Message::Records { epoch, offset, entries, high_watermark } => {
                 if !self.follows(from, epoch) || offset != self.log_end_offset() {
                     return fx.ignore(Reason("not_asked_for"));

@@ -101,9 +101,7 @@ impl Controller {
 
     pub(super) fn on_message(&mut self, from: ProcessId, message: &Message, fx: &mut Fx<'_>) {
         match *message {
-            Message::Heartbeat { partition: reported, incarnation } => {
-                self.on_heartbeat(from, reported, incarnation, fx)
-            }
+            Message::Heartbeat { partition, incarnation } => self.on_heartbeat(from, partition, incarnation, fx),
             Message::AlterIsr { leader_epoch, version, isr } => self.on_alter_isr(from, leader_epoch, version, isr, fx),
             _ => fx.ignore(Reason("not_for_the_controller")),
         }
@@ -157,12 +155,11 @@ impl Controller {
     pub(super) fn expire_sessions(&mut self, fx: &mut Fx<'_>) {
         self.schedule_expiry(fx);
         fx.because(rule(2));
-        let is_dead = |broker: u8, controller: &Controller, fx: &Fx<'_>| !controller.is_alive(broker, fx);
         let leader = self.partition.leader;
         let dead_followers: Vec<u8> = (1..=fx.topology.nodes)
-            .filter(|&broker| self.partition.is_in_sync(broker) && broker != leader && is_dead(broker, self, fx))
+            .filter(|&broker| self.partition.is_in_sync(broker) && broker != leader && !self.is_alive(broker, fx))
             .collect();
-        let leader_is_dead = leader != 0 && is_dead(leader, self, fx);
+        let leader_is_dead = leader != 0 && !self.is_alive(leader, fx);
         for &broker in &dead_followers {
             // Keep the last ISR member: only it is sure to have every committed record.
             if self.partition.isr.count_ones() > 1 {
@@ -177,8 +174,7 @@ impl Controller {
         }
     }
 
-    /// Moves leadership back to the preferred leader, broker 1, if it is alive and in the ISR. Otherwise retries
-    /// later.
+    /// Moves leadership back to the preferred leader, broker 1, if it is alive and in the ISR, or retries later.
     pub(super) fn rebalance(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(3));
         let is_eligible = self.partition.is_in_sync(1) && self.is_alive(1, fx);
@@ -190,8 +186,7 @@ impl Controller {
         }
     }
 
-    /// Appoints the first live ISR member. Without one, holds an unclean election or leaves the partition
-    /// offline.
+    /// Appoints the first live ISR member. Without one, holds an unclean election or goes offline.
     fn elect_leader(&mut self, fx: &mut Fx<'_>) {
         let broker_count = fx.topology.nodes;
         let old_leader = self.partition.leader;

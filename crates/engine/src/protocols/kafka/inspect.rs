@@ -1,7 +1,7 @@
 //! Inspector output for brokers and the controller.
 
 use super::broker::Broker;
-use super::disk::{Disk, PartitionState};
+use super::disk::{Disk, Entry, PartitionState};
 use super::process::{Process, Timer};
 use super::settings::KafkaSettings;
 use crate::sim::cluster::process_id::ProcessId;
@@ -54,11 +54,8 @@ fn inspect_controller(disk: &Disk, inspection: &mut Inspection) {
 }
 
 fn add_partition_rows(partition: &PartitionState, inspection: &mut Inspection) {
-    let leader = partition.leader;
-    inspection.add_row(
-        "leader",
-        if leader == 0 { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(leader)) },
-    );
+    let leader = (partition.leader != 0).then_some(ProcessId::Node(partition.leader));
+    inspection.add_row("leader", leader.map_or(DisplayValue::Empty, DisplayValue::Process));
     inspection.add_row("epoch", DisplayValue::Number(partition.leader_epoch.into()));
     let isr = (1..32).filter(|&broker| partition.is_in_sync(broker)).map(ProcessId::Node).collect();
     inspection.add_row("in_sync", DisplayValue::Processes(isr));
@@ -69,7 +66,7 @@ fn inspect_log(disk: &Disk, high_watermark: u32, inspection: &mut Inspection) {
     inspection.add_durable_row("log", DisplayValue::Numbers(disk.log.iter().map(|entry| entry.epoch.into()).collect()));
     let start = disk.log.len().saturating_sub(MAX_LOG_CELLS);
     inspection.log_start = start as u64 + 1;
-    let cell = |(index, entry): (usize, &super::disk::Entry)| LogCell {
+    let cell = |(index, entry): (usize, &Entry)| LogCell {
         number: entry.epoch.into(),
         prefix: ' ',
         term: Term::new(entry.epoch.into()),

@@ -29,9 +29,7 @@ impl InvariantChecker<Process> for Invariants {
     ];
 
     fn check(&mut self, view: &WorldView<'_, Process>, process: ProcessId, verdicts: &mut Verdicts) {
-        if self.checked.len() < view.processes.len() {
-            self.checked.resize(view.processes.len(), (0, 0));
-        }
+        self.checked.resize(view.processes.len(), (0, 0));
         let slot = view.topology.slot(process);
         if view.disks[slot].partition.unclean_elections > 0 {
             verdicts.suspend(NO_COMMITTED_LOSS, "appointed_out_of_sync");
@@ -48,25 +46,16 @@ impl InvariantChecker<Process> for Invariants {
             verdicts.record_check(NO_COMMITTED_LOSS);
             let first_leader = *self.leaders.entry(epoch).or_insert(process);
             if first_leader != process {
-                verdicts.record_violation(
-                    ONE_LEADER_PER_EPOCH,
-                    [Some(first_leader), Some(process)],
-                    [epoch.into(), 0, 0],
-                );
+                let leaders = [Some(first_leader), Some(process)];
+                verdicts.record_violation(ONE_LEADER_PER_EPOCH, leaders, [epoch.into(), 0, 0]);
             }
             // A broker may learn of its appointment late, so ignore records committed in later epochs.
             let earlier_len = self.committed.partition_point(|&(_, commit_epoch)| commit_epoch < epoch);
-            let common_len = log
-                .iter()
-                .zip(&self.committed[..earlier_len])
-                .take_while(|(entry, expected)| **entry == expected.0)
-                .count();
+            let earlier = &self.committed[..earlier_len];
+            let common_len = log.iter().zip(earlier).take_while(|(entry, expected)| **entry == expected.0).count();
             if common_len < earlier_len {
-                verdicts.record_violation(
-                    NO_COMMITTED_LOSS,
-                    [Some(process), None],
-                    [common_len as u64 + 1, epoch.into(), 0],
-                );
+                let numbers = [common_len as u64 + 1, epoch.into(), 0];
+                verdicts.record_violation(NO_COMMITTED_LOSS, [Some(process), None], numbers);
                 self.committed.truncate(common_len);
             }
         }
@@ -74,11 +63,8 @@ impl InvariantChecker<Process> for Invariants {
         for (index, entry) in log.iter().enumerate().take(committed_len).skip(self.checked[slot].1) {
             match self.committed.get(index) {
                 Some((expected, _)) if expected != entry => {
-                    verdicts.record_violation(
-                        NO_COMMITTED_LOSS,
-                        [Some(process), None],
-                        [index as u64 + 1, epoch.into(), 0],
-                    );
+                    let numbers = [index as u64 + 1, epoch.into(), 0];
+                    verdicts.record_violation(NO_COMMITTED_LOSS, [Some(process), None], numbers);
                 }
                 Some(_) => {}
                 None => self.committed.push((*entry, epoch)),

@@ -1,5 +1,4 @@
-//! The partition leader: accepts writes, serves fetches, advances the high watermark and requests ISR changes (A-6, A-8
-//! to A-10).
+//! The partition leader: client writes, fetches, the high watermark and ISR changes.
 
 use super::broker::{Broker, CONTROLLER};
 use super::disk::{Entry, Record};
@@ -133,30 +132,21 @@ impl Broker {
             let entries = durable_log.iter().skip(offset as usize).take(MAX_BATCH_RECORDS).copied().collect();
             fx.send(ProcessId::Node(broker), Message::Records { epoch, offset, entries, high_watermark });
         }
-        match leader
-            .followers
-            .values()
-            .filter_map(|follower| follower.delayed_fetch)
-            .map(|(_, deadline)| deadline)
-            .min()
-        {
+        let delayed_fetches = leader.followers.values().filter_map(|follower| follower.delayed_fetch);
+        match delayed_fetches.map(|(_, deadline)| deadline).min() {
             Some(deadline) => fx.set_timer(Timer::Fetch, deadline - fx.now),
             None => fx.cancel_timer(Timer::Fetch),
         }
     }
 
-    /// The offset to which a diverged follower must truncate. Based on leader epochs, never on the high watermark
-    ///
+    /// The offset to which a diverged follower must truncate, based on leader epochs and not the high watermark.
     fn truncation_offset(&self, offset: u32, last_epoch: u32) -> Option<u32> {
-        if offset == 0 {
-            return None;
-        }
-        let epoch_matches = self.disk.log.get(offset as usize - 1).is_some_and(|entry| entry.epoch == last_epoch);
-        if epoch_matches {
+        let last_offset = offset.checked_sub(1)?;
+        if self.disk.log.get(last_offset as usize).is_some_and(|entry| entry.epoch == last_epoch) {
             return None;
         }
         let epoch_end = self.disk.log.partition_point(|entry| entry.epoch <= last_epoch) as u32;
-        Some(epoch_end.min(offset - 1))
+        Some(epoch_end.min(last_offset))
     }
 
     /// Asks to add a follower with every committed record to the ISR. A new leader's high watermark may be stale,
@@ -218,11 +208,7 @@ impl Broker {
         let maximal_isr = partition.isr | leader.pending_isr.unwrap_or(0);
         let maximal_isr = if fx.settings.switches.contains(Switch::CommitWithoutIsr) { 0 } else { maximal_isr };
         let replicas = leader.followers.iter().filter(|(broker, _)| maximal_isr & 1 << **broker != 0);
-        let high_watermark = replicas
-            .map(|(_, follower)| follower.end_offset)
-            .min()
-            .unwrap_or(leader.durable_end)
-            .min(leader.durable_end);
+        let high_watermark = replicas.map(|(_, follower)| follower.end_offset).fold(leader.durable_end, u32::min);
         if has_min_isr {
             self.high_watermark = self.high_watermark.max(high_watermark);
         }

@@ -2,70 +2,37 @@
 
 use super::disk::{Entry, PartitionState};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpose, Shape};
+use crate::sim::network::message::Purpose::{Election, Rejection, Replication, Request, Routine};
+use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Shape};
 use crate::sim::time::Micros;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// Broker to controller: renews the session and reports the broker's latest partition state.
-    Heartbeat {
-        partition: PartitionState,
-        incarnation: Micros,
-    },
+    Heartbeat { partition: PartitionState, incarnation: Micros },
     /// Controller to broker: the current partition state, addressed to the registered incarnation if there is one.
-    LeaderAndIsr {
-        partition: PartitionState,
-        incarnation: Option<Micros>,
-    },
+    LeaderAndIsr { partition: PartitionState, incarnation: Option<Micros> },
     /// Leader to controller: requests a new ISR, provided that `version` is still current.
-    AlterIsr {
-        leader_epoch: u32,
-        version: u64,
-        isr: u32,
-    },
+    AlterIsr { leader_epoch: u32, version: u64, isr: u32 },
     /// Follower to leader: requests records from `offset` on. `last_epoch` is the epoch of the follower's last record.
-    Fetch {
-        epoch: u32,
-        offset: u32,
-        last_epoch: u32,
-    },
-    Records {
-        epoch: u32,
-        offset: u32,
-        entries: Vec<Entry>,
-        high_watermark: u32,
-    },
-    /// Leader to follower: the logs diverge, so truncate. Echoes the fetch so that a late duplicate can't truncate
-    /// newer records.
-    Diverged {
-        epoch: u32,
-        offset: u32,
-        last_epoch: u32,
-        truncate_to: u32,
-    },
+    Fetch { epoch: u32, offset: u32, last_epoch: u32 },
+    /// Leader to follower: the records from `offset` on, which may be none.
+    Records { epoch: u32, offset: u32, entries: Vec<Entry>, high_watermark: u32 },
+    /// Leader to follower: truncate the diverged log. Echoes the fetch, so a late duplicate can't drop newer records.
+    Diverged { epoch: u32, offset: u32, last_epoch: u32, truncate_to: u32 },
     /// Leader to follower: the fetch had a stale leader epoch.
-    Fenced {
-        epoch: u32,
-    },
+    Fenced { epoch: u32 },
 }
 
 impl message::Message for Message {
     const KINDS: &'static [MessageKind] = &[
-        MessageKind { id: "beat", fields: &[], purposes: &[Purpose::Routine] },
-        MessageKind {
-            id: "state",
-            fields: &["epoch", "leader", "version"],
-            purposes: &[Purpose::Election, Purpose::Routine],
-        },
-        MessageKind { id: "alter_isr", fields: &["epoch", "version"], purposes: &[Purpose::Request] },
-        MessageKind { id: "fetch", fields: &["epoch", "offset"], purposes: &[Purpose::Request, Purpose::Routine] },
-        MessageKind {
-            id: "records",
-            fields: &["epoch", "offset", "count"],
-            purposes: &[Purpose::Replication, Purpose::Routine],
-        },
-        MessageKind { id: "diverged", fields: &["epoch", "offset"], purposes: &[Purpose::Rejection] },
-        MessageKind { id: "fenced", fields: &["epoch"], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "beat", fields: &[], purposes: &[Routine] },
+        MessageKind { id: "state", fields: &["epoch", "leader", "version"], purposes: &[Election, Routine] },
+        MessageKind { id: "alter_isr", fields: &["epoch", "version"], purposes: &[Request] },
+        MessageKind { id: "fetch", fields: &["epoch", "offset"], purposes: &[Request, Routine] },
+        MessageKind { id: "records", fields: &["epoch", "offset", "count"], purposes: &[Replication, Routine] },
+        MessageKind { id: "diverged", fields: &["epoch", "offset"], purposes: &[Rejection] },
+        MessageKind { id: "fenced", fields: &["epoch"], purposes: &[Rejection] },
     ];
 
     fn kind(&self) -> u8 {

@@ -13,8 +13,7 @@ const SERVICE: ProcessId = ProcessId::Server(1);
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Candidate {
     pub(super) me: u8,
-    /// Distinguishes incarnations of this node, so that a restarted process doesn't inherit the lease. 0 with
-    /// `stable_identity`.
+    /// Differs per incarnation, so that a restarted process doesn't inherit the lease. 0 with `stable_identity`.
     identity: Micros,
     /// Id of the latest request. Responses to earlier requests are stale.
     pub(super) request_id: u64,
@@ -135,8 +134,7 @@ impl Candidate {
         }
     }
 
-    /// Stores a newer record and returns whether it was newer. Expiry counts from this local time, not from a timestamp
-    /// in the record (L-2).
+    /// Stores the record if it is newer, and returns whether it was. Expiry counts from this local time (L-2).
     fn observe(&mut self, lease: Lease, fx: &mut Fx<'_>) -> bool {
         fx.because(rule(2));
         let is_newer = self.observed.is_none_or(|(latest, _)| lease.version > latest.version);

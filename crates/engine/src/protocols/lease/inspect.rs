@@ -23,7 +23,7 @@ impl Inspect for Process {
     fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
         // A candidate's disk is always empty.
         if disk.lease.version > 0 {
-            set_holder_line(inspection, &disk.lease);
+            set_holder_subtitle(&disk.lease, inspection);
         }
         inspection.add_durable_row("holder", holder(&disk.lease));
         inspection.add_durable_row("transitions", DisplayValue::Number(disk.lease.transitions));
@@ -59,7 +59,7 @@ fn inspect_candidate(candidate: &Candidate, inspection: &mut Inspection) {
     }
 }
 
-fn set_holder_line(inspection: &mut Inspection, lease: &Lease) {
+fn set_holder_subtitle(lease: &Lease, inspection: &mut Inspection) {
     inspection.subtitle = Some(("no_holder", DisplayValue::Empty));
     if lease.holder != 0 {
         inspection.subtitle = Some(("holder", holder(lease)));

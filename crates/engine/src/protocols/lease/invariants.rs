@@ -30,14 +30,10 @@ impl InvariantChecker<Process> for Invariants {
         if !process_id.is_node() {
             return self.check_record(view, process_id, verdicts);
         }
-        let leaders = || {
-            let is_leader = |node: &ProcessId| {
-                view.process(*node)
-                    .is_some_and(|process| matches!(process, Process::Candidate(candidate) if candidate.is_leader()))
-            };
-            view.topology.nodes().filter(is_leader)
-        };
-        let overlapping = leaders().count() > 1;
+        let is_leader = |process: &Process| matches!(process, Process::Candidate(candidate) if candidate.is_leader());
+        let mut leaders = view.topology.nodes().filter(|&node| view.process(node).is_some_and(is_leader));
+        let holders = [leaders.next(), leaders.next()];
+        let overlapping = holders[1].is_some();
         if let Some(reason) = suspension_reason(view) {
             self.suspended_at = Some(view.now);
             verdicts.suspend(NO_OVERLAP, reason);
@@ -50,15 +46,13 @@ impl InvariantChecker<Process> for Invariants {
         }
         if overlapping {
             verdicts.record_check(NO_OVERLAP);
-            let mut holders = leaders();
-            verdicts.record_violation(NO_OVERLAP, [holders.next(), holders.next()], [0; 3]);
+            verdicts.record_violation(NO_OVERLAP, holders, [0; 3]);
         }
     }
 }
 
 impl Invariants {
-    /// Checks that each new holder increments the transition count, and that neither the count nor the version
-    /// decreases.
+    /// Checks that each new holder increments the transition count, and that the count and version never decrease.
     fn check_record(&mut self, view: &WorldView<'_, Process>, service: ProcessId, verdicts: &mut Verdicts) {
         let lease = view.disk(service).lease;
         if lease.version == self.version {
@@ -69,11 +63,8 @@ impl Invariants {
         let is_valid = lease.version > self.version
             && if acquired { lease.transitions > self.transitions } else { lease.transitions >= self.transitions };
         if !is_valid {
-            verdicts.record_violation(
-                MONOTONIC_TOKENS,
-                [Some(service), None],
-                [lease.transitions, self.transitions, 0],
-            );
+            let numbers = [lease.transitions, self.transitions, 0];
+            verdicts.record_violation(MONOTONIC_TOKENS, [Some(service), None], numbers);
         }
         (self.version, self.transitions, self.holder) = (lease.version, lease.transitions, lease.holder);
     }

@@ -10,27 +10,16 @@ pub const WATCH_ID: u64 = 0;
 /// A request or response. `request_id` is at least 1 and lets a candidate recognize late responses.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    Get {
-        request_id: u64,
-    },
+    /// Reads the lease record.
+    Get { request_id: u64 },
     /// Compare-and-set: stores `lease` if its version directly follows the stored one.
-    Put {
-        request_id: u64,
-        lease: Lease,
-    },
-    Record {
-        request_id: u64,
-        lease: Lease,
-    },
-    Done {
-        request_id: u64,
-        lease: Lease,
-    },
+    Put { request_id: u64, lease: Lease },
+    /// The response to a `Get`, or a change notification.
+    Record { request_id: u64, lease: Lease },
+    /// The `Put` succeeded.
+    Done { request_id: u64, lease: Lease },
     /// The `Put` was rejected. `lease` is the current record.
-    Conflict {
-        request_id: u64,
-        lease: Lease,
-    },
+    Conflict { request_id: u64, lease: Lease },
 }
 
 const LEASE_FIELDS: &[&str] = &["holder", "version", "transitions"];

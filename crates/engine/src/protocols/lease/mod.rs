@@ -1,5 +1,4 @@
-//! Leader election with a compare-and-set lease, as used by Kubernetes controllers, Patroni, and Chubby and Consul
-//! clients.
+//! Leader election with a compare-and-set lease, as in Kubernetes controllers, Patroni, and Chubby and Consul clients.
 //!
 //! Candidates poll a versioned record and acquire the lease once it has gone unrenewed for its whole duration. The
 //! service that stores the record is modeled as a single server, without an election of its own.

@@ -27,8 +27,6 @@ pub enum Timer {
     Expiry,
 }
 
-const ALL: [Timer; 3] = [Timer::Poll, Timer::Deadline, Timer::Expiry];
-
 impl protocol::Timer for Timer {
     const NAMES: &'static [&'static str] = &["poll", "deadline", "expiry"];
     const ROUTINE: &'static [&'static str] = &["poll"];
@@ -38,7 +36,7 @@ impl protocol::Timer for Timer {
     }
 
     fn from_number(number: u8) -> Timer {
-        ALL[usize::from(number).min(ALL.len() - 1)]
+        [Timer::Poll, Timer::Deadline, Timer::Expiry][usize::from(number).min(2)]
     }
 }
 

@@ -117,8 +117,7 @@ impl LeaseSettings {
         }
     }
 
-    /// A lock in Consul's Go client: a 15 s session TTL, renewed at half the TTL and expired at twice the TTL, with the
-    /// default lock delay.
+    /// A lock in Consul's Go client: a 15 s session TTL, renewed at half and expired at twice that. Default lock delay.
     pub fn consul() -> LeaseSettings {
         LeaseSettings {
             lease_duration: 30 * SECOND,

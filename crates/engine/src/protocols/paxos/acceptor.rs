@@ -30,13 +30,14 @@ impl Paxos {
         fx.because(rule(2));
         let first_slot =
             if fx.settings.switches.contains(Switch::OmitChosenFromPromise) { self.chosen_up_to() + 1 } else { slot };
-        let to_report = |(&slot, accepted): (&Slot, &Acceptance)| AcceptedSlot {
-            slot,
-            ballot: accepted.ballot,
-            value: accepted.value,
-        };
-        let accepted = self.accepted.range(first_slot..).map(to_report).collect();
+        let accepted = self.report_acceptances(first_slot);
         self.send_when_durable(from, PaxosMessage::Promise { ballot, accepted }, fx);
+    }
+
+    /// The acceptances from `first_slot` on, as a Promise reports them.
+    pub(super) fn report_acceptances(&self, first_slot: Slot) -> Vec<AcceptedSlot> {
+        let accepted = self.accepted.range(first_slot..);
+        accepted.map(|(&slot, &Acceptance { ballot, value })| AcceptedSlot { slot, ballot, value }).collect()
     }
 
     /// Whether this is a repeated Prepare from the owner of the promised ballot, whose Promise may have been lost.

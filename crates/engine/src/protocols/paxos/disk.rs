@@ -34,12 +34,10 @@ const MAX_INITIAL_SLOT: Slot = 10_000;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PaxosRecord {
+    /// The acceptor has promised this ballot.
     Promised(Ballot),
-    Accepted {
-        slot: Slot,
-        ballot: Ballot,
-        value: Value,
-    },
+    /// The acceptor has accepted a value, which implies a promise.
+    Accepted { slot: Slot, ballot: Ballot, value: Value },
     /// The proposer has started this ballot, and the node's own acceptor has promised it.
     BallotUsed(Ballot),
     /// The value chosen for the next slot.
@@ -103,32 +101,21 @@ type RawAcceptance<'a> = Result<&'a [DataValue], ValidationError>;
 
 /// Splits the `accepted` field, a list or a map, into slots and their unparsed ballot and value.
 fn parse_slots(value: &DataValue) -> Result<Vec<(Slot, RawAcceptance<'_>)>, ValidationError> {
-    match value {
-        DataValue::Map(entries) => entries
-            .iter()
-            .map(|(slot, pair)| {
-                let slot = slot.parse().map_err(|_| ValidationError::new("no_slot", &[slot]))?;
-                Ok((slot, pair.as_list()))
-            })
-            .collect(),
-        _ => value
-            .as_list()?
-            .iter()
-            .map(|entry| {
-                let entry = entry.as_list()?;
-                let [slot, pair @ ..] = entry else { return Err("accepted_entry".into()) };
-                Ok((slot.as_number()?, Ok(pair)))
-            })
-            .collect(),
+    if let DataValue::Map(entries) = value {
+        let parse_key = |key: &String| key.parse().map_err(|_| ValidationError::new("no_slot", &[key]));
+        return entries.iter().map(|(slot, pair)| Ok((parse_key(slot)?, pair.as_list()))).collect();
     }
+    let entries = value.as_list()?.iter().map(|entry| {
+        let [slot, pair @ ..] = entry.as_list()? else { return Err("accepted_entry".into()) };
+        Ok((slot.as_number()?, Ok(pair)))
+    });
+    entries.collect()
 }
 
 fn parse_ballot(topology: Topology, value: &DataValue) -> Result<Ballot, ValidationError> {
-    let parts = value.as_numbers()?;
-    let [number, by] = parts[..] else { return Err("ballot".into()) };
-    let by = u8::try_from(by).ok().filter(|&by| by >= 1 && by <= topology.nodes);
-    let by = by.ok_or("ballot_node")?;
-    Ok(Ballot { number, node: by })
+    let [number, node] = value.as_numbers()?[..] else { return Err("ballot".into()) };
+    let node = u8::try_from(node).ok().filter(|node| (1..=topology.nodes).contains(node)).ok_or("ballot_node")?;
+    Ok(Ballot { number, node })
 }
 
 fn parse_value(value: &DataValue) -> Result<Value, ValidationError> {

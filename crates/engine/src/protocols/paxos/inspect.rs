@@ -38,19 +38,14 @@ impl Inspect for Paxos {
         }
         if let Phase::Leading(leader) = &self.phase {
             inspection.add_row("next", DisplayValue::Number(leader.next_slot));
-            inspection.add_row(
-                "open",
-                DisplayValue::Numbers(leader.proposals.iter().map(|proposal| proposal.slot).collect()),
-            );
+            let open_slots = leader.proposals.iter().map(|proposal| proposal.slot).collect();
+            inspection.add_row("open", DisplayValue::Numbers(open_slots));
         }
         if let Some(leader) = self.lease_holder {
             inspection.add_row("granted", DisplayValue::Process(leader));
         }
-        add_slot_strip(
-            &self.accepted,
-            |slot| slot <= self.chosen_up_to() || self.chosen_after_gap.contains_key(&slot),
-            inspection,
-        );
+        let is_chosen = |slot| slot <= self.chosen_up_to() || self.chosen_after_gap.contains_key(&slot);
+        add_slot_strip(&self.accepted, is_chosen, inspection);
         disk.add_rows(inspection);
     }
 
@@ -65,7 +60,7 @@ impl Inspect for Paxos {
 
 impl Paxos {
     fn describe_phase(&self, inspection: &mut Inspection) {
-        match &self.phase {
+        let timer = match &self.phase {
             Phase::Follower { leader } => {
                 inspection.subtitle = match leader {
                     Some(ballot) => Some(("ballot", DisplayValue::Term(*ballot))),
@@ -75,65 +70,54 @@ impl Paxos {
                     None if self.promised == Ballot::default() => Some(("unpromised", DisplayValue::Empty)),
                     None => Some(("promised", format_ballot(self.promised))),
                 };
-                let ring =
-                    if self.lease_holder.is_some() { PaxosTimer::GrantedLease } else { PaxosTimer::LeaderTimeout };
-                inspection.displayed_timer = Some(ring.number());
+                if self.lease_holder.is_some() { PaxosTimer::GrantedLease } else { PaxosTimer::LeaderTimeout }
             }
             Phase::Waiting => {
                 inspection.subtitle = Some(("promised", format_ballot(self.promised)));
-                inspection.displayed_timer = Some(PaxosTimer::Election.number());
+                PaxosTimer::Election
             }
             Phase::Probing { replies, .. } => {
                 inspection.subtitle = Some(("asking", DisplayValue::Empty));
-                inspection.displayed_timer = Some(PaxosTimer::Round.number());
                 inspection.quorum = Some(self.tally("answers", *replies, NodeSet::default()));
+                PaxosTimer::Round
             }
             Phase::Preparing { ballot, promises, rejections, .. } => {
                 inspection.subtitle = Some(("preparing", DisplayValue::Term(*ballot)));
-                inspection.displayed_timer = Some(PaxosTimer::Round.number());
                 inspection.quorum = Some(self.tally("promises", *promises, *rejections));
+                PaxosTimer::Round
             }
             Phase::Accepting { ballot, accepts, .. } => {
                 inspection.subtitle = Some(("accepting", DisplayValue::Term(*ballot)));
-                inspection.displayed_timer = Some(PaxosTimer::Round.number());
                 inspection.quorum = Some(self.tally("accepts", *accepts, NodeSet::default()));
+                PaxosTimer::Round
             }
             Phase::Leading(leader) => {
                 inspection.subtitle = Some(("ballot", DisplayValue::Term(leader.ballot)));
-                inspection.displayed_timer = Some(PaxosTimer::Lease.number());
                 inspection.quorum = Some(self.leader_tally(leader));
+                PaxosTimer::Lease
             }
-        }
+        };
+        inspection.displayed_timer = Some(timer.number());
     }
 
     /// Tallies acceptances of the oldest pending proposal or, if there is none, replies to recent heartbeats.
     fn leader_tally(&self, leader: &Leader) -> QuorumCount {
         match leader.proposals.front() {
             Some(proposal) => self.tally("accepts", proposal.accepts, NodeSet::default()),
-            None => {
-                let mut active = leader.recently_active[0];
-                self.nodes().filter(|&node| leader.recently_active[1].contains(node)).for_each(|node| {
-                    active.insert(node);
-                });
-                self.tally("heard", active, NodeSet::default())
-            }
+            None => self.tally("heard", leader.recently_active[0] | leader.recently_active[1], NodeSet::default()),
         }
     }
 
-    fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        (1..=self.votes.len() as u8).map(ProcessId::Node)
-    }
-
-    fn tally(&self, counts: &'static str, granted: NodeSet, rejected: NodeSet) -> QuorumCount {
+    fn tally(&self, label_id: &'static str, granted: NodeSet, rejected: NodeSet) -> QuorumCount {
         let vote_of = |node: ProcessId| match () {
             () if granted.contains(node) => VoterStatus::Counted,
             () if rejected.contains(node) => VoterStatus::Rejected,
             () => VoterStatus::Pending,
         };
         let members = self.membership();
-        let voters = self.nodes().filter(|&node| members.may_vote(node));
-        let seats = voters.map(|node| (node, vote_of(node))).collect();
-        QuorumCount { label_id: counts, voters: seats, needed: members.quorum() as u8, binding: true }
+        let nodes = (1..=self.votes.len() as u8).map(ProcessId::Node);
+        let voters = nodes.filter(|&node| members.may_vote(node)).map(|node| (node, vote_of(node))).collect();
+        QuorumCount { label_id, voters, needed: members.quorum() as u8, binding: true }
     }
 }
 
@@ -172,15 +156,11 @@ fn acceptor_rows(promised: Ballot, accepted: &BTreeMap<Slot, Acceptance>) -> Vec
 }
 
 /// Adds one cell per slot. An empty cell is a gap.
-fn add_slot_strip(
-    accepted: &BTreeMap<Slot, Acceptance>,
-    is_chosen: impl Fn(Slot) -> bool,
-    inspection: &mut Inspection,
-) {
-    let Some(&last) = accepted.keys().next_back() else { return };
+fn add_slot_strip(slots: &BTreeMap<Slot, Acceptance>, is_chosen: impl Fn(Slot) -> bool, inspection: &mut Inspection) {
+    let Some(&last) = slots.keys().next_back() else { return };
     inspection.log_start = last.saturating_sub(MAX_VISIBLE_SLOTS - 1).max(1);
     for slot in inspection.log_start..=last {
-        let ballot = accepted.get(&slot).map_or(Ballot::default(), |acceptance| acceptance.ballot);
+        let ballot = slots.get(&slot).map_or(Ballot::default(), |acceptance| acceptance.ballot);
         inspection.log.push(LogCell { number: ballot.number, prefix: ' ', term: ballot, settled: is_chosen(slot) });
     }
 }

@@ -1,5 +1,4 @@
-//! Checks Paxos's safety properties against the history of all acceptances (phase 2b), not against what learners
-//! believe.
+//! Checks Paxos's safety properties against the history of all acceptances (phase 2b), not what learners believe.
 
 use super::disk::{Acceptance, PaxosRecord};
 use super::membership::initial_voters;
@@ -13,6 +12,8 @@ use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::request::{Request, RequestId, Response};
 use crate::sim::time::Micros;
 use std::collections::BTreeMap;
+
+type View<'a> = WorldView<'a, Paxos>;
 
 const AGREEMENT: usize = 0;
 const PROMISES_KEPT: usize = 1;
@@ -46,7 +47,6 @@ struct ObservedNode {
     checked_slots: usize,
 }
 
-/// Paxos's invariant checker.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Invariants {
     slots: Vec<SlotHistory>,
@@ -80,7 +80,7 @@ impl InvariantChecker<Paxos> for Invariants {
         Invariant { id: "progress_of_duels", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &WorldView<'_, Paxos>, node: ProcessId, verdicts: &mut Verdicts) {
+    fn check(&mut self, view: &View<'_>, node: ProcessId, verdicts: &mut Verdicts) {
         let node_index = view.topology.slot(node);
         self.initialize(view, verdicts);
         self.check_clock_drift(view, verdicts);
@@ -93,13 +93,7 @@ impl InvariantChecker<Paxos> for Invariants {
         self.check_learned(process, node, node_index, verdicts);
     }
 
-    fn on_persisted(
-        &mut self,
-        view: &WorldView<'_, Paxos>,
-        node: ProcessId,
-        record: &PaxosRecord,
-        verdicts: &mut Verdicts,
-    ) {
+    fn on_persisted(&mut self, view: &View<'_>, node: ProcessId, record: &PaxosRecord, verdicts: &mut Verdicts) {
         let node_index = view.topology.slot(node);
         self.initialize(view, verdicts);
         let promised = &mut self.nodes[node_index].promised;
@@ -111,11 +105,8 @@ impl InvariantChecker<Paxos> for Invariants {
             PaxosRecord::Accepted { slot, ballot, value } => {
                 verdicts.record_check(PROMISES_KEPT);
                 if ballot < *promised {
-                    verdicts.record_violation(
-                        PROMISES_KEPT,
-                        [Some(node), None],
-                        [ballot.number, promised.number, slot],
-                    );
+                    let numbers = [ballot.number, promised.number, slot];
+                    verdicts.record_violation(PROMISES_KEPT, [Some(node), None], numbers);
                 }
                 *promised = ballot.max(*promised);
                 let acceptance = Acceptance { ballot, value };
@@ -126,18 +117,11 @@ impl InvariantChecker<Paxos> for Invariants {
         }
     }
 
-    fn on_action(&mut self, view: &WorldView<'_, Paxos>, verdicts: &mut Verdicts) {
+    fn on_action(&mut self, view: &View<'_>, verdicts: &mut Verdicts) {
         self.check_clock_drift(view, verdicts);
     }
 
-    fn on_client_request(
-        &mut self,
-        _: &WorldView<'_, Paxos>,
-        _: ProcessId,
-        id: RequestId,
-        request: Request,
-        _: &mut Verdicts,
-    ) {
+    fn on_client_request(&mut self, _: &View<'_>, _: ProcessId, id: RequestId, request: Request, _: &mut Verdicts) {
         let index = id as usize;
         self.requested_values.resize(index.max(self.requested_values.len()), 0);
         match request {
@@ -150,7 +134,7 @@ impl InvariantChecker<Paxos> for Invariants {
 
     fn on_client_response(
         &mut self,
-        _: &WorldView<'_, Paxos>,
+        _: &View<'_>,
         node: ProcessId,
         id: RequestId,
         response: Response,
@@ -174,7 +158,7 @@ impl InvariantChecker<Paxos> for Invariants {
 
 impl Invariants {
     /// Records the promises and acceptances on the scenario's initial disks. Runs only once.
-    fn initialize(&mut self, view: &WorldView<'_, Paxos>, verdicts: &mut Verdicts) {
+    fn initialize(&mut self, view: &View<'_>, verdicts: &mut Verdicts) {
         if self.is_initialized {
             return;
         }
@@ -190,8 +174,7 @@ impl Invariants {
         }
     }
 
-    /// Checks SafeAt (Voting.tla): in every lower ballot, each member of some quorum voted for this value or can no
-    /// longer vote.
+    /// Checks SafeAt (Voting.tla): in each lower ballot, all of some quorum voted for this value or can no longer vote.
     fn check_safe_at(
         &self,
         slot: Slot,
@@ -202,11 +185,8 @@ impl Invariants {
     ) {
         let Some(record) = self.slots.get(slot.saturating_sub(1) as usize) else { return };
         verdicts.record_check(SAFE_AT);
-        for earlier in record
-            .votes
-            .iter()
-            .filter(|vote| vote.acceptance.ballot < acceptance.ballot && vote.acceptance.ballot > self.initial_ballot)
-        {
+        let is_earlier = |ballot: Ballot| self.initial_ballot < ballot && ballot < acceptance.ballot;
+        for earlier in record.votes.iter().filter(|vote| is_earlier(vote.acceptance.ballot)) {
             let ballot = earlier.acceptance.ballot;
             let is_safe = |acceptor: &ProcessId| {
                 let mut votes = record.votes.iter().filter(|vote| vote.acceptance.ballot == ballot);
@@ -218,38 +198,25 @@ impl Invariants {
             // The earlier ballot needed a majority of one of these voter sets.
             let safe_nodes: NodeSet = topology.nodes().filter(is_safe).collect();
             if !self.voter_sets.iter().any(|(_, voters)| safe_nodes.is_majority_of(*voters)) {
-                verdicts.record_violation(
-                    SAFE_AT,
-                    [Some(earlier.first_acceptor), Some(node)],
-                    [slot, ballot.number, acceptance.ballot.number],
-                );
+                let numbers = [slot, ballot.number, acceptance.ballot.number];
+                verdicts.record_violation(SAFE_AT, [Some(earlier.first_acceptor), Some(node)], numbers);
             }
         }
     }
 
     /// Records an acceptance (phase 2b), and checks that each ballot has one value and that only one value is chosen.
     fn record_acceptance(&mut self, slot: Slot, acceptance: Acceptance, node: ProcessId, verdicts: &mut Verdicts) {
-        let voter_set = self
-            .voter_sets
-            .iter()
-            .rev()
-            .find(|(after, _)| *after < slot.max(1))
-            .map_or(NodeSet::default(), |(_, voter_set)| *voter_set);
+        let latest_change = self.voter_sets.iter().rfind(|(after, _)| *after < slot.max(1));
+        let voter_set = latest_change.map_or(NodeSet::default(), |&(_, voters)| voters);
         let index = slot.saturating_sub(1) as usize;
         if self.slots.len() <= index {
             self.slots.resize(index + 1, SlotHistory::default());
         }
         let record = &mut self.slots[index];
-        if let Some(other) = record
-            .votes
-            .iter()
-            .find(|vote| vote.acceptance.ballot == acceptance.ballot && vote.acceptance != acceptance)
-        {
-            verdicts.record_violation(
-                ONE_VALUE_PER_BALLOT,
-                [Some(other.first_acceptor), Some(node)],
-                [slot, acceptance.ballot.number, 0],
-            );
+        let mut same_ballot = record.votes.iter().filter(|vote| vote.acceptance.ballot == acceptance.ballot);
+        if let Some(other) = same_ballot.find(|vote| vote.acceptance != acceptance) {
+            let numbers = [slot, acceptance.ballot.number, 0];
+            verdicts.record_violation(ONE_VALUE_PER_BALLOT, [Some(other.first_acceptor), Some(node)], numbers);
         }
         verdicts.record_check(ONE_VALUE_PER_BALLOT);
         let position = record.votes.iter().position(|vote| vote.acceptance == acceptance).unwrap_or_else(|| {
@@ -312,9 +279,8 @@ impl Invariants {
         }
     }
 
-    /// Suspends the stale read invariant from when clock drift exceeds its bound until two lease durations after that
-    /// ends.
-    fn check_clock_drift(&mut self, view: &WorldView<'_, Paxos>, verdicts: &mut Verdicts) {
+    /// Suspends the stale read invariant while clock drift exceeds its bound, and for two lease durations afterward.
+    fn check_clock_drift(&mut self, view: &View<'_>, verdicts: &mut Verdicts) {
         if !view.kernel.disruption.from_action && self.last_drift_at.is_none() {
             return;
         }
@@ -330,9 +296,8 @@ impl Invariants {
 }
 
 /// Whether leases are enabled and two clock rates differ by more than the leader subtracts from its lease.
-fn exceeds_max_drift(view: &WorldView<'_, Paxos>) -> bool {
-    let uses_leases = |settings: &PaxosSettings| settings.uses_leases();
-    if !view.settings.iter().any(uses_leases) {
+fn exceeds_max_drift(view: &View<'_>) -> bool {
+    if !view.settings.iter().any(PaxosSettings::uses_leases) {
         return false;
     }
     let rates = (0..view.settings.len()).map(|node_index| 1_000_000 + i128::from(view.kernel.drift(node_index)));

@@ -1,5 +1,4 @@
-//! The Multi-Paxos leader: taking over the log, proposing values, counting acceptances and sending heartbeats (P-8 to
-//! P-11).
+//! The Multi-Paxos leader: log takeover, proposals, counting acceptances, and heartbeats (P-8 to P-11).
 
 use super::disk::Acceptance;
 use super::message::PaxosMessage;
@@ -142,22 +141,15 @@ impl Paxos {
     fn propose(&mut self, slot: Slot, value: Value, fx: &mut Fx<'_>) {
         let chosen = self.chosen_up_to();
         let Phase::Leading(leader) = &mut self.phase else { return };
-        let ballot = leader.ballot;
-        leader.proposals.push_back(Proposal {
-            slot,
-            value,
-            accepts: NodeSet::default(),
-            heartbeat_seq: leader.heartbeat_seq,
-        });
+        let (ballot, heartbeat_seq) = (leader.ballot, leader.heartbeat_seq);
+        leader.proposals.push_back(Proposal { slot, value, accepts: NodeSet::default(), heartbeat_seq });
         fx.broadcast(&PaxosMessage::Accept { ballot, slot, value, chosen });
         self.accept(ballot, slot, value, fx);
     }
 
     /// P-5 on the leader, which counts only acceptances of its own ballot.
     pub(super) fn count_accepted_as_leader(&mut self, from: ProcessId, ballot: Ballot, slot: Slot, fx: &mut Fx<'_>) {
-        let Phase::Leading(leader) = &mut self.phase else {
-            return fx.ignore(Reason("not_the_leader"));
-        };
+        let Phase::Leading(leader) = &mut self.phase else { return fx.ignore(Reason("not_the_leader")) };
         if ballot != leader.ballot {
             return fx.ignore(Reason("accepts_another_ballot"));
         }
@@ -206,33 +198,27 @@ impl Paxos {
     /// P-10: broadcasts the leader's ballot and how far the log is chosen, and resends overdue proposals.
     pub(super) fn send_heartbeat(&mut self, fx: &mut Fx<'_>) {
         let chosen = self.chosen_up_to();
-        let me = self.me;
         let Phase::Leading(leader) = &mut self.phase else { return };
         fx.because(rule(10));
         leader.heartbeat_seq += 1;
         if leader.pending_heartbeats.len() == MAX_PENDING_HEARTBEATS {
             leader.pending_heartbeats.pop_front();
         }
-        leader.pending_heartbeats.push_back(PendingHeartbeat {
-            seq: leader.heartbeat_seq,
-            sent_at: fx.now,
-            acks: NodeSet::default(),
-        });
-        leader.recently_active = [leader.recently_active[1], NodeSet::default()];
         let (ballot, seq) = (leader.ballot, leader.heartbeat_seq);
+        leader.pending_heartbeats.push_back(PendingHeartbeat { seq, sent_at: fx.now, acks: NodeSet::default() });
+        leader.recently_active = [leader.recently_active[1], NodeSet::default()];
         self.last_heartbeat = self.last_heartbeat.max((ballot, seq));
         fx.broadcast(&PaxosMessage::Heartbeat { ballot, seq, chosen });
-        for proposal in
-            leader.proposals.iter().filter(|proposal| proposal.heartbeat_seq + 2 <= seq).take(MAX_RETRIES_PER_HEARTBEAT)
-        {
+        let overdue = leader.proposals.iter().filter(|proposal| proposal.heartbeat_seq + 2 <= seq);
+        for proposal in overdue.take(MAX_RETRIES_PER_HEARTBEAT) {
             let retry = PaxosMessage::Accept { ballot, slot: proposal.slot, value: proposal.value, chosen };
             for peer in fx.peers().filter(|&peer| !proposal.accepts.contains(peer)) {
                 fx.send(peer, retry.clone());
             }
         }
         fx.set_timer(PaxosTimer::Heartbeat, fx.settings.heartbeat);
-        self.grant_lease(me, fx);
-        self.on_heartbeat_reply(me, ballot, seq, chosen, fx);
+        self.grant_lease(self.me, fx);
+        self.on_heartbeat_reply(self.me, ballot, seq, chosen, fx);
     }
 
     /// Counts a heartbeat reply, and sends a lagging node the chosen values that it lacks.
@@ -245,9 +231,7 @@ impl Paxos {
         fx: &mut Fx<'_>,
     ) {
         let own_chosen = self.chosen_up_to();
-        let Phase::Leading(leader) = &mut self.phase else {
-            return fx.ignore(Reason("not_the_leader"));
-        };
+        let Phase::Leading(leader) = &mut self.phase else { return fx.ignore(Reason("not_the_leader")) };
         if ballot != leader.ballot {
             return fx.ignore(Reason("answers_another_ballot"));
         }

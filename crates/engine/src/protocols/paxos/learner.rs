@@ -88,10 +88,7 @@ impl Paxos {
         while self.chosen_up_to() < chosen {
             let slot = self.chosen_up_to() + 1;
             match self.accepted.get(&slot) {
-                Some(acceptance) if acceptance.ballot == ballot => {
-                    let value = acceptance.value;
-                    self.learn(slot, value, fx);
-                }
+                Some(acceptance) if acceptance.ballot == ballot => self.learn(slot, acceptance.value, fx),
                 _ => return,
             }
         }

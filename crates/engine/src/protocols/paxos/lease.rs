@@ -1,5 +1,4 @@
-//! Leader leases: during a lease, acceptors make no promises to other proposers, so the leader can serve reads locally
-//! (P-13).
+//! Leader leases: acceptors promise nothing to other proposers meanwhile, so the leader can serve reads locally (P-13).
 
 use super::Ballot;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
@@ -8,8 +7,7 @@ use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::request::{RequestId, Response};
 
 impl Paxos {
-    /// A restarted acceptor has forgotten any lease that it granted, so it waits a full lease duration before
-    /// promising.
+    /// A restarted acceptor has forgotten any lease that it granted, so it promises nothing for a full lease duration.
     pub(super) fn wait_out_old_leases(&mut self, fx: &mut Fx<'_>) {
         let may_have_granted = self.promised > Ballot::default();
         if fx.settings.uses_leases() && may_have_granted && !fx.settings.switches.contains(Switch::ForgetLease) {
@@ -29,8 +27,7 @@ impl Paxos {
         }
     }
 
-    /// Counts a heartbeat reply. A quorum renews the lease and confirms that this node was the leader when it sent the
-    /// heartbeat.
+    /// Counts a heartbeat reply. A quorum renews the lease and confirms this node's leadership as of the send time.
     pub(super) fn count_heartbeat_ack(&mut self, from: ProcessId, seq: u64, fx: &mut Fx<'_>) {
         let Phase::Leading(leader) = &mut self.phase else { return };
         let Some(index) = leader.pending_heartbeats.iter().position(|sent| sent.seq == seq) else { return };
@@ -57,8 +54,8 @@ impl Paxos {
             fx.set_timer(PaxosTimer::Lease, end.saturating_sub(fx.now));
         }
         self.serve_reads(fx);
-        if matches!(&self.phase, Phase::Leading(leader) if leader.pending_reads.iter().any(|&(_, needed_seq)| needed_seq > leader.heartbeat_seq))
-        {
+        let Phase::Leading(leader) = &self.phase else { return };
+        if leader.pending_reads.iter().any(|&(_, needed_seq)| needed_seq > leader.heartbeat_seq) {
             self.send_heartbeat(fx);
         }
     }
@@ -95,8 +92,7 @@ impl Paxos {
 }
 
 impl super::leader::Leader {
-    /// Whether the lease is valid on this node's clock. Shortening the configured duration shortens the current lease
-    /// too.
+    /// Whether the lease is valid on this node's clock. Lowering `lease_duration` also shortens the current lease.
     fn has_valid_lease(&self, fx: &Fx<'_>) -> bool {
         let configured_end = |start| start + fx.settings.usable_lease();
         fx.settings.uses_leases()

@@ -1,9 +1,7 @@
 //! Membership changes: the voter set is a value in the log (P-17). Other nodes receive the log but don't count toward
-//! quorums.
-//! Based on riak_ensemble's views (`riak_ensemble_peer.erl`, `riak_ensemble_msg.erl`): during a change, both sets need
-//! a majority.
+//! quorums. During a change, both sets need a majority, as with riak_ensemble's views (`riak_ensemble_peer.erl`,
+//! `riak_ensemble_msg.erl`).
 
-use super::leader::Leader;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
@@ -60,33 +58,26 @@ impl Paxos {
             Phase::Leading(_) if self.pending_voter_sets().next().is_some() => "change_not_chosen",
             Phase::Leading(_) if next == self.voters => "same_voters",
             Phase::Leading(_) if next.is_empty() => "nobody_left",
-            Phase::Leading(_) => "",
+            Phase::Leading(_) => {
+                fx.note("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
+                return self.propose_next(Value::Voters(next), fx);
+            }
             _ => "not_the_leader",
         };
-        if !reason.is_empty() {
-            return fx.ignore(Reason(reason));
-        }
-        fx.note("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
-        self.propose_next(Value::Voters(next), fx);
+        fx.ignore(Reason(reason));
     }
 
     /// Drops the lease that the old voters granted, and steps down if the leader is no longer a voter.
     pub(super) fn on_voters_chosen(&mut self, fx: &mut Fx<'_>) {
         let Phase::Leading(leader) = &mut self.phase else { return };
         fx.because(rule(17));
-        leader.drop_lease();
+        leader.pending_heartbeats.clear();
+        (leader.lease_start, leader.lease_end) = (None, 0);
         fx.cancel_timer(PaxosTimer::Lease);
         if !self.voters.contains(self.me) {
             fx.ignore(Reason("has_no_vote"));
             self.step_down(fx);
             self.discover_leader(fx.settings.deferral_timeout, fx);
         }
-    }
-}
-
-impl Leader {
-    fn drop_lease(&mut self) {
-        self.pending_heartbeats.clear();
-        (self.lease_start, self.lease_end) = (None, 0);
     }
 }

@@ -3,7 +3,10 @@
 use super::value::Value;
 use super::{Ballot, Slot};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+use crate::sim::network::message::Purpose::{
+    Candidacy, DurableVote, Election, Heartbeat, Rejection, Replication, Request,
+};
+use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 
 /// One acceptance, as reported in a Promise.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -25,61 +28,25 @@ pub enum NackReason {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PaxosMessage {
     /// Phase 1a, for all slots from `first_slot` on.
-    Prepare {
-        ballot: Ballot,
-        first_slot: Slot,
-    },
+    Prepare { ballot: Ballot, first_slot: Slot },
     /// Phase 1b.
-    Promise {
-        ballot: Ballot,
-        accepted: Vec<AcceptedSlot>,
-    },
+    Promise { ballot: Ballot, accepted: Vec<AcceptedSlot> },
     /// Phase 2a. `chosen` is the last slot of the leader's chosen prefix.
-    Accept {
-        ballot: Ballot,
-        slot: Slot,
-        value: Value,
-        chosen: Slot,
-    },
+    Accept { ballot: Ballot, slot: Slot, value: Value, chosen: Slot },
     /// Phase 2b.
-    Accepted {
-        ballot: Ballot,
-        slot: Slot,
-        value: Value,
-    },
+    Accepted { ballot: Ballot, slot: Slot, value: Value },
     /// Rejects `ballot` and reports the ballot that the acceptor has promised.
-    Nack {
-        ballot: Ballot,
-        promised: Ballot,
-        reason: NackReason,
-    },
-    Heartbeat {
-        ballot: Ballot,
-        seq: u64,
-        chosen: Slot,
-    },
+    Nack { ballot: Ballot, promised: Ballot, reason: NackReason },
+    /// Asserts leadership and reports the leader's chosen prefix. `seq` counts the heartbeats in this ballot.
+    Heartbeat { ballot: Ballot, seq: u64, chosen: Slot },
     /// Reports the sender's chosen prefix, and grants a lease if leases are enabled.
-    HeartbeatReply {
-        ballot: Ballot,
-        seq: u64,
-        chosen: Slot,
-    },
+    HeartbeatReply { ballot: Ballot, seq: u64, chosen: Slot },
     /// Chosen values from `first_slot` on, for a lagging node.
-    Chosen {
-        ballot: Ballot,
-        first_slot: Slot,
-        values: Vec<Value>,
-    },
+    Chosen { ballot: Ballot, first_slot: Slot, values: Vec<Value> },
     /// Asks whether the recipient has a leader. Carries the highest ballot that the sender has seen.
-    Probe {
-        ballot: Ballot,
-    },
+    Probe { ballot: Ballot },
     /// The latest heartbeat that the sender knows of, and whether the sender still has a leader.
-    ProbeReply {
-        ballot: Ballot,
-        seq: u64,
-        has_leader: bool,
-    },
+    ProbeReply { ballot: Ballot, seq: u64, has_leader: bool },
 }
 
 impl PaxosMessage {
@@ -103,33 +70,25 @@ impl PaxosMessage {
 
 impl Message for PaxosMessage {
     const KINDS: &'static [MessageKind] = &[
-        MessageKind {
-            id: "prepare",
-            fields: &["ballot", "by", "slot"],
-            purposes: &[Purpose::Election, Purpose::Candidacy],
-        },
+        MessageKind { id: "prepare", fields: &["ballot", "by", "slot"], purposes: &[Election, Candidacy] },
         MessageKind {
             id: "promise",
             fields: &["ballot", "by", "accepted_slots", "accepted_ballot", "accepted_by"],
-            purposes: &[Purpose::Election, Purpose::DurableVote],
+            purposes: &[Election, DurableVote],
         },
         MessageKind {
             id: "accept",
             fields: &["ballot", "by", "slot", "value", "chosen"],
-            purposes: &[Purpose::Request, Purpose::Replication],
+            purposes: &[Request, Replication],
         },
         MessageKind { id: "accepted", fields: &["ballot", "by", "slot", "value"], purposes: &[] },
         MessageKind {
             id: "nack",
             fields: &["ballot", "by", "promised", "promised_by", "leased"],
-            purposes: &[Purpose::Rejection],
+            purposes: &[Rejection],
         },
-        MessageKind { id: "heartbeat", fields: &["ballot", "by", "beat", "chosen"], purposes: &[Purpose::Heartbeat] },
-        MessageKind {
-            id: "heartbeat_reply",
-            fields: &["ballot", "by", "beat", "chosen"],
-            purposes: &[Purpose::Heartbeat],
-        },
+        MessageKind { id: "heartbeat", fields: &["ballot", "by", "beat", "chosen"], purposes: &[Heartbeat] },
+        MessageKind { id: "heartbeat_reply", fields: &["ballot", "by", "beat", "chosen"], purposes: &[Heartbeat] },
         MessageKind { id: "chosen", fields: &["ballot", "by", "slot", "count"], purposes: &[] },
         MessageKind { id: "probe", fields: &["ballot", "by"], purposes: &[] },
         MessageKind { id: "probe_reply", fields: &["ballot", "by", "beat", "follows"], purposes: &[] },
@@ -157,9 +116,8 @@ impl Message for PaxosMessage {
             PaxosMessage::Accept { .. } | PaxosMessage::Chosen { .. } => Shape::Entries,
             PaxosMessage::Nack { .. } => Shape::Reject,
             PaxosMessage::Heartbeat { .. } => Shape::Heartbeat,
-            PaxosMessage::Accepted { .. } | PaxosMessage::HeartbeatReply { .. } | PaxosMessage::ProbeReply { .. } => {
-                Shape::Reply
-            }
+            PaxosMessage::Accepted { .. } => Shape::Reply,
+            PaxosMessage::HeartbeatReply { .. } | PaxosMessage::ProbeReply { .. } => Shape::Reply,
         }
     }
 
@@ -177,12 +135,8 @@ impl Message for PaxosMessage {
             PaxosMessage::Prepare { first_slot, .. } => fields(*first_slot, ABSENT, ABSENT),
             PaxosMessage::Promise { accepted, .. } => {
                 let highest = accepted.iter().map(|report| report.ballot).max();
-                let highest_field = |field: fn(Ballot) -> u64| highest.map_or(ABSENT, field);
-                fields(
-                    accepted.len() as u64,
-                    highest_field(|ballot| ballot.number),
-                    highest_field(|ballot| u64::from(ballot.node)),
-                )
+                let (number, node) = highest.map_or((ABSENT, ABSENT), |ballot| (ballot.number, ballot.node.into()));
+                fields(accepted.len() as u64, number, node)
             }
             PaxosMessage::Accept { slot, value, chosen, .. } => fields(*slot, value.number(), *chosen),
             PaxosMessage::Accepted { slot, value, .. } => fields(*slot, value.number(), ABSENT),

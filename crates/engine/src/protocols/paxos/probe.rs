@@ -5,7 +5,6 @@
 use super::Ballot;
 use super::message::PaxosMessage;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
-use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
 use crate::sim::time::{Micros, SECOND};
@@ -31,9 +30,7 @@ impl Paxos {
             self.abandoned_heartbeat = self.last_heartbeat;
         }
         self.cancel_election_timers(fx);
-        let mut replies = NodeSet::default();
-        replies.insert(self.me);
-        self.phase = Phase::Probing { replies, leader: None };
+        self.phase = Phase::Probing { replies: self.me.into(), leader: None };
         fx.set_timer(PaxosTimer::Round, fx.settings.round_timeout);
         fx.broadcast(&PaxosMessage::Probe { ballot: self.highest_seen });
         self.count_probe_replies(fx);
@@ -47,20 +44,13 @@ impl Paxos {
     }
 
     /// Counts a probe reply. A reported leader counts only if its heartbeat is newer than `abandoned_heartbeat`.
-    pub(super) fn on_probe_reply(
-        &mut self,
-        from: ProcessId,
-        heartbeat: HeartbeatId,
-        has_leader: bool,
-        fx: &mut Fx<'_>,
-    ) {
+    pub(super) fn on_probe_reply(&mut self, from: ProcessId, latest: HeartbeatId, has_leader: bool, fx: &mut Fx<'_>) {
         fx.because(rule(16));
-        self.observe_ballot(heartbeat.0);
-        let abandoned = self.abandoned_heartbeat;
+        self.observe_ballot(latest.0);
         let Phase::Probing { replies, leader } = &mut self.phase else { return fx.ignore(Reason("asks_no_more")) };
         replies.insert(from);
-        if has_leader && heartbeat > abandoned {
-            *leader = (*leader).max(Some(heartbeat));
+        if has_leader && latest > self.abandoned_heartbeat {
+            *leader = (*leader).max(Some(latest));
         }
         self.count_probe_replies(fx);
     }

@@ -255,14 +255,9 @@ impl Protocol for Paxos {
                 self.propose_single_decree(id, Value::Write { request: id, text }, fx)
             }
             (Mode::SingleDecree, Request::Read(_)) => fx.respond(id, reject("one_decision_no_reads")),
-            (Mode::Multi, Request::Write(text)) => match self.phase {
-                Phase::Leading(_) => self.propose_for_client(id, Value::Write { request: id, text }, fx),
-                _ => fx.respond(id, reject("not_the_leader")),
-            },
-            (Mode::Multi, Request::Read(_)) => match self.phase {
-                Phase::Leading(_) => self.read_for_client(id, fx),
-                _ => fx.respond(id, reject("not_the_leader")),
-            },
+            (Mode::Multi, _) if !matches!(self.phase, Phase::Leading(_)) => fx.respond(id, reject("not_the_leader")),
+            (Mode::Multi, Request::Write(text)) => self.propose_for_client(id, Value::Write { request: id, text }, fx),
+            (Mode::Multi, Request::Read(_)) => self.read_for_client(id, fx),
         }
     }
 

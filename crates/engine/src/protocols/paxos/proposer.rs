@@ -72,13 +72,7 @@ impl Paxos {
     /// Counts the node's own promise, with its acceptances, now that the promise is durable.
     pub(super) fn on_own_promise_saved(&mut self, ballot: Ballot, fx: &mut Fx<'_>) {
         let Phase::Preparing { first_slot, .. } = self.phase else { return };
-        let to_report = |(&slot, acceptance): (&Slot, &Acceptance)| AcceptedSlot {
-            slot,
-            ballot: acceptance.ballot,
-            value: acceptance.value,
-        };
-        let accepted: Vec<AcceptedSlot> = self.accepted.range(first_slot..).map(to_report).collect();
-        self.on_promise(self.me, ballot, &accepted, fx);
+        self.on_promise(self.me, ballot, &self.report_acceptances(first_slot), fx);
     }
 
     /// P-3: starts phase 2 once a quorum has promised the current ballot.
@@ -100,9 +94,9 @@ impl Paxos {
             merge_report(reports, report, fx);
         }
         // P-17: every reported voter set may have been chosen, so each needs a majority too.
-        let (promises, reported_voters) =
-            (*promises, reports.values().filter_map(|acceptance| acceptance.value.voters()));
-        if reported_voters.clone().all(|voters| promises.is_majority_of(voters)) && self.is_quorum(promises, fx) {
+        let promises = *promises;
+        let mut reported_voters = reports.values().filter_map(|acceptance| acceptance.value.voters());
+        if reported_voters.all(|voters| promises.is_majority_of(voters)) && self.is_quorum(promises, fx) {
             self.start_phase_two(fx);
         }
     }
@@ -116,18 +110,14 @@ impl Paxos {
         let adopted = reports.get(&SINGLE_DECREE_SLOT).map(|acceptance| acceptance.value);
         let value = adopted.or(self.pending_write.map(|(_, value)| value));
         self.phase = Phase::Accepting { ballot, value: None, accepts: NodeSet::default() };
-        match value {
-            Some(value) => {
-                if adopted.is_some() {
-                    fx.note("adopted", [SINGLE_DECREE_SLOT, value.number(), 0]);
-                }
-                self.send_accept(ballot, value, fx);
-            }
-            None => {
-                fx.cancel_timer(PaxosTimer::Round);
-                fx.ignore(Reason("nothing_to_propose"));
-            }
+        let Some(value) = value else {
+            fx.cancel_timer(PaxosTimer::Round);
+            return fx.ignore(Reason("nothing_to_propose"));
+        };
+        if adopted.is_some() {
+            fx.note("adopted", [SINGLE_DECREE_SLOT, value.number(), 0]);
         }
+        self.send_accept(ballot, value, fx);
     }
 
     /// Phase 2a in single-decree mode. Called at most once per ballot.
@@ -163,8 +153,7 @@ impl Paxos {
                 // Keep leading if the other acceptors form a quorum. With leases, step down anyway, or they would lock
                 // out the higher ballot.
                 let remaining = NodeSet::up_to(fx.topology.nodes) - leader.rejections;
-                let has_quorum = self.is_quorum(remaining, fx);
-                if has_quorum && !fx.settings.uses_leases() {
+                if self.is_quorum(remaining, fx) && !fx.settings.uses_leases() {
                     return fx.ignore(Reason("already_promised"));
                 }
                 return self.yield_to(promised, fx);
@@ -173,9 +162,7 @@ impl Paxos {
             self.step_down(fx);
             return self.back_off(fx);
         }
-        let Phase::Preparing { rejections, .. } = &mut self.phase else {
-            return fx.ignore(Reason("already_promised"));
-        };
+        let Phase::Preparing { rejections, .. } = &mut self.phase else { return fx.ignore(Reason("already_promised")) };
         rejections.insert(from);
         let remaining = NodeSet::up_to(fx.topology.nodes) - *rejections;
         if reason == NackReason::Leased && !self.is_quorum(remaining, fx) {
@@ -249,7 +236,8 @@ fn merge_report(reports: &mut BTreeMap<Slot, Acceptance>, report: &AcceptedSlot,
     let acceptance = Acceptance { ballot: report.ballot, value: report.value };
     let best = reports.entry(report.slot).or_insert(acceptance);
     let prefer_lowest = fx.settings.switches.contains(Switch::AdoptLowestBallot);
-    if if prefer_lowest { acceptance.ballot < best.ballot } else { acceptance.ballot > best.ballot } {
+    let is_better = if prefer_lowest { acceptance.ballot < best.ballot } else { acceptance.ballot > best.ballot };
+    if is_better {
         *best = acceptance;
     }
 }

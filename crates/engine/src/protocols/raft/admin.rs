@@ -1,5 +1,6 @@
 //! Admin commands from operators, and fencing rejections from the store.
 
+use super::read::ReadMode;
 use super::role::Role;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
@@ -18,7 +19,8 @@ impl Raft {
 
     /// Forgets the current leader, which ends leader stickiness.
     pub(super) fn on_forget_leader(&mut self, fx: &mut Fx<'_>) {
-        if super::read::uses_lease_reads(fx.settings) {
+        if fx.settings.read_mode == ReadMode::Lease {
+            // Lease reads rely on leader stickiness (etcd-io/raft, raft.go, MsgForgetLeader).
             return fx.ignore(reason::LEASE_NEEDS_STICKINESS);
         }
         let Role::Follower { leader } = &mut self.role else { return fx.ignore(reason::NOT_FOLLOWER) };

@@ -1,6 +1,5 @@
 //! How a follower handles AppendEntries, including heartbeats (R-10 to R-12, Raft 5.3).
 
-use super::disk::Record;
 use super::log::Entry;
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::role::Role;
@@ -91,11 +90,8 @@ impl Raft {
             fx.because(rules::APPEND_ENTRIES);
             self.append_to_log(prev_index, &request.entries, fx);
         }
-        let commit_limit = if fx.settings.switches.contains(Switch::CommitUnmatchedEntries) {
-            self.log.last_index()
-        } else {
-            match_index
-        };
+        let commits_unmatched = fx.settings.switches.contains(Switch::CommitUnmatchedEntries);
+        let commit_limit = if commits_unmatched { self.log.last_index() } else { match_index };
         fx.because(rules::FOLLOWER_COMMIT);
         self.update_follower_commit(leader_commit.min(commit_limit), fx);
         self.maybe_compact(rules::FOLLOWER_COMMIT, fx);
@@ -108,15 +104,9 @@ impl Raft {
 
     /// appends the missing entries. Only a conflicting entry truncates the log, never a shorter message.
     pub(super) fn append_to_log(&mut self, prev_index: u64, entries: &[Entry], fx: &mut Fx<'_>) {
-        let mut keep_up_to = prev_index;
-        let mut present = 0;
-        for entry in entries {
-            if self.log.term_at(keep_up_to + 1) != Some(entry.term) {
-                break;
-            }
-            keep_up_to += 1;
-            present += 1;
-        }
+        let is_present = |&(entry, index): &(&Entry, u64)| self.log.term_at(index) == Some(entry.term);
+        let present = entries.iter().zip(prev_index + 1..).take_while(is_present).count();
+        let keep_up_to = prev_index + present as u64;
         let missing = &entries[present..];
         let truncates = self.log.last_index() > keep_up_to
             && (!missing.is_empty() || fx.settings.switches.contains(Switch::AlwaysTruncate));
@@ -130,8 +120,7 @@ impl Raft {
         for &entry in missing {
             self.log.push(entry);
         }
-        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: self.log.last_index() });
-        fx.persist(Record::Log { keep_up_to, entries: missing.to_vec(), snapshot_index: self.log.snapshot_index });
+        self.persist_log(keep_up_to, missing.to_vec(), fx);
         self.refresh_membership(fx);
     }
 

@@ -14,11 +14,10 @@ impl Raft {
             fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
             return fx.ignore(reason::DISK_BUSY);
         }
-        let me = self.me;
         let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
         fx.because(rules::CHECK_QUORUM);
         let mut active = std::mem::take(&mut leader.recently_active);
-        active.insert(me);
+        active.insert(self.me);
         if self.is_quorum(active, 0) {
             fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
             return fx.ignore(reason::QUORUM_ACTIVE);

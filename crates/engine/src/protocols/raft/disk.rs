@@ -67,10 +67,8 @@ impl protocol::Disk for Disk {
                 let invalid = || ValidationError::new("snapshot", &[&MAX_SNAPSHOT_INDEX]);
                 let [index, term] = value.as_numbers()?[..] else { return Err(invalid()) };
                 let terms: Vec<u64> = self.log.entries().iter().map(|entry| entry.term).collect();
-                if term == 0
-                    || !(1..=MAX_SNAPSHOT_INDEX).contains(&index)
-                    || terms.first().is_some_and(|&first| first < term)
-                {
+                let is_in_range = term > 0 && (1..=MAX_SNAPSHOT_INDEX).contains(&index);
+                if !is_in_range || terms.first().is_some_and(|&first| first < term) {
                     return Err(invalid());
                 }
                 let mut snapshot = Log::from_entries(noop_entries(&vec![term; index as usize]));

@@ -2,7 +2,7 @@
 
 use super::log::Command;
 use super::message::{Message, RequestVote};
-use super::role::{Leader, Progress, Role, Votes};
+use super::role::{Leader, Progress, Role, Votes, progress_index};
 use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
@@ -26,8 +26,7 @@ impl Raft {
         self.campaign(false, fx);
     }
 
-    /// increments the term, votes for itself, restarts the election timer and sends RequestVote to the other
-    /// voters.
+    /// increments the term, votes for itself, restarts the election timer and sends RequestVote to the voters.
     pub(super) fn campaign(&mut self, force: bool, fx: &mut Fx<'_>) {
         fx.because(rules::CAMPAIGN);
         fx.cancel_timer(Timer::LeaderContact);
@@ -61,13 +60,10 @@ impl Raft {
             return self.advance_term(term, fx);
         }
         fx.because(rules::COUNT_REPLY);
-        let is_stale = term < self.current_term && !fx.settings.switches.contains(Switch::CountStaleVotes);
-        if is_stale {
+        if term < self.current_term && !fx.settings.switches.contains(Switch::CountStaleVotes) {
             return fx.ignore(reason::STALE_REPLY);
         }
-        let Role::Candidate { votes } = &mut self.role else {
-            return fx.ignore(reason::NO_LONGER_CANDIDATE);
-        };
+        let Role::Candidate { votes } = &mut self.role else { return fx.ignore(reason::NO_LONGER_CANDIDATE) };
         if votes.granted.contains(from) || votes.rejected.contains(from) {
             if !(granted && fx.settings.switches.contains(Switch::CountDuplicateVotes)) {
                 return fx.ignore(reason::ALREADY_COUNTED);
@@ -118,7 +114,7 @@ impl Raft {
         let last_index = self.log.last_index();
         let heartbeats_per_timeout = fx.settings.heartbeats_per_timeout();
         let mut progress = vec![Progress::new(last_index + 1, heartbeats_per_timeout); usize::from(fx.topology.nodes)];
-        progress[super::role::progress_index(self.me)].match_index = self.durable_index;
+        progress[progress_index(self.me)].match_index = self.durable_index;
         self.role = Role::Leader(Leader {
             progress,
             term_start_index: last_index + 1,

@@ -8,7 +8,6 @@ use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
 use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::inspection::{DisplayValue, Inspection};
 use crate::sim::request::{RequestId, Response};
 use crate::sim::rule::Rule;
 use crate::sim::time::{MILLISECOND, Micros};
@@ -45,13 +44,11 @@ impl Raft {
 
     /// Repeats the unanswered ReadIndex requests, since a request or its reply may have been lost.
     pub(super) fn retry_read_index(&mut self, fx: &mut Fx<'_>) {
-        let waiting: Vec<RequestId> = self.reads_without_index().collect();
-        waiting.iter().for_each(|&id| self.request_read_index(id, fx));
-        if waiting.is_empty() {
-            fx.ignore(reason::NOTHING_TO_DO)
-        } else {
-            fx.set_timer(Timer::ReadIndex, RETRY_INTERVAL)
+        if self.reads_without_index().next().is_none() {
+            return fx.ignore(reason::NOTHING_TO_DO);
         }
+        self.reads_without_index().for_each(|id| self.request_read_index(id, fx));
+        fx.set_timer(Timer::ReadIndex, RETRY_INTERVAL);
     }
 
     /// The follower reads that are still waiting for the leader's read index.
@@ -112,12 +109,5 @@ impl Raft {
         fx.cancel_timer(Timer::ReadIndex);
         self.reads_without_index().for_each(|id| fx.respond(id, Response::Rejected(reason::LEADER_CHANGED)));
         self.follower_reads.retain(|read| read.index.is_some());
-    }
-
-    pub(super) fn inspect_follower_reads(&self, inspection: &mut Inspection) {
-        let waiting = self.follower_reads.len();
-        if waiting > 0 {
-            inspection.add_row("reads_pending", DisplayValue::Number(waiting as u64));
-        }
     }
 }

@@ -1,7 +1,7 @@
 //! Describes a Raft server's state for the inspector and the cluster view.
 
 use super::disk::Disk;
-use super::log::Log;
+use super::log::{Entry, Log};
 use super::role::{Leader, Role, Votes, progress_index};
 use super::server::Raft;
 use super::timer::Timer;
@@ -43,7 +43,10 @@ impl Inspect for Raft {
             inspection.add_row("log_in_memory", log_terms(&self.log));
         }
         match &self.role {
-            Role::Follower { .. } => self.inspect_follower_reads(inspection),
+            Role::Follower { .. } if self.follower_reads.is_empty() => {}
+            Role::Follower { .. } => {
+                inspection.add_row("reads_pending", DisplayValue::Number(self.follower_reads.len() as u64));
+            }
             Role::PreCandidate { votes } => add_vote_tally("pre_votes", false, votes, self, inspection),
             Role::Candidate { votes } => add_vote_tally("votes", true, votes, self, inspection),
             Role::Leader(leader) => add_leader_state(leader, self, inspection),
@@ -83,7 +86,7 @@ fn log_terms(log: &Log) -> DisplayValue {
 fn add_log_strip(log: &Log, commit_index: u64, inspection: &mut Inspection) {
     let first = log.last_index().saturating_sub(MAX_VISIBLE_ENTRIES).max(log.snapshot_index()) + 1;
     inspection.log_start = first;
-    let cell = |(entry, index): (&super::log::Entry, u64)| LogCell {
+    let cell = |(entry, index): (&Entry, u64)| LogCell {
         number: entry.term,
         prefix: ' ',
         term: Term::new(entry.term),
@@ -92,7 +95,7 @@ fn add_log_strip(log: &Log, commit_index: u64, inspection: &mut Inspection) {
     inspection.log = log.entries_after(first - 1, MAX_VISIBLE_ENTRIES as usize).iter().zip(first..).map(cell).collect();
 }
 
-fn add_vote_tally(counts: &'static str, binding: bool, votes: &Votes, raft: &Raft, inspection: &mut Inspection) {
+fn add_vote_tally(label_id: &'static str, binding: bool, votes: &Votes, raft: &Raft, inspection: &mut Inspection) {
     let (topology, members) = (raft.topology, raft.members());
     let granted = topology.nodes().filter(|&node| votes.granted.contains(node)).collect();
     let rejected = topology.nodes().filter(|&node| votes.rejected.contains(node)).collect();
@@ -101,10 +104,9 @@ fn add_vote_tally(counts: &'static str, binding: bool, votes: &Votes, raft: &Raf
         node if votes.rejected.contains(node) => VoterStatus::Rejected,
         _ => VoterStatus::Pending,
     };
-    let seats: Vec<(ProcessId, VoterStatus)> =
-        topology.nodes().filter(|&node| members.may_vote(node)).map(|node| (node, vote_of(node))).collect();
-    inspection.quorum = Some(QuorumCount { label_id: counts, voters: seats, needed: members.quorum() as u8, binding });
-    inspection.add_row(counts, DisplayValue::Processes(granted));
+    let voters = topology.nodes().filter(|&node| members.may_vote(node)).map(|node| (node, vote_of(node))).collect();
+    inspection.quorum = Some(QuorumCount { label_id, voters, needed: members.quorum() as u8, binding });
+    inspection.add_row(label_id, DisplayValue::Processes(granted));
     inspection.add_row("refused", DisplayValue::Processes(rejected));
 }
 
@@ -117,18 +119,16 @@ fn add_leader_state(leader: &Leader, raft: &Raft, inspection: &mut Inspection) {
         true => leader.progress[progress_index(node)].match_index >= raft.log.config_index(),
         false => node == me || leader.is_responsive(node),
     };
-    let voters = topology.nodes().filter(|&node| members.may_vote(node));
-    let seats =
-        voters.map(|node| (node, if is_counted(node) { VoterStatus::Counted } else { VoterStatus::Pending })).collect();
-    let needed = members.quorum() as u8;
-    inspection.quorum =
-        Some(QuorumCount { label_id: if is_joint { "holds" } else { "heard" }, voters: seats, needed, binding: true });
+    let status = |node| if is_counted(node) { VoterStatus::Counted } else { VoterStatus::Pending };
+    let voters = topology.nodes().filter(|&node| members.may_vote(node)).map(|node| (node, status(node))).collect();
+    let label_id = if is_joint { "holds" } else { "heard" };
+    inspection.quorum = Some(QuorumCount { label_id, voters, needed: members.quorum() as u8, binding: true });
     // The leader doesn't replicate to itself, so its own next index is one past its log.
     let next_index =
         |node| if node == me { raft.log.last_index() + 1 } else { leader.progress[progress_index(node)].next_index };
     inspection.add_row("next", DisplayValue::Numbers(topology.nodes().map(next_index).collect()));
-    inspection
-        .add_row("match", DisplayValue::Numbers(leader.progress.iter().map(|progress| progress.match_index).collect()));
+    let match_indexes = leader.progress.iter().map(|progress| progress.match_index).collect();
+    inspection.add_row("match", DisplayValue::Numbers(match_indexes));
     inspection.add_row("transfer", leader.transfer_target.map_or(DisplayValue::Empty, DisplayValue::Process));
     inspection.add_row("writes_pending", DisplayValue::Number(leader.pending_writes.len() as u64));
     inspection.add_row("reads_pending", DisplayValue::Number(leader.pending_reads.len() as u64));

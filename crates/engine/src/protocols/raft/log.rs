@@ -131,8 +131,7 @@ impl Log {
         index
     }
 
-    /// Whether a log with the given last entry is at least as up to date as this one, by term and then by length (R-5,
-    /// Raft 5.4.1).
+    /// Whether a log with this last entry is at least as up to date, by term and then by length (R-5, Raft 5.4.1).
     pub fn is_no_newer_than(&self, last_term: u64, last_index: u64) -> bool {
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }

@@ -102,8 +102,7 @@ impl Raft {
         fx.peers().filter(move |&peer| targets.contains(peer))
     }
 
-    /// Recomputes the configuration after the log or commit index changes, and starts or stops the election timer to
-    /// match.
+    /// Recomputes the configuration after the log or commit index changes, and starts or stops the election timer.
     pub(super) fn refresh_membership(&mut self, fx: &mut Fx<'_>) {
         let mut current = self.configuration();
         if fx.settings.switches.contains(Switch::UseCommittedConfig) && self.membership.forced.is_none() {
@@ -146,8 +145,7 @@ impl Raft {
         }
     }
 
-    /// Clears the forced configuration. Also called on hearing from a leader, which shows that the cluster has
-    /// recovered.
+    /// Clears the forced configuration. Also called on hearing from a leader, which shows that the cluster recovered.
     pub(super) fn take_forced_members(&mut self) -> Option<Members> {
         self.membership.forced.take()
     }

@@ -2,7 +2,8 @@
 
 use super::log::Entry;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{FieldValues, MessageKind, Purpose, Shape};
+use crate::sim::network::message::Purpose::{Candidacy, DurableVote, Election, Heartbeat, Replication, Vote};
+use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Shape};
 use crate::sim::request::RequestId;
 
 /// A request for a vote or a pre-vote. In a pre-vote, `term` is the proposed term.
@@ -99,41 +100,29 @@ impl Message {
     }
 }
 
-impl crate::sim::network::message::Message for Message {
+impl message::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind {
             id: "vote_request",
             fields: &["term", "last_index", "last_term", "force"],
-            purposes: &[Purpose::Election, Purpose::Candidacy],
+            purposes: &[Election, Candidacy],
         },
-        MessageKind {
-            id: "vote",
-            fields: &["term", "granted"],
-            purposes: &[Purpose::Election, Purpose::Vote, Purpose::DurableVote],
-        },
+        MessageKind { id: "vote", fields: &["term", "granted"], purposes: &[Election, Vote, DurableVote] },
         MessageKind {
             id: "pre_vote_request",
             fields: &["term", "last_index", "last_term"],
-            purposes: &[Purpose::Election, Purpose::Candidacy],
+            purposes: &[Election, Candidacy],
         },
-        MessageKind { id: "pre_vote", fields: &["term", "granted"], purposes: &[Purpose::Election] },
+        MessageKind { id: "pre_vote", fields: &["term", "granted"], purposes: &[Election] },
         MessageKind {
             id: "append",
             fields: &["term", "prev_index", "prev_term", "commit", "entries"],
-            purposes: &[Purpose::Replication],
+            purposes: &[Replication],
         },
-        MessageKind {
-            id: "heartbeat",
-            fields: &["term", "prev_index", "prev_term", "commit"],
-            purposes: &[Purpose::Heartbeat],
-        },
-        MessageKind {
-            id: "append_reply",
-            fields: &["term", "success", "index", "hint_term"],
-            purposes: &[Purpose::Heartbeat],
-        },
-        MessageKind { id: "timeout_now", fields: &["term"], purposes: &[Purpose::Election] },
-        MessageKind { id: "snapshot", fields: &["term", "last_index", "last_term"], purposes: &[Purpose::Replication] },
+        MessageKind { id: "heartbeat", fields: &["term", "prev_index", "prev_term", "commit"], purposes: &[Heartbeat] },
+        MessageKind { id: "append_reply", fields: &["term", "success", "index", "hint_term"], purposes: &[Heartbeat] },
+        MessageKind { id: "timeout_now", fields: &["term"], purposes: &[Election] },
+        MessageKind { id: "snapshot", fields: &["term", "last_index", "last_term"], purposes: &[Replication] },
         MessageKind { id: "read_index", fields: &["term", "request"], purposes: &[] },
         MessageKind { id: "read_index_reply", fields: &["term", "request", "index"], purposes: &[] },
     ];
@@ -158,7 +147,7 @@ impl crate::sim::network::message::Message for Message {
         match self {
             Message::RequestVote(_) | Message::PreVoteRequest(_) => Shape::Request,
             Message::ReadIndex(ReadIndex { index: None, .. }) => Shape::Request,
-            Message::RequestVoteReply { granted: true, .. } | Message::PreVoteReply { granted: true, .. } => {
+            Message::RequestVoteReply { granted, .. } | Message::PreVoteReply { granted, .. } if *granted => {
                 Shape::Grant
             }
             Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => Shape::Reject,
@@ -174,7 +163,6 @@ impl crate::sim::network::message::Message for Message {
     }
 
     fn field_values(&self) -> FieldValues {
-        use crate::sim::network::message::ABSENT;
         match *self {
             Message::RequestVote(b) | Message::PreVoteRequest(b) => {
                 [b.term, b.last_index, b.last_term, u64::from(b.force), ABSENT]

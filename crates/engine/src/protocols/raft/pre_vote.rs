@@ -41,11 +41,10 @@ impl Raft {
         fx.because(rules::GRANT_PRE_VOTE);
         // For the current term, grant a pre-vote only if a real vote would be granted too.
         let is_vote_available = self.voted_for.is_none_or(|voted_for| voted_for == from) && !self.is_vote_closed(fx);
-        let can_vote = request.term > self.current_term || is_vote_available;
-        if !can_vote {
+        if request.term == self.current_term && !is_vote_available {
             return self.reject_pre_vote(from, reason::TERM_NOT_HIGHER, fx);
         }
-        if !self.is_candidate_up_to_date(&request) {
+        if !self.log.is_no_newer_than(request.last_term, request.last_index) {
             return self.reject_pre_vote(from, reason::LOG_NOT_UP_TO_DATE, fx);
         }
         if let Some(reason) = self.priority_rejection(&request, fx) {
@@ -67,14 +66,11 @@ impl Raft {
             return self.advance_term(term, fx);
         }
         fx.because(rules::COUNT_REPLY);
-        let next_term = self.current_term + 1;
-        let is_stale = if granted { term != next_term } else { term < self.current_term };
+        let is_stale = if granted { term != self.current_term + 1 } else { term < self.current_term };
         if is_stale {
             return fx.ignore(reason::STALE_REPLY);
         }
-        let Role::PreCandidate { votes } = &mut self.role else {
-            return fx.ignore(reason::NO_LONGER_CANDIDATE);
-        };
+        let Role::PreCandidate { votes } = &mut self.role else { return fx.ignore(reason::NO_LONGER_CANDIDATE) };
         if votes.granted.contains(from) || votes.rejected.contains(from) {
             return fx.ignore(reason::ALREADY_COUNTED);
         }

@@ -61,8 +61,7 @@ impl Settings {
         }
     }
 
-    /// The raft-rs defaults: an election timeout of 20 to 39 ticks and a heartbeat every 2 ticks, assuming 100 ms
-    /// ticks.
+    /// The raft-rs defaults with 100 ms ticks: an election timeout of 20 to 39 ticks and a heartbeat every 2 ticks.
     pub fn raft_rs() -> Settings {
         Settings {
             election_timeout: (2_000 * MILLISECOND, 3_900 * MILLISECOND),
@@ -91,9 +90,8 @@ impl Settings {
         }
     }
 
-    /// CockroachDB's leader leases (pkg/base/config.go). Every second, stores extend their support for the leader by 3
-    /// s, and they wait up to 2 s longer before starting an election. The last 0.5 s of a lease is unused to allow for
-    /// clock skew.
+    /// CockroachDB's leader leases (pkg/base/config.go). Every second, stores extend their support for the leader
+    /// by 3 s. They wait up to 2 s more before an election. The last 0.5 s of a lease is a margin for clock skew.
     pub fn cockroachdb() -> Settings {
         Settings {
             election_timeout: (3 * SECOND, 5 * SECOND),

@@ -1,7 +1,7 @@
 //! Reads that bypass the log: ReadIndex (R-16, thesis 6.4), lease reads (6.4.1) and local reads.
 
 use super::message::{Message, ReadIndex};
-use super::role::{PendingRead, Role};
+use super::role::{PendingRead, Role, progress_index};
 use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
@@ -34,12 +34,6 @@ impl ReadMode {
     }
 }
 
-/// Whether reads use a lease and therefore rely on leader stickiness. If so, etcd's library doesn't let a follower
-/// forget its leader (etcd-io/raft, raft.go, MsgForgetLeader).
-pub(super) fn uses_lease_reads(settings: &Settings) -> bool {
-    settings.read_mode == ReadMode::Lease
-}
-
 /// The lease duration, measured from sending a heartbeat: the leader stickiness period minus one tick or 10%,
 /// whichever is larger. For TiKV, that is 9 s of 10 s (components/raftstore/src/store/config.rs,
 /// raft-store-max-leader-lease).
@@ -48,8 +42,7 @@ fn lease_duration(settings: &Settings) -> Micros {
     sticky_for.saturating_sub(settings.tick.max(sticky_for / 10))
 }
 
-/// Warns about lease reads without CheckQuorum, where voters can elect a new leader during a lease. etcd's library
-/// rejects this.
+/// Warns about lease reads without CheckQuorum, which etcd rejects: voters could elect a new leader during a lease.
 pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
     let is_unsafe = |settings: &Settings| settings.read_mode == ReadMode::Lease && !settings.check_quorum;
     nodes.iter().any(is_unsafe).then_some("lease_without_loyalty")
@@ -65,21 +58,17 @@ pub(super) fn suspend_if_not_guaranteed(settings: &Settings, invariant: usize, v
 }
 
 impl Raft {
-    /// a read requires a commit in the current term, then a quorum's replies to a round that began after the
-    /// request.
+    /// a read needs a commit in the current term, then a quorum's replies to a round begun after the request.
     pub(super) fn on_read(&mut self, id: RequestId, fx: &mut Fx<'_>) {
         if fx.settings.read_mode == ReadMode::Local {
             fx.because(LOCAL_READ);
             return fx.respond(id, Response::Read { as_of: self.commit_index });
         }
-        if !self.is_leader() {
-            return if fx.settings.follower_reads {
-                self.start_follower_read(id, fx)
-            } else {
-                self.reject_as_follower(id, fx)
-            };
+        match self.role {
+            Role::Leader(_) => self.start_leader_read(id, fx.me, fx),
+            _ if fx.settings.follower_reads => self.start_follower_read(id, fx),
+            _ => self.reject_as_follower(id, fx),
         }
-        self.start_leader_read(id, fx.me, fx);
     }
 
     /// Starts a read on the leader, for one of its own clients or on behalf of a follower.
@@ -122,12 +111,11 @@ impl Raft {
 
     /// Serves the reads whose round a quorum has acknowledged, counting the leader itself.
     pub(super) fn serve_reads(&mut self, fx: &mut Fx<'_>) {
-        let me = self.me;
         let Role::Leader(leader) = &mut self.role else { return };
         if leader.pending_reads.is_empty() {
             return;
         }
-        leader.progress[super::role::progress_index(me)].round = leader.round;
+        leader.progress[progress_index(self.me)].round = leader.round;
         while let Role::Leader(leader) = &self.role
             && let Some(&read) = leader.pending_reads.front()
         {

@@ -1,5 +1,4 @@
-//! The leader's side of log replication: appending entries, sending AppendEntries and handling replies (R-15, Raft
-//! 5.3).
+//! The leader's side of log replication: appending, sending AppendEntries and handling replies (R-15, Raft 5.3).
 
 use super::disk::Record;
 use super::log::{Command, Entry};
@@ -18,9 +17,14 @@ impl Raft {
         let entry = Entry { term: self.current_term, command };
         let keep_up_to = self.log.last_index();
         self.log.push(entry);
-        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: keep_up_to + 1 });
-        fx.persist(Record::Log { keep_up_to, entries: vec![entry], snapshot_index: self.log.snapshot_index });
+        self.persist_log(keep_up_to, vec![entry], fx);
         keep_up_to + 1
+    }
+
+    /// Writes a change that is already in the in-memory log: `entries` replace everything after `keep_up_to`.
+    pub(super) fn persist_log(&mut self, keep_up_to: u64, entries: Vec<Entry>, fx: &mut Fx<'_>) {
+        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: self.log.last_index() });
+        fx.persist(Record::Log { keep_up_to, entries, snapshot_index: self.log.snapshot_index });
     }
 
     pub(super) fn on_heartbeat_timer(&mut self, fx: &mut Fx<'_>) {

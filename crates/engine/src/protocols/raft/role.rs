@@ -8,16 +8,13 @@ use std::collections::VecDeque;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
-    Follower {
-        leader: Option<ProcessId>,
-    },
+    /// Replicates the log of `leader`, if one is known.
+    Follower { leader: Option<ProcessId> },
     /// Collecting pre-votes before starting an election.
-    PreCandidate {
-        votes: Votes,
-    },
-    Candidate {
-        votes: Votes,
-    },
+    PreCandidate { votes: Votes },
+    /// Collecting votes for the current term.
+    Candidate { votes: Votes },
+    /// Won the election for the current term.
     Leader(Leader),
 }
 
@@ -49,13 +46,8 @@ pub struct Progress {
 impl Progress {
     /// Progress for a server that has not replied yet.
     pub(super) fn new(next_index: u64, heartbeats_per_timeout: u8) -> Progress {
-        Progress {
-            next_index,
-            match_index: 0,
-            round: 0,
-            recheck_round: 0,
-            missed_heartbeats: heartbeats_per_timeout.saturating_add(1),
-        }
+        let missed_heartbeats = heartbeats_per_timeout.saturating_add(1);
+        Progress { next_index, match_index: 0, round: 0, recheck_round: 0, missed_heartbeats }
     }
 }
 
@@ -89,12 +81,8 @@ impl Leader {
 
     /// The nodes whose progress satisfies `predicate`.
     pub(super) fn nodes_where(&self, predicate: impl Fn(&Progress) -> bool) -> NodeSet {
-        (1..)
-            .map(ProcessId::Node)
-            .zip(&self.progress)
-            .filter(|(_, progress)| predicate(progress))
-            .map(|(node, _)| node)
-            .collect()
+        let nodes = (1..).map(ProcessId::Node).zip(&self.progress);
+        nodes.filter(|(_, progress)| predicate(progress)).map(|(node, _)| node).collect()
     }
 }
 

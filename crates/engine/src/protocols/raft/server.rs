@@ -6,7 +6,7 @@ use super::invariants::Invariants;
 use super::log::Log;
 use super::membership::Membership;
 use super::message::Message;
-use super::role::Role;
+use super::role::{Role, progress_index};
 use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::settings::Settings;
@@ -43,8 +43,7 @@ pub struct Raft {
     pub log: Log,
     pub commit_index: u64,
     pub role: Role,
-    /// With etcd's rules, the election timeout to reuse until the role or term changes. 0 means pick a new one at each
-    /// reset.
+    /// With etcd's rules, the election timeout to reuse until the role or term changes. If 0, each reset picks anew.
     pub(super) randomized_timeout: Micros,
     /// The last log index that is durable on this server's disk.
     pub(super) durable_index: u64,
@@ -76,8 +75,7 @@ impl Raft {
         self.unsaved_writes.is_empty()
     }
 
-    /// Whether this server is a leader that has committed an entry in its term, so that its commit index is current
-    ///
+    /// Whether this is a leader that has committed an entry in its term, so its commit index is current.
     pub fn has_committed_in_term(&self) -> bool {
         matches!(&self.role, Role::Leader(leader) if self.commit_index >= leader.term_start_index)
     }
@@ -115,10 +113,8 @@ impl Protocol for Raft {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
-        if self.is_leader()
-            && message.term() > self.current_term
-            && fx.settings.switches.contains(Switch::IgnoreHigherTerm)
-        {
+        let is_superseded = self.is_leader() && message.term() > self.current_term;
+        if is_superseded && fx.settings.switches.contains(Switch::IgnoreHigherTerm) {
             return fx.ignore(reason::ALREADY_LEADER);
         }
         if self.is_installing_snapshot() && fx.settings.switches.contains(Switch::IgnoreMessagesDuringInstall) {
@@ -222,9 +218,8 @@ impl Raft {
     /// Advances the durable index. A leader's own copy counts toward a quorum only from this point (R-6b).
     fn on_own_log_saved(&mut self, up_to: u64, fx: &mut Fx<'_>) {
         self.durable_index = self.durable_index.max(up_to);
-        let (me, durable_index) = (self.me, self.durable_index);
         if let Role::Leader(leader) = &mut self.role {
-            leader.progress[super::role::progress_index(me)].match_index = durable_index;
+            leader.progress[progress_index(self.me)].match_index = self.durable_index;
             self.advance_commit(fx);
             self.respond_to_writes(fx);
         }

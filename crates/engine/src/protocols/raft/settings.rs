@@ -23,8 +23,7 @@ pub struct Settings {
     pub pre_vote: bool,
     /// Enables CheckQuorum and leader stickiness.
     pub check_quorum: bool,
-    /// Restart the election timer on every transition to follower, as etcd does. Otherwise the paper's rule applies
-    ///
+    /// Restart the election timer on every transition to follower, as etcd does, instead of only as R-4 allows.
     pub reset_on_step_down: bool,
     /// A candidate that a quorum has rejected becomes a follower in the same term, as in etcd.
     pub concede_lost_elections: bool,
@@ -79,9 +78,8 @@ impl Settings {
     }
 }
 
-/// Warns about settings that prevent a stable leader: the same fixed timeout on all nodes, or a timeout no longer than
-/// the heartbeat interval. etcd and raft-rs always randomize the timeout and reject the latter (raft-rs, config.rs,
-/// validate).
+/// Warns about settings that prevent a stable leader: the same fixed timeout on all nodes, or one no longer than the
+/// heartbeat interval. etcd and raft-rs always randomize it and reject the latter (raft-rs, config.rs, validate).
 fn timeout_warning(nodes: &[Settings]) -> Option<&'static str> {
     let fixed_timeout = |settings: &Settings| {
         let (low, high) = settings.timeout_override.unwrap_or(settings.election_timeout);

@@ -2,12 +2,11 @@
 //! checker, but are no longer replicated individually or shown.
 
 use super::append_entries::acknowledge;
-use super::disk::Record;
 use super::message::{AppendEntries, AppendEntriesReply, Message};
-use super::role::Role;
+use super::role::{Role, progress_index};
 use super::rule_switches::Switch;
 use super::rules::{self, reason};
-use super::server::{Fx, Raft, UnsavedWrite};
+use super::server::{Fx, Raft};
 use super::timer::Timer;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Rule;
@@ -36,9 +35,7 @@ impl Raft {
 
     fn compact_log(&mut self, index: u64, fx: &mut Fx<'_>) {
         self.log.compact(index);
-        let keep_up_to = self.log.last_index();
-        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: keep_up_to });
-        fx.persist(Record::Log { keep_up_to, entries: Vec::new(), snapshot_index: self.log.snapshot_index });
+        self.persist_log(self.log.last_index(), Vec::new(), fx);
         fx.note("log_cut", [index, self.log.term_at(index).unwrap_or(0), 0]);
     }
 
@@ -46,7 +43,7 @@ impl Raft {
     pub(super) fn send_snapshot(&mut self, to: ProcessId, fx: &mut Fx<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
         let index = self.log.snapshot_index();
-        leader.progress[super::role::progress_index(to)].next_index = index + 1;
+        leader.progress[progress_index(to)].next_index = index + 1;
         let snapshot = AppendEntries {
             term: self.current_term,
             prev_index: index,
@@ -70,8 +67,7 @@ impl Raft {
         Some(pending.snapshot.prev_index)
     }
 
-    /// while installing a snapshot, a server accepts no entries but still replies to the leader with its
-    /// progress.
+    /// while installing a snapshot, a server accepts no entries but still reports its progress to the leader.
     pub(super) fn reply_while_installing(&self, from: ProcessId, round: u64, fx: &mut Fx<'_>) {
         fx.because(rules::INSTALL_SNAPSHOT);
         fx.ignore(reason::INSTALLING_SNAPSHOT);
@@ -100,9 +96,7 @@ impl Raft {
 
     /// Replaces the log up to the snapshot's last entry and acknowledges the snapshot.
     pub(super) fn finish_snapshot_install(&mut self, fx: &mut Fx<'_>) {
-        let Some(PendingSnapshot { from, snapshot }) = self.pending_snapshot.take() else {
-            return;
-        };
+        let Some(PendingSnapshot { from, snapshot }) = self.pending_snapshot.take() else { return };
         fx.because(rules::INSTALL_SNAPSHOT);
         if snapshot.term != self.current_term {
             return fx.ignore(reason::STALE_TERM);

@@ -20,16 +20,6 @@ pub enum Timer {
     ReadIndex,
 }
 
-const ALL: [Timer; 7] = [
-    Timer::Election,
-    Timer::Heartbeat,
-    Timer::LeaderContact,
-    Timer::QuorumCheck,
-    Timer::Transfer,
-    Timer::Snapshot,
-    Timer::ReadIndex,
-];
-
 impl protocol::Timer for Timer {
     const NAMES: &'static [&'static str] =
         &["election", "heartbeat", "heard", "quorum_check", "transfer", "snapshot", "read_index"];
@@ -40,6 +30,7 @@ impl protocol::Timer for Timer {
     }
 
     fn from_number(number: u8) -> Timer {
-        ALL[usize::from(number).min(ALL.len() - 1)]
+        use Timer::*;
+        [Election, Heartbeat, LeaderContact, QuorumCheck, Transfer, Snapshot, ReadIndex][usize::from(number).min(6)]
     }
 }

@@ -5,6 +5,7 @@ use super::role::Role;
 use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
+use super::timer::Timer;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
 
@@ -40,8 +41,7 @@ impl Raft {
 
     /// the reason to deny a vote, if any. The vote goes to the term's first candidate whose log is up to date.
     fn vote_rejection(&self, candidate: ProcessId, request: &RequestVote, fx: &mut Fx<'_>) -> Option<Reason> {
-        let is_vote_available = self.voted_for.is_none_or(|voted_for| voted_for == candidate);
-        if !is_vote_available {
+        if self.voted_for.is_some_and(|voted_for| voted_for != candidate) {
             return Some(reason::ALREADY_VOTED);
         }
         if self.is_vote_closed(fx) {
@@ -87,11 +87,6 @@ impl Raft {
         fx.settings.etcd_rules && self.voted_for.is_none() && self.leader().is_some()
     }
 
-    /// Whether the candidate's log is at least as up to date as this server's.
-    pub(super) fn is_candidate_up_to_date(&self, request: &RequestVote) -> bool {
-        self.log.is_no_newer_than(request.last_term, request.last_index)
-    }
-
     /// R-22 (leader stickiness): whether CheckQuorum is on and this server is the leader or has recently heard from it.
     pub(super) fn has_live_leader(&self, fx: &Fx<'_>) -> bool {
         if !fx.settings.check_quorum {
@@ -99,7 +94,7 @@ impl Raft {
         }
         match self.role {
             Role::Leader(_) => true,
-            Role::Follower { leader: Some(_) } => fx.is_running(super::timer::Timer::LeaderContact),
+            Role::Follower { leader: Some(_) } => fx.is_running(Timer::LeaderContact),
             _ => false,
         }
     }

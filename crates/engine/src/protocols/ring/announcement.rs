@@ -48,8 +48,7 @@ impl Ring {
 
     fn forward_including_skipped(&mut self, message: RingMessage, fx: &mut Fx<'_>) {
         if !fx.settings.switches.contains(Switch::NeverRetrySkipped) {
-            let skipped_nodes = self.successors().take_while(|&node| self.is_skipped(node));
-            for skipped in skipped_nodes.collect::<Vec<ProcessId>>() {
+            for skipped in self.successors().take_while(|&node| self.is_skipped(node)) {
                 fx.send(skipped, message);
             }
         }

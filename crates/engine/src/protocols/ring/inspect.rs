@@ -8,9 +8,7 @@ use crate::sim::protocol::Timer;
 impl Inspect for Ring {
     fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
         let (subtitle, timer) = match self.state {
-            State::Follower { leader: Some(leader) } => {
-                (("follows", DisplayValue::Process(leader)), RingTimer::LeaderTimeout)
-            }
+            State::Follower { leader: Some(id) } => (("follows", DisplayValue::Process(id)), RingTimer::LeaderTimeout),
             State::Follower { leader: None } => (("follows_nobody", DisplayValue::Empty), RingTimer::LeaderTimeout),
             State::Participant => (("takes_part", DisplayValue::Empty), RingTimer::Election),
             State::Leader => (("leads", DisplayValue::Empty), RingTimer::Heartbeat),
@@ -20,9 +18,7 @@ impl Inspect for Ring {
         let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
         inspection.add_row("leader", optional_node(self.leader()));
         inspection.add_row("neighbour", optional_node(self.successor()));
-        inspection.add_row(
-            "skipped",
-            DisplayValue::Processes(self.successors().filter(|&node| self.is_skipped(node)).collect()),
-        );
+        let skipped = self.successors().filter(|&node| self.is_skipped(node));
+        inspection.add_row("skipped", DisplayValue::Processes(skipped.collect()));
     }
 }

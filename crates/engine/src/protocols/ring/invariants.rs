@@ -44,8 +44,7 @@ impl InvariantChecker<Ring> for Invariants {
             self.mark_changed(view.now);
         }
         let slot = view.topology.slot(process);
-        let has_won = self.observe(view, slot);
-        if has_won {
+        if self.observe(view, slot) {
             self.check_winner(view, slot, verdicts);
         }
         self.check_cluster(view, verdicts);
@@ -109,24 +108,14 @@ impl Invariants {
         let had_joined =
             |snapshot: &NodeSnapshot| snapshot.up && snapshot.up_since + convergence_time(view) < started_at;
         if let Some(higher) = (winner + 1..self.snapshots.len()).find(|&slot| had_joined(&self.snapshots[slot])) {
-            report_violation(
-                HIGHEST_WINS,
-                view,
-                verdicts,
-                [winner, higher].map(|slot| Some(view.topology.process_at(slot))),
-            );
+            report_violation(HIGHEST_WINS, view, verdicts, [winner, higher].map(|slot| view.topology.process_at(slot)));
         }
     }
 
     fn check_cluster(&mut self, view: &WorldView<'_, Ring>, verdicts: &mut Verdicts) {
         let mut leaders = (0..self.snapshots.len()).filter(|&slot| self.snapshots[slot].is_leader);
         if let (Some(first), Some(second)) = (leaders.next(), leaders.next()) {
-            report_violation(
-                ONE_LEADER,
-                view,
-                verdicts,
-                [first, second].map(|slot| Some(view.topology.process_at(slot))),
-            );
+            report_violation(ONE_LEADER, view, verdicts, [first, second].map(|slot| view.topology.process_at(slot)));
         }
         if view.now <= self.changed_at + convergence_time(view) {
             return;
@@ -135,7 +124,7 @@ impl Invariants {
             verdicts.record_check(ONE_LEADER);
         }
         if let Some(pair) = find_disagreement(view) {
-            report_violation(ONE_LEADER, view, verdicts, pair.map(Some));
+            report_violation(ONE_LEADER, view, verdicts, pair);
         }
         self.converged = true;
     }
@@ -154,17 +143,12 @@ fn find_disagreement(view: &WorldView<'_, Ring>) -> Option<[ProcessId; 2]> {
     }
 }
 
-fn report_violation(
-    invariant: usize,
-    view: &WorldView<'_, Ring>,
-    verdicts: &mut Verdicts,
-    nodes: [Option<ProcessId>; 2],
-) {
+fn report_violation(invariant: usize, view: &WorldView<'_, Ring>, verdicts: &mut Verdicts, nodes: [ProcessId; 2]) {
     // Inconsistent timeouts also break the algorithm's assumptions.
     if view.settings.iter().any(|settings| !settings.has_consistent_timeouts(view.topology.nodes)) {
         verdicts.suspend(invariant, "timeouts_do_not_fit");
     }
-    verdicts.record_violation(invariant, nodes, [0; 3]);
+    verdicts.record_violation(invariant, nodes.map(Some), [0; 3]);
 }
 
 /// The longest convergence time that any node's settings allow.

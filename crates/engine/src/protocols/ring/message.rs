@@ -2,7 +2,8 @@
 
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+use crate::sim::network::message::Purpose::{Candidacy, Election, Heartbeat};
+use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 
 /// A ring message. `hops` counts the sends so far, starting at 1 for the originator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -19,14 +20,10 @@ pub enum RingMessage {
 
 impl Message for RingMessage {
     const KINDS: &'static [MessageKind] = &[
-        MessageKind {
-            id: "election",
-            fields: &["candidate", "hops"],
-            purposes: &[Purpose::Election, Purpose::Candidacy],
-        },
-        MessageKind { id: "elected", fields: &["leader", "hops"], purposes: &[Purpose::Election] },
-        MessageKind { id: "alive", fields: &["leader", "hops"], purposes: &[Purpose::Heartbeat] },
-        MessageKind { id: "ack", fields: &[], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "election", fields: &["candidate", "hops"], purposes: &[Election, Candidacy] },
+        MessageKind { id: "elected", fields: &["leader", "hops"], purposes: &[Election] },
+        MessageKind { id: "alive", fields: &["leader", "hops"], purposes: &[Heartbeat] },
+        MessageKind { id: "ack", fields: &[], purposes: &[Heartbeat] },
     ];
 
     fn kind(&self) -> u8 {
@@ -63,14 +60,10 @@ impl Message for RingMessage {
 
 impl RingMessage {
     /// A copy of the message with the hop count incremented.
-    pub(super) fn next_hop(self) -> RingMessage {
-        match self {
-            RingMessage::Election { candidate, hops } => {
-                RingMessage::Election { candidate, hops: hops.saturating_add(1) }
-            }
-            RingMessage::Elected { leader, hops } => RingMessage::Elected { leader, hops: hops.saturating_add(1) },
-            RingMessage::Alive { leader, hops } => RingMessage::Alive { leader, hops: hops.saturating_add(1) },
-            RingMessage::Ack => self,
+    pub(super) fn next_hop(mut self) -> RingMessage {
+        if let Self::Election { hops, .. } | Self::Elected { hops, .. } | Self::Alive { hops, .. } = &mut self {
+            *hops = hops.saturating_add(1);
         }
+        self
     }
 }

@@ -21,11 +21,10 @@ pub(super) const fn rule(number: u8) -> Rule {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
     /// No election is in progress. The leader may still be unknown.
-    Follower {
-        leader: Option<ProcessId>,
-    },
+    Follower { leader: Option<ProcessId> },
     /// Has sent its own id or forwarded a higher one.
     Participant,
+    /// The node's own id has circled the ring.
     Leader,
 }
 

@@ -108,9 +108,7 @@ impl ProtocolSettings for RingSettings {
     }
 
     fn warning(nodes: &[RingSettings]) -> Option<&'static str> {
-        nodes
-            .iter()
-            .any(|settings| settings.leader_timeout.0 <= settings.heartbeat_interval)
-            .then_some("late_heartbeat")
+        let is_late = |settings: &RingSettings| settings.leader_timeout.0 <= settings.heartbeat_interval;
+        nodes.iter().any(is_late).then_some("late_heartbeat")
     }
 }

@@ -1,5 +1,4 @@
-//! Zab's broadcast phase: the leader assigns zxids, a quorum logs each transaction, and all servers deliver in order
-//! (Z-20 to Z-24).
+//! The broadcast phase: the leader assigns zxids, a quorum logs each write, and all deliver in order (Z-20 to Z-24).
 
 use super::disk::{Record, Txn};
 use super::message::{Message, Packet};
@@ -7,6 +6,7 @@ use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::zxid::Zxid;
 use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::protocol::Disk as _;
 use crate::sim::request::{RequestId, Response};
 use crate::sim::rule::Reason;
 
@@ -67,8 +67,7 @@ impl Zab {
         let ServerRole::Following(following) = &mut self.role else { return };
         if !following.got_new_leader {
             // Buffer the proposal until NEWLEADER arrives.
-            following.pending_txns.push(txn);
-            return;
+            return following.pending_txns.push(txn);
         }
         let (leader, connection) = (following.leader, following.connection);
         if txn.zxid == last {
@@ -107,10 +106,8 @@ impl Zab {
             }
             // The leader's own ack is not required: a quorum of followers is enough.
             let own_ack = (leading.logged >= txn.zxid).then_some(self.me);
-            let acked = leading
-                .learners
-                .iter()
-                .filter(|(_, learner)| learner.progress == Progress::Synced && learner.acked >= txn.zxid);
+            let synced = leading.learners.iter().filter(|(_, learner)| learner.progress == Progress::Synced);
+            let acked = synced.filter(|(_, learner)| learner.acked >= txn.zxid);
             let acked = acked.map(|(&server, _)| server).chain(own_ack).map(ProcessId::Node).collect();
             if !fx.settings.is_quorum(self.voter_sets(), acked) {
                 break;
@@ -124,7 +121,7 @@ impl Zab {
                         true => Packet::Commit { zxid },
                         false => Packet::Inform(*txn),
                     };
-                    fx.send(ProcessId::Node(server), Message::Zab { connection: learner.connection, packet });
+                    self.send(server, learner.connection, packet, fx);
                 }
             }
             committed += 1;
@@ -148,8 +145,7 @@ impl Zab {
         let ServerRole::Following(following) = &mut self.role else { return };
         following.committed = following.committed.max(zxid);
         if following.phase == ZabPhase::Broadcast {
-            let count = self.disk.count_up_to(zxid);
-            self.deliver(count, fx);
+            self.deliver(self.disk.count_up_to(zxid), fx);
         }
     }
 
@@ -170,7 +166,7 @@ impl Zab {
         if log_len >= retained.saturating_mul(2) && self.delivered == self.disk.history.len() {
             fx.note("snapshot_taken", [u64::from(log_len - retained), 0, 0]);
             let record = Record::Purge(retained);
-            crate::sim::protocol::Disk::apply(&mut self.disk, &record);
+            self.disk.apply(&record);
             fx.persist(record);
         }
         if matches!(self.role, ServerRole::Leading(_)) && !self.is_voter(self.me) {

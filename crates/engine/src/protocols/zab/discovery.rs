@@ -1,8 +1,7 @@
-//! Zab's discovery phase: the elected server establishes an epoch higher than any that a quorum has accepted (Z-11 to
-//! Z-15).
+//! The discovery phase: the elected server picks an epoch higher than any that a quorum has accepted (Z-11 to Z-15).
 
 use super::disk::Record;
-use super::message::Packet;
+use super::message::{Message, Packet};
 use super::process::{Fx, Zab, rule};
 use super::role::{Following, Leading, Learner, Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
@@ -104,7 +103,7 @@ impl Zab {
             return self.send(leader, connection, packet, fx);
         }
         let write_id = fx.persist(Record::AcceptedEpoch(epoch));
-        fx.send_after(write_id, ProcessId::Node(leader), super::message::Message::Zab { connection, packet });
+        fx.send_after(write_id, ProcessId::Node(leader), Message::Zab { connection, packet });
     }
 
     // Leader side.
@@ -184,10 +183,9 @@ impl Zab {
                 fx.because(rule(12));
                 let epoch = leading.epoch;
                 fx.note("epoch_proposed", [epoch.into(), 0, 0]);
-                let connections: Vec<(u8, u64)> =
-                    leading.learners.iter().map(|(&server, learner)| (server, learner.connection)).collect();
-                for (server, connection) in connections {
-                    self.send(server, connection, Packet::LeaderInfo { epoch }, fx);
+                for (&server, learner) in &leading.learners {
+                    let packet = Packet::LeaderInfo { epoch };
+                    fx.send(ProcessId::Node(server), Message::Zab { connection: learner.connection, packet });
                 }
                 self.count_epoch_acks(fx);
             }

@@ -27,8 +27,7 @@ pub struct Disk {
     pub history: Vec<Txn>,
     /// Number of oldest transactions that exist only in the snapshot. The log starts after them.
     pub snapshot_len: u32,
-    /// Lets a scenario file start a server in an epoch without transactions, so that its last zxid is `(empty_epoch,
-    /// 0)`.
+    /// Lets a scenario file start a server in an epoch without transactions, with `(empty_epoch, 0)` as its last zxid.
     pub empty_epoch: u32,
     /// The newest voter set known to be committed, or the default if the server has seen no reconfiguration.
     pub voters: Voters,

@@ -1,11 +1,10 @@
 //! Failure detection between a leader and its learners: pings, timeouts and broken connections (Z-23).
 
-use super::message::{Message, Packet};
+use super::message::Packet;
 use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
 
 impl Zab {
@@ -40,8 +39,7 @@ impl Zab {
         let ServerRole::Leading(leading) = &self.role else { return };
         for (&server, learner) in &leading.learners {
             if learner.progress >= Progress::Synchronizing {
-                let message = Message::Zab { connection: learner.connection, packet: Packet::Ping };
-                fx.send(ProcessId::Node(server), message);
+                self.send(server, learner.connection, Packet::Ping, fx);
             }
         }
     }

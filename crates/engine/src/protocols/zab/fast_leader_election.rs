@@ -5,7 +5,7 @@ use super::process::{Fx, Zab, rule};
 use super::role::{Leading, Looking, ServerRole};
 use super::rule_switches::Switch;
 use super::timer::Timer;
-use super::vote::{Ballot, Ballots, State, Vote, VoteField, check_leader, quorum_agrees};
+use super::vote::{Ballot, Ballots, State, Vote, check_leader, quorum_agrees};
 use super::zxid::Zxid;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
@@ -142,8 +142,7 @@ impl Zab {
         fx.set_timer(Timer::FinalizeWait, fx.settings.finalize_wait);
     }
 
-    /// Handles a LEADING or FOLLOWING peer's vote. A quorum of matching votes, in this round or another, ends the
-    /// election (Z-5).
+    /// Handles a LEADING or FOLLOWING peer's vote. A quorum of matching votes, from any round, ends the election (Z-5).
     fn on_final_vote(&mut self, from: u8, incoming: Ballot, fx: &mut Fx<'_>) {
         fx.because(rule(5));
         let (me, round, voter_sets) = (self.me, self.round, self.voter_sets());
@@ -190,8 +189,7 @@ impl Zab {
     pub(super) fn resend_vote(&mut self, fx: &mut Fx<'_>) {
         let ServerRole::Looking(looking) = &mut self.role else { return };
         looking.resend_interval = (2 * looking.resend_interval).min(fx.settings.max_notification_interval);
-        let interval = looking.resend_interval;
-        fx.set_timer(Timer::Resend, interval);
+        fx.set_timer(Timer::Resend, looking.resend_interval);
         self.notify_all(fx);
     }
 
@@ -214,12 +212,5 @@ impl Zab {
             self.send(to.number(), 0, Packet::Voters(self.voters), fx);
         }
         fx.send(to, Message::Notification(self.ballot(fx.settings)));
-    }
-}
-
-impl VoteField {
-    /// The field's position in the order epoch, zxid, server id.
-    pub fn index(self) -> usize {
-        self as usize
     }
 }

@@ -20,9 +20,7 @@ impl Disk {
     /// Fails if the field is unknown or its value is invalid.
     pub(super) fn seed(&mut self, field: &str, value: &DataValue) -> Result<(), ValidationError> {
         match field {
-            "zxid" | "log" if self.last_zxid() > Zxid::ZERO => {
-                return Err("one_history".into());
-            }
+            "zxid" | "log" if self.last_zxid() > Zxid::ZERO => return Err("one_history".into()),
             "accepted_epoch" => self.accepted_epoch = self.accepted_epoch.max(parse_u32(value)?),
             "current_epoch" => {
                 self.current_epoch = parse_u32(value)?;

@@ -1,11 +1,11 @@
 //! Inspector output for a Zab server.
 
-use super::disk::Disk;
+use super::disk::{Disk, Txn};
 use super::process::Zab;
 use super::role::{Looking, Progress, ServerRole, ZabPhase};
 use super::synchronization::SyncMode;
 use super::timer::Timer;
-use super::vote::{Ballot, Ballots, State, VoteField};
+use super::vote::{Ballot, Ballots, State, Vote, VoteField};
 use crate::sim::cluster::membership::Members;
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::{ProcessId, Topology};
@@ -21,11 +21,8 @@ impl Inspect for Zab {
         let epoch = self.disk.current_epoch;
         inspection.add_row("phase", DisplayValue::CatalogId(phase_id(self)));
         inspection.add_row("round", DisplayValue::Number(self.round.into()));
-        let has_no_vote = self.vote.leader == 0;
-        inspection.add_row(
-            "vote",
-            if has_no_vote { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(self.vote.leader)) },
-        );
+        let candidate = (self.vote.leader != 0).then_some(ProcessId::Node(self.vote.leader));
+        inspection.add_row("vote", candidate.map_or(DisplayValue::Empty, DisplayValue::Process));
         inspection.add_row("vote_epoch", DisplayValue::Number(self.vote.epoch.into()));
         inspection.add_row("vote_zxid", DisplayValue::Text(self.vote.zxid.to_string()));
         add_disk_rows(disk, inspection);
@@ -66,12 +63,8 @@ impl Inspect for Zab {
                 }
                 inspection.displayed_timer = Some(Timer::Silence.number());
                 inspection.add_row("leader", DisplayValue::Process(ProcessId::Node(following.leader)));
-                inspection.add_row(
-                    "sync",
-                    following
-                        .sync_mode
-                        .map_or(DisplayValue::Empty, |sync_mode| DisplayValue::CatalogId(sync_mode_id(sync_mode))),
-                );
+                let sync_mode = following.sync_mode.map(sync_mode_id);
+                inspection.add_row("sync", sync_mode.map_or(DisplayValue::Empty, DisplayValue::CatalogId));
                 add_cells(self, following.phase, inspection);
             }
             ServerRole::Leading(leading) => {
@@ -109,19 +102,14 @@ impl Inspect for Zab {
 
 fn quorum_tally(server: &Zab) -> QuorumCount {
     let voters = (1..=server.server_count).filter(|&other| server.is_voter(other));
-    let seats = voters.map(|other| (ProcessId::Node(other), voter_status(server, other))).collect();
-    let binding = !matches!(server.role, ServerRole::Looking(_));
-    QuorumCount { label_id: tally_id(server), voters: seats, needed: server.membership().quorum() as u8, binding }
-}
-
-fn tally_id(server: &Zab) -> &'static str {
-    match &server.role {
+    let voters = voters.map(|other| (ProcessId::Node(other), voter_status(server, other))).collect();
+    let label_id = match &server.role {
         ServerRole::Looking(_) | ServerRole::Following(_) => "same_votes",
-        ServerRole::Leading(leading) => match leading.phase {
-            ZabPhase::Discovery => "promised",
-            ZabPhase::Synchronization | ZabPhase::Broadcast => "synced",
-        },
-    }
+        ServerRole::Leading(leading) if leading.phase == ZabPhase::Discovery => "promised",
+        ServerRole::Leading(_) => "synced",
+    };
+    let binding = !matches!(server.role, ServerRole::Looking(_));
+    QuorumCount { label_id, voters, needed: server.membership().quorum() as u8, binding }
 }
 
 fn voter_status(server: &Zab, other: u8) -> VoterStatus {
@@ -148,8 +136,8 @@ fn add_disk_rows(disk: &Disk, inspection: &mut Inspection) {
     inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
     inspection.add_durable_row("accepted_epoch", DisplayValue::Number(disk.accepted_epoch.into()));
     inspection.add_durable_row("zxid", DisplayValue::Text(disk.last_zxid().to_string()));
-    inspection
-        .add_durable_row("log", DisplayValue::Numbers(disk.history.iter().map(|txn| txn.zxid.epoch.into()).collect()));
+    let epochs = disk.history.iter().map(|txn| txn.zxid.epoch.into()).collect();
+    inspection.add_durable_row("log", DisplayValue::Numbers(epochs));
     inspection.add_durable_row("in_snapshot", DisplayValue::Number(disk.snapshot_len.into()));
 }
 
@@ -199,14 +187,10 @@ fn vote_table(server: &Zab, looking: &Looking) -> Vec<ReceivedVote> {
             Some(ballot) => (ballot.vote, ballot.round),
             None => return None,
         };
+        let [epoch, zxid, server_id] = vote_parts(vote);
         Some(ReceivedVote {
             from: ProcessId::Node(other),
-            parts: [
-                ('e', vote.epoch.into()),
-                ('z', vote.zxid.counter.into()),
-                ('s', vote.leader.into()),
-                ('r', round.into()),
-            ],
+            parts: [epoch, zxid, server_id, ('r', round.into())],
             in_quorum: voter_status(server, other) == VoterStatus::Counted,
         })
     };
@@ -217,27 +201,26 @@ fn vote_table(server: &Zab, looking: &Looking) -> Vec<ReceivedVote> {
 fn add_cells(server: &Zab, phase: ZabPhase, inspection: &mut Inspection) {
     match phase {
         ZabPhase::Discovery | ZabPhase::Synchronization => inspection.log = vote_cells(server, None),
-        ZabPhase::Broadcast => add_history_cells(server, inspection),
+        ZabPhase::Broadcast => add_disk_cells(&server.disk, server.delivered, inspection),
     }
 }
 
 /// The vote as three cells (epoch, zxid, server id). The field that decided the last comparison is drawn solid.
 fn vote_cells(server: &Zab, decided_by: Option<VoteField>) -> Vec<LogCell> {
-    let (vote, term) = (server.vote, Term::new(server.vote.epoch.into()));
-    let decided = decided_by.map(VoteField::index);
-    let fields = [('e', u64::from(vote.epoch)), ('z', u64::from(vote.zxid.counter)), ('s', u64::from(vote.leader))];
+    let term = Term::new(server.vote.epoch.into());
+    let decided = decided_by.map(|field| field as usize);
     let cell = |(index, (prefix, number))| LogCell { number, prefix, term, settled: decided == Some(index) };
-    fields.into_iter().enumerate().map(cell).collect()
+    vote_parts(server.vote).into_iter().enumerate().map(cell).collect()
 }
 
-fn add_history_cells(server: &Zab, inspection: &mut Inspection) {
-    add_disk_cells(&server.disk, server.delivered, inspection);
+fn vote_parts(vote: Vote) -> [(char, u64); 3] {
+    [('e', vote.epoch.into()), ('z', vote.zxid.counter.into()), ('s', vote.leader.into())]
 }
 
 fn add_disk_cells(disk: &Disk, delivered: usize, inspection: &mut Inspection) {
     let start = disk.history.len().saturating_sub(MAX_LOG_CELLS);
     inspection.log_start = start as u64 + 1;
-    let cell = |(index, txn): (usize, &super::disk::Txn)| LogCell {
+    let cell = |(index, txn): (usize, &Txn)| LogCell {
         number: txn.zxid.counter.into(),
         prefix: ' ',
         term: Term::new(txn.zxid.epoch.into()),

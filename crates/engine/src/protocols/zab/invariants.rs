@@ -9,6 +9,8 @@ use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::request::{RequestId, Response};
 use std::collections::BTreeMap;
 
+type View<'a> = WorldView<'a, Zab>;
+
 const ONE_LEADER_PER_EPOCH: usize = 0;
 const MONOTONIC_EPOCHS: usize = 1;
 const SAME_HISTORY: usize = 2;
@@ -62,11 +64,9 @@ impl InvariantChecker<Zab> for Invariants {
         Invariant { id: "reads_are_fresh", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &WorldView<'_, Zab>, process: ProcessId, verdicts: &mut Verdicts) {
+    fn check(&mut self, view: &View<'_>, process: ProcessId, verdicts: &mut Verdicts) {
         let slot = view.topology.slot(process);
-        if self.snapshots.len() < view.processes.len() {
-            self.snapshots.resize(view.processes.len(), ServerSnapshot::default());
-        }
+        self.snapshots.resize(view.processes.len(), ServerSnapshot::default());
         self.check_epochs(view, slot, process, verdicts);
         if let Some(server) = &view.processes[slot] {
             if self.snapshots[slot].incarnation != view.incarnations[slot] {
@@ -75,32 +75,29 @@ impl InvariantChecker<Zab> for Invariants {
                     (view.incarnations[slot], 0, 0, 0);
             }
             self.check_history(server, slot, process, verdicts);
-            self.check_delivered(view, server, slot, process, verdicts);
-            self.check_leader(view, server, slot, process, verdicts);
+            self.check_delivered(view, server, slot, verdicts);
+            self.check_leader(view, server, slot, verdicts);
         }
     }
 
     fn on_leader_missing_write(
         &mut self,
-        view: &WorldView<'_, Zab>,
+        view: &View<'_>,
         leader: ProcessId,
         id: RequestId,
         index: u64,
         verdicts: &mut Verdicts,
     ) {
         let epoch = view.process(leader).map_or(0, |server| server.disk.current_epoch);
-        verdicts.record_violation_if_voided(
-            NO_COMMITTED_LOSS,
-            [Some(leader), None],
-            [index >> 32, index & u64::from(u32::MAX), epoch.into()],
-        );
+        let numbers = [index >> 32, index & u64::from(u32::MAX), epoch.into()];
+        verdicts.record_violation_if_voided(NO_COMMITTED_LOSS, [Some(leader), None], numbers);
         let origin = view.kernel.clients.request(id).map(|origin| origin.process);
         verdicts.record_violation_if_voided(ACKED_WRITES_DURABLE, [origin, None], [id.into(), index, 0]);
     }
 
     fn on_client_response(
         &mut self,
-        view: &WorldView<'_, Zab>,
+        view: &View<'_>,
         process: ProcessId,
         id: RequestId,
         response: Response,
@@ -121,9 +118,8 @@ impl InvariantChecker<Zab> for Invariants {
 }
 
 impl Invariants {
-    /// Checks that neither epoch decreases, even across crashes, and that the current epoch never exceeds the accepted
-    /// epoch.
-    fn check_epochs(&mut self, view: &WorldView<'_, Zab>, slot: usize, process: ProcessId, verdicts: &mut Verdicts) {
+    /// Checks that no epoch decreases, even across crashes, and that the current one never exceeds the accepted one.
+    fn check_epochs(&mut self, view: &View<'_>, slot: usize, process: ProcessId, verdicts: &mut Verdicts) {
         let (disk, snapshot) = (&view.disks[slot], &mut self.snapshots[slot]);
         if (disk.accepted_epoch, disk.current_epoch) == (snapshot.accepted_epoch, snapshot.current_epoch) {
             return;
@@ -166,20 +162,9 @@ impl Invariants {
         (snapshot.history_len, snapshot.last_zxid) = (history.len(), server.disk.last_zxid());
     }
 
-    /// Checks that all servers deliver the same sequence, and that a transaction is on a quorum when it is first
-    /// delivered.
-    fn check_delivered(
-        &mut self,
-        view: &WorldView<'_, Zab>,
-        server: &Zab,
-        slot: usize,
-        process: ProcessId,
-        verdicts: &mut Verdicts,
-    ) {
-        let snapshot = &mut self.snapshots[slot];
-        if server.delivered < snapshot.delivered {
-            snapshot.delivered = server.delivered;
-        }
+    /// Checks that all servers deliver the same sequence, and that a quorum has each transaction at its first delivery.
+    fn check_delivered(&mut self, view: &View<'_>, server: &Zab, slot: usize, verdicts: &mut Verdicts) {
+        let (process, snapshot) = (view.topology.process_at(slot), &mut self.snapshots[slot]);
         for index in snapshot.delivered..server.delivered {
             let txn = server.disk.history[index];
             let numbers = [txn.zxid.epoch.into(), txn.zxid.counter.into(), index as u64 + 1];
@@ -211,28 +196,19 @@ impl Invariants {
     }
 
     /// Checks that each epoch has one established leader, whose history includes everything delivered earlier.
-    fn check_leader(
-        &mut self,
-        view: &WorldView<'_, Zab>,
-        server: &Zab,
-        slot: usize,
-        process: ProcessId,
-        verdicts: &mut Verdicts,
-    ) {
+    fn check_leader(&mut self, view: &View<'_>, server: &Zab, slot: usize, verdicts: &mut Verdicts) {
         let ServerRole::Leading(leading) = &server.role else { return };
         if leading.phase != ZabPhase::Broadcast || self.snapshots[slot].established_epoch == leading.epoch {
             return;
         }
         self.snapshots[slot].established_epoch = leading.epoch;
         verdicts.record_check(ONE_LEADER_PER_EPOCH);
+        let process = view.topology.process_at(slot);
         let leader = (process, view.incarnations[slot]);
         let first = *self.leaders.entry(leading.epoch).or_insert(leader);
         if first != leader {
-            verdicts.record_violation(
-                ONE_LEADER_PER_EPOCH,
-                [Some(first.0), Some(process)],
-                [leading.epoch.into(), 0, 0],
-            );
+            let numbers = [leading.epoch.into(), 0, 0];
+            verdicts.record_violation(ONE_LEADER_PER_EPOCH, [Some(first.0), Some(process)], numbers);
         }
         verdicts.record_check(NO_COMMITTED_LOSS);
         let history = &server.disk.history;

@@ -62,12 +62,8 @@ impl Zab {
 
     pub(super) fn membership(&self) -> Members {
         let [current, next] = self.voter_sets();
-        let before = if current == next { NodeSet::default() } else { current };
-        Members {
-            voters: next,
-            outgoing_voters: before,
-            learners: NodeSet::up_to(self.server_count) - (current | next),
-        }
+        let outgoing_voters = if current == next { NodeSet::default() } else { current };
+        Members { voters: next, outgoing_voters, learners: NodeSet::up_to(self.server_count) - (current | next) }
     }
 
     /// Recomputes `next_voters` from the history, which may have been truncated or replaced.

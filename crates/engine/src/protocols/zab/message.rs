@@ -18,53 +18,35 @@ pub enum Message {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Packet {
     /// FOLLOWERINFO: opens the connection and reports the follower's accepted epoch.
-    FollowerInfo {
-        accepted_epoch: u32,
-    },
+    FollowerInfo { accepted_epoch: u32 },
     /// Connection refused: the peer isn't leading, or hasn't opened its port yet.
     Refused,
     /// LEADERINFO: proposes the new epoch.
-    LeaderInfo {
-        epoch: u32,
-    },
+    LeaderInfo { epoch: u32 },
     /// ACKEPOCH. `current_epoch` is `None` if the follower had already accepted the epoch; such an ack doesn't count.
-    AckEpoch {
-        current_epoch: Option<u32>,
-        zxid: Zxid,
-    },
+    AckEpoch { current_epoch: Option<u32>, zxid: Zxid },
     /// DIFF: the missing transactions up to `to` will follow.
-    Diff {
-        to: Zxid,
-    },
+    Diff { to: Zxid },
     /// TRUNC: the follower must discard its transactions after `to`.
-    Trunc {
-        to: Zxid,
-    },
+    Trunc { to: Zxid },
     /// SNAP: replaces the follower's whole history.
-    Snap {
-        history: Vec<Txn>,
-    },
+    Snap { history: Vec<Txn> },
+    /// PROPOSAL: asks a follower to log a transaction.
     Proposal(Txn),
-    Commit {
-        zxid: Zxid,
-    },
+    /// COMMIT: all transactions up to `zxid` are committed.
+    Commit { zxid: Zxid },
     /// NEWLEADER: marks the end of synchronization.
-    NewLeader {
-        epoch: u32,
-    },
+    NewLeader { epoch: u32 },
     /// ACK: all transactions up to `zxid` are durable. A zxid with counter 0 acknowledges NEWLEADER.
-    Ack {
-        zxid: Zxid,
-    },
+    Ack { zxid: Zxid },
     /// UPTODATE: the follower may start serving clients.
     UpToDate,
+    /// PING: the leader's heartbeat.
     Ping,
+    /// A learner's reply to PING.
     Pong,
     /// A client write that a follower forwards to the leader.
-    Request {
-        id: u32,
-        value: u64,
-    },
+    Request { id: u32, value: u64 },
     /// The sender closed the connection.
     Closed,
     /// INFORM: sends a committed transaction to an observer.
@@ -74,6 +56,7 @@ pub enum Packet {
 }
 
 const VOTE_FIELDS: &[&str] = &["leader", "epoch", "zxid_epoch", "zxid_counter", "round"];
+const TXN_FIELDS: &[&str] = &["zxid_epoch", "zxid_counter", "value"];
 const ZXID_FIELDS: &[&str] = &["zxid_epoch", "zxid_counter"];
 
 impl message::Message for Message {
@@ -92,11 +75,7 @@ impl message::Message for Message {
         MessageKind { id: "diff", fields: ZXID_FIELDS, purposes: &[Purpose::Replication] },
         MessageKind { id: "trunc", fields: ZXID_FIELDS, purposes: &[] },
         MessageKind { id: "snap", fields: &["zxid_epoch", "zxid_counter", "count"], purposes: &[Purpose::Replication] },
-        MessageKind {
-            id: "proposal",
-            fields: &["zxid_epoch", "zxid_counter", "value"],
-            purposes: &[Purpose::Replication],
-        },
+        MessageKind { id: "proposal", fields: TXN_FIELDS, purposes: &[Purpose::Replication] },
         MessageKind { id: "commit", fields: ZXID_FIELDS, purposes: &[] },
         MessageKind { id: "new_leader", fields: &["epoch"], purposes: &[] },
         MessageKind { id: "ack", fields: ZXID_FIELDS, purposes: &[] },
@@ -105,7 +84,7 @@ impl message::Message for Message {
         MessageKind { id: "pong", fields: &[], purposes: &[Purpose::Routine] },
         MessageKind { id: "request", fields: &["request", "value"], purposes: &[] },
         MessageKind { id: "closed", fields: &[], purposes: &[Purpose::Rejection] },
-        MessageKind { id: "inform", fields: &["zxid_epoch", "zxid_counter", "value"], purposes: &[] },
+        MessageKind { id: "inform", fields: TXN_FIELDS, purposes: &[] },
         MessageKind { id: "voters", fields: &["count"], purposes: &[] },
     ];
 
@@ -138,30 +117,22 @@ impl message::Message for Message {
     }
 
     fn field_values(&self) -> FieldValues {
-        let zxid = |zxid: &Zxid| [zxid.epoch.into(), zxid.counter.into(), ABSENT, ABSENT, ABSENT];
+        let zxid_and = |zxid: Zxid, extra: u64| [zxid.epoch.into(), zxid.counter.into(), extra, ABSENT, ABSENT];
         let single_field = |number: u64| [number, ABSENT, ABSENT, ABSENT, ABSENT];
         match self {
             Message::Notification(Ballot { vote, round, .. }) => {
-                let [epoch, counter, ..] = zxid(&vote.zxid);
-                [vote.leader.into(), vote.epoch.into(), epoch, counter, u64::from(*round)]
+                [vote.leader.into(), vote.epoch, vote.zxid.epoch, vote.zxid.counter, *round].map(u64::from)
             }
             Message::Zab { packet, .. } => match packet {
                 Packet::FollowerInfo { accepted_epoch } => single_field((*accepted_epoch).into()),
                 Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => single_field((*epoch).into()),
-                Packet::AckEpoch { current_epoch, zxid: last } => {
-                    let [epoch, counter, ..] = zxid(last);
-                    [epoch, counter, current_epoch.map_or(ABSENT, u64::from), ABSENT, ABSENT]
-                }
-                Packet::Diff { to } | Packet::Trunc { to } => zxid(to),
-                Packet::Commit { zxid: at } | Packet::Ack { zxid: at } => zxid(at),
+                Packet::AckEpoch { current_epoch, zxid } => zxid_and(*zxid, current_epoch.map_or(ABSENT, u64::from)),
+                Packet::Diff { to } | Packet::Trunc { to } => zxid_and(*to, ABSENT),
+                Packet::Commit { zxid } | Packet::Ack { zxid } => zxid_and(*zxid, ABSENT),
                 Packet::Snap { history } => {
-                    let [epoch, counter, ..] = zxid(&history.last().map_or(Zxid::ZERO, |txn| txn.zxid));
-                    [epoch, counter, history.len() as u64, ABSENT, ABSENT]
+                    zxid_and(history.last().map_or(Zxid::ZERO, |txn| txn.zxid), history.len() as u64)
                 }
-                Packet::Proposal(txn) | Packet::Inform(txn) => {
-                    let [epoch, counter, ..] = zxid(&txn.zxid);
-                    [epoch, counter, txn.client_value(), ABSENT, ABSENT]
-                }
+                Packet::Proposal(txn) | Packet::Inform(txn) => zxid_and(txn.zxid, txn.client_value()),
                 Packet::Voters(voters) => single_field(voters.servers.len() as u64),
                 Packet::Request { id, value } => [u64::from(*id), *value, ABSENT, ABSENT, ABSENT],
                 Packet::Refused | Packet::UpToDate | Packet::Ping | Packet::Pong | Packet::Closed => [ABSENT; 5],
@@ -199,19 +170,13 @@ impl Packet {
             Packet::FollowerInfo { .. } => Shape::Request,
             Packet::Refused | Packet::Closed => Shape::Reject,
             Packet::AckEpoch { .. } => Shape::Grant,
-            Packet::Diff { .. }
-            | Packet::Trunc { .. }
-            | Packet::Snap { .. }
-            | Packet::Proposal(_)
-            | Packet::Inform(_) => Shape::Entries,
+            Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. } => Shape::Entries,
+            Packet::Proposal(_) | Packet::Inform(_) => Shape::Entries,
             Packet::Ping => Shape::Heartbeat,
             Packet::Ack { .. } | Packet::Pong => Shape::Reply,
             Packet::Request { .. } => Shape::Write,
-            Packet::LeaderInfo { .. }
-            | Packet::Commit { .. }
-            | Packet::NewLeader { .. }
-            | Packet::UpToDate
-            | Packet::Voters(_) => Shape::Command,
+            Packet::LeaderInfo { .. } | Packet::NewLeader { .. } | Packet::UpToDate => Shape::Command,
+            Packet::Commit { .. } | Packet::Voters(_) => Shape::Command,
         }
     }
 }

@@ -6,7 +6,7 @@ use super::membership::Voters;
 use super::message::{Message, Packet};
 use super::role::{Looking, ServerRole, ZabPhase};
 use super::settings::ZabSettings;
-use super::timer::Timer;
+use super::timer::{ALL_TIMERS, Timer};
 use super::vote::{Ballot, State, Vote};
 use super::zxid::Zxid;
 use crate::sim::checks::client_history::WriteDigest;
@@ -89,8 +89,7 @@ impl Zab {
 
     /// The ballot that this server currently sends in notifications.
     pub(super) fn ballot(&self, settings: &ZabSettings) -> Ballot {
-        let old_format = settings.old_format;
-        Ballot { vote: self.vote, round: self.round, state: self.state(), old_format }
+        Ballot { vote: self.vote, round: self.round, state: self.state(), old_format: settings.old_format }
     }
 
     /// Appends a transaction to the history and starts writing it to disk.
@@ -108,7 +107,7 @@ impl Zab {
 
     /// Cancels all timers, closes all connections and tells waiting clients that the outcome is unknown.
     pub(super) fn shut_down_role(&mut self, fx: &mut Fx<'_>) {
-        for timer in Timer::all() {
+        for timer in ALL_TIMERS {
             fx.cancel_timer(timer);
         }
         match &self.role {

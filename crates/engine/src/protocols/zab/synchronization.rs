@@ -1,14 +1,14 @@
-//! Zab's synchronization phase: the leader copies its history to the followers and serves once a quorum has it (Z-16 to
-//! Z-19).
+//! The synchronization phase: the leader sends followers its history and serves once a quorum has it (Z-16 to Z-19).
 
 use super::disk::{Record, Txn};
 use super::message::{Message, Packet};
 use super::process::{Fx, Zab, rule};
-use super::role::{Progress, ServerRole, ZabPhase};
+use super::role::{Following, Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
 use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::protocol::Disk as _;
 
 /// How the leader brings a follower up to date.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -65,13 +65,8 @@ impl Zab {
 
     pub(super) fn synchronize_all(&mut self, fx: &mut Fx<'_>) {
         let ServerRole::Leading(leading) = &self.role else { return };
-        let acknowledged = |progress: Progress| progress >= Progress::AckedKnownEpoch;
-        let ready: Vec<u8> = leading
-            .learners
-            .iter()
-            .filter(|(_, learner)| acknowledged(learner.progress))
-            .map(|(&server, _)| server)
-            .collect();
+        let acked = leading.learners.iter().filter(|(_, learner)| learner.progress >= Progress::AckedKnownEpoch);
+        let ready: Vec<u8> = acked.map(|(&server, _)| server).collect();
         for server in ready {
             self.synchronize(server, fx);
         }
@@ -149,12 +144,8 @@ impl Zab {
         let epoch = leading.epoch;
         leading.phase = ZabPhase::Broadcast;
         leading.logged = leading.logged.max(Zxid::new(epoch, 0));
-        let synced: Vec<(u8, u64)> = leading
-            .learners
-            .iter()
-            .filter(|(_, learner)| learner.progress == Progress::Synced)
-            .map(|(&server, learner)| (server, learner.connection))
-            .collect();
+        let synced = leading.learners.iter().filter(|(_, learner)| learner.progress == Progress::Synced);
+        let synced: Vec<(u8, u64)> = synced.map(|(&server, learner)| (server, learner.connection)).collect();
         // Servers that join late must see the same epoch in all final votes (Z-9).
         self.vote.epoch = epoch;
         fx.cancel_timer(Timer::InitLimit);
@@ -163,8 +154,7 @@ impl Zab {
         for (server, connection) in synced {
             self.send(server, connection, Packet::UpToDate, fx);
         }
-        let history_len = self.disk.history.len();
-        self.deliver(history_len, fx);
+        self.deliver(self.disk.history.len(), fx);
     }
 
     // Follower side.
@@ -198,7 +188,7 @@ impl Zab {
     fn truncate(&mut self, to: Zxid, fx: &mut Fx<'_>) {
         let retained = self.disk.count_up_to(to);
         fx.note("truncated", [(self.disk.history.len() - retained) as u64, to.epoch.into(), to.counter.into()]);
-        crate::sim::protocol::Disk::apply(&mut self.disk, &Record::Truncate(to));
+        self.disk.apply(&Record::Truncate(to));
         self.pending_writes.retain(|&(_, zxid)| zxid <= to);
         self.delivered = self.delivered.min(retained);
         self.refresh_next_voters();
@@ -219,18 +209,17 @@ impl Zab {
         following.snapshot = Some(history);
     }
 
-    /// Installs a snapshot. This waits for NEWLEADER, so a follower that loses the leader earlier keeps its old
-    /// history.
+    /// Installs a snapshot. This waits for NEWLEADER, so a follower that loses the leader earlier keeps its history.
     fn replace_history(&mut self, history: Vec<Txn>, fx: &mut Fx<'_>) {
         self.delivered = self.delivered.min(history.len());
         self.pending_writes.clear();
         let record = Record::Snapshot(history);
-        crate::sim::protocol::Disk::apply(&mut self.disk, &record);
+        self.disk.apply(&record);
         self.refresh_next_voters();
         fx.persist(record);
     }
 
-    fn begin_synchronization(&mut self) -> Option<&mut super::role::Following> {
+    fn begin_synchronization(&mut self) -> Option<&mut Following> {
         let ServerRole::Following(following) = &mut self.role else { return None };
         following.phase = ZabPhase::Synchronization;
         Some(following)
@@ -249,10 +238,7 @@ impl Zab {
         }
         let epoch_first = fx.settings.switches.contains(Switch::SaveEpochBeforeHistory);
         self.disk.current_epoch = epoch;
-        let mut last_write = None;
-        if epoch_first {
-            last_write = Some(fx.persist(Record::CurrentEpoch(epoch)));
-        }
+        let mut last_write = epoch_first.then(|| fx.persist(Record::CurrentEpoch(epoch)));
         for txn in pending_txns {
             if txn.zxid > self.disk.last_zxid() {
                 last_write = Some(self.append(txn, fx));
@@ -279,9 +265,8 @@ impl Zab {
         fx.because(rule(19));
         let ServerRole::Following(following) = &mut self.role else { return };
         following.phase = ZabPhase::Broadcast;
-        let committed = following.committed;
+        let count = self.disk.count_up_to(following.committed);
         self.vote.epoch = self.disk.current_epoch;
-        let count = self.disk.count_up_to(committed);
         self.deliver(count, fx);
     }
 }

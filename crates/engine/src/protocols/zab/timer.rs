@@ -20,21 +20,10 @@ pub enum Timer {
     OpenPort,
 }
 
-const ALL: [Timer; 7] = [
-    Timer::Resend,
-    Timer::FinalizeWait,
-    Timer::HalfTick,
-    Timer::Silence,
-    Timer::InitLimit,
-    Timer::Reconnect,
-    Timer::OpenPort,
-];
-
-impl Timer {
-    pub(super) fn all() -> [Timer; 7] {
-        ALL
-    }
-}
+pub(super) const ALL_TIMERS: [Timer; 7] = {
+    use Timer::*;
+    [Resend, FinalizeWait, HalfTick, Silence, InitLimit, Reconnect, OpenPort]
+};
 
 impl protocol::Timer for Timer {
     const NAMES: &'static [&'static str] = &["resend", "settle", "tick", "silence", "limit", "retry", "open"];
@@ -45,6 +34,6 @@ impl protocol::Timer for Timer {
     }
 
     fn from_number(number: u8) -> Timer {
-        ALL[usize::from(number).min(ALL.len() - 1)]
+        ALL_TIMERS[usize::from(number).min(ALL_TIMERS.len() - 1)]
     }
 }

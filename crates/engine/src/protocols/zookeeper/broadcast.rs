@@ -1,5 +1,4 @@
-//! Atomic broadcast in the ensemble: the leader assigns zxids, a majority logs each transaction, and all servers apply
-//! them in order.
+//! Atomic broadcast: the leader assigns zxids, a majority logs each transaction, and all servers apply them in order.
 
 use super::data_tree::{Operation, Origin, Txn};
 use super::disk::Record;
@@ -27,8 +26,7 @@ impl Server {
         }
         let epoch = leading.epoch;
         let txn = Txn { zxid: self.disk.last_zxid() + 1, operation, origin };
-        let followers: Vec<u8> = leading.followers.keys().copied().collect();
-        for follower in followers {
+        for &follower in leading.followers.keys() {
             self.send_to_peer(follower, PeerMessage::Propose { epoch, txn }, fx);
         }
         self.append(txn, fx);
@@ -81,8 +79,7 @@ impl Server {
         self.advance_commit(fx);
     }
 
-    /// Commits the transactions that a majority has logged. A new leader first waits until a majority has its whole
-    /// state.
+    /// Commits what a majority has logged. A new leader first waits until a majority has its whole state.
     pub(super) fn advance_commit(&mut self, fx: &mut Fx<'_>) {
         let ServerState::Leading(leading) = &mut self.state else { return };
         let on_majority = |zxid: u64, leading: &Leading| {
@@ -105,9 +102,8 @@ impl Server {
         let committed = self.disk.uncommitted.iter().take_while(|txn| on_majority(txn.zxid, leading)).count();
         if committed > 0 {
             let zxid = self.disk.uncommitted[committed - 1].zxid;
-            let (epoch, followers) = (leading.epoch, leading.followers.keys().copied().collect::<Vec<u8>>());
-            for follower in followers {
-                self.send_to_peer(follower, PeerMessage::Commit { epoch, zxid }, fx);
+            for &follower in leading.followers.keys() {
+                self.send_to_peer(follower, PeerMessage::Commit { epoch: leading.epoch, zxid }, fx);
             }
             self.commit(zxid, fx);
         }

@@ -4,7 +4,7 @@ use super::data_tree::{SessionId, Znode};
 use super::message::{ClientRequest, EpochZxid, Message, Reply};
 use super::process::Fx;
 use super::recipe::Step;
-use super::rule_switches::Switch;
+use super::rule_switches::{Switch, Switches};
 use super::server::rule;
 use super::settings::ENSEMBLE_SIZE;
 use super::timer::Timer;
@@ -33,7 +33,7 @@ pub struct Client {
     /// Creator of the lowest znode in the last list of children.
     pub(super) leader: Option<u8>,
     pub(super) watched_znode: Option<Znode>,
-    pub(super) switches: super::rule_switches::Switches,
+    pub(super) switches: Switches,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -121,10 +121,8 @@ impl Client {
     }
 
     pub(super) fn on_reply(&mut self, from: u8, connection: u64, last_seen: EpochZxid, reply: Reply, fx: &mut Fx<'_>) {
-        if from != self.server
-            || connection != self.connection
-            || self.connection_state == ConnectionState::Disconnected
-        {
+        let is_current = from == self.server && connection == self.connection;
+        if !is_current || self.connection_state == ConnectionState::Disconnected {
             return fx.ignore(Reason("connection_closed_before"));
         }
         // A refused client hasn't read any of that server's state.
@@ -249,10 +247,6 @@ impl Client {
             Step::Resigning if !fx.settings.requeue => self.finish_resigning(fx),
             _ => self.step = Step::Idle,
         }
-    }
-
-    pub(super) fn ping(&mut self, fx: &mut Fx<'_>) {
-        self.send(ClientRequest::Ping, fx);
     }
 
     pub(super) fn on_server_down(&mut self, server: u8, fx: &mut Fx<'_>) {

@@ -26,27 +26,16 @@ pub struct Znode {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Operation {
-    CreateSession {
-        client: u8,
-        timeout: Micros,
-    },
+    /// Opens a session with the negotiated timeout.
+    CreateSession { client: u8, timeout: Micros },
     /// Requested by the client, or by the leader when the session expires.
-    CloseSession {
-        session: SessionId,
-        expired: bool,
-    },
-    Create {
-        session: SessionId,
-        guid: u64,
-    },
-    Delete {
-        session: SessionId,
-        sequence: u32,
-    },
+    CloseSession { session: SessionId, expired: bool },
+    /// Creates an ephemeral sequential znode.
+    Create { session: SessionId, guid: u64 },
+    /// Deletes the znode with this sequence number.
+    Delete { session: SessionId, sequence: u32 },
     /// A no-op. A server that has applied it has also applied all earlier writes.
-    Sync {
-        session: SessionId,
-    },
+    Sync { session: SessionId },
 }
 
 /// The connection that gets the reply. All zeros for an operation that no client requested.
@@ -128,13 +117,9 @@ impl DataTree {
                 if !self.sessions.contains_key(&session) {
                     return Outcome::NoSession;
                 }
-                match self.znodes.remove(&sequence) {
-                    Some(znode) => {
-                        deleted.push(znode);
-                        Outcome::Deleted(sequence)
-                    }
-                    None => Outcome::NoNode(sequence),
-                }
+                let Some(znode) = self.znodes.remove(&sequence) else { return Outcome::NoNode(sequence) };
+                deleted.push(znode);
+                Outcome::Deleted(sequence)
             }
         }
     }

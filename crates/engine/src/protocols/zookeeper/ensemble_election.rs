@@ -20,18 +20,13 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ServerState {
     /// The server knows of no leader.
-    Looking {
-        leaderless_peers: BTreeSet<u8>,
-    },
-    Claiming {
-        epoch: u32,
-        granted: BTreeSet<u8>,
-    },
+    Looking { leaderless_peers: BTreeSet<u8> },
+    /// The server is collecting grants for a new epoch.
+    Claiming { epoch: u32, granted: BTreeSet<u8> },
+    /// A majority has granted the server's claim.
     Leading(Leading),
-    Following {
-        leader: u8,
-        epoch: u32,
-    },
+    /// The server has received the leader's snapshot.
+    Following { leader: u8, epoch: u32 },
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -98,8 +93,7 @@ impl Server {
         }
     }
 
-    /// Time allowed for a claim to `epoch`: the configured outage, doubled after each failed claim in case the disks or
-    /// the network are slow.
+    /// Time allowed for a claim to `epoch`: the outage, doubled per failed claim in case disks or links are slow.
     fn claim_timeout(&self, epoch: u32, fx: &Fx<'_>) -> Micros {
         let outage = fx.settings.outage;
         let failed_claims = epoch.saturating_sub(self.disk.current_epoch).saturating_sub(1).min(16);
@@ -200,13 +194,11 @@ impl Server {
             return;
         }
         self.disk.current_epoch = epoch;
-        let logged = 0;
-
         self.state = ServerState::Leading(Leading {
             epoch,
             established: false,
             followers: BTreeMap::new(),
-            logged,
+            logged: 0,
             session_expiry: BTreeMap::new(),
             session_owners: BTreeMap::new(),
             deferred: Vec::new(),

@@ -11,7 +11,7 @@ use crate::sim::rule::Reason;
 
 impl Server {
     pub(super) fn follows(&self, from: u8, epoch: u32) -> bool {
-        matches!(self.state, ServerState::Following { leader, epoch: followed_epoch } if leader == from && followed_epoch == epoch)
+        self.state == ServerState::Following { leader: from, epoch }
     }
 
     pub(super) fn send_heartbeats(&mut self, fx: &mut Fx<'_>) {
@@ -41,13 +41,7 @@ impl Server {
         self.send_to_peer(from, PeerMessage::HeartbeatReply { epoch, touched_sessions }, fx);
     }
 
-    pub(super) fn on_heartbeat_reply(
-        &mut self,
-        from: u8,
-        epoch: u32,
-        touched_sessions: Vec<SessionId>,
-        fx: &mut Fx<'_>,
-    ) {
+    pub(super) fn on_heartbeat_reply(&mut self, from: u8, epoch: u32, touched: Vec<SessionId>, fx: &mut Fx<'_>) {
         let ServerState::Leading(leading) = &mut self.state else { return fx.ignore(Reason("not_the_leading_server")) };
         if epoch != leading.epoch {
             return fx.ignore(Reason("of_another_claim"));
@@ -55,7 +49,7 @@ impl Server {
         if let Some(follower) = leading.followers.get_mut(&from) {
             follower.missed_heartbeats = 0;
         }
-        for session in touched_sessions {
+        for session in touched {
             if matches!(&self.state, ServerState::Leading(leading) if leading.session_expiry.contains_key(&session)) {
                 self.extend_session(session, fx);
             }

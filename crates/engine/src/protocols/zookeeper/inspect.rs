@@ -45,13 +45,9 @@ fn inspect_client(client: &Client, inspection: &mut Inspection) {
     inspection.add_row("session", client.session.map_or(DisplayValue::Empty, DisplayValue::Number));
     inspection.add_row("session_ms", DisplayValue::Number(client.timeout / MILLISECOND));
     inspection.add_row("server", DisplayValue::Process(ProcessId::Server(client.server)));
-    inspection
-        .add_row("znode", client.own_znode.map_or(DisplayValue::Empty, |own| DisplayValue::Text(znode_name(&own))));
+    inspection.add_row("znode", client.own_znode.map_or(DisplayValue::Empty, znode_name));
     inspection.add_row("czxid", client.own_znode.map_or(DisplayValue::Empty, |own| DisplayValue::Number(own.czxid)));
-    inspection.add_row(
-        "watches",
-        client.watched_znode.map_or(DisplayValue::Empty, |watched| DisplayValue::Text(znode_name(&watched))),
-    );
+    inspection.add_row("watches", client.watched_znode.map_or(DisplayValue::Empty, znode_name));
     inspection.add_row("leader", client.known_leader().map_or(DisplayValue::Empty, DisplayValue::Process));
     inspection.add_row("zxid", DisplayValue::Number(client.last_seen.1));
     inspection.waits_for.extend(client.watched_znode.map(|watched| ProcessId::Node(watched.client)));
@@ -60,32 +56,23 @@ fn inspect_client(client: &Client, inspection: &mut Inspection) {
 fn inspect_server(server: &Server, disk: &Disk, inspection: &mut Inspection) {
     let tree = &server.disk.tree;
     inspection.subtitle = Some(("zxid", DisplayValue::Number(tree.zxid)));
-    inspection.displayed_timer = match &server.state {
-        ServerState::Leading(_) => Some(Timer::Expire.number()),
-        ServerState::Following { .. } => Some(Timer::Silence.number()),
-        ServerState::Looking { .. } | ServerState::Claiming { .. } => Some(Timer::Takeover.number()),
+    let (timer, leader) = match server.state {
+        ServerState::Leading(_) => (Timer::Expire, Some(server.me)),
+        ServerState::Following { leader, .. } => (Timer::Silence, Some(leader)),
+        ServerState::Looking { .. } | ServerState::Claiming { .. } => (Timer::Takeover, None),
     };
+    inspection.displayed_timer = Some(timer.number());
     inspection.add_row("part", DisplayValue::CatalogId(server.label_id()));
-    inspection.add_row(
-        "leading_server",
-        match &server.state {
-            ServerState::Leading(_) => DisplayValue::Process(ProcessId::Server(server.me)),
-            ServerState::Following { leader, .. } => DisplayValue::Process(ProcessId::Server(*leader)),
-            ServerState::Looking { .. } | ServerState::Claiming { .. } => DisplayValue::Empty,
-        },
-    );
+    let leader = leader.map(ProcessId::Server);
+    inspection.add_row("leading_server", leader.map_or(DisplayValue::Empty, DisplayValue::Process));
     let clients = server.connections.keys().map(|&client| ProcessId::Node(client)).collect();
     inspection.add_row("connections", DisplayValue::Processes(clients));
-    let watches = server.connections.iter().flat_map(|(client, connection)| {
-        connection.watches.iter().map(move |sequence| format!("N{client}: {sequence:010}"))
-    });
-    inspection.watched_cells = server
+    let watches = server
         .connections
         .iter()
-        .flat_map(|(&client, connection)| {
-            connection.watches.iter().map(move |&sequence| (ProcessId::Node(client), sequence.into()))
-        })
-        .collect();
+        .flat_map(|(&client, connection)| connection.watches.iter().map(move |&sequence| (client, sequence)));
+    inspection.watched_cells = watches.clone().map(|(client, seq)| (ProcessId::Node(client), seq.into())).collect();
+    let watches = watches.map(|(client, sequence)| format!("N{client}: {sequence:010}"));
     inspection.add_row("watches", DisplayValue::Text(watches.collect::<Vec<String>>().join(", ")));
     inspection.add_row("sessions", DisplayValue::Numbers(tree.sessions.keys().copied().collect()));
     add_znodes(&server.disk, inspection);
@@ -96,10 +83,8 @@ fn inspect_server(server: &Server, disk: &Disk, inspection: &mut Inspection) {
 fn add_znodes(disk: &Disk, inspection: &mut Inspection) {
     let tree = &disk.tree;
     inspection.add_durable_row("zxid", DisplayValue::Number(tree.zxid));
-    inspection.add_durable_row(
-        "znodes",
-        DisplayValue::Numbers(tree.znodes.keys().map(|&sequence| sequence.into()).collect()),
-    );
+    let sequences = tree.znodes.keys().map(|&sequence| sequence.into()).collect();
+    inspection.add_durable_row("znodes", DisplayValue::Numbers(sequences));
     let owners = tree.znodes.values().map(|znode| ProcessId::Node(znode.client)).collect();
     inspection.add_durable_row("queue", DisplayValue::Processes(owners));
     let lowest = tree.lowest().map(|znode| znode.sequence);
@@ -108,17 +93,13 @@ fn add_znodes(disk: &Disk, inspection: &mut Inspection) {
 }
 
 fn znode_cell(znode: &Znode, lowest: Option<u32>) -> LogCell {
-    LogCell {
-        number: znode.sequence.into(),
-        prefix: ' ',
-        term: Term::new(znode.czxid),
-        settled: lowest == Some(znode.sequence),
-    }
+    let settled = lowest == Some(znode.sequence);
+    LogCell { number: znode.sequence.into(), prefix: ' ', term: Term::new(znode.czxid), settled }
 }
 
 /// A znode's name: its GUID followed by its ten-digit sequence number.
-fn znode_name(znode: &Znode) -> String {
-    format!("{:08x}-n_{:010}", znode.guid, znode.sequence)
+fn znode_name(znode: Znode) -> DisplayValue {
+    DisplayValue::Text(format!("{:08x}-n_{:010}", znode.guid, znode.sequence))
 }
 
 fn session_state(client: &Client) -> &'static str {

@@ -49,13 +49,11 @@ impl InvariantChecker<Process> for Invariants {
 
     fn check(&mut self, view: &WorldView<'_, Process>, process: ProcessId, verdicts: &mut Verdicts) {
         let slot = view.topology.slot(process);
-        if self.snapshots.len() < view.processes.len() {
-            self.snapshots.resize(view.processes.len(), ProcessSnapshot::default());
-        }
+        self.snapshots.resize(view.processes.len(), ProcessSnapshot::default());
         match &view.processes[slot] {
             None => self.snapshots[slot] = ProcessSnapshot::default(),
             Some(Process::Server(server)) => self.check_server(&server.disk.tree, slot, process, verdicts),
-            Some(Process::Client(_)) => self.check_client(view, slot, process, verdicts),
+            Some(Process::Client(_)) => self.check_client(view, process, verdicts),
         }
     }
 }
@@ -83,11 +81,8 @@ impl Invariants {
         verdicts.record_check(LEADERS_IN_ORDER);
         if let Some(lowest) = tree.lowest() {
             if lowest.czxid < self.leader_czxid {
-                verdicts.record_violation(
-                    LEADERS_IN_ORDER,
-                    [Some(ProcessId::Node(lowest.client)), None],
-                    [lowest.czxid, self.leader_czxid, 0],
-                );
+                let numbers = [lowest.czxid, self.leader_czxid, 0];
+                verdicts.record_violation(LEADERS_IN_ORDER, [Some(ProcessId::Node(lowest.client)), None], numbers);
             }
             self.leader_czxid = self.leader_czxid.max(lowest.czxid);
         }
@@ -105,13 +100,8 @@ impl Invariants {
         }
     }
 
-    fn check_client(
-        &mut self,
-        view: &WorldView<'_, Process>,
-        slot: usize,
-        process: ProcessId,
-        verdicts: &mut Verdicts,
-    ) {
+    fn check_client(&mut self, view: &WorldView<'_, Process>, process: ProcessId, verdicts: &mut Verdicts) {
+        let slot = view.topology.slot(process);
         let Some(Process::Client(client)) = &view.processes[slot] else { return };
         if client.is_leader && !self.snapshots[slot].is_leader {
             // A new leader saw that its znode was the lowest, and no lower one can be created later.

@@ -11,16 +11,10 @@ pub type EpochZxid = (u32, u64);
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// A client request. The client chooses the `connection` number.
-    Request {
-        connection: u64,
-        request: ClientRequest,
-    },
+    Request { connection: u64, request: ClientRequest },
     /// A server's reply, with the server's latest epoch and zxid.
-    Reply {
-        connection: u64,
-        last_seen: EpochZxid,
-        reply: Reply,
-    },
+    Reply { connection: u64, last_seen: EpochZxid, reply: Reply },
+    /// A message between servers.
     Ensemble(PeerMessage),
 }
 
@@ -28,22 +22,18 @@ pub enum Message {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ClientRequest {
     /// Resumes `session`, or opens a new session if it is `None`.
-    Connect {
-        session: Option<SessionId>,
-        last_seen: EpochZxid,
-        timeout: Micros,
-    },
+    Connect { session: Option<SessionId>, last_seen: EpochZxid, timeout: Micros },
+    /// Keeps the session alive.
     Ping,
-    Create {
-        guid: u64,
-    },
+    /// Creates an ephemeral sequential znode, tagged with `guid`.
+    Create { guid: u64 },
+    /// Lists the znodes in the queue.
     GetChildren,
-    Watch {
-        sequence: u32,
-    },
-    Delete {
-        sequence: u32,
-    },
+    /// Asks for a `WatchEvent` when the znode is deleted.
+    Watch { sequence: u32 },
+    /// Deletes the client's znode.
+    Delete { sequence: u32 },
+    /// Ends the session, which deletes its znodes.
     CloseSession,
     /// Waits until the server has applied all earlier writes.
     Sync,
@@ -54,32 +44,25 @@ pub enum ClientRequest {
 /// A reply or notification from a server to a client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Reply {
-    Connected {
-        session: SessionId,
-        timeout: Micros,
-    },
+    /// The session is open, with the negotiated timeout.
+    Connected { session: SessionId, timeout: Micros },
     /// The session has expired.
     Expired,
     /// The server isn't serving, or is behind the client's last zxid.
     Refused,
-    Created {
-        znode: Znode,
-    },
-    Children {
-        znodes: Vec<Znode>,
-    },
-    Watching {
-        sequence: u32,
-        exists: bool,
-    },
-    Deleted {
-        sequence: u32,
-    },
+    /// Reply to `Create`.
+    Created { znode: Znode },
+    /// Reply to `GetChildren`.
+    Children { znodes: Vec<Znode> },
+    /// Reply to `Watch`. The watch is set only if the znode exists.
+    Watching { sequence: u32, exists: bool },
+    /// Reply to `Delete`, even if the znode was already gone.
+    Deleted { sequence: u32 },
+    /// Reply to `Sync`.
     Synced,
     /// The watched znode was deleted.
-    WatchEvent {
-        sequence: u32,
-    },
+    WatchEvent { sequence: u32 },
+    /// Reply to `Ping`.
     Pong,
     /// The server closed the connection.
     Closed,
@@ -89,58 +72,31 @@ pub enum Reply {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PeerMessage {
     /// Asks to follow the receiver if it is the leader.
-    Join {
-        accepted_epoch: u32,
-    },
+    Join { accepted_epoch: u32 },
     /// Reply to `Join` from a server that has no leader either.
     NoLeader,
-    Claim {
-        epoch: u32,
-        last_logged: (u32, u64),
-    },
-    Grant {
-        epoch: u32,
-    },
+    /// Asks to lead `epoch`. `last_logged` is the sender's current epoch and last zxid.
+    Claim { epoch: u32, last_logged: (u32, u64) },
+    /// Accepts a `Claim`.
+    Grant { epoch: u32 },
     /// The leader's complete state.
-    Snapshot {
-        epoch: u32,
-        tree: DataTree,
-        uncommitted: Vec<Txn>,
-    },
-    Propose {
-        epoch: u32,
-        txn: Txn,
-    },
+    Snapshot { epoch: u32, tree: DataTree, uncommitted: Vec<Txn> },
+    /// Asks a follower to log a transaction.
+    Propose { epoch: u32, txn: Txn },
     /// All transactions up to `zxid` are durable on the sender.
-    Ack {
-        epoch: u32,
-        zxid: u64,
-    },
-    Commit {
-        epoch: u32,
-        zxid: u64,
-    },
-    Heartbeat {
-        epoch: u32,
-    },
+    Ack { epoch: u32, zxid: u64 },
+    /// All transactions up to `zxid` are committed.
+    Commit { epoch: u32, zxid: u64 },
+    /// Sent by the leader every half tick.
+    Heartbeat { epoch: u32 },
     /// Lists the sessions that were active since the previous reply.
-    HeartbeatReply {
-        epoch: u32,
-        touched_sessions: Vec<SessionId>,
-    },
-    Submit {
-        operation: Operation,
-        origin: Origin,
-    },
-    Validate {
-        session: SessionId,
-        origin: Origin,
-    },
-    Validated {
-        session: SessionId,
-        alive: bool,
-        origin: Origin,
-    },
+    HeartbeatReply { epoch: u32, touched_sessions: Vec<SessionId> },
+    /// Forwards a client's operation to the leader.
+    Submit { operation: Operation, origin: Origin },
+    /// Asks the leader whether a reconnecting client's session is still alive.
+    Validate { session: SessionId, origin: Origin },
+    /// Reply to `Validate`.
+    Validated { session: SessionId, alive: bool, origin: Origin },
 }
 
 const SESSION_FIELDS: &[&str] = &["session"];

@@ -2,8 +2,9 @@
 
 use super::client::Client;
 use super::disk::Disk;
+use super::ensemble_election::ServerState;
 use super::invariants::Invariants;
-use super::message::Message;
+use super::message::{ClientRequest, Message};
 use super::recipe::Step;
 use super::server::Server;
 use super::settings::RecipeSettings;
@@ -56,7 +57,7 @@ impl Protocol for Process {
             me: fx.me.number(),
             disk: disk.clone(),
             pending_writes: VecDeque::new(),
-            state: super::ensemble_election::ServerState::Looking { leaderless_peers: BTreeSet::new() },
+            state: ServerState::Looking { leaderless_peers: BTreeSet::new() },
             connections: BTreeMap::new(),
             touched_sessions: Vec::new(),
         };
@@ -79,7 +80,7 @@ impl Protocol for Process {
 
     fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
         match (self, timer) {
-            (Process::Client(client), Timer::Ping) => client.ping(fx),
+            (Process::Client(client), Timer::Ping) => client.send(ClientRequest::Ping, fx),
             (Process::Client(client), Timer::Read) => client.disconnect(fx),
             (Process::Client(client), Timer::Connect) => client.try_next_server(fx),
             (Process::Client(client), Timer::LocalExpiry) => client.expire_session_locally(fx),
@@ -133,11 +134,9 @@ impl Protocol for Process {
     }
 
     fn role_state(&self) -> RoleState {
-        let Process::Client(client) = self else {
-            return RoleState {
-                label_id: self.server().map_or("", |server| server.label_id()),
-                ..RoleState::default()
-            };
+        let client = match self {
+            Process::Client(client) => client,
+            Process::Server(server) => return RoleState { label_id: server.label_id(), ..RoleState::default() },
         };
         let term = client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(own.czxid));
         let label_id = match client.step {

@@ -1,5 +1,4 @@
-//! The client side of the election recipe: create an ephemeral sequential znode, then lead or watch the predecessor
-//! (K-1 to K-7).
+//! The client's recipe: create an ephemeral sequential znode, then lead or watch the predecessor (K-1 to K-7).
 
 use super::client::Client;
 use super::data_tree::Znode;
@@ -32,17 +31,11 @@ pub enum Step {
 }
 
 impl Client {
-    /// Starts or resumes the recipe after connecting. Requests on the old connection may or may not have succeeded
-    /// (K-1, K-6).
+    /// Starts or resumes the recipe after connecting. Earlier requests may or may not have succeeded (K-1, K-6).
     pub(super) fn resume_recipe(&mut self, same_session: bool, fx: &mut Fx<'_>) {
         fx.because(rule(1));
-        if fx.settings.switches.contains(Switch::SkipWatchRestore)
-            && same_session
-            && matches!(self.step, Step::Waiting(_))
-        {
-            return;
-        }
         match self.step {
+            Step::Waiting(_) if same_session && fx.settings.switches.contains(Switch::SkipWatchRestore) => {}
             Step::Resigned => fx.ignore(Reason("has_resigned")),
             Step::Resigning => match self.own_znode {
                 Some(own) => self.delete_znode(own, fx),
@@ -205,8 +198,7 @@ impl Client {
         self.create_znode(fx);
     }
 
-    /// Deletes the client's znode, retrying until the deletion is confirmed (K-7). An outstanding create must be
-    /// resolved first.
+    /// Deletes the client's znode, retrying until that is confirmed (K-7). An outstanding create is resolved first.
     pub(super) fn resign(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(7));
         match self.step {

@@ -65,17 +65,16 @@ impl Server {
     }
 
     pub(super) fn on_client_request(&mut self, client: u8, connection: u64, request: ClientRequest, fx: &mut Fx<'_>) {
+        let origin = Origin { server: self.me, client, connection };
         if let ClientRequest::Connect { session, last_seen, timeout } = request {
             let timeout = fx.settings.negotiate_timeout(timeout);
-            return self.on_connect(client, connection, session, last_seen, timeout, fx);
+            return self.on_connect(origin, session, last_seen, timeout, fx);
         }
         let conn = self.connections.get(&client).filter(|conn| conn.number == connection);
         let Some(session) = conn.and_then(|conn| conn.session) else {
-            fx.ignore(Reason("connection_closed_before"));
-            return;
+            return fx.ignore(Reason("connection_closed_before"));
         };
         self.touch_session(session, fx);
-        let origin = Origin { server: self.me, client, connection };
         match request {
             ClientRequest::Ping => self.reply(client, connection, Reply::Pong, fx),
             ClientRequest::Create { guid } => self.submit(Operation::Create { session, guid }, origin, fx),
@@ -102,30 +101,22 @@ impl Server {
     }
 
     /// Accepts a connection only if this server is serving and is at least as up to date as the client (K-10).
-    fn on_connect(
-        &mut self,
-        client: u8,
-        number: u64,
-        session: Option<SessionId>,
-        last_seen: EpochZxid,
-        timeout: u64,
-        fx: &mut Fx<'_>,
-    ) {
+    fn on_connect(&mut self, from: Origin, session: Option<SessionId>, seen: EpochZxid, timeout: u64, fx: &mut Fx<'_>) {
+        let Origin { client, connection: number, .. } = from;
         fx.because(rule(10));
         self.connections.remove(&client);
         if !self.is_serving() {
             fx.ignore(Reason("not_serving"));
             return self.reply(client, number, Reply::Refused, fx);
         }
-        if self.is_behind(last_seen) {
+        if self.is_behind(seen) {
             fx.ignore(Reason("behind_the_client"));
             return self.reply(client, number, Reply::Refused, fx);
         }
         self.connections.insert(client, Connection { number, session: None, watches: BTreeSet::new() });
-        let origin = Origin { server: self.me, client, connection: number };
         match session {
-            None => self.submit(Operation::CreateSession { client, timeout }, origin, fx),
-            Some(session) => self.validate_session(session, origin, fx),
+            None => self.submit(Operation::CreateSession { client, timeout }, from, fx),
+            Some(session) => self.validate_session(session, from, fx),
         }
     }
 

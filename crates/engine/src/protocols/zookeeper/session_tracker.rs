@@ -54,20 +54,8 @@ impl Server {
         let ServerState::Leading(leading) = &mut self.state else { return };
         fx.because(rule(8));
         fx.set_timer(Timer::Expire, time_to_next_tick(fx.now, tick));
-        let now = fx.now;
-        if leading.session_expiry.values().all(|&expires_at| expires_at > now) {
-            return;
-        }
-        let expired: Vec<SessionId> = leading
-            .session_expiry
-            .iter()
-            .filter(|&(_, &expires_at)| expires_at <= now)
-            .map(|(&session, _)| session)
-            .collect();
-        for session in expired {
-            if let ServerState::Leading(leading) = &mut self.state {
-                leading.session_expiry.remove(&session);
-            }
+        let expired: Vec<_> = leading.session_expiry.extract_if(.., |_, expires_at| *expires_at <= fx.now).collect();
+        for (session, _) in expired {
             self.submit(Operation::CloseSession { session, expired: true }, Origin::default(), fx);
         }
     }
@@ -76,8 +64,7 @@ impl Server {
     pub(super) fn validate_session(&mut self, session: SessionId, origin: Origin, fx: &mut Fx<'_>) {
         match &self.state {
             ServerState::Leading(leading) => {
-                // After disk loss, the id may belong to another client. ZooKeeper uses a session password to detect
-                // this.
+                // After disk loss, the id may belong to another client, which ZooKeeper detects with a password.
                 let belongs_to_client = |info: &Session| info.client == origin.client;
                 let alive = leading.session_expiry.contains_key(&session)
                     && self.disk.tree.sessions.get(&session).is_some_and(belongs_to_client);
@@ -98,8 +85,7 @@ impl Server {
         }
     }
 
-    /// Records the server and connection that a session now uses. Connection numbers increase, so a lower one is a
-    /// delayed message.
+    /// Records the connection that a session now uses. A lower connection number means that the message was delayed.
     fn set_session_owner(&mut self, session: SessionId, origin: Origin) {
         if let ServerState::Leading(leading) = &mut self.state
             && leading.session_owners.get(&session).is_none_or(|&(_, connection)| connection <= origin.connection)

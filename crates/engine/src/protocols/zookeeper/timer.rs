@@ -22,17 +22,6 @@ pub enum Timer {
     LocalExpiry,
 }
 
-const ALL: [Timer; 8] = [
-    Timer::Ping,
-    Timer::Read,
-    Timer::Connect,
-    Timer::Heartbeat,
-    Timer::Expire,
-    Timer::Silence,
-    Timer::Takeover,
-    Timer::LocalExpiry,
-];
-
 impl protocol::Timer for Timer {
     const NAMES: &'static [&'static str] =
         &["ping", "read", "connect", "beat", "expire", "silence", "takeover", "give_up"];
@@ -43,6 +32,7 @@ impl protocol::Timer for Timer {
     }
 
     fn from_number(number: u8) -> Timer {
-        ALL[usize::from(number).min(ALL.len() - 1)]
+        use Timer::*;
+        [Ping, Read, Connect, Heartbeat, Expire, Silence, Takeover, LocalExpiry][usize::from(number).min(7)]
     }
 }

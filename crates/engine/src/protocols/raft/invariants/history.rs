@@ -36,19 +36,13 @@ impl History {
         (first != digest).then_some(first_node)
     }
 
-    /// Records a committed entry. Returns a node that committed a different entry at the same index.
-    pub fn record_commit(
-        &mut self,
-        index: u64,
-        digest: LogDigest,
-        node: ProcessId,
-        commit_term: u64,
-    ) -> Option<ProcessId> {
+    /// Records an entry that `node` committed in `term`. Returns a node that committed a different one at that index.
+    pub fn record_commit(&mut self, index: u64, digest: LogDigest, node: ProcessId, term: u64) -> Option<ProcessId> {
         let position = index as usize - 1;
         if let Some(first) = self.committed.get(position) {
             return (first.digest != digest).then_some(first.node);
         }
-        self.committed.push(CommittedEntry { digest, node, commit_term });
+        self.committed.push(CommittedEntry { digest, node, commit_term: term });
         self.newly_committed.push(index);
         None
     }

@@ -4,7 +4,7 @@ pub mod first_seen;
 pub mod history;
 pub mod observed_node;
 
-use super::role::Role;
+use super::read::suspend_if_not_guaranteed;
 use super::server::Raft;
 use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
 use crate::sim::cluster::node_set::NodeSet;
@@ -14,8 +14,10 @@ use history::History;
 use observed_node::ObservedNode;
 use std::collections::VecDeque;
 
-const fn invariant(id: &'static str, needs_disks: bool) -> Invariant {
-    Invariant { id, guaranteed: true, needs_durable_disks: needs_disks }
+type View<'a> = WorldView<'a, Raft>;
+
+const fn invariant(id: &'static str, needs_durable_disks: bool) -> Invariant {
+    Invariant { id, guaranteed: true, needs_durable_disks }
 }
 
 // Indexes into the invariant list below.
@@ -60,42 +62,31 @@ impl InvariantChecker<Raft> for Invariants {
         Invariant { id: "one_believes", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &WorldView<'_, Raft>, node: ProcessId, verdicts: &mut Verdicts) {
+    fn check(&mut self, view: &View<'_>, node: ProcessId, verdicts: &mut Verdicts) {
         let slot = view.topology.slot(node);
         if self.nodes.len() <= slot {
             self.nodes.resize_with(view.topology.process_count(), ObservedNode::default);
         }
         let incarnation = view.incarnations[slot];
-        let Some(raft) = &view.processes[slot] else {
-            return self.nodes[slot].on_crash(view.disk(node));
-        };
+        let Some(raft) = &view.processes[slot] else { return self.nodes[slot].on_crash(view.disk(node)) };
         if raft.was_forced() {
             // Forcing a configuration can lose committed entries.
-            (0..Self::INVARIANTS.len()).filter(|&index| Self::INVARIANTS[index].needs_durable_disks).for_each(
-                |index| {
-                    verdicts.suspend(index, "majority_overruled");
-                },
-            );
+            for index in (0..Self::INVARIANTS.len()).filter(|&index| Self::INVARIANTS[index].needs_durable_disks) {
+                verdicts.suspend(index, "majority_overruled");
+            }
         }
         // Fast path: most events, such as heartbeats and their replies, change nothing relevant.
         if self.nodes[slot].is_up_to_date(raft, incarnation) {
             return;
         }
-        self.check_terms_and_votes(node, slot, raft, incarnation, verdicts);
-        self.check_log(node, slot, raft, incarnation, verdicts);
-        self.check_leadership(node, slot, raft, incarnation, view, verdicts);
-        self.check_commit(node, slot, raft, incarnation, view, verdicts);
+        self.check_terms_and_votes(slot, raft, incarnation, verdicts);
+        self.check_log(slot, raft, incarnation, verdicts);
+        self.check_leadership(slot, raft, view, verdicts);
+        self.check_commit(slot, raft, view, verdicts);
         self.nodes[slot].update(raft, incarnation);
     }
 
-    fn on_client_request(
-        &mut self,
-        _: &WorldView<'_, Raft>,
-        _: ProcessId,
-        id: RequestId,
-        request: Request,
-        _: &mut Verdicts,
-    ) {
+    fn on_client_request(&mut self, _: &View<'_>, _: ProcessId, id: RequestId, request: Request, _: &mut Verdicts) {
         if let Request::Read(_) = request {
             if self.pending_reads.len() == MAX_PENDING_READS {
                 self.pending_reads.pop_front();
@@ -106,7 +97,7 @@ impl InvariantChecker<Raft> for Invariants {
 
     fn on_leader_missing_write(
         &mut self,
-        view: &WorldView<'_, Raft>,
+        view: &View<'_>,
         leader: ProcessId,
         _: RequestId,
         index: u64,
@@ -118,27 +109,20 @@ impl InvariantChecker<Raft> for Invariants {
 
     fn on_client_response(
         &mut self,
-        view: &WorldView<'_, Raft>,
+        view: &View<'_>,
         node: ProcessId,
         id: RequestId,
         response: Response,
         verdicts: &mut Verdicts,
     ) {
-        let pending = self
-            .pending_reads
-            .iter()
-            .position(|&(read, _)| read == id)
-            .and_then(|position| self.pending_reads.remove(position));
+        let position = self.pending_reads.iter().position(|&(read, _)| read == id);
+        let pending = position.and_then(|position| self.pending_reads.remove(position));
         match (response, pending) {
             (Response::Written { index }, _) => self.acknowledged = self.acknowledged.max(index),
             (Response::Read { as_of }, Some((_, acknowledged))) => {
                 verdicts.record_check(NO_STALE_READS);
                 if as_of < acknowledged {
-                    super::read::suspend_if_not_guaranteed(
-                        &view.settings[view.topology.slot(node)],
-                        NO_STALE_READS,
-                        verdicts,
-                    );
+                    suspend_if_not_guaranteed(&view.settings[view.topology.slot(node)], NO_STALE_READS, verdicts);
                     verdicts.record_violation(NO_STALE_READS, [Some(node), None], [as_of, acknowledged, 0]);
                 }
             }
@@ -149,15 +133,8 @@ impl InvariantChecker<Raft> for Invariants {
 
 impl Invariants {
     /// Checks that a server votes once per term and that its term never decreases, even across crashes.
-    fn check_terms_and_votes(
-        &mut self,
-        node: ProcessId,
-        slot: usize,
-        raft: &Raft,
-        incarnation: u32,
-        verdicts: &mut Verdicts,
-    ) {
-        let observed = &mut self.nodes[slot];
+    fn check_terms_and_votes(&mut self, slot: usize, raft: &Raft, incarnation: u32, verdicts: &mut Verdicts) {
+        let (node, observed) = (raft.me, &mut self.nodes[slot]);
         let min_term = if observed.incarnation == incarnation { observed.term } else { observed.durable_term };
         if raft.current_term != observed.term {
             verdicts.record_check(MONOTONIC_TERM);
@@ -172,35 +149,25 @@ impl Invariants {
         observed.durable_term = observed.durable_term.max(raft.current_term);
         let Some(vote) = raft.voted_for else { return };
         if let Some(other) = observed.record_vote(raft.current_term, vote) {
-            verdicts.record_violation(
-                ONE_VOTE_PER_TERM,
-                [Some(node), Some(other)],
-                [raft.current_term, u64::from(vote.number()), 0],
-            );
+            let numbers = [raft.current_term, u64::from(vote.number()), 0];
+            verdicts.record_violation(ONE_VOTE_PER_TERM, [Some(node), Some(other)], numbers);
         } else {
             verdicts.record_check(ONE_VOTE_PER_TERM);
         }
     }
 
     /// Checks Leader Append-Only and Log Matching.
-    fn check_log(&mut self, node: ProcessId, slot: usize, raft: &Raft, incarnation: u32, verdicts: &mut Verdicts) {
-        let observed = &mut self.nodes[slot];
+    fn check_log(&mut self, slot: usize, raft: &Raft, incarnation: u32, verdicts: &mut Verdicts) {
+        let (node, observed) = (raft.me, &mut self.nodes[slot]);
         if observed.has_same_log(&raft.log) {
             return;
         }
         let prefix_len = observed.common_prefix_len(&raft.log);
-        let is_same_tenure = observed.is_leader
-            && observed.incarnation == incarnation
-            && raft.is_leader()
-            && observed.term == raft.current_term;
-        if is_same_tenure {
+        if raft.is_leader() && observed.was_leader_of(raft.current_term, incarnation) {
             verdicts.record_check(LEADER_APPEND_ONLY);
             if prefix_len < observed.last_index() {
-                verdicts.record_violation(
-                    LEADER_APPEND_ONLY,
-                    [Some(node), None],
-                    [raft.current_term, prefix_len + 1, 0],
-                );
+                let numbers = [raft.current_term, prefix_len + 1, 0];
+                verdicts.record_violation(LEADER_APPEND_ONLY, [Some(node), None], numbers);
             }
         }
         observed.truncate(prefix_len);
@@ -214,31 +181,17 @@ impl Invariants {
         }
     }
 
-    /// Checks Election Safety and Leader Completeness for a new leader. A restarted server counts as a different
-    /// leader.
-    fn check_leadership(
-        &mut self,
-        node: ProcessId,
-        slot: usize,
-        raft: &Raft,
-        incarnation: u32,
-        view: &WorldView<'_, Raft>,
-        verdicts: &mut Verdicts,
-    ) {
+    /// Checks Election Safety and Leader Completeness for a new leader. A restarted server counts as a different one.
+    fn check_leadership(&mut self, slot: usize, raft: &Raft, view: &View<'_>, verdicts: &mut Verdicts) {
+        let (node, term, incarnation) = (raft.me, raft.current_term, view.incarnations[slot]);
         let observed = &self.nodes[slot];
-        let is_new_tenure =
-            !(observed.is_leader && observed.incarnation == incarnation && observed.term == raft.current_term);
-        if !raft.is_leader() || !is_new_tenure {
+        if !raft.is_leader() || observed.was_leader_of(term, incarnation) {
             return;
         }
-        let term = raft.current_term;
         verdicts.record_check(ELECTION_SAFETY);
         if let Some((other, other_incarnation)) = self.history.record_leader(term, node, incarnation) {
-            verdicts.record_violation(
-                ELECTION_SAFETY,
-                [Some(other), Some(node)],
-                [term, u64::from(other_incarnation), u64::from(incarnation)],
-            );
+            let numbers = [term, u64::from(other_incarnation), u64::from(incarnation)];
+            verdicts.record_violation(ELECTION_SAFETY, [Some(other), Some(node)], numbers);
         }
         verdicts.record_check(LEADER_COMPLETENESS);
         if let Some(index) = self.history.first_missing_commit(term, observed) {
@@ -246,19 +199,10 @@ impl Invariants {
         }
     }
 
-    /// Checks State Machine Safety, that the commit index never decreases, and that a quorum stores each committed
-    /// entry.
-    fn check_commit(
-        &mut self,
-        node: ProcessId,
-        slot: usize,
-        raft: &Raft,
-        incarnation: u32,
-        view: &WorldView<'_, Raft>,
-        verdicts: &mut Verdicts,
-    ) {
-        let observed = &self.nodes[slot];
-        let old_commit = if observed.incarnation == incarnation { observed.commit_index } else { 0 };
+    /// Checks State Machine Safety, that the commit index never decreases, and that a quorum has each committed entry.
+    fn check_commit(&mut self, slot: usize, raft: &Raft, view: &View<'_>, verdicts: &mut Verdicts) {
+        let (node, observed) = (raft.me, &self.nodes[slot]);
+        let old_commit = if observed.incarnation == view.incarnations[slot] { observed.commit_index } else { 0 };
         // Entries in a scenario's initial snapshot were committed before the run began.
         let initial_commit = if observed.incarnation == 0 { raft.log.snapshot_index() } else { 0 };
         if raft.commit_index == old_commit {
@@ -266,11 +210,8 @@ impl Invariants {
         }
         verdicts.record_check(MONOTONIC_COMMIT);
         if raft.commit_index < old_commit || raft.commit_index > raft.log.last_index() {
-            verdicts.record_violation(
-                MONOTONIC_COMMIT,
-                [Some(node), None],
-                [old_commit, raft.commit_index, raft.log.last_index()],
-            );
+            let numbers = [old_commit, raft.commit_index, raft.log.last_index()];
+            verdicts.record_violation(MONOTONIC_COMMIT, [Some(node), None], numbers);
         }
         for index in old_commit + 1..=raft.commit_index.min(raft.log.last_index()) {
             let Some(&entry) = raft.log.entry(index) else { return };
@@ -282,44 +223,29 @@ impl Invariants {
         }
         let newly_committed = self.history.take_newly_committed();
         for index in newly_committed.into_iter().filter(|&index| index > initial_commit) {
-            self.check_newly_committed(node, index, raft, view, verdicts);
+            self.check_newly_committed(index, raft, view, verdicts);
         }
     }
 
     /// Checks that a quorum and every leader of a later term have an entry that was just committed for the first time.
-    fn check_newly_committed(
-        &mut self,
-        node: ProcessId,
-        index: u64,
-        raft: &Raft,
-        view: &WorldView<'_, Raft>,
-        verdicts: &mut Verdicts,
-    ) {
-        let entry = raft.log.entry(index);
+    fn check_newly_committed(&self, index: u64, raft: &Raft, view: &View<'_>, verdicts: &mut Verdicts) {
+        let (node, entry) = (raft.me, raft.log.entry(index));
         verdicts.record_check(COMMIT_QUORUM);
         let replicas: NodeSet =
             view.topology.nodes().filter(|&replica| view.disk(replica).log.entry(index) == entry).collect();
         // Use the configuration in the committing server's log, whichever servers it actually counted.
         let members = raft.configuration();
         if !members.is_majority(replicas) {
-            let replica_count = (replicas & members.voters).len();
-            verdicts.record_violation(
-                COMMIT_QUORUM,
-                [Some(node), None],
-                [index, replica_count as u64, members.quorum() as u64],
-            );
+            let numbers = [index, (replicas & members.voters).len() as u64, members.quorum() as u64];
+            verdicts.record_violation(COMMIT_QUORUM, [Some(node), None], numbers);
         }
         let digest = self.nodes[view.topology.slot(node)].digest_at(index);
         for (slot, other) in view.processes.iter().enumerate() {
             let Some(other) = other else { continue };
-            let is_later_leader = matches!(other.role, Role::Leader(_)) && other.current_term > raft.current_term;
+            let is_later_leader = other.is_leader() && other.current_term > raft.current_term;
             if is_later_leader && self.nodes[slot].is_leader && self.nodes[slot].digest_at(index) != digest {
-                let leader = Some(view.topology.process_at(slot));
-                verdicts.record_violation(
-                    LEADER_COMPLETENESS,
-                    [leader, Some(node)],
-                    [index, other.current_term, view.now],
-                );
+                let numbers = [index, other.current_term, view.now];
+                verdicts.record_violation(LEADER_COMPLETENESS, [Some(other.me), Some(node)], numbers);
             }
         }
     }

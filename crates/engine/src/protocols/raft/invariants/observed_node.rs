@@ -46,6 +46,11 @@ impl ObservedNode {
         self.is_fully_persisted = raft.is_fully_persisted();
     }
 
+    /// Whether this incarnation was already the leader of `term` at the last check.
+    pub fn was_leader_of(&self, term: u64, incarnation: u32) -> bool {
+        self.is_leader && self.incarnation == incarnation && self.term == term
+    }
+
     /// Records a crash, which only the state on disk survives.
     pub fn on_crash(&mut self, disk: &Disk) {
         self.durable_term = self.durable_term.max(disk.term);
