@@ -9,14 +9,7 @@ use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
 use conclave_engine::sim::world::{World, WorldConfig};
 use std::hint::black_box;
-use std::sync::LazyLock;
 use std::time::Instant;
-
-/// Seconds since the first call.
-fn elapsed_secs() -> f64 {
-    static START: LazyLock<Instant> = LazyLock::new(Instant::now);
-    START.elapsed().as_secs_f64()
-}
 
 const ROUNDS: usize = 7;
 
@@ -25,11 +18,8 @@ fn main() {
     let with_history = bench_steady_state("steady, history on,  invariant checks off", true, false);
     let with_checks = bench_steady_state("steady, history on,  invariant checks on ", true, true);
     let baseline = bench_steady_state("steady, history off, invariant checks off", false, false);
-    println!(
-        "invariant checks add {:.0}% to a step, history adds {:.0}%",
-        overhead_percent(with_history, with_checks),
-        overhead_percent(baseline, with_history)
-    );
+    let (checks, history) = (overhead_percent(with_history, with_checks), overhead_percent(baseline, with_history));
+    println!("invariant checks add {checks:.0}% to a step, history adds {history:.0}%");
     bench_failover();
 }
 
@@ -53,10 +43,10 @@ fn bench_steady_state(name: &str, history: bool, invariants: bool) -> f64 {
     let mut world = new_world(history, invariants);
     world.run_until(10 * SECOND);
     let rate = median(|| {
-        let (steps, start) = (world.kernel().steps, elapsed_secs());
+        let (steps, start) = (world.kernel().steps, Instant::now());
         let until = world.now() + 10_000 * SECOND;
         world.run_until(until);
-        (world.kernel().steps - steps) as f64 / (elapsed_secs() - start)
+        (world.kernel().steps - steps) as f64 / start.elapsed().as_secs_f64()
     });
     println!("{name}: {:>6.2} million events per second", rate / 1e6);
     rate
@@ -68,7 +58,7 @@ fn bench_failover() {
     let mut seed = 0;
     let mut steps = 0;
     let rate = median(|| {
-        let (runs, start) = (20_000, elapsed_secs());
+        let (runs, start) = (20_000, Instant::now());
         for _ in 0..runs {
             seed += 1;
             world.restart(seed);
@@ -78,7 +68,7 @@ fn bench_failover() {
             steps += world.kernel().steps;
             black_box(world.now());
         }
-        f64::from(runs) / (elapsed_secs() - start)
+        f64::from(runs) / start.elapsed().as_secs_f64()
     });
     let mean = steps as f64 / seed as f64;
     println!("cold election and failover: {rate:>8.0} runs per second, {mean:.1} events each");

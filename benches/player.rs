@@ -15,10 +15,8 @@ fn main() {
         let Ok(mut player) = Player::new(Recording::new(Scenario::new(raft))) else { return };
         player.advance(minutes * MINUTE);
         let played = start.elapsed();
-        println!(
-            "{minutes} minutes of five Raft nodes: played in {played:.1?}, {} checkpoints",
-            player.checkpoint_count()
-        );
+        let checkpoints = player.checkpoint_count();
+        println!("{minutes} minutes of five Raft nodes: played in {played:.1?}, {checkpoints} checkpoints");
         let mut worst = std::time::Duration::ZERO;
         // Seek to 50 points in the last ten minutes, returning to the end each time.
         for second in 0..50 {

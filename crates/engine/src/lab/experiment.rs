@@ -1,5 +1,6 @@
 //! An experiment runs several cases with the same seeds and measures the same metrics in each run.
 
+use super::display_config::DisplayConfig;
 use super::metric::Metric;
 use crate::playback::recording::Recording;
 use crate::scenarios::scenario::Scenario;
@@ -44,14 +45,9 @@ pub struct MeasurementPlan {
 }
 
 impl Default for MeasurementPlan {
-    fn default() -> MeasurementPlan {
-        MeasurementPlan {
-            since: MeasureFrom::Start,
-            until: MeasureUntil::Elected,
-            settle: 0,
-            limit: 100 * SECOND,
-            kind_mask: u64::MAX,
-        }
+    fn default() -> Self {
+        let (since, until) = (MeasureFrom::Start, MeasureUntil::Elected);
+        Self { since, until, settle: 0, limit: 100 * SECOND, kind_mask: u64::MAX }
     }
 }
 
@@ -94,7 +90,7 @@ pub struct Experiment {
     pub points: Vec<Point>,
     /// Ordered by series, then by point.
     pub cases: Vec<Case>,
-    pub display: super::display_config::DisplayConfig,
+    pub display: DisplayConfig,
 }
 
 impl Experiment {

@@ -56,14 +56,9 @@ mod tests {
     #[test]
     fn message_counts_match_known_values() {
         assert_eq!((message_count("bully_worst", 5), message_count("bully_worst", 7)), (Some(19), Some(41)));
-        assert_eq!(
-            (message_count("notifications_least", 3), message_count("notifications_most", 3)),
-            (Some(10), Some(12))
-        );
-        assert_eq!(
-            (message_count("notifications_least", 5), message_count("notifications_most", 5)),
-            (Some(36), Some(60))
-        );
+        let notifications = |n| (message_count("notifications_least", n), message_count("notifications_most", n));
+        assert_eq!(notifications(3), (Some(10), Some(12)));
+        assert_eq!(notifications(5), (Some(36), Some(60)));
         assert_eq!(message_count("no such", 5), None);
     }
 }

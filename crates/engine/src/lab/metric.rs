@@ -119,34 +119,19 @@ impl Metric {
     }
 
     pub fn unit(self) -> Unit {
+        use Metric::*;
         match self {
-            Metric::Detected
-            | Metric::NewLeader
-            | Metric::QuorumFollows
-            | Metric::FirstWrite
-            | Metric::Leaderless
-            | Metric::Uncommitted
-            | Metric::TwoLeaders => Unit::Time,
-            Metric::SplitVote | Metric::HadTwoLeaders => Unit::Boolean,
+            Detected | NewLeader | QuorumFollows | FirstWrite | Leaderless | Uncommitted | TwoLeaders => Unit::Time,
+            SplitVote | HadTwoLeaders => Unit::Boolean,
             _ => Unit::Count,
         }
     }
 
     /// Whether the metric is only meaningful when clients send requests.
     pub fn is_client_metric(self) -> bool {
-        use Metric::{
-            AckedRequests, LostWrites, RejectedRequests, StaleReads, UnansweredRequests, Uncommitted, UnknownRequests,
-        };
-        matches!(
-            self,
-            Uncommitted
-                | AckedRequests
-                | RejectedRequests
-                | UnknownRequests
-                | UnansweredRequests
-                | LostWrites
-                | StaleReads
-        )
+        use Metric::*;
+        let counts_requests = matches!(self, AckedRequests | RejectedRequests | UnknownRequests | UnansweredRequests);
+        counts_requests || matches!(self, Uncommitted | LostWrites | StaleReads)
     }
 
     /// Whether the metric waits for an event that may not happen within the time limit.

@@ -61,10 +61,9 @@ impl Samples {
     pub fn append(&mut self, other: &Samples) -> Result<(), MergeError> {
         let end = self.first_seed + self.trials();
         if other.first_seed != end {
-            return Err(MergeError(format!(
-                "expected the rows to continue at seed {end}, but they start at seed {}",
-                other.first_seed
-            )));
+            let start = other.first_seed;
+            let message = format!("expected the rows to continue at seed {end}, but they start at seed {start}");
+            return Err(MergeError(message));
         }
         let same_shape = self.cases.len() == other.cases.len()
             && self.cases.iter().zip(&other.cases).all(|(ours, theirs)| ours.metrics.len() == theirs.metrics.len());

@@ -58,27 +58,18 @@ pub fn interval_ranks(count: u64, permille: u64) -> Option<(u64, u64)> {
     }
     let total: f64 = 1.0 + below.iter().sum::<f64>() + above.iter().sum::<f64>();
     let tail = 0.025 * total;
-    // `low` is the largest rank with P(B < low) <= 2.5%, where B is the number of values below the quantile.
-    let mut low = mode - below.len() as u64;
-    let mut left: f64 = 0.0;
-    for &weight in below.iter().rev() {
-        if left + weight > tail {
-            break;
-        }
-        left += weight;
-        low += 1;
-    }
-    let mut high = mode + above.len() as u64;
-    let mut right: f64 = 0.0;
-    for &weight in above.iter().rev() {
-        if right + weight > tail {
-            break;
-        }
-        right += weight;
-        high -= 1;
-    }
-    // P(B >= high + 1) <= 2.5%, so the value at rank high + 1 is the upper bound.
-    let high = high + 1;
+    // The number of outermost weights that fit in one tail.
+    let tail_len = |weights: &[f64]| {
+        let mut sum = 0.0;
+        let fits = |&&weight: &&f64| {
+            sum += weight;
+            sum <= tail
+        };
+        weights.iter().rev().take_while(fits).count() as u64
+    };
+    // If B values are below the quantile, then P(B < low) <= 2.5% and P(B >= high) <= 2.5%.
+    let low = mode - below.len() as u64 + tail_len(&below);
+    let high = mode + above.len() as u64 - tail_len(&above) + 1;
     (low >= 1 && high <= count).then_some((low, high))
 }
 
@@ -163,10 +154,7 @@ pub fn knee(points: &[(f64, f64)]) -> Option<usize> {
     if points.len() < 3 || width == 0.0 || height == 0.0 {
         return None;
     }
-    let deviation = |&(x, y): &(f64, f64)| {
-        let offset = (y - y0) / height - (x - x0) / width;
-        if offset < 0.0 { -offset } else { offset }
-    };
+    let deviation = |&(x, y): &(f64, f64)| ((y - y0) / height - (x - x0) / width).abs();
     let mut best = (0, 0.0);
     for (index, point) in points.iter().enumerate() {
         if deviation(point) > best.1 {

@@ -9,6 +9,8 @@ use crate::sim::checks::client_history::WriteCounts;
 use crate::sim::checks::leadership_metrics::Status;
 use crate::sim::checks::linearizability::check_linearizability;
 use crate::sim::cluster::term_and_role::Role;
+use crate::sim::fencing::leader_writes::STORE_KINDS;
+use crate::sim::fencing::store::WriteOutcome;
 use crate::sim::kernel::Kernel;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MINUTE, Micros};
@@ -16,8 +18,7 @@ use crate::sim::time::{MINUTE, Micros};
 /// How long a trial waits for measurement to start.
 pub const MAX_WARMUP: Micros = 10 * MINUTE;
 
-/// The metrics of one trial. Times are relative to `started_at`, and `None` means that the time limit was reached
-/// first.
+/// The metrics of one trial. Times are relative to `started_at`, and are `None` if the time limit came first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TrialResult {
     pub started: bool,
@@ -127,12 +128,10 @@ impl TrialRunner {
             let changes = self.scheduler.execute(sim, &[], next);
             match (&baseline, next.1) {
                 (None, NextStep::Script(entry)) if plan.since == MeasureFrom::Entry(entry) => {
-                    let now = sim.now();
-                    let counters = Counters::capture(sim.kernel(), &plan);
                     result.started = true;
-                    result.started_at = now;
-                    until = now.saturating_add(plan.limit);
-                    baseline = Some(counters);
+                    result.started_at = sim.now();
+                    until = sim.now().saturating_add(plan.limit);
+                    baseline = Some(Counters::capture(sim.kernel(), &plan));
                 }
                 (Some(baseline), _) => {
                     if changes.role_states {
@@ -172,18 +171,15 @@ impl TrialResult {
 
     fn record_roles(&mut self, kernel: &Kernel, baseline: &Counters) {
         let elapsed = kernel.now - baseline.at;
-        let nodes = usize::from(kernel.topology.nodes);
-        if self.detected.is_none() {
-            let is_candidate =
-                |slot: usize| kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Candidate;
-            if (0..nodes).any(is_candidate) || kernel.metrics.tenures.len() > baseline.tenures {
-                self.detected = Some(elapsed);
-            }
+        let has_new_leader = kernel.metrics.tenures.len() > baseline.tenures;
+        let is_candidate =
+            |slot: usize| kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Candidate;
+        if self.detected.is_none() && (has_new_leader || kernel.topology.node_slots().any(is_candidate)) {
+            self.detected = Some(elapsed);
         }
-        if self.new_leader.is_none() && kernel.metrics.tenures.len() > baseline.tenures {
+        if self.new_leader.is_none() && has_new_leader {
             self.new_leader = Some(elapsed);
         }
-        let has_new_leader = kernel.metrics.tenures.len() > baseline.tenures;
         if self.quorum_follows.is_none() && has_new_leader && kernel.metrics.has_quorum_leader() {
             self.quorum_follows = Some(elapsed);
         }
@@ -194,10 +190,7 @@ impl TrialResult {
         let is_new_leader =
             |process| kernel.metrics.tenures.iter().skip(baseline.tenures).any(|tenure| tenure.process == process);
         let recent_rows = kernel.store.ledger.iter().rev().take_while(|row| row.at >= baseline.at);
-        let is_accepted = |row: &&crate::sim::fencing::store::LedgerEntry| {
-            row.outcome != crate::sim::fencing::store::WriteOutcome::Rejected
-        };
-        let first = recent_rows.filter(is_accepted).filter(|row| is_new_leader(row.writer)).last();
+        let first = recent_rows.filter(|row| row.outcome != WriteOutcome::Rejected && is_new_leader(row.writer)).last();
         self.first_write = first.map(|row| row.at - baseline.at);
     }
 
@@ -219,24 +212,19 @@ impl TrialResult {
 
 impl Counters {
     fn capture(kernel: &Kernel, plan: &MeasurementPlan) -> Counters {
-        let protocol_kinds = kernel.counts_by_kind.len() - crate::sim::fencing::leader_writes::STORE_KINDS.len();
+        let protocol_kinds = kernel.counts_by_kind.len() - STORE_KINDS.len();
         let is_counted = |&(kind, _): &(usize, _)| plan.kind_mask >> kind.min(63) & 1 == 1;
-        let damage = kernel.store.stats;
+        let counted = kernel.counts_by_kind[..protocol_kinds].iter().enumerate().filter(is_counted);
         Counters {
             at: kernel.now,
             tenures: kernel.metrics.tenures.len(),
             term: highest_term(kernel),
-            messages: kernel.counts_by_kind[..protocol_kinds]
-                .iter()
-                .enumerate()
-                .filter(is_counted)
-                .map(|(_, tally)| tally.sent)
-                .sum(),
+            messages: counted.map(|(_, counts)| counts.sent).sum(),
             leaderless: kernel.metrics.majority_leaderless,
             two_leaders: kernel.metrics.multi_leader,
-            accepted: damage.accepted,
-            rejected: damage.rejected,
-            corrupted: damage.corrupted,
+            accepted: kernel.store.stats.accepted,
+            rejected: kernel.store.stats.rejected,
+            corrupted: kernel.store.stats.corrupted,
             requests: kernel.clients.write_counts(),
             uncommitted: kernel.clients.stall_time(kernel.now),
             stale_reads: check_linearizability(&kernel.clients).stale_reads.len(),

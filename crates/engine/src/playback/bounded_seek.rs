@@ -59,8 +59,7 @@ impl Player {
 
     fn seek_moment_bounded(&mut self, Moment { at, steps }: Moment, step_limit: u64) -> bool {
         let at = at.min(END_OF_TIME);
-        let moment = Moment { at, steps };
-        let is_beyond_target = |current: Moment| current.at > moment.at || current.steps > moment.steps;
+        let is_beyond_target = |current: Moment| current.at > at || current.steps > steps;
         if is_beyond_target(self.moment()) {
             self.restore_checkpoint(|simulation, steps| !is_beyond_target(Moment { at: simulation.now(), steps }));
         }

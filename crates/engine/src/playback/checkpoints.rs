@@ -56,12 +56,8 @@ impl Checkpoints {
         Checkpoints { list: vec![start] }
     }
 
-    pub fn len(&self) -> usize {
+    pub fn count(&self) -> usize {
         self.list.len()
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.list.is_empty()
     }
 
     /// Whether a new checkpoint should be taken at this step count.

@@ -7,8 +7,7 @@ use crate::sim::changes::Changes;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
 
-/// Executes all steps due by `until` and advances the clock to it. Stops early if `should_continue` returns false after
-/// a step.
+/// Executes all steps due by `until` and advances the clock to it, unless `should_continue` is false after a step.
 pub fn run(
     simulation: &mut dyn Simulation,
     scheduler: &mut Scheduler,

@@ -28,15 +28,10 @@ pub enum MilestoneFilter {
 }
 
 impl MilestoneFilter {
-    pub const ALL: [MilestoneFilter; 7] = [
-        MilestoneFilter::Election,
-        MilestoneFilter::LeaderChange,
-        MilestoneFilter::Fault,
-        MilestoneFilter::Rejection,
-        MilestoneFilter::Commit,
-        MilestoneFilter::Corruption,
-        MilestoneFilter::Violation,
-    ];
+    pub const ALL: [MilestoneFilter; 7] = {
+        use MilestoneFilter::*;
+        [Election, LeaderChange, Fault, Rejection, Commit, Corruption, Violation]
+    };
 
     pub fn matches(self, kind: MilestoneKind) -> bool {
         match kind {
@@ -79,7 +74,9 @@ impl Player {
             return true;
         }
         let (current, furthest, step_origin) = (self.moment(), self.furthest, self.step_origin);
-        self.play_to_furthest();
+        if !self.is_live() {
+            self.play_to(furthest.at, |player| player.moment() >= furthest);
+        }
         let known_events = self.simulation.event_count();
         let until = self.now().saturating_add(MAX_LOOKAHEAD).min(END_OF_TIME);
         self.play_to(until, |player| player.first_milestone_from(&predicate, known_events).is_some());
@@ -87,7 +84,8 @@ impl Player {
             self.seek_event(event);
             return true;
         }
-        self.rewind_to(current);
+        self.seek_step(current.steps);
+        self.simulation.advance_to(current.at);
         self.furthest = furthest;
         self.step_origin = step_origin;
         // Discard the lookahead, which the user never saw.
@@ -98,18 +96,13 @@ impl Player {
     fn seek_previous_where(&mut self, predicate: impl Fn(MilestoneKind) -> bool) -> bool {
         let kernel = self.simulation.kernel();
         let (now, events, last_step) = (self.now(), self.simulation.event_count(), kernel.step_event());
-        let is_earlier = |milestone: &Milestone| {
+        let is_earlier = |milestone: &&Milestone| {
             predicate(milestone.kind) && (milestone.event < last_step || milestone.event < events && milestone.at < now)
         };
-        let found =
-            self.all_milestones().filter(|milestone| is_earlier(milestone)).map(|milestone| milestone.event).max();
-        match found {
-            Some(event) => {
-                self.seek_event(event);
-                true
-            }
-            None => false,
-        }
+        let milestones = self.milestones.list().iter().chain(self.milestones.minor());
+        let Some(event) = milestones.filter(is_earlier).map(|milestone| milestone.event).max() else { return false };
+        self.seek_event(event);
+        true
     }
 
     /// The event of the first indexed milestone that matches and is not before event number `events`.
@@ -120,22 +113,5 @@ impl Player {
         };
         let (major, minor) = (first_in(self.milestones.list()), first_in(self.milestones.minor()));
         major.into_iter().chain(minor).min()
-    }
-
-    fn all_milestones(&self) -> impl Iterator<Item = &Milestone> {
-        self.milestones.list().iter().chain(self.milestones.minor())
-    }
-
-    fn play_to_furthest(&mut self) {
-        let furthest = self.furthest;
-        if self.moment() >= furthest {
-            return;
-        }
-        self.play_to(furthest.at, |player| player.moment() >= furthest);
-    }
-
-    fn rewind_to(&mut self, moment: super::player::Moment) {
-        self.seek_step(moment.steps);
-        self.simulation.advance_to(moment.at);
     }
 }

@@ -5,7 +5,7 @@ use crate::sim::checks::invariants::{Verdict, Violation};
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::event::{Event, EventId, EventKind};
-use crate::sim::fencing::leader_writes::FIRST_STORE_KIND;
+use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, is_store_rejection};
 use crate::sim::fencing::store::WriteOutcome;
 use crate::sim::network::message::Shape;
 use crate::sim::request::{ELECTION_ONLY_REASONS, Response};
@@ -166,7 +166,7 @@ fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKin
                 ended.map(|_| MilestoneKind::SteppedDown)
             }
         },
-        EventKind::Action { index: action } => Some(MilestoneKind::Action(action)),
+        EventKind::Action { index } => Some(MilestoneKind::Action(index)),
         EventKind::Paused { random: true } => Some(MilestoneKind::Pause),
         EventKind::ClientResponse { response: Response::Rejected(reason) | Response::Unknown(reason), .. }
             if !ELECTION_ONLY_REASONS.contains(&reason) =>
@@ -174,9 +174,7 @@ fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKin
             Some(MilestoneKind::Rejection)
         }
         EventKind::WriteLost { .. } => Some(MilestoneKind::WriteLost),
-        EventKind::Delivered { message } if crate::sim::fencing::leader_writes::is_store_rejection(message.kind) => {
-            Some(MilestoneKind::Rejection)
-        }
+        EventKind::Delivered { message } if is_store_rejection(message.kind) => Some(MilestoneKind::Rejection),
         EventKind::Delivered { .. } | EventKind::StoreApplied if caused_corruption(event, simulation) => {
             Some(MilestoneKind::Corruption)
         }

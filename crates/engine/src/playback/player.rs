@@ -142,7 +142,7 @@ impl Player {
     }
 
     pub fn checkpoint_count(&self) -> usize {
-        self.checkpoints.len()
+        self.checkpoints.count()
     }
 
     /// Plays forward by `duration` of simulated time.

@@ -8,7 +8,7 @@ use crate::sim::time::Micros;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct UserAction {
     pub at: Micros,
-    /// Number of steps already taken at time `at`. See `Kernel::steps_now`.
+    /// Number of steps already taken at time `at`. See `Kernel::steps_this_instant`.
     pub after_steps: u32,
     pub fault: Fault,
 }
@@ -66,8 +66,7 @@ impl Recording {
     /// Checks that the loaded protocol supports the recording.
     ///
     /// # Errors
-    /// Fails if the recording disables unknown rules, uses unsupported membership changes, or needs a chunk that is not
-    /// loaded.
+    /// Fails if the recording disables unknown rules, uses unsupported membership changes or needs an unloaded chunk.
     pub fn validate(&self) -> Result<(), ScenarioError> {
         let algorithm = self.scenario.algorithm;
         if !algorithm.supports_membership_changes() && self.faults().any(Fault::changes_members) {

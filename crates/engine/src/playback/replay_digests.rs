@@ -52,11 +52,7 @@ impl DigestTrail {
         }
         self.samples.push(DigestSample { events, digest: simulation.history().digest() as u8 });
         if self.samples.len() == MAX_SAMPLES {
-            let mut index = 0;
-            self.samples.retain(|_| {
-                index += 1;
-                index % 2 == 0
-            });
+            self.samples = self.samples.iter().copied().skip(1).step_by(2).collect();
             self.interval *= 2;
         }
     }

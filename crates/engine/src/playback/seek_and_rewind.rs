@@ -21,14 +21,13 @@ impl Player {
         let to = to.min(END_OF_TIME);
         let checkpoint_events = self.checkpoints.latest_matching(0, |checkpoint| checkpoint.at() <= to).events();
         if to < self.now() || checkpoint_events > self.simulation.event_count() + MIN_JUMP_EVENTS {
-            self.restore_matching(|checkpoint| checkpoint.now() <= to);
+            self.restore_checkpoint(|checkpoint, _| checkpoint.now() <= to);
         }
         self.play_to(to, |_| false);
         Changes::all()
     }
 
-    /// Replays to the current moment with the protocol's current code, which a chunk may have replaced since the run
-    /// was opened.
+    /// Replays to the current moment with the protocol's current code, which a loaded chunk may have replaced.
     pub fn reload_protocol(&mut self) {
         let Ok(mut simulation) = self.recording.scenario.open_with_history(DEFAULT_CAPACITY) else { return };
         let (current, step_origin) = (self.moment(), self.step_origin);
@@ -81,7 +80,7 @@ impl Player {
     /// Seeks to the position of a user action with this time and step count.
     pub(super) fn seek_action_position(&mut self, at: Micros, after_steps: u32) {
         if (self.now(), self.simulation.kernel().steps_this_instant) > (at, after_steps) {
-            self.restore_matching(|checkpoint| {
+            self.restore_checkpoint(|checkpoint, _| {
                 (checkpoint.now(), checkpoint.kernel().steps_this_instant) <= (at, after_steps)
             });
         }
@@ -89,44 +88,28 @@ impl Player {
             let actions = &self.recording.actions;
             let arrived = self.now() == at && self.simulation.kernel().steps_this_instant >= after_steps;
             let next = self.scheduler.peek(self.simulation.as_ref(), actions);
-            match next.filter(|&(due, next)| due <= at && (!arrived || next == NextStep::User)) {
-                Some(_) => self.step_once(at),
-                None => break,
+            if !next.is_some_and(|(due, next)| due <= at && (!arrived || next == NextStep::User)) {
+                break;
             }
+            self.play_to(at, |_| true);
         }
         self.simulation.advance_to(at);
-    }
-
-    fn step_once(&mut self, until: Micros) {
-        self.play_to(until, |_| true);
-    }
-
-    fn restore_matching(&mut self, predicate: impl Fn(&dyn Simulation) -> bool) {
-        self.restore_checkpoint(|simulation, _| predicate(simulation));
     }
 
     /// Restores the latest checkpoint whose simulation and step count match, and rewinds the history to it.
     pub(super) fn restore_checkpoint(&mut self, predicate: impl Fn(&dyn Simulation, u64) -> bool) {
         let mut history = std::mem::take(self.simulation.history_mut());
         let first_retained = history.first();
-        let mut min_replay = 0;
-        loop {
-            let predicate =
-                |checkpoint: &Checkpoint| predicate(checkpoint.simulation.as_ref(), checkpoint.scheduler.steps);
-            let checkpoint = self.checkpoints.latest_matching(min_replay, predicate);
-            let has_enough_history = checkpoint.events() >= first_retained.saturating_add(MIN_LOG_EVENTS);
-            if min_replay == 0 && first_retained > 0 && !has_enough_history {
-                min_replay = MIN_LOG_EVENTS;
-                continue;
-            }
-            // The history cannot have gaps, so a jump past its end clears it.
-            let end = if checkpoint.events() > history.end() { 0 } else { checkpoint.events() };
-            history.rewind(end, 0, checkpoint.digest);
-            history.actions.clone_from(&checkpoint.actions);
-            self.simulation = checkpoint.simulation.checkpoint();
-            self.scheduler = checkpoint.scheduler.clone();
-            break;
-        }
+        let matches = |checkpoint: &Checkpoint| predicate(checkpoint.simulation.as_ref(), checkpoint.scheduler.steps);
+        let events = self.checkpoints.latest_matching(0, matches).events();
+        let has_enough_history = first_retained == 0 || events >= first_retained.saturating_add(MIN_LOG_EVENTS);
+        let checkpoint = self.checkpoints.latest_matching(if has_enough_history { 0 } else { MIN_LOG_EVENTS }, matches);
+        // The history cannot have gaps, so a jump past its end clears it.
+        let end = if checkpoint.events() > history.end() { 0 } else { checkpoint.events() };
+        history.rewind(end, 0, checkpoint.digest);
+        history.actions.clone_from(&checkpoint.actions);
+        self.simulation = checkpoint.simulation.checkpoint();
+        self.scheduler = checkpoint.scheduler.clone();
         *self.simulation.history_mut() = history;
         self.step_origin = None;
     }

@@ -1,5 +1,6 @@
 //! Applies user actions to a run, with undo and redo.
 
+use super::checkpoints::Checkpoint;
 use super::player::Player;
 use super::recording::UserAction;
 use crate::sim::changes::Changes;
@@ -31,7 +32,7 @@ fn is_same_undo_group(previous: &UserAction, next: &UserAction) -> bool {
 impl Player {
     /// Applies a user action now. If now is in the past, the old future is saved as a branch.
     pub fn apply_action(&mut self, fault: Fault) -> ActionOutcome {
-        let checkpoint = super::checkpoints::Checkpoint::capture(self.simulation.as_mut(), &self.scheduler);
+        let checkpoint = Checkpoint::capture(self.simulation.as_mut(), &self.scheduler);
         let first_event = self.simulation.event_count();
         let action_count = self.simulation.history().actions.len();
         let steps_now = self.simulation.kernel().steps_this_instant;
@@ -131,18 +132,14 @@ impl Player {
         self.after_step(changes);
     }
 
-    /// The reason that `fault` had no effect, if any. A node that rejects a command logs a single event with the
-    /// reason.
+    /// The reason that `fault` had no effect, if any. A node that rejects a command logs only one event.
     fn rejection_since(&self, first_event: u64, fault: &Fault) -> Option<Reason> {
         let history = self.simulation.history();
         let not_applied = (first_event..history.end())
             .any(|id| history.event(id).is_some_and(|event| event.kind == EventKind::ActionFailed));
         let reason = history.event(first_event).and_then(|event| event.reason);
-        match not_applied {
-            true => Some(reason.unwrap_or(Reason("nobody_fits"))),
-            false => reason
-                .filter(|_| (fault.is_admin_command() || fault.changes_members()) && history.end() == first_event + 1),
-        }
+        let was_declined = (fault.is_admin_command() || fault.changes_members()) && history.end() == first_event + 1;
+        if not_applied { reason.or(Some(Reason("nobody_fits"))) } else { reason.filter(|_| was_declined) }
     }
 
     /// Replaces the recorded actions and rewinds to a checkpoint before the first difference between the two lists.

@@ -53,8 +53,8 @@ impl ProtocolVtable {
             supports_membership_changes: P::SUPPORTS_MEMBERSHIP_CHANGES,
             supports_removal: P::SUPPORTS_MEMBER_REMOVAL,
             message_kinds: P::Message::KINDS,
-            presets: preset_names::<P::Settings>,
-            preset_value: preset_value::<P::Settings>,
+            presets: || P::Settings::PRESETS.iter().map(|&(name, _)| name).collect(),
+            preset_value: |name, key| find_preset::<P::Settings>(name).map(|settings| settings.value(key)),
             servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| settings.server_count()),
             has_tokens: |scenario| resolve_settings::<P>(scenario).is_ok_and(|settings| settings.has_fencing_tokens()),
             config_warning: |scenario| world_config::<P>(scenario).ok().and_then(|config| config_warning(&config)),
@@ -177,10 +177,8 @@ impl Algorithm {
     }
 
     pub(super) fn open(self, scenario: &Scenario) -> Result<Box<dyn Simulation>, ScenarioError> {
-        let vtable = self.0.vtable();
-        let vtable =
-            vtable.ok_or_else(|| ScenarioError::new("algorithm", ValidationError::new("not_here", &[&self.id()])))?;
-        (vtable.open)(scenario)
+        let not_loaded = || ScenarioError::new("algorithm", ValidationError::new("not_here", &[&self.id()]));
+        (self.0.vtable().ok_or_else(not_loaded)?.open)(scenario)
     }
 }
 
@@ -202,16 +200,8 @@ fn cannot_disable_error(switches: &[DisableableRule]) -> ScenarioError {
     ScenarioError::new("without", if switches.is_empty() { "rules_stay" } else { "unknown_rules" })
 }
 
-fn preset_names<S: Settings>() -> Vec<&'static str> {
-    S::PRESETS.iter().map(|&(name, _)| name).collect()
-}
-
 fn find_preset<S: Settings>(name: &str) -> Option<S> {
     S::PRESETS.iter().find(|&&(candidate, _)| candidate == name).map(|(_, build)| build())
-}
-
-fn preset_value<S: Settings>(name: &str, key: u8) -> Option<Value> {
-    find_preset::<S>(name).map(|settings| settings.value(key))
 }
 
 fn resolve_settings<P: Protocol>(scenario: &Scenario) -> Result<P::Settings, ScenarioError> {

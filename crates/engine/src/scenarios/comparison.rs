@@ -1,13 +1,14 @@
 //! Scenarios for comparing two algorithms side by side under the same faults.
 
 use super::algorithm_registry::Algorithm;
+use super::builtin::builders::{ms, partition_off};
 use super::condition::Condition;
 use super::scenario::Scenario;
 use super::script::Entry;
 use crate::sim::faults::{Fault, ResumeOrder, Target};
 use crate::sim::fencing::store::{FencingMode, Job};
 use crate::sim::fencing::workload::WorkloadConfig;
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::sim::time::Micros;
 
 /// Faults injected into both sides of a comparison. They target roles or links, which each side resolves separately.
 #[derive(Clone, Copy, Debug)]
@@ -52,12 +53,7 @@ pub fn comparison_scenario(algorithm: Algorithm, fencing: FencingMode, schedule:
     scenario
 }
 
-const fn ms(milliseconds: u64) -> Micros {
-    milliseconds * MILLISECOND
-}
-
-/// Faults start in the middle of a job, after a few writes. At a fixed time, some algorithms would not have a leader
-/// yet.
+/// Faults start mid-job, after a few writes. At a fixed time, some algorithms would not have a leader yet.
 const FAULT_TRIGGER: Condition = Condition::Working(4);
 /// Long enough for every algorithm to replace its leader.
 const FAULT_DURATION: Micros = ms(6_500);
@@ -68,8 +64,7 @@ fn minority_partition() -> Vec<Entry> {
 }
 
 fn isolate_leader() -> Vec<Entry> {
-    let partition = Fault::Partition(vec![Vec::new(), vec![Target::Leader]]);
-    vec![Entry::when(FAULT_TRIGGER, partition), Entry::after(FAULT_DURATION, Fault::Heal)]
+    vec![Entry::when(FAULT_TRIGGER, partition_off(Target::Leader)), Entry::after(FAULT_DURATION, Fault::Heal)]
 }
 
 fn pause_leader() -> Vec<Entry> {

@@ -13,8 +13,7 @@ use crate::sim::time::Micros;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Condition {
-    /// A running leader was elected since the closest earlier `at` or `when` entry ran, or since the start if there is
-    /// none.
+    /// A running leader was elected since the closest earlier `at` or `when` entry ran, or else since the start.
     Elected,
     /// A running (neither crashed nor paused) node is leader.
     Leader,
@@ -52,12 +51,12 @@ impl Condition {
         let kernel = simulation.kernel();
         match self {
             Condition::Elected => {
-                kernel.metrics.tenures.iter().skip(prior_tenures).any(|tenure| {
-                    tenure.until.is_none() && is_active_leader(kernel, kernel.topology.slot(tenure.process))
-                })
+                let mut ongoing =
+                    kernel.metrics.tenures.iter().skip(prior_tenures).filter(|tenure| tenure.until.is_none());
+                ongoing.any(|tenure| is_active_leader(kernel, kernel.topology.slot(tenure.process)))
             }
-            Condition::Leader => node_slots(kernel).any(|slot| is_active_leader(kernel, slot)),
-            Condition::Leaderless => !node_slots(kernel).any(|slot| is_active_leader(kernel, slot)),
+            Condition::Leader => kernel.topology.node_slots().any(|slot| is_active_leader(kernel, slot)),
+            Condition::Leaderless => !kernel.topology.node_slots().any(|slot| is_active_leader(kernel, slot)),
             Condition::TwoLeaders => kernel.metrics.has_multiple_leaders(),
             Condition::QuorumFollows => kernel.metrics.has_quorum_leader(),
             Condition::SplitVote => is_split_vote(simulation),
@@ -79,13 +78,9 @@ fn is_leader_working(kernel: &Kernel) -> bool {
 fn is_violated(verdict: &Verdict) -> bool {
     match verdict {
         Verdict::Violated(_) => true,
-        Verdict::Voided { violation: then, .. } | Verdict::Suspended { violation: then, .. } => then.is_some(),
+        Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation.is_some(),
         _ => false,
     }
-}
-
-fn node_slots(kernel: &Kernel) -> std::ops::Range<usize> {
-    0..usize::from(kernel.topology.nodes)
 }
 
 fn is_live(kernel: &Kernel, slot: usize) -> bool {
@@ -101,13 +96,10 @@ fn is_active_leader(kernel: &Kernel, slot: usize) -> bool {
 /// protocols that do not count votes, two competing candidates are enough.
 fn is_split_vote(simulation: &dyn Simulation) -> bool {
     let kernel = simulation.kernel();
-    let live = |&slot: &usize| is_live(kernel, slot);
-    let latest_term = node_slots(kernel).filter(live).map(|slot| kernel.role_states[slot].term).max().flatten();
-    let with_role = |role: Role| {
-        node_slots(kernel)
-            .filter(live)
-            .filter(move |&slot| kernel.role_states[slot].role == role && kernel.role_states[slot].term == latest_term)
-    };
+    let states = &kernel.role_states;
+    let live = || kernel.topology.node_slots().filter(|&slot| is_live(kernel, slot));
+    let latest_term = live().map(|slot| states[slot].term).max().flatten();
+    let with_role = |role| live().filter(move |&slot| states[slot].role == role && states[slot].term == latest_term);
     with_role(Role::Leader).next().is_none()
         && with_role(Role::Candidate).nth(1).is_some()
         && !with_role(Role::Candidate).any(|slot| can_win(simulation, slot, latest_term))
@@ -126,7 +118,7 @@ fn can_win(simulation: &dyn Simulation, slot: usize, term: Option<Term>) -> bool
         let vote = simulation.inspect(voter).vote?;
         (vote.binding && Some(vote.term) == term).then_some(vote.candidate)
     };
-    let possible_votes = tally.voters.iter().filter(|&&(voter, seat)| match (seat, vote_of(voter)) {
+    let possible_votes = tally.voters.iter().filter(|&&(voter, status)| match (status, vote_of(voter)) {
         (VoterStatus::Counted, _) => true,
         (_, Some(to)) => to == candidate,
         (VoterStatus::Rejected, None) => false,

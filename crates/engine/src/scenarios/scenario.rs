@@ -56,13 +56,7 @@ pub struct InitialState {
 
 impl InitialState {
     pub fn new(process: ProcessId) -> InitialState {
-        InitialState {
-            process,
-            down: false,
-            disk_override: DiskConfig::default(),
-            disk: Vec::new(),
-            settings: Vec::new(),
-        }
+        Self { process, down: false, disk_override: DiskConfig::default(), disk: Vec::new(), settings: Vec::new() }
     }
 }
 
@@ -107,8 +101,7 @@ impl Scenario {
         }
     }
 
-    /// The scenario that the web app opens with: a cold start of five nodes, on a WAN if the algorithm has a `wide`
-    /// preset.
+    /// The scenario that the web app opens with: like `new`, but on a WAN if the algorithm has a `wide` preset.
     pub fn default_view(algorithm: Algorithm) -> Scenario {
         let mut scenario = Scenario::new(algorithm);
         if let Some(wide) = algorithm.presets().into_iter().find(|&preset| preset == "wide") {
@@ -205,11 +198,8 @@ impl Scenario {
 /// Applies a link's overrides to the default network config, so that they can be validated the same way.
 fn link_config(link: LinkConfig) -> NetworkConfig {
     let defaults = NetworkConfig::default();
-    NetworkConfig {
-        latency: link.latency.unwrap_or(defaults.latency),
-        loss: link.loss.unwrap_or(defaults.loss),
-        ..defaults
-    }
+    let latency = link.latency.unwrap_or(defaults.latency);
+    NetworkConfig { latency, loss: link.loss.unwrap_or(defaults.loss), ..defaults }
 }
 
 fn check_fields<S: Settings>(settings: &S, path: &str) -> Result<(), ScenarioError> {

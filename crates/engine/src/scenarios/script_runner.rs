@@ -13,15 +13,12 @@ use std::sync::Arc;
 enum EntryState {
     /// The previous entry has not run yet.
     Blocked,
+    /// Runs at this time.
     Due(Micros),
     /// Waiting for its condition.
-    Armed {
-        since: Micros,
-    },
+    Armed { since: Micros },
     /// Has run. `tenures` is the number of tenures that had started by then.
-    Ran {
-        tenures: usize,
-    },
+    Ran { tenures: usize },
 }
 
 const NEVER: Micros = Micros::MAX;
@@ -41,14 +38,8 @@ pub struct ScriptRunner {
 
 impl ScriptRunner {
     pub fn new(script: &[Entry], seed: u64) -> ScriptRunner {
-        let mut runner = ScriptRunner {
-            script: script.into(),
-            seed,
-            states: vec![EntryState::Blocked; script.len()],
-            next_due: NEVER,
-            armed: 0,
-            last_change: 0,
-        };
+        let states = vec![EntryState::Blocked; script.len()];
+        let mut runner = Self { script: script.into(), seed, states, next_due: NEVER, armed: 0, last_change: 0 };
         runner.restart(seed);
         runner
     }
@@ -96,9 +87,8 @@ impl ScriptRunner {
 
     /// Runs an entry and schedules the one after it.
     pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
-        let script = Arc::clone(&self.script);
         let tenures = simulation.kernel().metrics.tenures.len();
-        let changes = simulation.inject(Initiator::Script, &script[index].action);
+        let changes = simulation.inject(Initiator::Script, &self.script[index].action);
         if let EntryState::Armed { .. } = self.states[index] {
             self.armed -= 1;
         }

@@ -2,7 +2,7 @@
 //! preferring rarely visited kinds of state. This finds long fault sequences one step at a time.
 
 use super::fault_generator::{FaultGenerator, random_duration};
-use super::fingerprint::fingerprint;
+use super::fingerprint::{Fingerprint, fingerprint};
 use super::goal::Goal;
 use super::minimize::{LONG_SCRIPT, time_to_goal};
 use super::monitored_run::MonitoredRun;
@@ -64,12 +64,8 @@ impl Search {
     /// `allowed` lists the IDs of the actions to use. If it is empty, all but `wipe` are used.
     pub fn new(mut scenario: Scenario, goal: Goal, allowed: Vec<&'static str>, seed: u64) -> Search {
         if goal.needs_workload() && scenario.workload.job == Job::None {
-            scenario.workload = WorkloadConfig {
-                job: Job::Database,
-                interval: 200 * MILLISECOND,
-                duration: 60 * MILLISECOND,
-                ..scenario.workload
-            };
+            let (interval, duration) = (200 * MILLISECOND, 60 * MILLISECOND);
+            scenario.workload = WorkloadConfig { job: Job::Database, interval, duration, ..scenario.workload };
         }
         let follower_reads = expose_disabled_rules(&mut scenario);
         let is_plain = scenario.script.is_empty() && scenario.initial.is_empty() && scenario.links.is_empty();
@@ -81,8 +77,7 @@ impl Search {
     }
 
     /// A search for a run with fewer entries than `counterexample`. Attempts alternate between its actions and all
-    /// allowed ones. For a long counterexample, every third attempt starts from scratch in case a different approach is
-    /// shorter.
+    /// allowed ones. If it is long, every third attempt starts from scratch in case another approach is shorter.
     pub(super) fn narrowed(&self, counterexample: &Scenario, attempt: u64) -> Search {
         let generated = &counterexample.script[self.fixed_entries()..];
         // A smaller cluster may need fewer faults.
@@ -139,15 +134,9 @@ impl Search {
         }
         // For each state, its parent's index and the entries that led to it.
         let mut tree: Vec<(usize, Vec<Entry>)> = vec![(0, initial_entries)];
-        let root_fingerprint = fingerprint(root.simulation.as_ref());
-        let mut seen = BTreeSet::from([root_fingerprint.exact]);
-        let mut frontier = vec![FrontierState {
-            run: root,
-            tree_index: 0,
-            entries: 0,
-            expansions: 0,
-            coarse_hash: root_fingerprint.coarse,
-        }];
+        let Fingerprint { exact, coarse: coarse_hash } = fingerprint(root.simulation.as_ref());
+        let mut seen = BTreeSet::from([exact]);
+        let mut frontier = vec![FrontierState { run: root, tree_index: 0, entries: 0, expansions: 0, coarse_hash }];
         // Number of expansions per coarse fingerprint.
         let mut visits: BTreeMap<u64, u32> = BTreeMap::new();
         for iteration in 0..expansions {
@@ -157,7 +146,7 @@ impl Search {
             let visit_count =
                 |state: &FrontierState| (visits.get(&state.coarse_hash).copied().unwrap_or(0), state.expansions);
             let prefer_recent = rng.bernoulli(500_000);
-            let chosen = sample_indices(&frontier, prefer_recent, &mut rng)
+            let chosen = sample_indices(frontier.len(), prefer_recent, &mut rng)
                 .min_by_key(|&index| visit_count(&frontier[index]))
                 .unwrap_or(0);
             let state = &mut frontier[chosen];
@@ -180,27 +169,21 @@ impl Search {
                 }
                 continue;
             }
-            let entries_so_far = parent_entries + entries.len();
+            let total = parent_entries + entries.len();
             let kernel = run.simulation.kernel();
             let is_flooded = kernel.flights.len() > MAX_FLIGHTS_PER_PROCESS * kernel.topology.process_count();
-            if is_flooded || run.now() > MAX_RUN_TIME || entries_so_far >= self.max_entries {
+            if is_flooded || run.now() > MAX_RUN_TIME || total >= self.max_entries {
                 continue;
             }
-            let hashes = fingerprint(run.simulation.as_ref());
-            if seen.insert(hashes.exact) || rng.bernoulli(KEEP_DUPLICATE_PPM) {
+            let Fingerprint { exact, coarse: coarse_hash } = fingerprint(run.simulation.as_ref());
+            if seen.insert(exact) || rng.bernoulli(KEEP_DUPLICATE_PPM) {
+                let state = FrontierState { run, tree_index: tree.len(), entries: total, expansions: 0, coarse_hash };
                 tree.push((parent, entries));
-                let state = FrontierState {
-                    run,
-                    tree_index: tree.len() - 1,
-                    entries: entries_so_far,
-                    expansions: 0,
-                    coarse_hash: hashes.coarse,
-                };
                 if frontier.len() < MAX_FRONTIER {
                     frontier.push(state);
                 } else {
                     let visit_count = |index: &usize| visits.get(&frontier[*index].coarse_hash).copied().unwrap_or(0);
-                    let evicted = sample_indices(&frontier, false, &mut rng).max_by_key(visit_count).unwrap_or(0);
+                    let evicted = sample_indices(frontier.len(), false, &mut rng).max_by_key(visit_count).unwrap_or(0);
                     frontier[evicted] = state;
                 }
             }
@@ -211,13 +194,8 @@ impl Search {
 
 fn disabled_rules(scenario: &Scenario) -> impl Iterator<Item = &'static DisableableRule> {
     let mask = scenario.disabled_rule_mask();
-    scenario
-        .algorithm
-        .switches()
-        .iter()
-        .enumerate()
-        .filter(move |(index, _)| mask >> index & 1 == 1)
-        .map(|(_, rule)| rule)
+    let rules = scenario.algorithm.switches().iter().enumerate();
+    rules.filter(move |(index, _)| mask >> index & 1 == 1).map(|(_, rule)| rule)
 }
 
 /// Applies the settings under which the disabled rules matter, unless the scenario overrides them. Returns whether any
@@ -257,13 +235,9 @@ fn inject(run: &mut MonitoredRun, faults: Vec<Fault>) -> Vec<Entry> {
     entries.collect()
 }
 
-/// Draws `TOURNAMENT_SIZE` indices from the whole frontier, or from its last eighth if `prefer_recent` is set.
-fn sample_indices<'a>(
-    frontier: &[FrontierState],
-    prefer_recent: bool,
-    rng: &'a mut Pcg,
-) -> impl Iterator<Item = usize> + use<'a> {
-    let last = frontier.len() as u64 - 1;
+/// Draws `TOURNAMENT_SIZE` indices from a frontier of `len` states, or from its last eighth if `prefer_recent` is set.
+fn sample_indices(len: usize, prefer_recent: bool, rng: &mut Pcg) -> impl Iterator<Item = usize> {
+    let last = len as u64 - 1;
     let first = if prefer_recent { last - last / 8 } else { 0 };
     (0..TOURNAMENT_SIZE).map(move |_| rng.between(first, last) as usize)
 }
@@ -300,17 +274,8 @@ fn advance(run: &mut MonitoredRun, rng: &mut Pcg) {
 
 /// The script entries that lead from the root to state `to`.
 fn path_to(tree: &[(usize, Vec<Entry>)], to: usize) -> Vec<Entry> {
-    let mut segments = Vec::new();
-    let mut index = to;
-    loop {
-        let (parent, entries) = &tree[index];
-        segments.push(entries);
-        if index == 0 {
-            break;
-        }
-        index = *parent;
-    }
-    segments.into_iter().rev().flatten().cloned().collect()
+    let path: Vec<usize> = std::iter::successors(Some(to), |&index| (index > 0).then(|| tree[index].0)).collect();
+    path.into_iter().rev().flat_map(|index| &tree[index].1).cloned().collect()
 }
 
 /// The Luby restart sequence 1 1 2 1 1 2 4 ..., indexed from 1 (Luby, Sinclair and Zuckerman 1993).

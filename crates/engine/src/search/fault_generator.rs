@@ -58,45 +58,20 @@ enum Pattern {
 
 /// Groups of weighted patterns, each with the probability (ppm) that a round uses the group. Omitting groups (swarm
 /// testing) finds bugs that only show on a calm network or with slow disks, for example.
-const PATTERN_GROUPS: &[(u32, &[(Pattern, u32)])] = &[
-    (
-        1_000_000,
-        &[
-            (Pattern::Campaign, 4),
-            (Pattern::Crash, 3),
-            (Pattern::Restart, 4),
-            (Pattern::Reboot, 3),
-            (Pattern::RebootAndCampaign, 2),
-            (Pattern::RebootMany, 1),
-        ],
-    ),
-    (800_000, &[(Pattern::Write, 5), (Pattern::Read, 3)]),
-    (300_000, &[(Pattern::WriteBurst, 4)]),
-    (
-        650_000,
-        &[
-            (Pattern::Partition, 4),
-            (Pattern::PartitionAndCampaign, 6),
-            (Pattern::DeposeLeader, 2),
-            (Pattern::CutOneWay, 2),
-            (Pattern::Heal, 3),
-        ],
-    ),
-    (
-        450_000,
-        &[
-            (Pattern::Delay, 5),
-            (Pattern::Duplicate, 2),
-            (Pattern::Drop, 3),
-            (Pattern::DelayInbound, 2),
-            (Pattern::IsolateReceiver, 3),
-        ],
-    ),
-    (350_000, &[(Pattern::SlowDisk, 3), (Pattern::SlowDisks, 2)]),
-    (300_000, &[(Pattern::Pause, 3), (Pattern::Resume, 4)]),
-    (200_000, &[(Pattern::StepDown, 2), (Pattern::Transfer, 2)]),
-    (100_000, &[(Pattern::ClockDrift, 2)]),
-];
+const PATTERN_GROUPS: &[(u32, &[(Pattern, u32)])] = {
+    use Pattern::*;
+    &[
+        (1_000_000, &[(Campaign, 4), (Crash, 3), (Restart, 4), (Reboot, 3), (RebootAndCampaign, 2), (RebootMany, 1)]),
+        (800_000, &[(Write, 5), (Read, 3)]),
+        (300_000, &[(WriteBurst, 4)]),
+        (650_000, &[(Partition, 4), (PartitionAndCampaign, 6), (DeposeLeader, 2), (CutOneWay, 2), (Heal, 3)]),
+        (450_000, &[(Delay, 5), (Duplicate, 2), (Drop, 3), (DelayInbound, 2), (IsolateReceiver, 3)]),
+        (350_000, &[(SlowDisk, 3), (SlowDisks, 2)]),
+        (300_000, &[(Pause, 3), (Resume, 4)]),
+        (200_000, &[(StepDown, 2), (Transfer, 2)]),
+        (100_000, &[(ClockDrift, 2)]),
+    ]
+};
 
 /// Used in every round when membership changes are enabled.
 const MEMBERSHIP_PATTERNS: &[(Pattern, u32)] =
@@ -176,26 +151,23 @@ impl FaultGenerator {
 
 /// Turns a pattern into concrete faults, or `None` if it has no suitable target.
 fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>> {
-    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
-    let has_status =
-        |status: Status| move |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == status;
+    let is_up = |process| kernel.is_up(process);
+    let has_status = |status| move |process| kernel.statuses[kernel.topology.slot(process)] == status;
+    let reboot = |target| [Fault::Crash(target), Fault::Restart(target)];
+    let read = |target| Fault::Read(ShortText::new("x").unwrap_or_default(), target);
+    let slow_disk =
+        |process, latency| Fault::SlowDisk(Target::Process(process), DiskConfig { latency, ..Default::default() });
     let to_target = |process: Option<ProcessId>| process.map(Target::Process);
     Some(match pattern {
         Pattern::Campaign => vec![Fault::TimeoutNow(to_target(pick_node(kernel, rng, is_up))?)],
         Pattern::Crash => vec![Fault::Crash(to_target(pick_victim(kernel, rng))?)],
         Pattern::Restart => vec![Fault::Restart(to_target(pick_node(kernel, rng, has_status(Status::Down)))?)],
-        Pattern::Reboot => {
-            let target = to_target(pick_victim(kernel, rng))?;
-            vec![Fault::Crash(target), Fault::Restart(target)]
-        }
+        Pattern::Reboot => reboot(to_target(pick_victim(kernel, rng))?).into(),
         Pattern::RebootAndCampaign => {
             let target = to_target(pick_victim(kernel, rng))?;
             vec![Fault::Crash(target), Fault::Restart(target), Fault::TimeoutNow(target)]
         }
-        Pattern::RebootMany => {
-            let victims = pick_subset(kernel, rng);
-            victims.iter().flat_map(|&target| [Fault::Crash(target), Fault::Restart(target)]).collect()
-        }
+        Pattern::RebootMany => pick_subset(kernel, rng).into_iter().flat_map(reboot).collect(),
         Pattern::Write => {
             let value = ShortText::new(&format!("w{}", kernel.clients.count() + 1)).unwrap_or_default();
             pick_leaders(kernel, rng).into_iter().map(|process| Fault::Write(value, Target::Process(process))).collect()
@@ -205,26 +177,19 @@ fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>
             let burst = Fault::ConcurrentWrites(BURST_SIZE, target);
             if rng.bernoulli(500_000) { heal_then(kernel, [Fault::Isolate(target), burst]) } else { vec![burst] }
         }
-        Pattern::Read => pick_leaders(kernel, rng)
-            .into_iter()
-            .map(|process| Fault::Read(ShortText::new("x").unwrap_or_default(), Target::Process(process)))
-            .collect(),
-        Pattern::ReadAnyNode => {
-            vec![Fault::Read(ShortText::new("x").unwrap_or_default(), to_target(pick_node(kernel, rng, is_up))?)]
-        }
+        Pattern::Read => pick_leaders(kernel, rng).into_iter().map(Target::Process).map(read).collect(),
+        Pattern::ReadAnyNode => vec![read(to_target(pick_node(kernel, rng, is_up))?)],
         Pattern::Partition => heal_then(kernel, [Fault::Partition(vec![Vec::new(), pick_subset(kernel, rng)])]),
         Pattern::PartitionAndCampaign => {
             let separated = pick_subset(kernel, rng);
-            let target =
-                pick_node(kernel, rng, |process| is_up(process) && !separated.contains(&Target::Process(process)));
+            let target = pick_node(kernel, rng, |node| is_up(node) && !separated.contains(&Target::Process(node)));
             heal_then(kernel, [Fault::Partition(vec![Vec::new(), separated]), Fault::TimeoutNow(to_target(target)?)])
         }
         Pattern::DeposeLeader => {
             let old_leader = pick_leaders(kernel, rng).pop()?;
-            let others: Vec<Target> =
-                kernel.topology.nodes().filter(|&node| node != old_leader).map(Target::Process).collect();
+            let others = kernel.topology.nodes().filter(|&node| node != old_leader);
             let target = pick_node(kernel, rng, |process| process != old_leader)?;
-            let reboots = others.into_iter().flat_map(|target| [Fault::Crash(target), Fault::Restart(target)]);
+            let reboots = others.map(Target::Process).flat_map(reboot);
             let isolation = [Fault::Isolate(Target::Process(old_leader))];
             heal_then(kernel, isolation.into_iter().chain(reboots).chain([Fault::TimeoutNow(Target::Process(target))]))
         }
@@ -257,10 +222,8 @@ fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>
             // Prefer the leader, which keeps acting on the last messages that it received.
             let leader = pick_leaders(kernel, rng).pop().filter(|leader| receivers.contains(leader));
             let target = to_target(leader.filter(|_| rng.bernoulli(500_000)).or_else(|| pick(&receivers, rng)))?;
-            let delay = Fault::Delay(
-                MessageSelector::Matching { kind: None, from: None, to: Some(target) },
-                random_duration(100 * MILLISECOND, 5, rng),
-            );
+            let inbound = MessageSelector::Matching { kind: None, from: None, to: Some(target) };
+            let delay = Fault::Delay(inbound, random_duration(100 * MILLISECOND, 5, rng));
             let is_delayed = rng.bernoulli(500_000);
             is_delayed.then_some(delay).into_iter().chain([Fault::Isolate(target)]).collect()
         }
@@ -270,16 +233,12 @@ fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>
             let target = pick_process(kernel, rng)?;
             let is_slow = kernel.runtimes[kernel.topology.slot(target)].disk.latency.is_some();
             let time = (!is_slow).then(|| random_duration(10 * MILLISECOND, 5, rng)).map(|time| (time, time));
-            vec![Fault::SlowDisk(Target::Process(target), DiskConfig { latency: time, ..DiskConfig::default() })]
+            vec![slow_disk(target, time)]
         }
         Pattern::SlowDisks => {
-            let is_slow = kernel.runtimes.iter().any(|body| body.disk.latency.is_some());
+            let is_slow = kernel.runtimes.iter().any(|runtime| runtime.disk.latency.is_some());
             let time = (!is_slow).then(|| random_duration(10 * MILLISECOND, 4, rng)).map(|time| (time, time));
-            let targets =
-                (0..kernel.topology.process_count()).map(|slot| Target::Process(kernel.topology.process_at(slot)));
-            targets
-                .map(|target| Fault::SlowDisk(target, DiskConfig { latency: time, ..DiskConfig::default() }))
-                .collect()
+            kernel.topology.processes().map(|process| slow_disk(process, time)).collect()
         }
         Pattern::Pause => {
             let target = to_target(pick_victim(kernel, rng))?;
@@ -288,37 +247,29 @@ fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>
             [Fault::Pause(target)].into_iter().chain(isolation).collect()
         }
         Pattern::Resume => {
-            let wake_order = if rng.bernoulli(500_000) { ResumeOrder::InboxFirst } else { ResumeOrder::TimersFirst };
+            let order = if rng.bernoulli(500_000) { ResumeOrder::InboxFirst } else { ResumeOrder::TimersFirst };
             let target = to_target(pick_node(kernel, rng, has_status(Status::Paused)))?;
             // An immediate read exposes stale state.
-            let read = rng.bernoulli(500_000).then(|| Fault::Read(ShortText::new("x").unwrap_or_default(), target));
-            [Fault::Resume(target, wake_order)].into_iter().chain(read).collect()
+            let read = rng.bernoulli(500_000).then(|| read(target));
+            [Fault::Resume(target, order)].into_iter().chain(read).collect()
         }
         Pattern::StepDown => vec![Fault::Resign(to_target(pick_leaders(kernel, rng).pop())?)],
         Pattern::Transfer => {
-            vec![Fault::Transfer {
-                from: to_target(pick_leaders(kernel, rng).pop())?,
-                to: to_target(pick_node(kernel, rng, is_up)),
-            }]
+            let from = to_target(pick_leaders(kernel, rng).pop())?;
+            vec![Fault::Transfer { from, to: to_target(pick_node(kernel, rng, is_up)) }]
         }
         Pattern::AddMember => {
             let target = to_target(pick_node(kernel, rng, |process| !kernel.members.may_vote(process)))?;
             let via = to_target(pick(&pick_leaders(kernel, rng), rng))?;
-            vec![Fault::ChangeMember(
-                if rng.bernoulli(800_000) { MembershipChange::Add } else { MembershipChange::AddLearner },
-                target,
-                via,
-            )]
+            let change = if rng.bernoulli(800_000) { MembershipChange::Add } else { MembershipChange::AddLearner };
+            vec![Fault::ChangeMember(change, target, via)]
         }
         Pattern::RemoveMember => {
             let is_voter = |process: ProcessId| kernel.members.may_vote(process);
             let victim = pick_victim(kernel, rng).filter(|&process| is_voter(process));
             let target = to_target(victim.or_else(|| pick_node(kernel, rng, is_voter)))?;
-            vec![Fault::ChangeMember(
-                MembershipChange::Remove,
-                target,
-                to_target(pick(&pick_leaders(kernel, rng), rng))?,
-            )]
+            let via = to_target(pick(&pick_leaders(kernel, rng), rng))?;
+            vec![Fault::ChangeMember(MembershipChange::Remove, target, via)]
         }
         Pattern::ReplaceVoters => {
             let nodes = pick_subset(kernel, rng).into_iter().filter_map(|target| kernel.resolve(target)).collect();

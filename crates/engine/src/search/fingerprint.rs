@@ -1,5 +1,4 @@
-//! Hashes a simulation state so that the search can recognize it. Terms are reduced to their rank, and times are
-//! ignored.
+//! Hashes a simulation state so that the search can recognize it. Terms are reduced to ranks, and times are ignored.
 
 use crate::sim::checks::invariants::Verdict;
 use crate::sim::checks::leadership_metrics::Status;
@@ -21,21 +20,17 @@ const LATE_FACTOR: u64 = 3;
 pub struct Fingerprint {
     /// Covers each process's role, vote and the terms of its latest log entries.
     pub exact: u64,
-    /// Ignores node identity. Covers the terms of the last and last committed entries, the leaders and their voter
-    /// counts.
+    /// Ignores node identity. Covers the last and last committed terms, the leaders and their voter counts.
     pub coarse: u64,
 }
 
 pub fn fingerprint(simulation: &dyn Simulation) -> Fingerprint {
     let kernel = simulation.kernel();
-    let inspections: Vec<Inspection> =
-        (0..kernel.topology.process_count()).map(|slot| simulation.inspect(kernel.topology.process_at(slot))).collect();
+    let inspections: Vec<_> = kernel.topology.processes().map(|process| simulation.inspect(process)).collect();
     let late_hash = late_messages_hash(kernel);
     let not_holding = simulation.invariants().iter().filter(|status| status.verdict != Verdict::Holds).count();
-    let exact = mix(
-        mix(exact_hash(kernel, &inspections), late_hash),
-        (not_holding as u64) << 32 | u64::from(kernel.network.cut_count),
-    );
+    let health = (not_holding as u64) << 32 | u64::from(kernel.network.cut_count);
+    let exact = mix(mix(exact_hash(kernel, &inspections), late_hash), health);
     Fingerprint { exact, coarse: mix(coarse_hash(kernel, &inspections), u64::from(late_hash > 0)) }
 }
 
@@ -65,15 +60,11 @@ fn exact_hash(kernel: &Kernel, inspections: &[Inspection]) -> u64 {
         let role_state = &kernel.role_states[slot];
         // A process shows extra rows while a disk write is pending.
         hash = mix(hash, u64::from(kernel.runtimes[slot].disk.latency.is_some()) | (inspection.rows.len() as u64) << 1);
-        hash = mix(
-            hash,
-            kernel.statuses[slot] as u64 | (role_state.role as u64) << 2 | (role_state.label_id.len() as u64) << 4,
-        );
+        let role = (role_state.role as u64) << 2 | (role_state.label_id.len() as u64) << 4;
+        hash = mix(hash, kernel.statuses[slot] as u64 | role);
         hash = mix(hash, process_code(role_state.leader) << 8 | role_state.term.map_or(0, |term| rank(&terms, &term)));
-        hash = mix(
-            hash,
-            inspection.vote.map_or(0, |vote| process_code(Some(vote.candidate)) << 8 | rank(&terms, &vote.term)),
-        );
+        let vote = inspection.vote.map_or(0, |vote| process_code(Some(vote.candidate)) << 8 | rank(&terms, &vote.term));
+        hash = mix(hash, vote);
         hash = mix(hash, rank(&lengths, &log_len(inspection)));
         for cell in log_tail(inspection) {
             hash = mix(hash, rank(&terms, &cell.term) << 1 | u64::from(cell.settled));
@@ -110,9 +101,8 @@ fn late_messages_hash(kernel: &Kernel) -> u64 {
     let threshold = LATE_FACTOR * kernel.network.config.latency.1;
     let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
     in_flight.filter(|flight| flight.arrives_at > kernel.now + threshold).fold(0, |hash: u64, flight| {
-        let message = &flight.message;
-        let name =
-            process_code(Some(message.from)) << 32 | process_code(Some(message.to)) << 16 | u64::from(message.kind);
+        let (from, to) = (u64::from(flight.message.from.code()), u64::from(flight.message.to.code()));
+        let name = from << 32 | to << 16 | u64::from(flight.message.kind);
         hash.wrapping_add(mix(1, name))
     })
 }

@@ -4,9 +4,8 @@ use crate::scenarios::condition::Condition;
 use crate::sim::changes::Changes;
 use crate::sim::checks::client_history::{ClientRequest, RequestOutcome};
 use crate::sim::checks::invariants::Verdict;
-use crate::sim::checks::leadership_metrics::{Status, Tenure};
+use crate::sim::checks::leadership_metrics::Tenure;
 use crate::sim::checks::linearizability::check_linearizability;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::fencing::store::WriteOutcome;
 use crate::sim::kernel::Kernel;
@@ -102,8 +101,7 @@ fn has_violation(simulation: &dyn Simulation) -> bool {
 }
 
 fn could_elect(kernel: &Kernel) -> bool {
-    let is_up = |&node: &ProcessId| kernel.statuses[kernel.topology.slot(node)] == Status::Up;
-    kernel.members.is_majority(kernel.topology.nodes().filter(is_up).collect())
+    kernel.members.is_majority(kernel.topology.nodes().filter(|&node| kernel.is_up(node)).collect())
         && kernel.network.cut_count == 0
         && kernel.drop_filters.is_empty()
 }

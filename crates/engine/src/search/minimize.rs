@@ -46,8 +46,7 @@ pub fn time_to_goal(scenario: &Scenario, goal: Goal, until: Micros) -> Option<Mi
 }
 
 impl Search {
-    /// Returns the shortest counterexample found and the time at which it reaches the goal. The original script is
-    /// preserved.
+    /// Returns the shortest counterexample found and the time at which it reaches the goal. Keeps the original script.
     pub fn minimize(&self, counterexample: Scenario) -> (Scenario, Micros) {
         let cost = |minimizer: &Minimizer| (minimizer.scenario.script.len(), minimizer.end);
         let mut best = Minimizer::new(counterexample, self.fixed_entries(), self.goal(), 0);
@@ -62,15 +61,9 @@ impl Search {
                 break;
             }
             failures += 1;
-            let expansions = if best.generated_len() > LONG_SCRIPT {
-                BASE_EXPANSIONS * luby(attempt + 1).min(MAX_LUBY_FACTOR)
-            } else {
-                BASE_EXPANSIONS
-            };
-            let Some(next) = self.narrowed(&best.scenario, attempt).explore(attempt, expansions, &mut steps, &|| true)
-            else {
-                continue;
-            };
+            let factor = if best.generated_len() > LONG_SCRIPT { luby(attempt + 1).min(MAX_LUBY_FACTOR) } else { 1 };
+            let search = self.narrowed(&best.scenario, attempt);
+            let Some(next) = search.explore(attempt, BASE_EXPANSIONS * factor, &mut steps, &|| true) else { continue };
             let mut next = Minimizer::new(next, self.fixed_entries(), self.goal(), attempt);
             steps += next.steps;
             // The remaining passes are slow, so only run them on a candidate that is already shorter.
@@ -100,16 +93,9 @@ impl Minimizer {
     /// Starts minimizing with the fast pass, which removes chunks of entries.
     fn new(counterexample: Scenario, fixed_entries: usize, goal: Goal, attempt: u64) -> Minimizer {
         let end = last_entry_time(&counterexample) + 20 * SECOND;
-        let mut minimizer = Minimizer {
-            goal,
-            fixed_entries,
-            rng: Pcg::new(counterexample.seed, 7 + attempt),
-            steps: 0,
-            end,
-            scenario: counterexample,
-        };
-        let original = minimizer.scenario.clone();
-        minimizer.try_accept(original);
+        let rng = Pcg::new(counterexample.seed, 7 + attempt);
+        let mut minimizer = Minimizer { goal, fixed_entries, rng, steps: 0, end, scenario: counterexample.clone() };
+        minimizer.try_accept(counterexample);
         minimizer.remove_chunks();
         minimizer
     }
@@ -181,22 +167,16 @@ impl Minimizer {
     }
 
     fn remove_node(&mut self) -> bool {
-        if self.fixed_entries > 0
-            || !self.scenario.initial.is_empty()
-            || !self.scenario.links.is_empty()
-            || self.scenario.nodes <= MIN_NODES
-        {
+        let is_plain = self.fixed_entries == 0 && self.scenario.initial.is_empty() && self.scenario.links.is_empty();
+        if !is_plain || self.scenario.nodes <= MIN_NODES {
             return false;
         }
         for mutation in 0..MAX_MUTATIONS / 100 {
             for removed in (1..=self.scenario.nodes).rev() {
                 let mut candidate = self.scenario.clone();
                 candidate.nodes -= 1;
-                candidate.script = candidate
-                    .script
-                    .into_iter()
-                    .filter_map(|entry| without_node(&entry.action, removed).map(|action| Entry { action, ..entry }))
-                    .collect();
+                let renumber = |entry: Entry| Some(Entry { action: without_node(&entry.action, removed)?, ..entry });
+                candidate.script = candidate.script.into_iter().filter_map(renumber).collect();
                 if mutation > 0 {
                     self.mutate(&mut candidate);
                 }
@@ -281,8 +261,7 @@ fn last_entry_time(scenario: &Scenario) -> Micros {
     scenario.script.iter().map(entry_time).max().unwrap_or(0)
 }
 
-/// Renumbers the nodes in `action` for a cluster without node `removed`. Returns `None` if the action depends on that
-/// node.
+/// Renumbers the nodes in `action` for a cluster without node `removed`, or returns `None` if it needs that node.
 fn without_node(action: &Fault, removed: u8) -> Option<Fault> {
     let renumber = |target: &mut Target| match target {
         Target::Process(ProcessId::Node(node)) if *node == removed => false,
@@ -307,11 +286,8 @@ fn without_node(action: &Fault, removed: u8) -> Option<Fault> {
             ) => [from, to].into_iter().flatten().all(renumber),
             FieldRef::Messages(MessageSelector::One(_), _) => false,
             FieldRef::Nodes(nodes) => {
-                let remaining =
-                    nodes.nodes().map(Target::Process).filter_map(|mut target| renumber(&mut target).then_some(target));
-                *nodes = remaining
-                    .filter_map(|target| if let Target::Process(process) = target { Some(process) } else { None })
-                    .collect();
+                let remaining = nodes.nodes().map(ProcessId::number).filter(|&node| node != removed);
+                *nodes = remaining.map(|node| ProcessId::Node(node - u8::from(node > removed))).collect();
                 !nodes.is_empty()
             }
             _ => true,

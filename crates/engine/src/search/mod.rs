@@ -1,5 +1,4 @@
-//! Randomized search for a run that reaches a goal, such as an invariant violation, and minimization of that
-//! counterexample.
+//! Searches at random for a run that reaches a goal, such as an invariant violation, and minimizes that run.
 //!
 //! Each round depends only on the seed and the round number, so a search finds the same run on any number of cores.
 

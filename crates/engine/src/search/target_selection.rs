@@ -1,6 +1,5 @@
 //! Picks random targets for faults, with a bias toward leaders and candidates.
 
-use crate::sim::checks::leadership_metrics::Status;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Role;
 use crate::sim::faults::{MessageSelector, Target};
@@ -21,50 +20,41 @@ pub(super) fn pick_node(kernel: &Kernel, rng: &mut Pcg, predicate: impl Fn(Proce
 
 /// Picks a node or a server of the coordination service.
 pub(super) fn pick_process(kernel: &Kernel, rng: &mut Pcg) -> Option<ProcessId> {
-    let candidates: Vec<ProcessId> =
-        (0..kernel.topology.process_count()).map(|slot| kernel.topology.process_at(slot)).collect();
-    pick(&candidates, rng)
+    pick(&kernel.topology.processes().collect::<Vec<_>>(), rng)
+}
+
+/// A process's role, or `None` if it is crashed or paused.
+fn running_role(kernel: &Kernel, process: ProcessId) -> Option<Role> {
+    kernel.is_up(process).then(|| kernel.role_states[kernel.topology.slot(process)].role)
 }
 
 /// Picks a running process. Half of the draws are limited to leaders and candidates.
 pub(super) fn pick_victim(kernel: &Kernel, rng: &mut Pcg) -> Option<ProcessId> {
-    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
-    let is_contender =
-        |process: ProcessId| is_up(process) && kernel.role_states[kernel.topology.slot(process)].role != Role::Follower;
+    let is_contender = |node| running_role(kernel, node).is_some_and(|role| role != Role::Follower);
     let picked = if rng.bernoulli(500_000) { pick_node(kernel, rng, is_contender) } else { pick_process(kernel, rng) };
-    picked.filter(|&process| is_up(process))
+    picked.filter(|&process| kernel.is_up(process))
 }
 
 /// Returns either all running leaders or one of them. The single pick falls back to any running node.
 pub(super) fn pick_leaders(kernel: &Kernel, rng: &mut Pcg) -> Vec<ProcessId> {
-    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
-    let is_leader =
-        |process: ProcessId| is_up(process) && kernel.role_states[kernel.topology.slot(process)].role == Role::Leader;
+    let is_leader = |node| running_role(kernel, node) == Some(Role::Leader);
     if rng.bernoulli(500_000) {
         return kernel.topology.nodes().filter(|&process| is_leader(process)).collect();
     }
-    pick_node(kernel, rng, is_leader).or_else(|| pick_node(kernel, rng, is_up)).into_iter().collect()
+    let picked = pick_node(kernel, rng, is_leader).or_else(|| pick_node(kernel, rng, |node| kernel.is_up(node)));
+    picked.into_iter().collect()
 }
 
 /// Picks a nonempty proper subset of the nodes.
 pub(super) fn pick_subset(kernel: &Kernel, rng: &mut Pcg) -> Vec<Target> {
-    let nodes = u64::from(kernel.topology.nodes);
-    let mask = rng.between(1, ((1 << nodes) - 2).max(1));
-    (0..nodes)
-        .filter(|node| mask >> node & 1 == 1)
-        .map(|node| Target::Process(ProcessId::Node(node as u8 + 1)))
-        .collect()
+    let mask = rng.between(1, ((1 << kernel.topology.nodes) - 2).max(1));
+    kernel.topology.nodes().filter(|node| mask >> (node.number() - 1) & 1 == 1).map(Target::Process).collect()
 }
 
 /// Picks a message in flight and returns a selector for its kind and link.
 pub(super) fn pick_in_flight(kernel: &Kernel, rng: &mut Pcg) -> Option<MessageSelector> {
     let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
-    let messages: Vec<_> =
-        in_flight.map(|flight| (flight.message.kind, flight.message.from, flight.message.to)).collect();
-    let (kind, from, to) = pick(&messages, rng)?;
-    Some(MessageSelector::Matching {
-        kind: Some(kind),
-        from: Some(Target::Process(from)),
-        to: Some(Target::Process(to)),
-    })
+    let message = pick(&in_flight.map(|flight| &flight.message).collect::<Vec<_>>(), rng)?;
+    let (from, to) = (Some(Target::Process(message.from)), Some(Target::Process(message.to)));
+    Some(MessageSelector::Matching { kind: Some(message.kind), from, to })
 }

@@ -1,5 +1,4 @@
-//! Finds the point of no return in a counterexample by continuing it from many points with new seeds and no more
-//! faults.
+//! Finds a counterexample's point of no return by continuing it from many points with new seeds and no more faults.
 
 use super::goal::Goal;
 use super::monitored_run::MonitoredRun;
@@ -40,12 +39,9 @@ pub fn estimate_likelihoods(scenario: &Scenario, goal: Goal, end: Micros) -> Vec
     let mut likelihoods = Vec::new();
     for at in times {
         run.run_until(at);
-        let hits = match run.reached_at {
-            Some(_) => ROLLOUTS,
-            None => (1..=ROLLOUTS)
-                .filter(|&seed| reaches_goal(run.fork_with(&unscripted, seed.into()), end + GRACE))
-                .count() as u32,
-        };
+        let is_reached = run.reached_at.is_some();
+        let is_hit = |&seed: &u32| reaches_goal(run.fork_with(&unscripted, seed.into()), end + GRACE);
+        let hits = if is_reached { ROLLOUTS } else { (1..=ROLLOUTS).filter(is_hit).count() as u32 };
         likelihoods.push(Likelihood { at, hits });
     }
     likelihoods

@@ -18,25 +18,21 @@ pub struct Note {
 /// A side effect requested by a process. The world applies effects in order.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Effect<M, R> {
-    Send {
-        to: ProcessId,
-        message: M,
-        after: Option<WriteId>,
-    },
-    SetTimer {
-        timer: u8,
-        duration: Micros,
-    },
-    CancelTimer {
-        timer: u8,
-    },
-    Persist {
-        record: R,
-        write_id: WriteId,
-    },
+    /// Sends a message, waiting until the write `after` is durable if one is given.
+    Send { to: ProcessId, message: M, after: Option<WriteId> },
+    /// Starts or restarts a timer. `duration` is measured on the local clock.
+    SetTimer { timer: u8, duration: Micros },
+    /// Stops a running timer.
+    CancelTimer { timer: u8 },
+    /// Starts a disk write.
+    Persist { record: R, write_id: WriteId },
+    /// Attributes the event and its later effects to a protocol rule.
     Because(Rule),
+    /// Records why the event has no further effect.
     Ignore(Reason),
+    /// Adds a protocol-specific event to the history.
     Note(Note),
+    /// Answers a client request.
     Respond(RequestId, Response),
     /// Closes the connection to a peer, which sees it break. Later messages open a new connection.
     Close(ProcessId),

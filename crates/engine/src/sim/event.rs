@@ -3,6 +3,7 @@
 use super::cluster::process_id::ProcessId;
 use super::cluster::term_and_role::RoleState;
 use super::effects::Note;
+use super::fencing::workload::WorkerStage;
 use super::network::message::FieldValues;
 use super::request::{RequestId, Response};
 use super::rule::{Reason, Rule};
@@ -40,79 +41,47 @@ pub struct MessageRef {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EventKind {
     /// A process started. `incarnation` starts at 1.
-    Started {
-        incarnation: u32,
-    },
+    Started { incarnation: u32 },
+    /// The process lost its memory and its unfinished disk writes.
     Crashed,
     /// The process lost its disk.
     Wiped,
     /// `random` distinguishes a random pause from an injected one.
-    Paused {
-        random: bool,
-    },
-    Resumed {
-        timers_first: bool,
-    },
+    Paused { random: bool },
+    /// `timers_first` is set if expired timers run before the queued messages.
+    Resumed { timers_first: bool },
     /// `arrives_at` is `None` if the message is lost or stalled on a cut connection.
-    Sent {
-        message: MessageRef,
-        arrives_at: Option<Micros>,
-        loss: Option<LossReason>,
-    },
-    Delivered {
-        message: MessageRef,
-    },
+    Sent { message: MessageRef, arrives_at: Option<Micros>, loss: Option<LossReason> },
+    /// The receiver handled a message.
+    Delivered { message: MessageRef },
     /// A message reached a paused process and is waiting in its inbox.
-    Queued {
-        message: MessageRef,
-    },
-    Lost {
-        message: MessageRef,
-        reason: LossReason,
-    },
-    TimerFired {
-        timer: u8,
-    },
-    Persisted {
-        write_id: u32,
-    },
-    LinkChanged {
-        peer: ProcessId,
-        up: bool,
-    },
+    Queued { message: MessageRef },
+    /// A message was lost after it was sent.
+    Lost { message: MessageRef, reason: LossReason },
+    /// `timer` indexes `Timer::NAMES`.
+    TimerFired { timer: u8 },
+    /// A disk write became durable.
+    Persisted { write_id: u32 },
+    /// The process learned that its connection to `peer` came up or broke.
+    LinkChanged { peer: ProcessId, up: bool },
+    /// The process's role, term or leader changed.
     RoleChanged(RoleState),
+    /// A protocol-specific event, such as a commit.
     Note(Note),
     /// The store applied a write whose token it had checked earlier (`check_then_apply`).
     StoreApplied,
     /// A leader finished a workload `stage`. `number` is the latest version, job or offset that it knew of.
-    WorkloadStep {
-        number: u64,
-        stage: super::fencing::workload::WorkerStage,
-    },
-    ClientRequest {
-        id: RequestId,
-        is_read: bool,
-        value: u64,
-    },
-    ClientResponse {
-        id: RequestId,
-        response: Response,
-    },
+    WorkloadStep { number: u64, stage: WorkerStage },
+    /// `value` is the value to write or the key to read, as an encoded `ShortText`.
+    ClientRequest { id: RequestId, is_read: bool, value: u64 },
+    /// The process answered the client request with this ID.
+    ClientResponse { id: RequestId, response: Response },
     /// An acknowledged write was lost: this process is a leader without the write, or held the last copy.
-    WriteLost {
-        id: RequestId,
-        value: u64,
-        is_leader: bool,
-    },
+    WriteLost { id: RequestId, value: u64, is_leader: bool },
     /// The current leader has a write that was previously considered lost.
-    WriteRecovered {
-        id: RequestId,
-        value: u64,
-    },
+    WriteRecovered { id: RequestId, value: u64 },
     /// An action was injected. `index` points into `History::actions`.
-    Action {
-        index: u32,
-    },
+    Action { index: u32 },
     /// An action could not be applied. `Event::reason` says why.
     ActionFailed,
 }

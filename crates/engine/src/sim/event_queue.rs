@@ -8,39 +8,21 @@ use std::collections::BinaryHeap;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum QueueItem {
     /// A message reaches its receiver.
-    Arrival {
-        flight: u32,
-    },
-    Timer {
-        slot: u8,
-        timer: u8,
-    },
+    Arrival { flight: u32 },
+    /// A timer expires, unless it has been extended or canceled.
+    Timer { slot: u8, timer: u8 },
     /// The oldest pending disk write of this incarnation becomes durable.
-    DiskWrite {
-        slot: u8,
-        incarnation: u32,
-    },
-    PauseStart {
-        slot: u8,
-        generation: u32,
-    },
-    PauseEnd {
-        slot: u8,
-        generation: u32,
-    },
+    DiskWrite { slot: u8, incarnation: u32 },
+    /// A random pause starts. Ignored unless `generation` is still the process's `pause_generation`.
+    PauseStart { slot: u8, generation: u32 },
+    /// A random pause ends, subject to the same check of `generation`.
+    PauseEnd { slot: u8, generation: u32 },
     /// A process learns that its connection to a peer changed.
-    LinkChanged {
-        slot: u8,
-        peer: u8,
-        up: bool,
-    },
+    LinkChanged { slot: u8, peer: u8, up: bool },
     /// The store applies a write whose token it has already checked.
     StoreApply,
     /// A leader's workload stage ends or times out.
-    Workload {
-        slot: u8,
-        generation: u32,
-    },
+    Workload { slot: u8, generation: u32 },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -94,8 +76,7 @@ impl EventQueue {
         self.push_with_sequence(at, sequence, item);
     }
 
-    /// Inserts an entry with a previously reserved sequence number, so that deferring the insertion doesn't change the
-    /// order.
+    /// Inserts an entry with a reserved sequence number, so that deferring the insertion doesn't change the order.
     pub fn push_with_sequence(&mut self, at: Micros, sequence: u64, item: QueueItem) {
         let entry = QueueEntry { at, sequence, item };
         if !self.far.is_empty() && entry < self.near[0] {

@@ -1,8 +1,7 @@
-//! A bounded log of a run's events. The oldest events are evicted, and the player recomputes them from a checkpoint on
-//! demand.
+//! A bounded log of a run's events. The player recomputes evicted events from a checkpoint on demand.
 
 use super::cluster::process_id::ProcessId;
-use super::event::{Event, EventId, EventKind};
+use super::event::{Event, EventId, EventKind, MessageRef};
 use super::faults::{Fault, Initiator};
 use super::rule::{Reason, Rule};
 use super::time::Micros;
@@ -101,13 +100,8 @@ impl History {
 
     /// Discards events from `end` onward and all but the first `action_count` actions, and restores the digest.
     pub fn rewind(&mut self, end: EventId, action_count: usize, digest: u64) {
-        let retained = end.saturating_sub(self.first);
-        if end < self.first {
-            self.events.clear();
-            self.first = end;
-        } else {
-            self.events.truncate(usize::try_from(retained).unwrap_or(usize::MAX));
-        }
+        self.events.truncate(usize::try_from(end.saturating_sub(self.first)).unwrap_or(usize::MAX));
+        self.first = self.first.min(end);
         self.actions.truncate(action_count);
         self.digest = digest;
     }
@@ -128,9 +122,7 @@ fn digest_parts(kind: &EventKind) -> (u64, u64) {
         EventKind::TimerFired { timer } => (10, u64::from(*timer)),
         EventKind::Persisted { write_id } => (11, u64::from(*write_id)),
         EventKind::LinkChanged { peer, up } => (12, u64::from(peer.code()) << 1 | u64::from(*up)),
-        EventKind::RoleChanged(role_state) => {
-            (13, (role_state.role as u64) << 48 ^ role_state.term.map_or(0, |term| term.number))
-        }
+        EventKind::RoleChanged(state) => (13, (state.role as u64) << 48 ^ state.term.map_or(0, |term| term.number)),
         EventKind::Note(note) => (14, note.numbers[0] ^ note.numbers[1] << 24),
         EventKind::ClientRequest { id, .. } => (15, u64::from(*id)),
         EventKind::ClientResponse { id, .. } => (16, u64::from(*id)),
@@ -143,7 +135,7 @@ fn digest_parts(kind: &EventKind) -> (u64, u64) {
     }
 }
 
-fn hash_message(message: &super::event::MessageRef) -> u64 {
+fn hash_message(message: &MessageRef) -> u64 {
     let [a, b, ..] = message.values;
     u64::from(message.kind) << 56 ^ u64::from(message.to.code()) << 40 ^ u64::from(message.nth) << 16 ^ a ^ b << 32
 }

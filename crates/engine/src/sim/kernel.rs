@@ -97,13 +97,7 @@ pub struct Kernel {
 }
 
 impl Kernel {
-    pub fn new(
-        topology: Topology,
-        network: NetworkConfig,
-        pauses: PauseConfig,
-        seed: u64,
-        kind_count: usize,
-    ) -> Kernel {
+    pub fn new(topology: Topology, network: NetworkConfig, pauses: PauseConfig, seed: u64, kinds: usize) -> Kernel {
         let mut kernel = Kernel {
             topology,
             members: Members::all_voters(topology),
@@ -123,7 +117,7 @@ impl Kernel {
             history: History::new(0),
             flights: Vec::new(),
             recently_lost: VecDeque::new(),
-            counts_by_kind: vec![MessageCounts::default(); kind_count + STORE_KINDS.len()],
+            counts_by_kind: vec![MessageCounts::default(); kinds + STORE_KINDS.len()],
             drop_filters: Vec::new(),
             delay_filters: Vec::new(),
             clients: ClientHistory::default(),
@@ -216,14 +210,19 @@ impl Kernel {
         }
     }
 
+    /// Whether a process is running, meaning neither crashed nor paused.
+    pub fn is_up(&self, process: ProcessId) -> bool {
+        self.statuses[self.topology.slot(process)] == Status::Up
+    }
+
     /// A process's local time, including clock drift.
     pub fn local_now(&self, slot: usize) -> Micros {
         let runtime = &self.runtimes[slot];
+        let elapsed = self.now - runtime.drift_since;
         if runtime.drift_ppm == 0 {
-            return runtime.clock_at_drift + (self.now - runtime.drift_since);
+            return runtime.clock_at_drift + elapsed;
         }
-        runtime.clock_at_drift
-            + scale(self.now - runtime.drift_since, 1_000_000 + i64::from(runtime.drift_ppm), 1_000_000)
+        runtime.clock_at_drift + scale(elapsed, 1_000_000 + i64::from(runtime.drift_ppm), 1_000_000)
     }
 
     /// Converts a process's local time to simulated time, assuming its current drift.
@@ -253,12 +252,8 @@ impl Kernel {
     pub fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {
         let drift = self.runtimes[slot].drift_ppm;
         // Don't round down to zero, or a process could keep setting the same timer without time advancing.
-        let min_duration = duration.min(1);
-        let duration = if drift == 0 {
-            duration
-        } else {
-            scale(duration, 1_000_000, 1_000_000 + i64::from(drift)).max(min_duration)
-        };
+        let scaled = || scale(duration, 1_000_000, 1_000_000 + i64::from(drift)).max(duration.min(1));
+        let duration = if drift == 0 { duration } else { scaled() };
         let due = self.now.saturating_add(duration).min(END_OF_TIME);
         self.timers.set(slot, timer, self.now, due, self.step_event, &mut self.queue);
     }
@@ -275,12 +270,8 @@ impl Kernel {
 
     /// Records the first event of an action, which doesn't count as a step.
     pub fn begin_action(&mut self, process: ProcessId, kind: EventKind) {
-        self.disruption = Disruption { from_action: true, ..Disruption::default() };
-        self.rule = None;
-        self.cause = None;
-        self.step_event = self.event_count;
-        self.push(process, kind, true);
-        self.cause = Some(self.step_event);
+        self.begin_step(process, kind, None);
+        self.disruption.from_action = true;
     }
 
     /// Records a further event in the current step.

@@ -15,6 +15,7 @@ impl Rule {
     pub const fn new(prefix: char, number: u8) -> Rule {
         Rule { prefix, number, suffix: ' ' }
     }
+
     pub const fn with_suffix(prefix: char, number: u8, suffix: char) -> Rule {
         Rule { prefix, number, suffix }
     }

@@ -44,8 +44,7 @@ pub trait Simulation {
     fn history_mut(&mut self) -> &mut History;
     /// Clones the world without its history.
     fn checkpoint(&mut self) -> Box<dyn Simulation>;
-    /// Continues the run with a new seed. Does nothing if the protocol has no disableable rules, since no caller needs
-    /// it then.
+    /// Continues the run with a new seed. Does nothing if the protocol has no rules that can be disabled.
     fn reseed(&mut self, seed: u64);
     /// Restarts the run with a new seed, reusing allocations.
     fn restart(&mut self, seed: u64);

@@ -112,11 +112,8 @@ impl Timers {
                 continue;
             }
             state.queued_for = state.due;
-            queue.push_with_sequence(
-                state.due,
-                state.sequence,
-                QueueItem::Timer { slot: slot as u8, timer: timer as u8 },
-            );
+            let item = QueueItem::Timer { slot: slot as u8, timer: timer as u8 };
+            queue.push_with_sequence(state.due, state.sequence, item);
         }
     }
 }

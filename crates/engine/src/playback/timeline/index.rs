@@ -1,7 +1,7 @@
 //! Builds the timeline's lanes, messages and traffic counts from the events of a run.
 
 use super::lanes::Lanes;
-use super::messages::{self, Messages};
+use super::messages::{Messages, Segment};
 use super::traffic::Traffic;
 use crate::sim::checks::client_history::ClientHistory;
 use crate::sim::checks::linearizability::{StaleRead, check_linearizability};
@@ -82,10 +82,10 @@ impl TimelineIndex {
     fn record(&mut self, kernel: &Kernel, event: &Event) {
         let slot = kernel.topology.slot(event.process);
         match event.kind {
-            EventKind::Sent { message, arrives_at: arrives, loss: lost } => {
+            EventKind::Sent { message, arrives_at, loss } => {
                 let to = kernel.topology.slot(message.to);
                 let flight = find_flight(kernel, event.id);
-                let segment = messages::Segment::new(event, (slot as u8, to as u8), &message, flight, (arrives, lost));
+                let segment = Segment::new(event, (slot as u8, to as u8), &message, flight, (arrives_at, loss));
                 self.traffic.record(&segment, kernel.topology.slot_count());
                 self.messages.push(segment);
             }

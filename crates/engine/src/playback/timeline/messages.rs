@@ -51,31 +51,19 @@ impl Segment {
         (from, to): (u8, u8),
         message: &MessageRef,
         flight: Option<&Flight>,
-        (arrives, lost): (Option<Micros>, Option<LossReason>),
+        (arrives_at, loss): (Option<Micros>, Option<LossReason>),
     ) -> Segment {
         // The kernel only briefly retains the time at which a lost message would have arrived.
         let expected_arrival = flight.map_or(event.at + 20 * MILLISECOND, |flight| flight.arrives_at);
-        let (end_event, end_at, state) = match (arrives, lost) {
+        let (end_event, end_at, state) = match (arrives_at, loss) {
             (_, Some(reason)) => (event.id, expected_arrival, DeliveryState::Lost(reason)),
             (Some(at), None) => (EventId::MAX, at, DeliveryState::InFlight),
             (None, None) => (EventId::MAX, Micros::MAX, DeliveryState::InFlight),
         };
         let term = flight.and_then(|flight| flight.term).map_or(NO_TERM, |term| term.number);
         let shape = flight.map_or(Shape::Reply, |flight| flight.shape);
-        let (sequence, kind) = (message.nth, message.kind);
-        Segment {
-            sent_event: event.id,
-            sent_at: event.at,
-            end_event,
-            end_at,
-            term,
-            sequence,
-            from,
-            to,
-            kind,
-            shape,
-            state,
-        }
+        let (sent_event, sent_at, sequence, kind) = (event.id, event.at, message.nth, message.kind);
+        Segment { sent_event, sent_at, end_event, end_at, term, sequence, from, to, kind, shape, state }
     }
 
     /// Whether this is steady-state traffic: a heartbeat or a plain reply.
@@ -166,9 +154,8 @@ impl Messages {
         let since = self.list.get(keep_count).map(|segment| segment.sent_at);
         self.list.truncate(keep_count);
         let last_sent_at = self.list.last().map_or(0, |segment| segment.sent_at);
-        for segment in
-            self.list.iter_mut().rev().take_while(|segment| segment.sent_at + 2 * MAX_FLIGHT_TIME >= last_sent_at)
-        {
+        let newest_first = self.list.iter_mut().rev();
+        for segment in newest_first.take_while(|segment| segment.sent_at + 2 * MAX_FLIGHT_TIME >= last_sent_at) {
             let dropped_on_send = segment.end_event == segment.sent_event;
             if segment.end_event != EventId::MAX && segment.end_event >= event && !dropped_on_send {
                 // The message is in flight again, and its old end time becomes the expected arrival.

@@ -32,7 +32,7 @@ impl Traffic {
     pub fn sent(&self, slot: usize, from: Micros, until: Micros) -> [u32; 2] {
         let bucket = |at: Micros| usize::try_from(at.div_ceil(self.width)).unwrap_or(usize::MAX);
         let mut sum = [0, 0];
-        if self.slots == 0 || slot >= self.slots {
+        if slot >= self.slots {
             return sum;
         }
         for index in bucket(from)..bucket(until).min(self.counts.len() / self.slots) {

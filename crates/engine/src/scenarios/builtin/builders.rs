@@ -1,10 +1,10 @@
 //! Shorthand for building the built-in scenarios and their scripts.
 
-use crate::scenarios::algorithm_registry::{Algorithm, REGISTRY};
+use crate::scenarios::algorithm_registry::Algorithm;
 use crate::scenarios::scenario::{InitialState, Scenario};
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::config::data_value::DataValue;
-use crate::sim::config::settings::Value;
+use crate::sim::config::settings::{Value, field_by_id};
 use crate::sim::faults::{Fault, SettingScope, Target};
 use crate::sim::fencing::store::{FencingMode, Job};
 use crate::sim::fencing::workload::WorkloadConfig;
@@ -24,7 +24,7 @@ pub const LAN_LATENCY: (Micros, Micros) = (ms(10), ms(20));
 
 /// The algorithm's default scenario, with leaders running `job` against a store that has fencing off.
 pub fn with_workload(algorithm: &str, job: Job) -> Scenario {
-    let algorithm = Algorithm::by_id(algorithm).unwrap_or(Algorithm(&REGISTRY[0]));
+    let algorithm = Algorithm::by_id(algorithm).unwrap_or(Algorithm::first());
     let mut scenario = Scenario::default_view(algorithm);
     scenario.store.fencing = FencingMode::Off;
     scenario.workload = WorkloadConfig { job, interval: ms(200), duration: ms(60), ..WorkloadConfig::default() };
@@ -33,13 +33,13 @@ pub fn with_workload(algorithm: &str, job: Job) -> Scenario {
 
 /// Five Raft nodes with the timing from the paper.
 pub fn raft() -> Scenario {
-    Scenario::new(Algorithm(&REGISTRY[0]))
+    Scenario::new(Algorithm::first())
 }
 
 impl Scenario {
     /// Overrides a protocol setting. Unknown IDs are ignored.
     pub(super) fn set(&mut self, id: &str, value: Value) {
-        if let Some(field) = self.algorithm.fields().iter().find(|field| field.id == id) {
+        if let Some(field) = field_by_id(self.algorithm.fields(), id) {
             self.settings.push((field.key, value));
         }
     }
@@ -57,7 +57,7 @@ impl Scenario {
 
     /// Overrides the election timeout range of one node.
     pub(super) fn set_election_timeout(&mut self, number: u8, low: Micros, high: Micros) {
-        let key = self.algorithm.fields().iter().find(|field| field.id == "election_timeout").map(|field| field.key);
+        let key = field_by_id(self.algorithm.fields(), "election_timeout").map(|field| field.key);
         self.initial_state(number).settings.extend(key.map(|key| (key, Value::Range(low, high))));
     }
 
@@ -75,7 +75,7 @@ impl Scenario {
 
     /// An action that changes a protocol setting on every node.
     pub(super) fn tune(&self, id: &str, value: Value) -> Fault {
-        let key = self.algorithm.fields().iter().find(|field| field.id == id).map_or(u8::MAX, |field| field.key);
+        let key = field_by_id(self.algorithm.fields(), id).map_or(u8::MAX, |field| field.key);
         Fault::ChangeSetting(SettingScope::Protocol, key, value)
     }
 }

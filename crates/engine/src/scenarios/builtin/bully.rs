@@ -1,14 +1,14 @@
 //! Bully under the same partition with and without a majority quorum, as in Elasticsearch before 7.0 (B-10).
 
 use super::builders::{ms, partition};
-use crate::scenarios::algorithm_registry::{Algorithm, REGISTRY};
+use crate::scenarios::algorithm_registry::Algorithm;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::config::settings::Value;
 use crate::sim::faults::Fault;
 
 fn partition_with_quorum(quorum: u64) -> Scenario {
-    let mut scenario = Scenario::new(Algorithm::by_id("bully").unwrap_or(Algorithm(&REGISTRY[0])));
+    let mut scenario = Scenario::new(Algorithm::by_id("bully").unwrap_or(Algorithm::first()));
     scenario.nodes = 3;
     scenario.set("quorum", Value::Count(quorum));
     scenario.script = vec![Entry::at(ms(2_000), partition(&[1], &[2, 3])), Entry::at(ms(8_000), Fault::Heal)];

@@ -1,7 +1,7 @@
 //! Ring elections with a crashed neighbor, with IDs in descending order, and under a partition.
 
 use super::builders::{ms, node, partition};
-use crate::scenarios::algorithm_registry::{Algorithm, REGISTRY};
+use crate::scenarios::algorithm_registry::Algorithm;
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
@@ -9,7 +9,7 @@ use crate::sim::config::settings::Value;
 use crate::sim::faults::{Fault, Target};
 
 fn ring() -> Scenario {
-    Scenario::new(Algorithm::by_id("ring").unwrap_or(Algorithm(&REGISTRY[0])))
+    Scenario::new(Algorithm::by_id("ring").unwrap_or(Algorithm::first()))
 }
 
 pub fn crashed_neighbor() -> Scenario {

@@ -11,19 +11,17 @@ pub type WriteDigest = (u64, u64);
 /// The outcome of a request from the client's point of view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RequestOutcome {
+    /// Waiting for a response.
     Pending,
     /// Acknowledged. `index` and `digest` identify the write in the log.
-    Written {
-        index: u64,
-        digest: Option<WriteDigest>,
-        is_lost: bool,
-    },
+    Written { index: u64, digest: Option<WriteDigest>, is_lost: bool },
     /// `found` is the value read, 0 if there was none, or `None` if the protocol doesn't record it.
-    Read {
-        found: Option<u64>,
-    },
+    Read { found: Option<u64> },
+    /// The request had no effect.
     Rejected,
+    /// The node couldn't tell whether the write will commit.
     Unknown,
+    /// The node crashed before responding.
     Unanswered,
 }
 
@@ -101,24 +99,12 @@ impl ClientHistory {
         (1..).zip(&self.requests)
     }
 
-    pub fn record_request(
-        &mut self,
-        invoked: (Micros, EventId),
-        process: ProcessId,
-        is_read: bool,
-        value: u64,
-    ) -> RequestId {
-        self.requests.push(ClientRequest {
-            process,
-            is_read,
-            value,
-            outcome: RequestOutcome::Pending,
-            invoked,
-            completed: None,
-        });
+    pub fn record_request(&mut self, at: (Micros, EventId), to: ProcessId, is_read: bool, value: u64) -> RequestId {
+        let outcome = RequestOutcome::Pending;
+        self.requests.push(ClientRequest { process: to, is_read, value, outcome, invoked: at, completed: None });
         if !is_read {
             self.pending_writes += 1;
-            self.stalled_since.get_or_insert(invoked.0);
+            self.stalled_since.get_or_insert(at.0);
         }
         self.count()
     }
@@ -167,11 +153,8 @@ impl ClientHistory {
 
     /// Marks all requests pending at a crashed process as unanswered.
     pub fn record_crash(&mut self, process: ProcessId) {
-        let pending = self
-            .requests
-            .iter_mut()
-            .filter(|request| request.process == process && request.outcome == RequestOutcome::Pending);
-        for request in pending {
+        let pending = self.requests.iter_mut().filter(|request| request.outcome == RequestOutcome::Pending);
+        for request in pending.filter(|request| request.process == process) {
             request.outcome = RequestOutcome::Unanswered;
             self.pending_writes -= u32::from(!request.is_read);
             self.has_abandoned_write |= !request.is_read;
@@ -208,7 +191,7 @@ impl ClientHistory {
 
     /// The request ID, log index and digest of each lost write.
     pub fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
-        (1..).zip(&self.requests).filter_map(|(id, request)| match request.outcome {
+        self.all().filter_map(|(id, request)| match request.outcome {
             RequestOutcome::Written { index, digest: Some(digest), is_lost: true } => Some((id, index, digest)),
             _ => None,
         })

@@ -12,8 +12,7 @@ use crate::sim::time::Micros;
 pub struct Invariant {
     /// Stable ID, used in catalog keys, such as `"one_leader_per_term"`.
     pub id: &'static str,
-    /// False for a property that the protocol is often wrongly assumed to have. It is displayed but never reported as
-    /// violated.
+    /// False for a property that the protocol is often wrongly assumed to have. It is never reported as violated.
     pub guaranteed: bool,
     /// Whether losing a disk voids the guarantee.
     pub needs_durable_disks: bool,
@@ -36,21 +35,16 @@ pub struct Violation {
 /// Whether an invariant holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
+    /// No violation so far.
     Holds,
+    /// The first violation in the run.
     Violated(Violation),
     /// No longer guaranteed because `process` lost its disk. Includes the first violation since then, if any.
-    Voided {
-        at: Micros,
-        process: ProcessId,
-        violation: Option<Violation>,
-    },
+    Voided { at: Micros, process: ProcessId, violation: Option<Violation> },
     /// Not guaranteed while an assumption of the protocol fails, as named by the catalog ID `reason`. Includes the
     /// first violation since then, if any.
-    Suspended {
-        at: Micros,
-        reason: &'static str,
-        violation: Option<Violation>,
-    },
+    Suspended { at: Micros, reason: &'static str, violation: Option<Violation> },
+    /// The protocol does not have this property. See `Invariant::guaranteed`.
     NotGuaranteed,
 }
 
@@ -197,26 +191,11 @@ pub trait InvariantChecker<P: Protocol>: Clone + Default {
     /// Called after every event that affects `process`, including a crash, wipe or start.
     fn check(&mut self, view: &WorldView<'_, P>, process: ProcessId, verdicts: &mut Verdicts);
     /// Called when a disk record becomes durable.
-    fn on_persisted(
-        &mut self,
-        _view: &WorldView<'_, P>,
-        _process: ProcessId,
-        _record: &<P::Disk as Disk>::Record,
-        _verdicts: &mut Verdicts,
-    ) {
-    }
+    fn on_persisted(&mut self, _: &WorldView<'_, P>, _: ProcessId, _: &<P::Disk as Disk>::Record, _: &mut Verdicts) {}
     /// Called after every injected action.
-    fn on_action(&mut self, _view: &WorldView<'_, P>, _verdicts: &mut Verdicts) {}
+    fn on_action(&mut self, _: &WorldView<'_, P>, _: &mut Verdicts) {}
     /// Called when a process receives a client request.
-    fn on_client_request(
-        &mut self,
-        _view: &WorldView<'_, P>,
-        _process: ProcessId,
-        _id: RequestId,
-        _request: Request,
-        _verdicts: &mut Verdicts,
-    ) {
-    }
+    fn on_client_request(&mut self, _: &WorldView<'_, P>, _: ProcessId, _: RequestId, _: Request, _: &mut Verdicts) {}
     /// Called when a new leader lacks a lost write that was acknowledged at the given log index.
     fn on_leader_missing_write(
         &mut self,
@@ -228,13 +207,5 @@ pub trait InvariantChecker<P: Protocol>: Clone + Default {
     ) {
     }
     /// Called when a process responds to a client.
-    fn on_client_response(
-        &mut self,
-        _view: &WorldView<'_, P>,
-        _process: ProcessId,
-        _id: RequestId,
-        _response: Response,
-        _verdicts: &mut Verdicts,
-    ) {
-    }
+    fn on_client_response(&mut self, _: &WorldView<'_, P>, _: ProcessId, _: RequestId, _: Response, _: &mut Verdicts) {}
 }

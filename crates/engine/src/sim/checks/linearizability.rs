@@ -3,7 +3,7 @@
 //! The checker replays the history while tracking every order that is still possible, and linearizes an operation only
 //! when a response requires it (Lowe 2017). Each key is checked separately; see `ShortText::is_visible_to`.
 
-use super::client_history::{ClientHistory, ClientRequest, RequestOutcome};
+use super::client_history::{ClientHistory, RequestOutcome};
 use crate::sim::event::EventId;
 use crate::sim::request::{RequestId, ShortText};
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,10 +30,8 @@ pub struct LinearizabilityReport {
 
 /// Checks all completed reads.
 pub fn check_linearizability(clients: &ClientHistory) -> LinearizabilityReport {
-    let is_completed_read =
-        |request: &ClientRequest| matches!(request.outcome, RequestOutcome::Read { found: Some(_) });
-    let keys: BTreeSet<u64> =
-        clients.all().filter(|(_, request)| is_completed_read(request)).map(|(_, request)| request.value).collect();
+    let reads = clients.all().filter(|(_, request)| matches!(request.outcome, RequestOutcome::Read { found: Some(_) }));
+    let keys: BTreeSet<u64> = reads.map(|(_, read)| read.value).collect();
     let mut report = LinearizabilityReport::default();
     for key in keys {
         let history = KeyHistory::new(clients, ShortText::from_u64(key));
@@ -91,14 +89,9 @@ impl KeyHistory {
                 RequestOutcome::Written { .. } => (request.value, completed),
                 _ => return None,
             };
-            let is_relevant = request.is_read || ShortText::from_u64(value).is_visible_to(key);
-            is_relevant.then_some(Operation {
-                id,
-                is_read: request.is_read,
-                value,
-                invoked: request.invoked.1,
-                completed,
-            })
+            let (is_read, invoked) = (request.is_read, request.invoked.1);
+            let is_relevant = is_read || ShortText::from_u64(value).is_visible_to(key);
+            is_relevant.then_some(Operation { id, is_read, value, invoked, completed })
         });
         let mut ops: Vec<Operation> = ops.collect();
         let mut last_read_at = BTreeMap::new();
@@ -216,11 +209,9 @@ impl KeyHistory {
 
 #[cfg(test)]
 mod tests {
-    use super::{KeyHistory, LinearizabilityReport, Operation, StaleRead, check_linearizability};
-    use crate::sim::checks::client_history::ClientHistory;
+    use super::*;
     use crate::sim::cluster::process_id::ProcessId;
-    use crate::sim::event::EventId;
-    use crate::sim::request::{RequestId, Response, ShortText};
+    use crate::sim::request::Response;
     use crate::sim::rng::Pcg;
 
     /// Builds a client history, with one event per invocation or response.
@@ -237,13 +228,8 @@ mod tests {
         }
 
         fn invoke(&mut self, is_read: bool, text: &str) -> RequestId {
-            let now = self.tick();
-            self.clients.record_request(
-                now,
-                ProcessId::Node(1),
-                is_read,
-                ShortText::new(text).expect("at most 8 bytes").to_u64(),
-            )
+            let (now, text) = (self.tick(), ShortText::new(text).expect("at most 8 bytes").to_u64());
+            self.clients.record_request(now, ProcessId::Node(1), is_read, text)
         }
 
         fn complete_read(&mut self, id: RequestId, text: &str) {

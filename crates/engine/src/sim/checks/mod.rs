@@ -1,4 +1,5 @@
-//! Correctness checks and measurements: invariants, linearizability, the client history and leadership metrics. The lost-write check needs protocol state, so it is in `world::lost_writes`.
+//! Correctness checks and measurements: invariants, linearizability, the client history and leadership metrics.
+//! The lost-write check needs protocol state, so it is in `world::lost_writes`.
 
 pub mod client_history;
 pub mod invariants;

@@ -1,6 +1,7 @@
 //! Process IDs and their mapping to dense array indexes, called slots.
 
 use std::fmt;
+use std::ops::Range;
 
 /// Identifies a participant in the simulation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -108,6 +109,15 @@ impl Topology {
 
     pub fn all(self) -> impl Iterator<Item = ProcessId> {
         (0..self.slot_count()).map(move |slot| self.process_at(slot))
+    }
+
+    /// The nodes and servers, without the store.
+    pub fn processes(self) -> impl Iterator<Item = ProcessId> {
+        (0..self.process_count()).map(move |slot| self.process_at(slot))
+    }
+
+    pub fn node_slots(self) -> Range<usize> {
+        0..usize::from(self.nodes)
     }
 
     pub fn nodes(self) -> impl Iterator<Item = ProcessId> {

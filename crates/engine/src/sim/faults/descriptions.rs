@@ -74,102 +74,71 @@ pub enum FieldRef<'a> {
 
 impl Fault {
     pub fn describe(&mut self) -> ActionDescription<'_> {
-        let description = |number, id, fields| ActionDescription { number, id, fields };
-        match self {
-            Fault::Crash(target) => description(0, "crash", vec![primary(FieldRef::Target(target))]),
-            Fault::Restart(target) => description(1, "restart", vec![primary(FieldRef::Target(target))]),
-            Fault::Wipe(target) => description(2, "wipe", vec![primary(FieldRef::Target(target))]),
-            Fault::Pause(target) => description(3, "pause", vec![primary(FieldRef::Target(target))]),
-            Fault::Resume(target, order) => description(
-                4,
-                "resume",
-                vec![primary(FieldRef::Target(target)), optional("order", FieldRef::ResumeOrder(order))],
-            ),
-            Fault::CutLink { from, to, both } => {
-                description(5, "cut", vec![nested(FieldRef::Endpoints(from, to, both))])
+        use FieldRef::{Alternative, Count, Delay, DriftRate, Endpoints, Groups, Messages, Nodes, Successor, Text};
+        let subject = |target| primary(FieldRef::Target(target));
+        let via = |target| optional("by", FieldRef::Target(target));
+        let (number, id, fields) = match self {
+            Fault::Crash(target) => (0, "crash", vec![subject(target)]),
+            Fault::Restart(target) => (1, "restart", vec![subject(target)]),
+            Fault::Wipe(target) => (2, "wipe", vec![subject(target)]),
+            Fault::Pause(target) => (3, "pause", vec![subject(target)]),
+            Fault::Resume(target, order) => {
+                (4, "resume", vec![subject(target), optional("order", FieldRef::ResumeOrder(order))])
             }
-            Fault::HealLink { from, to, both } => {
-                description(6, "mend", vec![nested(FieldRef::Endpoints(from, to, both))])
+            Fault::CutLink { from, to, both } => (5, "cut", vec![nested(Endpoints(from, to, both))]),
+            Fault::HealLink { from, to, both } => (6, "mend", vec![nested(Endpoints(from, to, both))]),
+            Fault::Isolate(target) => (7, "isolate", vec![subject(target)]),
+            Fault::Rejoin(target) => (8, "rejoin", vec![subject(target)]),
+            Fault::Partition(groups) => (9, "partition", vec![primary(Groups(groups))]),
+            Fault::Heal => (10, "heal", vec![]),
+            Fault::ConfigureLink { from, to, both, config } => {
+                (11, "link", vec![nested(Endpoints(from, to, both)), nested(FieldRef::LinkConfig(config))])
             }
-            Fault::Isolate(target) => description(7, "isolate", vec![primary(FieldRef::Target(target))]),
-            Fault::Rejoin(target) => description(8, "rejoin", vec![primary(FieldRef::Target(target))]),
-            Fault::Partition(groups) => description(9, "partition", vec![primary(FieldRef::Groups(groups))]),
-            Fault::Heal => description(10, "heal", vec![]),
-            Fault::ConfigureLink { from, to, both, config } => description(
-                11,
-                "link",
-                vec![nested(FieldRef::Endpoints(from, to, both)), nested(FieldRef::LinkConfig(config))],
-            ),
-            Fault::Drop(selector) => description(12, "drop", vec![nested(FieldRef::Messages(selector, true))]),
-            Fault::Duplicate(selector) => {
-                description(13, "duplicate", vec![nested(FieldRef::Messages(selector, false))])
+            Fault::Drop(selector) => (12, "drop", vec![nested(Messages(selector, true))]),
+            Fault::Duplicate(selector) => (13, "duplicate", vec![nested(Messages(selector, false))]),
+            Fault::Delay(selector, delay) => {
+                (14, "delay", vec![nested(Messages(selector, true)), nested(Delay(delay))])
             }
-            Fault::Delay(selector, delay) => description(
-                14,
-                "delay",
-                vec![nested(FieldRef::Messages(selector, true)), nested(FieldRef::Delay(delay))],
-            ),
-            Fault::Deliver(selector) => description(15, "deliver", vec![nested(FieldRef::Messages(selector, false))]),
-            Fault::Drift(target, rate) => description(
-                16,
-                "drift",
-                vec![primary(FieldRef::Target(target)), sibling(&["rate"], FieldRef::DriftRate(rate))],
-            ),
-            Fault::Write(text, target) => description(
-                17,
-                "request",
-                vec![primary(FieldRef::Text(text)), sibling(&["to", "of"], FieldRef::Target(target))],
-            ),
-            Fault::ConcurrentWrites(count, target) => description(
-                29,
-                "requests",
-                vec![primary(FieldRef::Count(count)), sibling(&["to", "of"], FieldRef::Target(target))],
-            ),
-            Fault::Read(text, target) => description(
-                18,
-                "read",
-                vec![primary(FieldRef::Text(text)), sibling(&["of", "to"], FieldRef::Target(target))],
-            ),
-            Fault::SlowDisk(target, disk) => description(
-                24,
-                "slow_disk",
-                vec![
-                    primary(FieldRef::Target(target)),
-                    ActionField { location: FieldLocation::Flattened, value: FieldRef::Disk(disk) },
-                ],
-            ),
-            Fault::TimeoutNow(target) => description(19, "timeout_now", vec![primary(FieldRef::Target(target))]),
-            Fault::Transfer { from, to } => description(
-                20,
-                "transfer",
-                vec![optional("from", FieldRef::Target(from)), primary(FieldRef::Successor(to))],
-            ),
-            Fault::Resign(target) => description(21, "resign", vec![primary(FieldRef::Target(target))]),
-            Fault::ForgetLeader(target) => description(22, "forget_leader", vec![primary(FieldRef::Target(target))]),
-            Fault::ChangeMember(change, target, via) => {
+            Fault::Deliver(selector) => (15, "deliver", vec![nested(Messages(selector, false))]),
+            Fault::Drift(target, rate) => (16, "drift", vec![subject(target), sibling(&["rate"], DriftRate(rate))]),
+            Fault::Write(text, target) => {
+                (17, "request", vec![primary(Text(text)), sibling(&["to", "of"], FieldRef::Target(target))])
+            }
+            Fault::ConcurrentWrites(count, target) => {
+                (29, "requests", vec![primary(Count(count)), sibling(&["to", "of"], FieldRef::Target(target))])
+            }
+            Fault::Read(text, target) => {
+                (18, "read", vec![primary(Text(text)), sibling(&["of", "to"], FieldRef::Target(target))])
+            }
+            Fault::SlowDisk(target, disk) => {
+                let disk = ActionField { location: FieldLocation::Flattened, value: FieldRef::Disk(disk) };
+                (24, "slow_disk", vec![subject(target), disk])
+            }
+            Fault::TimeoutNow(target) => (19, "timeout_now", vec![subject(target)]),
+            Fault::Transfer { from, to } => {
+                (20, "transfer", vec![optional("from", FieldRef::Target(from)), primary(Successor(to))])
+            }
+            Fault::Resign(target) => (21, "resign", vec![subject(target)]),
+            Fault::ForgetLeader(target) => (22, "forget_leader", vec![subject(target)]),
+            Fault::ChangeMember(change, target, receiver) => {
                 let (number, id) = match change {
                     MembershipChange::Promote => (26, "promote"),
                     MembershipChange::Remove => (27, "remove"),
                     _ => (25, "add"),
                 };
-                let mut fields = vec![primary(FieldRef::Target(target)), optional("by", FieldRef::Target(via))];
+                let mut fields = vec![subject(target), via(receiver)];
                 if number == 25 {
-                    fields.push(optional("learner", FieldRef::Alternative(change, MembershipChange::AddLearner)));
+                    fields.push(optional("learner", Alternative(change, MembershipChange::AddLearner)));
                 }
-                description(number, id, fields)
+                (number, id, fields)
             }
-            Fault::SetVoters(change, nodes, via) => {
-                let force = optional("force", FieldRef::Alternative(change, MembershipChange::ForceReplace));
-                description(
-                    28,
-                    "voters",
-                    vec![primary(FieldRef::Nodes(nodes)), optional("by", FieldRef::Target(via)), force],
-                )
+            Fault::SetVoters(change, nodes, receiver) => {
+                let force = optional("force", Alternative(change, MembershipChange::ForceReplace));
+                (28, "voters", vec![primary(Nodes(nodes)), via(receiver), force])
             }
-            Fault::ChangeSetting(scope, key, value) => {
-                description(23, "tune", vec![nested(FieldRef::Setting(scope, key, value))])
-            }
-        }
+            Fault::ChangeSetting(scope, key, value) => (23, "tune", vec![nested(FieldRef::Setting(scope, key, value))]),
+        };
+        ActionDescription { number, id, fields }
     }
 
     /// The action's ID in scenario files and catalog keys.
@@ -267,13 +236,8 @@ pub enum ButtonCondition {
     CustomDisk,
 }
 
-const fn button(
-    fault: Fault,
-    name: &'static str,
-    label_id: &'static str,
-    condition: ButtonCondition,
-) -> ActionTemplate {
-    ActionTemplate { fault, button: Some(Button { name, label_id, condition }) }
+const fn button(fault: Fault, name: &'static str, label_id: &'static str, when: ButtonCondition) -> ActionTemplate {
+    ActionTemplate { fault, button: Some(Button { name, label_id, condition: when }) }
 }
 
 const fn script_only(fault: Fault) -> ActionTemplate {
@@ -283,6 +247,7 @@ const fn script_only(fault: Fault) -> ActionTemplate {
 const LEADER: Target = Target::Leader;
 const DEFAULT_DISK: DiskConfig = DiskConfig { latency: None, stall_probability: 0, stall_latency: None };
 const SLOW_DISK: DiskConfig = DiskConfig { latency: Some((100 * MILLISECOND, 100 * MILLISECOND)), ..DEFAULT_DISK };
+const DEFAULT_LINK: LinkConfig = LinkConfig { latency: None, loss: None };
 const ANY_MESSAGE: MessageSelector = MessageSelector::Matching { kind: None, from: None, to: None };
 
 /// Every action, in menu order.
@@ -309,12 +274,7 @@ pub static ACTIONS: &[ActionTemplate] = &[
     script_only(Fault::CutLink { from: LEADER, to: LEADER, both: true }),
     script_only(Fault::HealLink { from: LEADER, to: LEADER, both: true }),
     script_only(Fault::Partition(Vec::new())),
-    script_only(Fault::ConfigureLink {
-        from: LEADER,
-        to: LEADER,
-        both: true,
-        config: LinkConfig { latency: None, loss: None },
-    }),
+    script_only(Fault::ConfigureLink { from: LEADER, to: LEADER, both: true, config: DEFAULT_LINK }),
     script_only(Fault::Drop(ANY_MESSAGE)),
     script_only(Fault::Duplicate(ANY_MESSAGE)),
     script_only(Fault::Delay(ANY_MESSAGE, 0)),

@@ -1,5 +1,4 @@
-//! The faults and other actions that buttons, scripts, links and tests can inject into a run. `world::actions` applies
-//! them.
+//! The faults and other actions that buttons, scripts, links and tests inject. `world::actions` applies them.
 
 pub mod descriptions;
 pub mod random_pauses;
@@ -41,19 +40,12 @@ pub struct MessageId {
 /// Selects the messages that an action applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum MessageSelector {
+    /// A single message in flight.
     One(MessageId),
     /// The matching messages in flight. If there are none, a drop applies to the next match.
-    Matching {
-        kind: Option<u8>,
-        from: Option<Target>,
-        to: Option<Target>,
-    },
+    Matching { kind: Option<u8>, from: Option<Target>, to: Option<Target> },
     /// All matching messages until the next heal.
-    All {
-        kind: Option<u8>,
-        from: Option<Target>,
-        to: Option<Target>,
-    },
+    All { kind: Option<u8>, from: Option<Target>, to: Option<Target> },
 }
 
 /// Whether a resumed process handles its queued messages or its expired timers first.
@@ -91,23 +83,18 @@ pub struct LinkConfig {
 pub enum Fault {
     /// Loses memory and unfinished disk writes. Durable state survives.
     Crash(Target),
+    /// Starts a crashed process from its durable state.
     Restart(Target),
     /// Crashes the process and erases its disk. No protocol here is safe if the node then rejoins under the same ID.
     Wipe(Target),
     /// Freezes the process without losing state. Expired timers and incoming messages wait until it resumes.
     Pause(Target),
+    /// Ends a pause.
     Resume(Target, ResumeOrder),
     /// Cuts a directed link, and the reverse direction too if `both` is set.
-    CutLink {
-        from: Target,
-        to: Target,
-        both: bool,
-    },
-    HealLink {
-        from: Target,
-        to: Target,
-        both: bool,
-    },
+    CutLink { from: Target, to: Target, both: bool },
+    /// Reverses `CutLink`.
+    HealLink { from: Target, to: Target, both: bool },
     /// Cuts all links to and from a process.
     Isolate(Target),
     /// Restores all links to and from a process.
@@ -118,13 +105,10 @@ pub enum Fault {
     /// Restores all links and removes drop and delay filters. `LinkConfig` overrides remain.
     Heal,
     /// Overrides a link's latency or loss. An empty `config` restores the defaults.
-    ConfigureLink {
-        from: Target,
-        to: Target,
-        both: bool,
-        config: LinkConfig,
-    },
+    ConfigureLink { from: Target, to: Target, both: bool, config: LinkConfig },
+    /// Drops messages. On a connection, this also resets the connection.
     Drop(MessageSelector),
+    /// Delivers datagrams a second time. Connections discard duplicates.
     Duplicate(MessageSelector),
     /// Postpones delivery by the given duration.
     Delay(MessageSelector, Micros),
@@ -134,17 +118,19 @@ pub enum Fault {
     Drift(Target, i32),
     /// Overrides a process's disk latency. An empty `DiskConfig` restores the default.
     SlowDisk(Target, DiskConfig),
+    /// A client writes a value, such as `x=1`.
     Write(ShortText, Target),
     /// The given number of clients write at the same instant.
     ConcurrentWrites(u16, Target),
+    /// A client reads a key.
     Read(ShortText, Target),
+    /// Expires the election timer immediately.
     TimeoutNow(Target),
     /// Transfers leadership to `to`, or to a successor that the protocol chooses.
-    Transfer {
-        from: Target,
-        to: Option<Target>,
-    },
+    Transfer { from: Target, to: Option<Target> },
+    /// Makes a leader step down.
     Resign(Target),
+    /// Makes a follower forget its leader, like etcd's `ForgetLeader`.
     ForgetLeader(Target),
     /// Adds, promotes or removes the first target. The second target receives the request.
     ChangeMember(MembershipChange, Target, Target),

@@ -6,19 +6,18 @@ use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Role;
 use crate::sim::kernel::Kernel;
 use crate::sim::time::Micros;
+use std::cmp::Reverse;
 
 impl Kernel {
     /// The process that `target` currently refers to.
     pub fn resolve(&self, target: Target) -> Option<ProcessId> {
         let is_alive = |slot: usize| self.statuses[slot] != Status::Down;
-        let nodes = 0..usize::from(self.topology.nodes);
+        let nodes = self.topology.node_slots();
         let role =
             |role: Role| nodes.clone().filter(move |&slot| is_alive(slot) && self.role_states[slot].role == role);
         let found = match target {
             Target::Process(process) => return self.topology.contains(process).then_some(process),
-            Target::Leader => {
-                role(Role::Leader).max_by_key(|&slot| (self.role_states[slot].term, std::cmp::Reverse(slot)))
-            }
+            Target::Leader => role(Role::Leader).max_by_key(|&slot| (self.role_states[slot].term, Reverse(slot))),
             Target::OldLeader => {
                 let newest = self.resolve(Target::Leader)?;
                 let old = role(Role::Leader).filter(|&slot| self.topology.process_at(slot) != newest);
@@ -31,10 +30,8 @@ impl Kernel {
                     let process = Some(self.topology.process_at(slot));
                     nodes.clone().filter(|&other| is_alive(other) && self.role_states[other].leader == process).count()
                 };
-                nodes
-                    .clone()
-                    .filter(|&slot| followers(slot) > 0)
-                    .max_by_key(|&slot| (followers(slot), std::cmp::Reverse(slot)))
+                let followed = nodes.clone().filter(|&slot| followers(slot) > 0);
+                followed.max_by_key(|&slot| (followers(slot), Reverse(slot)))
             }
         };
         found.map(|slot| self.topology.process_at(slot))
@@ -43,7 +40,7 @@ impl Kernel {
     /// Resolves the target of a restart or resume. If another node has taken over the role, returns the node that most
     /// recently stopped in that role.
     pub fn resolve_stopped(&self, target: Target, status: Status) -> Option<ProcessId> {
-        let stopped = (0..usize::from(self.topology.nodes)).filter(|&slot| self.statuses[slot] == status);
+        let stopped = self.topology.node_slots().filter(|&slot| self.statuses[slot] == status);
         let stopped = stopped.map(|slot| {
             (self.runtimes[slot].status_since, self.runtimes[slot].role_when_stopped, self.topology.process_at(slot))
         });

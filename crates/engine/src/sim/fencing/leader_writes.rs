@@ -11,6 +11,7 @@ use crate::sim::event_queue::QueueItem;
 use crate::sim::kernel::Kernel;
 use crate::sim::network::message::{ABSENT, FieldValues, MessageKind, Shape};
 use crate::sim::protocol::Transport;
+use crate::sim::rule::Rule;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
 
 /// Store message kinds are numbered from this value.
@@ -33,25 +34,19 @@ pub const STORE_KINDS: &[MessageKind] = &[
 
 /// A store message's kind, shape, term and field values. The `by` field is the node ID of a ballot.
 fn describe(message: &StoreMessage) -> (u8, Shape, Option<Term>, FieldValues) {
-    let token_number = |token: Option<FencingToken>| token.map_or(ABSENT, |token| token.number);
-    let token_node =
-        |token: Option<FencingToken>| token.filter(|token| token.node > 0).map_or(ABSENT, |token| token.node.into());
-    let values = |a, b, c| [a, b, c, ABSENT, ABSENT];
+    let number_of = |token: Option<Term>| token.map_or(ABSENT, |token| token.number);
+    let node_of = |token: Option<Term>| token.filter(|token| token.node > 0).map_or(ABSENT, |token| token.node.into());
+    let with_token = |request, token| [request, number_of(token), node_of(token), ABSENT, ABSENT];
+    let with_latest = |request, latest| [request, latest, ABSENT, ABSENT, ABSENT];
     match *message {
-        StoreMessage::Read { request, token } => {
-            (0, Shape::Request, token, values(request, token_number(token), token_node(token)))
+        StoreMessage::Read { request, token } => (0, Shape::Request, token, with_token(request, token)),
+        StoreMessage::RaiseFence { request, token } => (1, Shape::Write, token, with_token(request, token)),
+        StoreMessage::Write { request, token, number, finishes } => {
+            (2, Shape::Write, token, [request, number_of(token), number, u64::from(finishes), node_of(token)])
         }
-        StoreMessage::RaiseFence { request, token } => {
-            (1, Shape::Write, token, values(request, token_number(token), token_node(token)))
-        }
-        StoreMessage::Write { request, token, number: position, finishes } => {
-            (2, Shape::Write, token, [request, token_number(token), position, u64::from(finishes), token_node(token)])
-        }
-        StoreMessage::State { request, latest, granted } => (3, Shape::Reply, granted, values(request, latest, ABSENT)),
-        StoreMessage::Accepted { request, latest } => (4, Shape::Reply, None, values(request, latest, ABSENT)),
-        StoreMessage::Fenced { request, seen } => {
-            (5, Shape::Reject, Some(seen), values(request, seen.number, token_node(Some(seen))))
-        }
+        StoreMessage::State { request, latest, granted } => (3, Shape::Reply, granted, with_latest(request, latest)),
+        StoreMessage::Accepted { request, latest } => (4, Shape::Reply, None, with_latest(request, latest)),
+        StoreMessage::Fenced { request, seen } => (5, Shape::Reject, Some(seen), with_token(request, Some(seen))),
     }
 }
 
@@ -92,7 +87,7 @@ impl Kernel {
             return;
         }
         self.store.change_job(self.workload.job);
-        for slot in 0..usize::from(self.topology.nodes) {
+        for slot in self.topology.node_slots() {
             self.workers[slot].stage = WorkerStage::Idle;
             if self.statuses[slot] == Status::Up {
                 self.sync_worker(slot);
@@ -158,9 +153,8 @@ impl Kernel {
             },
             WorkerStage::Ready if self.leader_token(slot).is_none() => self.workers[slot].stage = WorkerStage::Idle,
             WorkerStage::Ready => {
-                let (number, finishes) = worker.next_write(self.workload.job);
                 self.workers[slot].started_at = self.now;
-                self.begin_task(slot, number, finishes);
+                self.begin_task(slot, worker.next_number(self.workload.job), false);
             }
             WorkerStage::Processing { number, finishes } => {
                 self.begin_store_request(slot, WorkerStage::AwaitingAck { number, finishes });
@@ -258,14 +252,14 @@ impl Kernel {
         }
         if let Some(response) = response {
             if let StoreMessage::Fenced { .. } = response {
-                self.because(crate::sim::rule::Rule::new('F', 2));
+                self.because(Rule::new('F', 2));
             } else if let StoreMessage::Write { token, .. } = message {
                 // F-1 applies only if the store compared the token.
                 if token.is_some() && self.store.config.fencing != FencingMode::Off {
-                    self.because(crate::sim::rule::Rule::new('F', 1));
+                    self.because(Rule::new('F', 1));
                 }
             } else if let StoreMessage::RaiseFence { .. } = message {
-                self.because(crate::sim::rule::Rule::new('F', 4));
+                self.because(Rule::new('F', 4));
             }
             self.send_store_message(ProcessId::Store, from, response);
         }

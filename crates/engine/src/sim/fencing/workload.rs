@@ -1,8 +1,6 @@
-//! The leader workload: every node that believes it is the leader periodically writes to the store with its fencing
-//! token.
+//! The leader workload: every node that believes it leads periodically writes to the store with its fencing token.
 //!
-//! A leader checks its role before each task but not during it, so a leader paused mid-task still writes when it
-//! resumes.
+//! A leader checks its role only between tasks, so a leader that is paused mid-task still writes when it resumes.
 
 use super::store::{JOB_IDS, Job, StoreMessage};
 use crate::sim::cluster::term_and_role::FencingToken;
@@ -80,14 +78,9 @@ pub enum WorkerStage {
     /// Between tasks.
     Ready,
     /// Running a task. The write is sent when the task ends.
-    Processing {
-        number: u64,
-        finishes: bool,
-    },
-    AwaitingAck {
-        number: u64,
-        finishes: bool,
-    },
+    Processing { number: u64, finishes: bool },
+    /// Waiting for the store to accept the task's write.
+    AwaitingAck { number: u64, finishes: bool },
     /// The store rejected the token, so the leader stops writing with it.
     Fenced,
 }
@@ -126,12 +119,12 @@ impl LeaderWorker {
         }
     }
 
-    /// The `number` and `finishes` fields of the next task's write.
-    pub fn next_write(&self, job: Job) -> (u64, bool) {
+    /// The `number` field of the next task's write.
+    pub fn next_number(&self, job: Job) -> u64 {
         match job {
             // An update carries the version that it read.
-            Job::None | Job::Database => (self.latest_known, false),
-            Job::Scheduler | Job::Partition => (self.latest_known + 1, false),
+            Job::None | Job::Database => self.latest_known,
+            Job::Scheduler | Job::Partition => self.latest_known + 1,
         }
     }
 }

@@ -207,27 +207,16 @@ impl Network {
         }
         link.cut = cut;
         link.stalled = false;
-        if cut {
-            self.cut_count += 1;
-        } else {
-            self.cut_count -= 1;
-        }
+        self.cut_count = if cut { self.cut_count + 1 } else { self.cut_count - 1 };
         true
     }
 
-    /// Decides the delivery of a message sent now, and returns it with the message's sequence number on the link.
-    pub fn plan_delivery(
-        &mut self,
-        from: ProcessId,
-        to: ProcessId,
-        transport: Transport,
-        now: Micros,
-        extra_delay: Micros,
-    ) -> (Delivery, u32) {
+    /// Decides a message's delivery and its sequence number on the link. `now` includes any injected delay.
+    pub fn plan_delivery(&mut self, from: ProcessId, to: ProcessId, via: Transport, now: Micros) -> (Delivery, u32) {
         let index = self.index(from, to);
         let link = &mut self.links[index];
         link.sent += 1;
-        (link.plan_delivery(&self.config, transport, now.saturating_add(extra_delay)), link.sent)
+        (link.plan_delivery(&self.config, via, now), link.sent)
     }
 
     /// Picks the arrival time of the next message on a connection, preserving FIFO order.
@@ -244,11 +233,6 @@ impl Network {
     pub fn hold_until(&mut self, from: ProcessId, to: ProcessId, at: Micros) {
         let link = self.link_mut(from, to);
         link.last_arrival = link.last_arrival.max(at);
-    }
-
-    /// When `to` learns that `from` opened or closed their connection.
-    pub fn notification_time(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
-        self.reserve_arrival(from, to, now)
     }
 }
 

@@ -97,14 +97,11 @@ impl Kernel {
         transport: Transport,
     ) -> [Option<u32>; 2] {
         let extra_delay = self.injected_delay(&MessageRef { from, to, nth: 0, kind, values });
-        let (delivery, nth) = self.network.plan_delivery(from, to, transport, self.now, extra_delay);
+        let (delivery, nth) = self.network.plan_delivery(from, to, transport, self.now.saturating_add(extra_delay));
         let message = MessageRef { from, to, nth, kind, values };
         // A stalled message keeps being retransmitted, so it can't be dropped.
-        let delivery = if delivery != Delivery::Stalled && self.should_drop(&message) {
-            Delivery::Lost(LossReason::Dropped)
-        } else {
-            delivery
-        };
+        let is_dropped = delivery != Delivery::Stalled && self.should_drop(&message);
+        let delivery = if is_dropped { Delivery::Lost(LossReason::Dropped) } else { delivery };
         self.message_counts_mut(kind).sent += 1;
         self.changes.network = true;
         let (arrives_at, loss) = match delivery {
@@ -133,10 +130,9 @@ impl Kernel {
         };
         match delivery {
             Delivery::Arrives(_) => [Some(self.schedule_flight(flight)), None],
-            Delivery::Duplicated(_, duplicate_at) => [
-                Some(self.schedule_flight(flight)),
-                Some(self.schedule_flight(Flight { arrives_at: duplicate_at, ..flight })),
-            ],
+            Delivery::Duplicated(_, arrives_at) => {
+                [flight, Flight { arrives_at, ..flight }].map(|copy| Some(self.schedule_flight(copy)))
+            }
             Delivery::Stalled => [Some(self.allocate_flight(Flight { state: FlightState::Stalled, ..flight })), None],
             Delivery::Lost(reason) => {
                 self.message_counts_mut(kind).lost += 1;
@@ -240,10 +236,8 @@ impl Kernel {
     /// The index of a message that is still in flight or stalled.
     pub fn find_flight(&self, id: MessageId) -> Option<u32> {
         let has_id = |flight: &Flight| {
-            matches!(flight.state, FlightState::InFlight | FlightState::Stalled)
-                && flight.message.from == id.from
-                && flight.message.to == id.to
-                && flight.message.nth == id.nth
+            let MessageRef { from, to, nth, .. } = flight.message;
+            matches!(flight.state, FlightState::InFlight | FlightState::Stalled) && id == MessageId { from, to, nth }
         };
         self.flights.iter().position(has_id).map(|index| index as u32)
     }

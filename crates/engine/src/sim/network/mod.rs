@@ -1,4 +1,5 @@
-//! The simulated network: message metadata, delay and loss on each link, and messages in flight. Partitions are injected in `world::actions::partitions`.
+//! The simulated network: message metadata, delay and loss on each link, and messages in flight.
+//! Partitions are injected in `world::actions::partitions`.
 
 pub mod delay_and_loss;
 pub mod in_flight;

@@ -3,12 +3,12 @@
 use super::World;
 use crate::sim::checks::leadership_metrics::Status;
 use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::effects::Effects;
 use crate::sim::event::{EventKind, LossReason};
 use crate::sim::event_queue::QueueItem;
 use crate::sim::faults::ResumeOrder;
 use crate::sim::network::in_flight::FlightState;
-use crate::sim::protocol::{Protocol, ProtocolSettings, Transport};
-use crate::sim::time::Micros;
+use crate::sim::protocol::{LinkChange, Protocol, ProtocolSettings, Transport};
 
 impl<P: Protocol> World<P> {
     pub(super) fn boot(&mut self, slot: usize) {
@@ -32,7 +32,7 @@ impl<P: Protocol> World<P> {
         }
         let local_now = self.kernel.local_now(slot);
         let runtime = &mut self.kernel.runtimes[slot];
-        let mut fx = crate::sim::effects::Effects {
+        let mut fx = Effects {
             me: process,
             topology: self.kernel.topology,
             settings: &self.settings[slot],
@@ -47,7 +47,9 @@ impl<P: Protocol> World<P> {
         self.apply_effects(slot);
         self.schedule_pause(slot);
         if incarnation > 1 || now > 0 {
-            self.notify_links_up(slot);
+            for peer in self.connected_peers(slot) {
+                self.notify_peer(slot, peer, LinkChange::Up);
+            }
         }
     }
 
@@ -58,16 +60,15 @@ impl<P: Protocol> World<P> {
         self.pending_io[slot].clear();
         self.kernel.timers.cancel_all(slot);
         self.kernel.reset_worker(slot);
-        let inbox = std::mem::take(&mut self.kernel.runtimes[slot].inbox);
-        for flight in inbox {
-            let message = self.kernel.flights[flight as usize].message;
-            self.kernel.record(process, EventKind::Lost { message, reason: LossReason::ReceiverDown });
-            self.drop_flight(flight, LossReason::ReceiverDown);
+        for flight in std::mem::take(&mut self.kernel.runtimes[slot].inbox) {
+            self.lose_flight(flight, process, LossReason::ReceiverDown);
         }
         self.kernel.runtimes[slot].pending_link_changes.clear();
         self.kernel.runtimes[slot].status_since = self.kernel.now;
         self.set_status(slot, Status::Down);
-        self.break_all_connections(slot);
+        for peer in self.connected_peers(slot) {
+            self.break_connection(slot, peer, false);
+        }
         self.kernel.clients.record_crash(process);
         self.detect_lost_writes(process, None);
     }
@@ -79,7 +80,7 @@ impl<P: Protocol> World<P> {
         self.kernel.record(process, EventKind::Wiped);
         // Wiping an empty disk loses nothing. Clients of a coordination service always have empty disks.
         if old_disk != P::Disk::default() {
-            self.with_view(|_, _, verdicts, _| verdicts.void_after_disk_loss(process));
+            self.with_view(|_, _, verdicts| verdicts.void_after_disk_loss(process));
         }
         self.detect_lost_writes(process, None);
     }
@@ -155,7 +156,7 @@ impl<P: Protocol> World<P> {
     }
 
     pub(super) fn schedule_pauses(&mut self) {
-        for slot in 0..usize::from(self.kernel.topology.nodes) {
+        for slot in self.kernel.topology.node_slots() {
             self.schedule_pause(slot);
         }
     }
@@ -169,10 +170,9 @@ impl<P: Protocol> World<P> {
         if interval > 0 && is_running_node {
             let runtime = &mut self.kernel.runtimes[slot];
             runtime.pause_generation += 1;
-            let at: Micros = self.kernel.now + runtime.pause_rng.between(1, 2 * interval);
-            self.kernel
-                .queue
-                .push(at, QueueItem::PauseStart { slot: slot as u8, generation: runtime.pause_generation });
+            let at = self.kernel.now + runtime.pause_rng.between(1, 2 * interval);
+            let generation = runtime.pause_generation;
+            self.kernel.queue.push(at, QueueItem::PauseStart { slot: slot as u8, generation });
         }
     }
 
@@ -197,23 +197,11 @@ impl<P: Protocol> World<P> {
         self.after_event(slot);
     }
 
-    fn connected_peers(&self, slot: usize) -> impl Iterator<Item = usize> + use<P> {
+    /// The slots of the processes that this one has a `Transport::Connection` to.
+    fn connected_peers(&self, slot: usize) -> Vec<usize> {
         let topology = self.kernel.topology;
-        let process = topology.process_at(slot);
-        let connected: Vec<usize> = (0..topology.process_count())
-            .filter(|&peer| {
-                peer != slot
-                    && self.settings[slot].transport(process, topology.process_at(peer)) == Transport::Connection
-            })
-            .collect();
-        connected.into_iter()
-    }
-
-    /// Breaks all of a crashed process's connections.
-    fn break_all_connections(&mut self, slot: usize) {
-        for peer in self.connected_peers(slot) {
-            self.break_connection(slot, peer, false);
-        }
+        let transport = |peer| self.settings[slot].transport(topology.process_at(slot), topology.process_at(peer));
+        (0..topology.process_count()).filter(|&peer| peer != slot && transport(peer) == Transport::Connection).collect()
     }
 
     /// Closes a connection from the `slot` end, dropping incoming and stalled messages. Unless the link is cut, the
@@ -228,19 +216,13 @@ impl<P: Protocol> World<P> {
             let is_stalled =
                 flight.state == FlightState::Stalled && (from == me && to == other || from == other && to == me);
             if flight.transport == Transport::Connection && (is_incoming || is_stalled) {
-                self.kernel
-                    .record(to, EventKind::Lost { message: flight.message, reason: LossReason::ConnectionReset });
-                self.drop_flight(index, LossReason::ConnectionReset);
+                self.lose_flight(index, to, LossReason::ConnectionReset);
             }
         }
-        if !self.kernel.network.is_cut(me, other) {
-            let at = self.kernel.network.notification_time(me, other, self.kernel.now);
-            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up: false });
-        }
+        self.notify_peer(slot, peer, LinkChange::Down);
         if notify_self {
-            self.kernel
-                .queue
-                .push(self.kernel.now, QueueItem::LinkChanged { slot: slot as u8, peer: peer as u8, up: false });
+            let item = QueueItem::LinkChanged { slot: slot as u8, peer: peer as u8, up: false };
+            self.kernel.queue.push(self.kernel.now, item);
         }
     }
 
@@ -248,34 +230,18 @@ impl<P: Protocol> World<P> {
     pub(super) fn reset_connection(&mut self, from: ProcessId, to: ProcessId, transport: Transport) {
         let (sender, receiver) = (self.kernel.topology.slot(from), self.kernel.topology.slot(to));
         if transport == Transport::Connection {
-            self.notify_link_down(sender, receiver);
-            self.notify_link_down(receiver, sender);
+            self.notify_peer(sender, receiver, LinkChange::Down);
+            self.notify_peer(receiver, sender, LinkChange::Down);
         }
     }
 
-    /// Tells `sender` that its connection to `slot` is down, unless the link is cut.
-    pub(super) fn notify_link_down(&mut self, slot: usize, sender: usize) {
-        let topology = self.kernel.topology;
-        let (me, other) = (topology.process_at(slot), topology.process_at(sender));
+    /// Tells `peer` that its connection to `slot` came up or broke, unless the link is cut.
+    pub(super) fn notify_peer(&mut self, slot: usize, peer: usize, change: LinkChange) {
+        let (me, other) = (self.kernel.topology.process_at(slot), self.kernel.topology.process_at(peer));
         if !self.kernel.network.is_cut(me, other) {
-            let at = self.kernel.network.notification_time(me, other, self.kernel.now);
-            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: sender as u8, peer: slot as u8, up: false });
-        }
-    }
-
-    /// Tells the reachable peers of a restarted process that they can reconnect.
-    fn notify_links_up(&mut self, slot: usize) {
-        let topology = self.kernel.topology;
-        for peer in self.connected_peers(slot) {
-            if self.kernel.network.is_cut(topology.process_at(slot), topology.process_at(peer)) {
-                continue;
-            }
-            let at = self.kernel.network.notification_time(
-                topology.process_at(slot),
-                topology.process_at(peer),
-                self.kernel.now,
-            );
-            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up: true });
+            let at = self.kernel.network.reserve_arrival(me, other, self.kernel.now);
+            let up = change == LinkChange::Up;
+            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up });
         }
     }
 }

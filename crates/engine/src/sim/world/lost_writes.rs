@@ -42,17 +42,14 @@ impl<P: Protocol> World<P> {
             return;
         }
         let kernel = &self.kernel;
-        let slots = 0..usize::from(kernel.topology.nodes);
+        let slots = kernel.topology.node_slots();
         let is_leader =
             |&slot: &usize| kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader;
         let latest_leader = slots.clone().filter(is_leader).max_by_key(|&slot| kernel.role_states[slot].term);
         let latest_leader = latest_leader.filter(|&slot| kernel.role_states[slot].term >= kernel.metrics.highest_term);
-        let has_write = |slot: usize, index: u64, digest: WriteDigest| {
-            let stored = match &self.processes[slot] {
-                Some(instance) => instance.digest_at(index),
-                None => self.disks[slot].digest_at(index),
-            };
-            stored == Some(digest)
+        let has_write = |slot: usize, index: u64, digest: WriteDigest| match &self.processes[slot] {
+            Some(instance) => instance.digest_at(index) == Some(digest),
+            None => self.disks[slot].digest_at(index) == Some(digest),
         };
         let is_present = |index: u64, digest: WriteDigest| match latest_leader {
             Some(leader) => Some(has_write(leader, index, digest)),
@@ -77,8 +74,7 @@ impl<P: Protocol> World<P> {
         let is_missing =
             |&(_, index, digest): &(RequestId, u64, WriteDigest)| instance.digest_at(index) != Some(digest);
         let Some((id, index, _)) = self.kernel.clients.lost_writes().find(is_missing) else { return };
-        self.with_view(|checker, view, verdicts, topology| {
-            checker.on_leader_missing_write(view, topology.process_at(slot), id, index, verdicts);
-        });
+        let leader = self.kernel.topology.process_at(slot);
+        self.with_view(|checker, view, verdicts| checker.on_leader_missing_write(view, leader, id, index, verdicts));
     }
 }

@@ -18,10 +18,11 @@ use super::event_queue::QueueItem;
 use super::faults::LinkConfig;
 use super::faults::random_pauses::PauseConfig;
 use super::faults::slow_disk::DiskConfig;
-use super::fencing::store::{Job, Store, StoreConfig};
+use super::fencing::store::{FencingMode, Job, Store, StoreConfig};
 use super::fencing::workload::WorkloadConfig;
 use super::kernel::Kernel;
 use super::network::delay_and_loss::NetworkConfig;
+use super::network::in_flight::FlightState;
 use super::network::message::Message;
 use super::protocol::{Disk, Protocol, ProtocolSettings, WriteId};
 use super::rule::Rule;
@@ -169,9 +170,7 @@ impl<P: Protocol> World<P> {
         self.processes.resize(topology.process_count(), None);
         self.incarnations.clear();
         self.incarnations.resize(topology.process_count(), 0);
-        for io in &mut self.pending_io {
-            io.clear();
-        }
+        self.pending_io.iter_mut().for_each(PendingIo::clear);
         self.pending_io.resize_with(topology.process_count(), PendingIo::new);
         self.payloads.clear();
         self.checker = P::Checker::default();
@@ -180,8 +179,7 @@ impl<P: Protocol> World<P> {
         self.kernel.has_fencing_tokens = self.config.settings.has_fencing_tokens();
         let compares_tokens = self.kernel.has_fencing_tokens || self.config.store.grants_tokens;
         self.verdicts.reset(P::Checker::INVARIANTS, self.config.workload.job != Job::None && compares_tokens);
-        for slot in 0..topology.process_count() {
-            let process = topology.process_at(slot);
+        for (slot, process) in topology.processes().enumerate() {
             if !self.config.down.contains(&process) {
                 self.boot(slot);
                 self.kernel.changes.steps += 1;
@@ -238,9 +236,7 @@ impl<P: Protocol> World<P> {
         self.update_role_state(slot);
         self.update_members(slot);
         if self.checks_enabled {
-            self.with_view(|checker, view, verdicts, topology| {
-                checker.check(view, topology.process_at(slot), verdicts)
-            });
+            self.with_view(|checker, view, verdicts| checker.check(view, view.topology.process_at(slot), verdicts));
         }
     }
 
@@ -250,7 +246,7 @@ impl<P: Protocol> World<P> {
             self.verdicts.now = self.kernel.now;
             self.verdicts.event = self.kernel.event_count.saturating_sub(1);
             let index = P::Checker::INVARIANTS.len();
-            if self.kernel.store.config.fencing == super::fencing::store::FencingMode::Off {
+            if self.kernel.store.config.fencing == FencingMode::Off {
                 self.verdicts.suspend(index, "fencing_is_off");
             } else if self.kernel.store.token_regression.is_none() {
                 self.verdicts.resume(index);
@@ -263,20 +259,19 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn with_view(&mut self, check: impl FnOnce(&mut P::Checker, &WorldView<'_, P>, &mut Verdicts, Topology)) {
+    fn with_view(&mut self, check: impl FnOnce(&mut P::Checker, &WorldView<'_, P>, &mut Verdicts)) {
         self.verdicts.now = self.kernel.now;
         self.verdicts.event = self.kernel.event_count.saturating_sub(1);
-        let topology = self.kernel.topology;
         let view = WorldView {
             now: self.kernel.now,
-            topology,
+            topology: self.kernel.topology,
             processes: &self.processes,
             disks: &self.disks,
             incarnations: &self.incarnations,
             settings: &self.settings,
             kernel: &self.kernel,
         };
-        check(&mut self.checker, &view, &mut self.verdicts, topology);
+        check(&mut self.checker, &view, &mut self.verdicts);
         self.kernel.changes.verdicts |= std::mem::take(&mut self.verdicts.changed);
     }
 
@@ -295,7 +290,7 @@ impl<P: Protocol> World<P> {
         match item {
             QueueItem::Arrival { flight } => {
                 let flight = &self.kernel.flights[flight as usize];
-                flight.state == super::network::in_flight::FlightState::InFlight && flight.arrives_at == at
+                flight.state == FlightState::InFlight && flight.arrives_at == at
             }
             QueueItem::Timer { slot, timer } => {
                 let slot = usize::from(slot);

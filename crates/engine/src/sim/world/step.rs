@@ -31,9 +31,7 @@ impl<P: Protocol> World<P> {
                 self.kernel.advance_worker(usize::from(slot));
                 self.kernel.changes.slots |= 1 << slot;
             }
-            QueueItem::LinkChanged { slot, peer, up } => {
-                self.handle_link_change(usize::from(slot), usize::from(peer), up)
-            }
+            QueueItem::LinkChanged { slot, peer, up } => self.handle_link_change(slot.into(), peer.into(), up),
         }
     }
 
@@ -47,7 +45,7 @@ impl<P: Protocol> World<P> {
                 self.kernel.begin_step(process, EventKind::Lost { message, reason: LossReason::ReceiverDown }, cause);
                 self.drop_flight(index, LossReason::ReceiverDown);
                 if flight.transport == Transport::Connection {
-                    self.notify_link_down(slot, self.kernel.topology.slot(message.from));
+                    self.notify_peer(slot, self.kernel.topology.slot(message.from), LinkChange::Down);
                 }
             }
             Status::Paused => {
@@ -74,8 +72,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Records a message as lost and frees its flight.
-    pub(super) fn drop_flight(&mut self, index: u32, reason: LossReason) {
+    /// Drops a message and records a `Lost` event at `process`.
+    pub(super) fn lose_flight(&mut self, index: u32, process: ProcessId, reason: LossReason) {
+        self.kernel.record(process, EventKind::Lost { message: self.kernel.flights[index as usize].message, reason });
+        self.drop_flight(index, reason);
+    }
+
+    /// Counts a message as lost and frees its flight.
+    fn drop_flight(&mut self, index: u32, reason: LossReason) {
         let flight = self.kernel.flights[index as usize];
         self.kernel.message_counts_mut(flight.message.kind).lost += 1;
         self.kernel.record_lost(flight, reason);
@@ -189,7 +193,7 @@ impl<P: Protocol> World<P> {
                     self.record_response(slot, id, response);
                     if self.checks_enabled {
                         let process = self.kernel.topology.process_at(slot);
-                        self.with_view(|checker, view, verdicts, _| {
+                        self.with_view(|checker, view, verdicts| {
                             checker.on_client_response(view, process, id, response, verdicts)
                         });
                     }
@@ -221,13 +225,10 @@ impl<P: Protocol> World<P> {
             self.instant_writes.push_back(write_id);
             return;
         }
-        let now = self.kernel.now;
-        let runtime = &mut self.kernel.runtimes[slot];
         let latency = runtime.disk_rng.between(low, high);
-        runtime.disk_free_at = runtime.disk_free_at.max(now + latency);
-        self.kernel
-            .queue
-            .push(runtime.disk_free_at, QueueItem::DiskWrite { slot: slot as u8, incarnation: runtime.incarnation });
+        runtime.disk_free_at = runtime.disk_free_at.max(self.kernel.now + latency);
+        let item = QueueItem::DiskWrite { slot: slot as u8, incarnation: runtime.incarnation };
+        self.kernel.queue.push(runtime.disk_free_at, item);
         let cause = self.kernel.step_event();
         self.pending_io[slot].writes.push_back((write_id, record, cause));
     }
@@ -237,7 +238,7 @@ impl<P: Protocol> World<P> {
         self.disks[slot].apply(record);
         if self.checks_enabled {
             let process = self.kernel.topology.process_at(slot);
-            self.with_view(|checker, view, verdicts, _| checker.on_persisted(view, process, record, verdicts));
+            self.with_view(|checker, view, verdicts| checker.on_persisted(view, process, record, verdicts));
         }
     }
 
@@ -251,10 +252,7 @@ impl<P: Protocol> World<P> {
 
     /// Refreshes a process's cached role state and records any change.
     pub(super) fn update_role_state(&mut self, slot: usize) {
-        let role_state = match &self.processes[slot] {
-            Some(instance) => instance.role_state(),
-            None => RoleState::default(),
-        };
+        let role_state = self.processes[slot].as_ref().map_or_else(RoleState::default, P::role_state);
         if self.kernel.role_states[slot] == role_state {
             return;
         }
@@ -262,11 +260,8 @@ impl<P: Protocol> World<P> {
         self.kernel.sync_worker(slot);
         self.kernel.changes.role_states = true;
         let process = self.kernel.topology.process_at(slot);
-        if previous.role != role_state.role
-            || previous.label_id != role_state.label_id
-            || previous.term != role_state.term
-            || previous.leader != role_state.leader
-        {
+        // The history doesn't show a change of only the fencing token.
+        if (RoleState { token: role_state.token, ..previous }) != role_state {
             if self.processes[slot].is_some() {
                 self.kernel.record(process, EventKind::RoleChanged(role_state));
             }

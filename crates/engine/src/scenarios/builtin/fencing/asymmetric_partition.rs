@@ -3,7 +3,7 @@
 use crate::scenarios::builtin::builders::{LAN_LATENCY, cut_one_way, ms, node, with_workload};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
+use crate::scenarios::script::{Entry, Trigger};
 use crate::sim::faults::{Fault, Target};
 use crate::sim::fencing::store::Job;
 
@@ -11,7 +11,6 @@ pub fn bully() -> Scenario {
     let mut scenario = with_workload("bully", Job::Scheduler);
     scenario.network.latency = LAN_LATENCY;
     scenario.script = cut_outbound(5, 1..=4);
-    scenario.script.push(Entry::after(ms(4_000), Fault::Heal));
     scenario
 }
 
@@ -20,7 +19,6 @@ pub fn raft() -> Scenario {
     let mut scenario = with_workload("raft", Job::Database);
     scenario.elect_n1_first();
     scenario.script = cut_outbound(1, 2..=5);
-    scenario.script.push(Entry::after(ms(4_000), Fault::Heal));
     scenario
 }
 
@@ -44,12 +42,10 @@ fn mute_leader(algorithm: &str) -> Scenario {
     scenario
 }
 
-/// Script entries that cut the links from node `from` to `others`, in that direction only.
+/// A script that cuts the links from node `from` to `others` in that direction only, and heals them after 4 s.
 fn cut_outbound(from: u8, others: std::ops::RangeInclusive<u8>) -> Vec<Entry> {
-    let first = *others.start();
-    let cut = |to| match to == first {
-        true => Entry::when(Condition::Working(4), cut_one_way(from, to)),
-        false => Entry::after(0, cut_one_way(from, to)),
-    };
-    others.map(cut).collect()
+    let mut script: Vec<Entry> = others.map(|to| Entry::after(0, cut_one_way(from, to))).collect();
+    script[0].trigger = Trigger::When(Condition::Working(4));
+    script.push(Entry::after(ms(4_000), Fault::Heal));
+    script
 }

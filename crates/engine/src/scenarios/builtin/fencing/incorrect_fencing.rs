@@ -1,7 +1,7 @@
 //! Stores and tokens that implement fencing incorrectly (F-1).
 
 use super::paused_leader;
-use crate::scenarios::builtin::builders::ms;
+use crate::scenarios::builtin::builders::{ms, node};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
@@ -10,30 +10,23 @@ use crate::sim::config::settings::Value;
 use crate::sim::faults::{Fault, ResumeOrder, Target};
 use crate::sim::fencing::store::FencingMode;
 
-fn with_fencing(mut scenario: Scenario) -> Scenario {
-    scenario.store.fencing = FencingMode::On;
-    scenario
-}
-
 /// The store loses its highest token when it restarts.
 pub fn in_memory() -> Scenario {
-    let mut scenario = with_fencing(paused_leader::raft());
+    let mut scenario = paused_leader::raft();
     scenario.store.fencing = FencingMode::InMemory;
     let store = Target::Process(ProcessId::Store);
-    scenario.script.splice(
-        1..,
-        [
-            Entry::when(Condition::Working(5), Fault::Crash(store)),
-            Entry::after(1, Fault::Restart(store)),
-            Entry::after(1, Fault::Resume(Target::OldLeader, ResumeOrder::TimersFirst)),
-        ],
-    );
+    scenario.script.truncate(1);
+    scenario.script.extend([
+        Entry::when(Condition::Working(5), Fault::Crash(store)),
+        Entry::after(1, Fault::Restart(store)),
+        Entry::after(1, Fault::Resume(Target::OldLeader, ResumeOrder::TimersFirst)),
+    ]);
     scenario
 }
 
 /// The store also rejects an equal token.
 pub fn strict() -> Scenario {
-    let mut scenario = with_fencing(paused_leader::raft());
+    let mut scenario = paused_leader::raft();
     scenario.store.fencing = FencingMode::Strict;
     scenario.script.clear();
     scenario
@@ -41,7 +34,7 @@ pub fn strict() -> Scenario {
 
 /// The store checks the token and applies the write in separate steps.
 pub fn check_then_apply() -> Scenario {
-    let mut scenario = with_fencing(super::minority_leader::raft());
+    let mut scenario = super::minority_leader::raft();
     scenario.store.fencing = FencingMode::CheckThenApply;
     scenario.seed = 3;
     scenario
@@ -49,13 +42,13 @@ pub fn check_then_apply() -> Scenario {
 
 /// Leaders use their local time as the token.
 pub fn clock_token() -> Scenario {
-    let mut scenario = with_fencing(paused_leader::raft());
+    let mut scenario = paused_leader::raft();
+    scenario.store.fencing = FencingMode::On;
     scenario.workload.clock_token = true;
     // N1 is elected after one second, which its fast clock measures as ten.
     scenario.set("election_timeout", Value::Range(ms(2_000), ms(2_500)));
     scenario.set_election_timeout(1, ms(1_000), ms(1_000));
-    scenario.script[1] =
-        Entry::after(ms(5_000), Fault::Resume(Target::Process(ProcessId::Node(1)), ResumeOrder::TimersFirst));
-    scenario.script.insert(0, Entry::at(ms(100), Fault::Drift(Target::Process(ProcessId::Node(1)), 9_000_000)));
+    scenario.script[1] = Entry::after(ms(5_000), Fault::Resume(node(1), ResumeOrder::TimersFirst));
+    scenario.script.insert(0, Entry::at(ms(100), Fault::Drift(node(1), 9_000_000)));
     scenario
 }

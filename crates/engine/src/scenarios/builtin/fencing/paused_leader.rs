@@ -1,7 +1,7 @@
 //! A leader pauses in the middle of a job, is replaced, and then resumes and finishes its write. This is the example
 //! with tokens 33 and 34 in Kleppmann (2016).
 
-use crate::scenarios::builtin::builders::with_workload;
+use crate::scenarios::builtin::builders::{LAN_LATENCY, with_workload};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
@@ -31,7 +31,7 @@ pub fn zab() -> Scenario {
 
 pub fn bully() -> Scenario {
     let mut scenario = pause_leader("bully", Job::Database);
-    scenario.network.latency = crate::scenarios::builtin::builders::LAN_LATENCY;
+    scenario.network.latency = LAN_LATENCY;
     scenario
 }
 

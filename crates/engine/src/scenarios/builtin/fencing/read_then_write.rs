@@ -1,6 +1,5 @@
 //! A delayed write is legal if it arrives before the store has seen a newer token (F-5). It only harms a new leader
-//! that has already read the data and writes based on that read. Registering the token before reading prevents this
-//! (F-4).
+//! whose write depends on an earlier read. Registering the token before reading prevents this (F-4).
 
 use crate::scenarios::builtin::builders::{ms, with_workload};
 use crate::scenarios::condition::Condition;

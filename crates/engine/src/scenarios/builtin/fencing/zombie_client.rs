@@ -1,6 +1,5 @@
 //! A ZooKeeper client keeps leading while disconnected (the `ignore_disconnect` bug, as a setting). It is a stale
-//! leader from its successor's election until it learns that its session expired. The web app and CLI report that
-//! duration.
+//! leader from its successor's election until it learns that its session expired. The web app and CLI show how long.
 
 use crate::scenarios::builtin::builders::{ms, partition_off, with_workload, write};
 use crate::scenarios::condition::Condition;

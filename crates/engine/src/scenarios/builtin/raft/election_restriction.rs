@@ -11,6 +11,5 @@ pub fn scenario() -> Scenario {
     scenario.set_raft_disk(4, 1, &[1]);
     scenario.set_raft_disk(5, 6, &[1]);
     scenario.set_election_timeout(5, ms(100), ms(110));
-    scenario.script = Vec::new();
     scenario
 }

@@ -26,12 +26,12 @@ fn immediately(action: Fault) -> Entry {
     Entry::after(0, action)
 }
 
-fn change_member(step: MembershipChange, number: u8, via: Target) -> Fault {
-    Fault::ChangeMember(step, node(number), via)
+fn change_member(change: MembershipChange, number: u8, via: Target) -> Fault {
+    Fault::ChangeMember(change, node(number), via)
 }
 
-fn change_voters(step: MembershipChange, numbers: &[u8], via: Target) -> Fault {
-    Fault::SetVoters(step, numbers.iter().map(|&number| ProcessId::Node(number)).collect(), via)
+fn change_voters(change: MembershipChange, numbers: &[u8], via: Target) -> Fault {
+    Fault::SetVoters(change, numbers.iter().map(|&number| ProcessId::Node(number)).collect(), via)
 }
 
 /// Two servers join a cluster of three as learners and are promoted. The cluster then survives two crashes.
@@ -123,9 +123,8 @@ pub fn slow_snapshot() -> Scenario {
     scenario.script = vec![Entry::at(ms(1_000), Fault::Crash(node(5)))];
     scenario.script.extend((0..4).map(|index| Entry::at(ms(1_200 + 200 * index), write("x", node(1)))));
     scenario.script.push(Entry::at(ms(3_000), Fault::Restart(node(5))));
-    scenario
-        .script
-        .push(Entry::at(ms(10_000), Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(0))));
+    let enable_all_rules = Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(0));
+    scenario.script.push(Entry::at(ms(10_000), enable_all_rules));
     scenario
 }
 

@@ -21,14 +21,10 @@ pub enum FencingMode {
 }
 
 pub const FENCING_MODE_IDS: &[&str] = &["off", "on", "in_memory", "strict", "check_then_apply", "raised_elsewhere"];
-const FENCING_MODES: &[FencingMode] = &[
-    FencingMode::Off,
-    FencingMode::On,
-    FencingMode::InMemory,
-    FencingMode::Strict,
-    FencingMode::CheckThenApply,
-    FencingMode::RaisedElsewhere,
-];
+const FENCING_MODES: &[FencingMode] = {
+    use FencingMode::*;
+    &[Off, On, InMemory, Strict, CheckThenApply, RaisedElsewhere]
+};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct StoreConfig {

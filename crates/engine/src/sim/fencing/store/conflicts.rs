@@ -1,6 +1,6 @@
 //! Applies writes and detects conflicts between leaders: lost updates, duplicate jobs and diverged logs.
 
-use super::{Conflict, Job, MAX_RETAINED, Store};
+use super::{Conflict, Job, LedgerEntry, Store, push_bounded};
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::time::Micros;
 
@@ -21,13 +21,8 @@ impl WorkItem {
 
 impl Store {
     /// Applies a write and returns the other leader's write that it overwrote or duplicated, if any.
-    pub(super) fn apply_write(
-        &mut self,
-        now: Micros,
-        from: ProcessId,
-        number: u64,
-        finishes: bool,
-    ) -> Option<Conflict> {
+    pub(super) fn apply_write(&mut self, entry: &LedgerEntry) -> Option<Conflict> {
+        let LedgerEntry { at: now, writer: from, number, finishes, .. } = *entry;
         match self.job {
             Job::None => None,
             Job::Database => self.apply_update(now, from, number),
@@ -40,7 +35,7 @@ impl Store {
     fn apply_update(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
         let lost = self.latest_by_other_writer(number, from);
         self.latest = self.latest.max(number + 1);
-        self.remember_work(WorkItem { number, writer: from, at: now, done: true });
+        push_bounded(&mut self.recent_work, WorkItem { number, writer: from, at: now, done: true });
         self.stats.lost_updates += u64::from(lost.is_some());
         lost.map(WorkItem::to_conflict)
     }
@@ -70,7 +65,7 @@ impl Store {
             }
         }
         self.latest = self.latest.max(number);
-        self.remember_work(WorkItem { number, writer: from, at: now, done: false });
+        push_bounded(&mut self.recent_work, WorkItem { number, writer: from, at: now, done: false });
         self.stats.duplicate_runs += u64::from(duplicated.is_some());
         duplicated.map(WorkItem::to_conflict)
     }
@@ -79,7 +74,7 @@ impl Store {
     fn apply_record(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
         let diverged = self.latest_by_other_writer(number, from);
         self.latest = self.latest.max(number);
-        self.remember_work(WorkItem { number, writer: from, at: now, done: true });
+        push_bounded(&mut self.recent_work, WorkItem { number, writer: from, at: now, done: true });
         self.stats.diverged += u64::from(diverged.is_some());
         diverged.map(WorkItem::to_conflict)
     }
@@ -87,12 +82,5 @@ impl Store {
     /// The latest work item with this number, if a different writer created it.
     fn latest_by_other_writer(&self, number: u64, from: ProcessId) -> Option<WorkItem> {
         self.recent_work.iter().rev().find(|item| item.number == number).filter(|item| item.writer != from).copied()
-    }
-
-    fn remember_work(&mut self, item: WorkItem) {
-        if self.recent_work.len() == MAX_RETAINED {
-            self.recent_work.pop_front();
-        }
-        self.recent_work.push_back(item);
     }
 }

@@ -16,37 +16,17 @@ use std::collections::VecDeque;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum StoreMessage {
     /// Requests the store's current state.
-    Read {
-        request: u64,
-        token: Option<FencingToken>,
-    },
+    Read { request: u64, token: Option<FencingToken> },
     /// Registers a token without writing data, so that lower tokens are rejected from now on (F-4).
-    RaiseFence {
-        request: u64,
-        token: Option<FencingToken>,
-    },
+    RaiseFence { request: u64, token: Option<FencingToken> },
     /// `number` is the row version that the writer read, the job number or the log offset.
-    Write {
-        request: u64,
-        token: Option<FencingToken>,
-        number: u64,
-        finishes: bool,
-    },
+    Write { request: u64, token: Option<FencingToken>, number: u64, finishes: bool },
     /// The response to `Read`, with the latest version, job number or offset.
-    State {
-        request: u64,
-        latest: u64,
-        granted: Option<FencingToken>,
-    },
-    Accepted {
-        request: u64,
-        latest: u64,
-    },
+    State { request: u64, latest: u64, granted: Option<FencingToken> },
+    /// The response to a successful `RaiseFence` or `Write`.
+    Accepted { request: u64, latest: u64 },
     /// The request was rejected because the store has seen a higher token.
-    Fenced {
-        request: u64,
-        seen: FencingToken,
-    },
+    Fenced { request: u64, seen: FencingToken },
 }
 
 /// How the store handled a write.
@@ -76,8 +56,7 @@ pub struct LedgerEntry {
     pub outcome: WriteOutcome,
     /// The earlier write that this one overwrote or duplicated.
     pub conflict: Option<Conflict>,
-    /// A higher token that the store had already seen, or that had been issued but had not reached the store yet
-    /// (allowed by F-5).
+    /// A higher token that the store had already seen, or that was issued but had not reached it (allowed by F-5).
     pub newer_token: Option<FencingToken>,
     /// The event in which the store handled the write.
     pub event: EventId,
@@ -176,13 +155,15 @@ impl Store {
     pub fn receive(&mut self, now: Micros, from: ProcessId, message: StoreMessage) -> Option<StoreMessage> {
         match message {
             StoreMessage::Read { request, token } => {
-                let granted = self.grant_token(now, from, request, token);
+                let needs_token = self.config.grants_tokens && token.is_none();
+                let granted = needs_token.then(|| self.grant_token(now, from, request));
                 Some(StoreMessage::State { request, latest: self.latest, granted })
             }
             StoreMessage::RaiseFence { request, token } => match self.check_token(token) {
                 Some(seen) => Some(StoreMessage::Fenced { request, seen }),
                 None => {
-                    if !self.raised_elsewhere() {
+                    // F-7: each resource tracks its own highest token, so the fence must be raised on each one.
+                    if self.config.fencing != FencingMode::RaisedElsewhere {
                         self.observe_token(now, token);
                     }
                     Some(StoreMessage::Accepted { request, latest: self.latest })
@@ -242,31 +223,17 @@ impl Store {
         }
     }
 
-    /// If the store issues tokens, atomically grants the next one to a reader that has none.
-    fn grant_token(
-        &mut self,
-        now: Micros,
-        from: ProcessId,
-        request: u64,
-        token: Option<FencingToken>,
-    ) -> Option<FencingToken> {
-        if !self.config.grants_tokens || token.is_some() {
-            return None;
-        }
+    /// Atomically issues the next token to a reader that has none.
+    fn grant_token(&mut self, now: Micros, from: ProcessId, request: u64) -> FencingToken {
         if let Some(&(_, _, known)) = self.grants.iter().find(|grant| (grant.0, grant.1) == (from, request)) {
-            return Some(known);
+            return known;
         }
         self.grant_count += 1;
         let token = FencingToken::new(self.grant_count);
         self.grants.retain(|grant| grant.0 != from);
         self.grants.push((from, request, token));
         self.observe_token(now, Some(token));
-        Some(token)
-    }
-
-    /// F-7: each resource tracks its own highest token, so the fence must be raised on each one.
-    const fn raised_elsewhere(&self) -> bool {
-        matches!(self.config.fencing, FencingMode::RaisedElsewhere)
+        token
     }
 
     /// The fencing token check. Returns the highest token seen if `token` must be rejected.
@@ -282,9 +249,7 @@ impl Store {
 
     fn observe_token(&mut self, now: Micros, token: Option<FencingToken>) {
         let Some(token) = token else { return };
-        if self.highest_token.is_none_or(|highest| token > highest) {
-            self.highest_token = Some(token);
-        }
+        self.highest_token = self.highest_token.max(Some(token));
         if self.tokens.iter().all(|&(_, known)| known != token) {
             self.tokens.push((now, token));
         }
@@ -314,7 +279,7 @@ impl Store {
     fn accept(&mut self, entry: LedgerEntry, request: u64) -> StoreMessage {
         let previous_highest = self.highest_accepted;
         let stale = matches!((entry.token, previous_highest), (Some(token), Some(highest)) if token < highest);
-        let conflict = self.apply_write(entry.at, entry.writer, entry.number, entry.finishes);
+        let conflict = self.apply_write(&entry);
         let outcome = match (stale, conflict) {
             (true, _) => WriteOutcome::Stale,
             (false, Some(_)) => WriteOutcome::Overwrote,
@@ -331,24 +296,22 @@ impl Store {
         }
         self.observe_token(entry.at, entry.token);
         self.highest_accepted = self.highest_accepted.max(entry.token);
-        self.remember_request(entry.writer, request);
+        push_bounded(&mut self.recent_requests, (entry.writer, request));
         let newer_token = previous_highest.filter(|_| stale);
         self.append_to_ledger(LedgerEntry { outcome, conflict, newer_token, ..entry });
         StoreMessage::Accepted { request, latest: self.latest }
     }
 
-    fn remember_request(&mut self, from: ProcessId, request: u64) {
-        if self.recent_requests.len() == MAX_RETAINED {
-            self.recent_requests.pop_front();
-        }
-        self.recent_requests.push_back((from, request));
-    }
-
     fn append_to_ledger(&mut self, entry: LedgerEntry) {
         self.entry_count += 1;
-        if self.ledger.len() == MAX_RETAINED {
-            self.ledger.pop_front();
-        }
-        self.ledger.push_back(entry);
+        push_bounded(&mut self.ledger, entry);
     }
+}
+
+/// Appends `item`, evicting the oldest one beyond `MAX_RETAINED`.
+fn push_bounded<T>(list: &mut VecDeque<T>, item: T) {
+    if list.len() == MAX_RETAINED {
+        list.pop_front();
+    }
+    list.push_back(item);
 }

@@ -1,7 +1,7 @@
 //! Drops, duplicates, delays or immediately delivers messages in flight.
 
 use super::ActionResult;
-use crate::sim::event::{EventKind, LossReason};
+use crate::sim::event::LossReason;
 use crate::sim::event_queue::QueueItem;
 use crate::sim::faults::MessageSelector;
 use crate::sim::insertion_sort::insertion_sort_by_key;
@@ -18,16 +18,15 @@ const MAX_FLIGHTS_FOR_DUPLICATION: usize = 50_000;
 
 impl<P: Protocol> World<P> {
     fn select_flights(&self, selector: MessageSelector) -> Vec<u32> {
-        let is_in_flight = |index: &u32| {
-            matches!(self.kernel.flights[*index as usize].state, FlightState::InFlight | FlightState::Stalled)
-        };
         match selector {
             MessageSelector::One(id) => self.kernel.find_flight(id).into_iter().collect(),
             MessageSelector::Matching { kind, from, to } | MessageSelector::All { kind, from, to } => {
-                (0..self.kernel.flights.len() as u32)
-                    .filter(is_in_flight)
-                    .filter(|&index| self.kernel.matches(&self.kernel.flights[index as usize].message, kind, from, to))
-                    .collect()
+                let is_selected = |flight: &Flight| {
+                    matches!(flight.state, FlightState::InFlight | FlightState::Stalled)
+                        && self.kernel.matches(&flight.message, kind, from, to)
+                };
+                let flights = &self.kernel.flights;
+                (0..flights.len() as u32).filter(|&index| is_selected(&flights[index as usize])).collect()
             }
         }
     }
@@ -52,9 +51,8 @@ impl<P: Protocol> World<P> {
                 // The message is stalled on a cut connection, or was already lost along with an earlier one.
                 continue;
             }
-            self.kernel.record(message.from, EventKind::Lost { message, reason: LossReason::Dropped });
             self.kernel.note_loss(&message);
-            self.drop_flight(index, LossReason::Dropped);
+            self.lose_flight(index, message.from, LossReason::Dropped);
             self.reset_connection_after(&flight);
         }
         match selector {
@@ -77,8 +75,7 @@ impl<P: Protocol> World<P> {
         } else if flights.is_empty() {
             return Err(NO_SUCH_MESSAGE);
         }
-        // Compute all arrival times first and apply them in send order, because a delay on a connection also moves
-        // later messages.
+        // A delay on a connection also moves later messages, so compute all times first and apply them in send order.
         let new_arrival = |index: u32| {
             let flight = &self.kernel.flights[index as usize];
             (flight.message.nth, index, flight.arrives_at.saturating_add(delay))
@@ -96,10 +93,8 @@ impl<P: Protocol> World<P> {
             return;
         }
         for later in self.kernel.flights_on_link(from, to, FlightState::InFlight) {
-            let message = self.kernel.flights[later as usize].message;
-            if message.nth > nth {
-                self.kernel.record(to, EventKind::Lost { message, reason: LossReason::ConnectionReset });
-                self.drop_flight(later, LossReason::ConnectionReset);
+            if self.kernel.flights[later as usize].message.nth > nth {
+                self.lose_flight(later, to, LossReason::ConnectionReset);
             }
         }
         self.reset_connection(from, to, flight.transport);
@@ -107,14 +102,9 @@ impl<P: Protocol> World<P> {
 
     pub(super) fn duplicate(&mut self, index: u32) {
         let flight = self.kernel.flights[index as usize];
-        if self.kernel.flights.len() >= MAX_FLIGHTS_FOR_DUPLICATION {
-            return;
-        }
-        if flight.transport == Transport::Connection {
-            // A connection discards duplicates.
-            return;
-        }
-        if flight.state != FlightState::InFlight {
+        // A connection discards duplicates.
+        let can_duplicate = flight.transport == Transport::Datagram && flight.state == FlightState::InFlight;
+        if !can_duplicate || self.kernel.flights.len() >= MAX_FLIGHTS_FOR_DUPLICATION {
             return;
         }
         // Store payloads and protocol payloads are stored separately.
@@ -151,7 +141,7 @@ impl<P: Protocol> World<P> {
         self.kernel.network.hold_until(from, to, at);
     }
 
-    pub(super) fn reschedule(&mut self, index: u32, at: u64) {
+    pub(super) fn reschedule(&mut self, index: u32, at: Micros) {
         let flight = &mut self.kernel.flights[index as usize];
         flight.arrives_at = at;
         flight.state = FlightState::InFlight;

@@ -36,12 +36,8 @@ impl<P: Protocol> World<P> {
         };
         let index = self.kernel.history.actions.len() as u32;
         if self.kernel.history.is_enabled() {
-            self.kernel.history.actions.push(Action {
-                at: self.kernel.now,
-                initiator,
-                fault: fault.clone(),
-                target: resolved,
-            });
+            let action = Action { at: self.kernel.now, initiator, fault: fault.clone(), target: resolved };
+            self.kernel.history.actions.push(action);
         }
         self.kernel.begin_action(resolved.unwrap_or(ProcessId::Store), EventKind::Action { index });
         if let Err(reason) = self.execute_action(fault, resolved) {
@@ -49,7 +45,7 @@ impl<P: Protocol> World<P> {
             self.kernel.ignore(reason);
         }
         if self.checks_enabled {
-            self.with_view(|checker, view, verdicts, _| checker.on_action(view, verdicts));
+            self.with_view(|checker, view, verdicts| checker.on_action(view, verdicts));
         }
     }
 
@@ -59,7 +55,7 @@ impl<P: Protocol> World<P> {
         match *fault {
             Fault::Crash(target) if self.resolve(target)? == ProcessId::Store => self.crash_store(),
             Fault::Restart(_) if recovery_target? == Target::Process(ProcessId::Store) => self.restart_store(),
-            Fault::Crash(target) => self.with_live(target, |world, slot| world.crash(slot)),
+            Fault::Crash(target) => self.with_target(target, &[Status::Up, Status::Paused], ALREADY_DOWN, Self::crash),
             Fault::Wipe(target) => {
                 let slot = self.process_slot(target)?;
                 if self.kernel.statuses[slot] != Status::Down {
@@ -69,17 +65,13 @@ impl<P: Protocol> World<P> {
                 self.after_event(slot);
                 Ok(())
             }
-            Fault::Restart(_) => self.restart_process(recovery_target?),
+            Fault::Restart(_) => self.with_target(recovery_target?, &[Status::Down], ALREADY_UP, Self::boot),
             Fault::Pause(target) => self.with_running(target, |world, slot| world.pause(slot, false)),
             Fault::Resume(_, order) => {
-                let slot = self.process_slot(recovery_target?)?;
-                if self.kernel.statuses[slot] != Status::Paused {
-                    return Err(NOT_PAUSED);
-                }
-                self.resume(slot, order);
-                self.schedule_pause(slot);
-                self.after_event(slot);
-                Ok(())
+                self.with_target(recovery_target?, &[Status::Paused], NOT_PAUSED, |world, slot| {
+                    world.resume(slot, order);
+                    world.schedule_pause(slot);
+                })
             }
             Fault::CutLink { from, to, both } => self.set_cut(from, to, both, true),
             Fault::HealLink { from, to, both } => self.set_cut(from, to, both, false),
@@ -130,10 +122,7 @@ impl<P: Protocol> World<P> {
             }
             Fault::Resign(target) => self.send_admin_command(target, AdminCommand::Resign),
             Fault::ForgetLeader(target) => self.send_admin_command(target, AdminCommand::ForgetLeader),
-            Fault::ChangeMember(change, target, via) => {
-                let node = self.resolve(target)?;
-                self.change_members(change, node.into(), via)
-            }
+            Fault::ChangeMember(change, target, via) => self.change_members(change, self.resolve(target)?.into(), via),
             Fault::SetVoters(change, nodes, via) => self.change_members(change, nodes, via),
             Fault::ChangeSetting(scope, key, value) => self.change_setting(scope, key, value),
         }
@@ -150,26 +139,25 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Runs `action` on a target that is running or paused.
-    fn with_live(&mut self, target: Target, action: impl FnOnce(&mut Self, usize)) -> ActionResult {
+    /// Runs `action` on a target that has one of the `allowed` statuses, and otherwise fails with `error`.
+    fn with_target(
+        &mut self,
+        target: Target,
+        allowed: &[Status],
+        error: Reason,
+        action: impl FnOnce(&mut Self, usize),
+    ) -> ActionResult {
         let slot = self.process_slot(target)?;
-        if self.kernel.statuses[slot] == Status::Down {
-            return Err(ALREADY_DOWN);
+        if !allowed.contains(&self.kernel.statuses[slot]) {
+            return Err(error);
         }
         action(self, slot);
         self.after_event(slot);
         Ok(())
     }
 
-    /// Runs `action` on a target that is running.
     fn with_running(&mut self, target: Target, action: impl FnOnce(&mut Self, usize)) -> ActionResult {
-        let slot = self.process_slot(target)?;
-        if self.kernel.statuses[slot] != Status::Up {
-            return Err(NOT_RUNNING);
-        }
-        action(self, slot);
-        self.after_event(slot);
-        Ok(())
+        self.with_target(target, &[Status::Up], NOT_RUNNING, action)
     }
 
     fn crash_store(&mut self) -> ActionResult {
@@ -189,19 +177,9 @@ impl<P: Protocol> World<P> {
             return Err(ALREADY_UP);
         }
         self.kernel.runtimes[slot].incarnation += 1;
-        self.kernel
-            .record(ProcessId::Store, EventKind::Started { incarnation: self.kernel.runtimes[slot].incarnation });
+        let incarnation = self.kernel.runtimes[slot].incarnation;
+        self.kernel.record(ProcessId::Store, EventKind::Started { incarnation });
         self.kernel.statuses[slot] = Status::Up;
-        Ok(())
-    }
-
-    fn restart_process(&mut self, target: Target) -> ActionResult {
-        let slot = self.process_slot(target)?;
-        if self.kernel.statuses[slot] != Status::Down {
-            return Err(ALREADY_UP);
-        }
-        self.boot(slot);
-        self.after_event(slot);
         Ok(())
     }
 
@@ -247,7 +225,7 @@ impl<P: Protocol> World<P> {
         let id =
             self.kernel.clients.record_request((self.kernel.now, self.kernel.event_count), process, is_read, value);
         self.kernel.record(process, EventKind::ClientRequest { id, is_read, value });
-        self.with_view(|checker, view, verdicts, _| checker.on_client_request(view, process, id, request, verdicts));
+        self.with_view(|checker, view, verdicts| checker.on_client_request(view, process, id, request, verdicts));
         self.dispatch(slot, |instance, fx| instance.on_client_request(id, request, fx));
         self.after_event(slot);
         Ok(())

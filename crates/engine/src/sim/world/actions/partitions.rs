@@ -53,7 +53,6 @@ impl<P: Protocol> World<P> {
 
     /// Cuts all links between the groups. Links that are already cut stay cut.
     pub(super) fn partition(&mut self, groups: &[Vec<Target>]) -> ActionResult {
-        let topology = self.kernel.topology;
         let mut sides: Vec<Vec<ProcessId>> = Vec::new();
         for group in groups {
             let mut side = group.iter().map(|&target| self.resolve(target)).collect::<Result<Vec<_>, _>>()?;
@@ -64,21 +63,19 @@ impl<P: Protocol> World<P> {
         if sides.is_empty() {
             return Err(NO_SUCH_TARGET);
         }
-        for process in topology.all() {
-            // Unlisted processes join the first group. An unlisted store keeps its links.
-            if process != ProcessId::Store && !sides.iter().any(|side| side.contains(&process)) {
+        // Unlisted processes join the first group. An unlisted store keeps its links.
+        for process in self.kernel.topology.processes() {
+            if !sides.iter().any(|side| side.contains(&process)) {
                 sides[0].push(process);
             }
         }
         if sides.iter().filter(|side| !side.is_empty()).count() < 2 {
             return Err(ALL_ON_ONE_SIDE);
         }
-        for side in 0..sides.len() {
-            for other in (0..sides.len()).filter(|&other| other != side) {
-                for from in 0..sides[side].len() {
-                    for to in 0..sides[other].len() {
-                        self.set_link_cut(sides[side][from], sides[other][to], true);
-                    }
+        for (index, side) in sides.iter().enumerate() {
+            for other in sides[..index].iter().chain(&sides[index + 1..]) {
+                for &from in side {
+                    other.iter().for_each(|&to| self.set_link_cut(from, to, true));
                 }
             }
         }
