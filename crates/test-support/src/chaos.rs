@@ -11,31 +11,16 @@ use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
 use conclave_engine::sim::world::{World, WorldConfig};
 
-/// The kinds of fault that `Chaos` may inject.
+/// The optional kinds of fault. `Chaos` always injects network faults and resignations, and never wipes a disk.
 #[derive(Clone, Copy)]
 pub struct AllowedFaults {
     pub crash: bool,
-    pub wipe: bool,
     pub pause: bool,
-    pub cut: bool,
     pub drift: bool,
-    pub step_down: bool,
-    /// Drop, delay, duplicate or immediately deliver individual messages.
-    pub message_faults: bool,
 }
 
 impl AllowedFaults {
-    pub fn all() -> AllowedFaults {
-        AllowedFaults {
-            crash: true,
-            wipe: true,
-            pause: true,
-            cut: true,
-            drift: true,
-            step_down: true,
-            message_faults: true,
-        }
-    }
+    pub const ALL: Self = Self { crash: true, pause: true, drift: true };
 }
 
 pub struct Chaos<P: Protocol> {
@@ -83,12 +68,11 @@ impl<P: Protocol> Chaos<P> {
             (Status::Paused, 0..=4) => Fault::Resume(target, resume_order),
             (_, 0 | 1) if self.allowed.crash => Fault::Crash(target),
             (_, 2 | 3) if self.allowed.pause => Fault::Pause(target),
-            (_, 4) if self.allowed.cut => self.random_cut(process),
-            (_, 5) if self.allowed.cut => Fault::Isolate(target),
+            (_, 4) => self.random_cut(process),
+            (_, 5) => Fault::Isolate(target),
             (_, 6) if self.allowed.drift => Fault::Drift(target, self.rng.between(0, 400_000) as i32 - 200_000),
-            (_, 7) if self.allowed.step_down => Fault::Resign(target),
-            (_, 8) if self.allowed.wipe => Fault::Wipe(target),
-            (_, 9) if self.allowed.message_faults => self.random_message_fault(target),
+            (_, 7) => Fault::Resign(target),
+            (_, 9) => self.random_message_fault(target),
             _ => Fault::Heal,
         };
         self.inject(&fault);
@@ -128,8 +112,7 @@ impl<P: Protocol> Chaos<P> {
             self.inject(&Fault::Resume(target, ResumeOrder::InboxFirst));
             self.inject(&Fault::Drift(target, 0));
         }
-        let until = self.world.now() + duration;
-        self.world.run_until(until);
+        self.world.run_until(self.world.now() + duration);
     }
 
     #[allow(clippy::print_stdout, reason = "prints statistics for --nocapture")]
@@ -143,13 +126,7 @@ impl<P: Protocol> Chaos<P> {
 
     #[track_caller]
     pub fn assert_no_violations(&self) {
-        for status in self.world.invariants() {
-            assert!(
-                !matches!(status.verdict, Verdict::Violated(_)),
-                "{} violated: {:?}",
-                status.invariant.id,
-                status.verdict
-            );
-        }
+        let violated = self.world.invariants().iter().find(|status| matches!(status.verdict, Verdict::Violated(_)));
+        assert!(violated.is_none(), "seed {}: {violated:?}", self.world.kernel().seed);
     }
 }

@@ -6,10 +6,10 @@ use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::faults::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
+use conclave_engine::sim::event::{Event, EventKind};
+use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::request::{Response, ShortText};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
 use conclave_engine::sim::world::{World, WorldConfig};
@@ -25,6 +25,10 @@ pub fn n(number: u8) -> ProcessId {
     ProcessId::Node(number)
 }
 
+pub fn target(number: u8) -> Target {
+    Target::Process(n(number))
+}
+
 pub struct TestCluster<P: Protocol> {
     pub world: World<P>,
 }
@@ -36,11 +40,7 @@ impl<P: Protocol> TestCluster<P> {
     }
 
     /// Like `new`, but `configure` can adjust the `WorldConfig` first.
-    pub fn with_config(
-        nodes: u8,
-        settings: P::Settings,
-        configure: impl FnOnce(&mut WorldConfig<P>),
-    ) -> TestCluster<P> {
+    pub fn with_config(nodes: u8, settings: P::Settings, configure: impl FnOnce(&mut WorldConfig<P>)) -> Self {
         let mut config = WorldConfig::new(nodes, 1, settings);
         config.network.latency = (ms(10), ms(10));
         configure(&mut config);
@@ -80,12 +80,15 @@ impl<P: Protocol> TestCluster<P> {
         self.nodes().filter(|&node| self.status(node) != Status::Down && self.role(node) == Role::Leader).collect()
     }
 
+    /// The lowest-numbered node other than `excluded`.
+    pub fn other_than(&self, excluded: ProcessId) -> ProcessId {
+        self.nodes().find(|&node| node != excluded).expect("at least two nodes")
+    }
+
     /// The process that `target` currently refers to. Panics if there is none.
     pub fn resolve(&self, target: Target) -> ProcessId {
-        self.world
-            .kernel()
-            .resolve(target)
-            .unwrap_or_else(|| panic!("no process matches {target:?} at {} us", self.now()))
+        let process = self.world.kernel().resolve(target);
+        process.unwrap_or_else(|| panic!("no process matches {target:?} at {} us", self.now()))
     }
 
     /// How many messages of this kind have been sent.
@@ -98,15 +101,32 @@ impl<P: Protocol> TestCluster<P> {
         kinds.iter().position(|kind| kind.id == id).unwrap_or_else(|| panic!("unknown message kind {id}")) as u8
     }
 
+    pub fn events(&self) -> impl Iterator<Item = &Event> {
+        self.world.history().events()
+    }
+
+    /// The responses that clients have received, oldest first.
+    pub fn responses(&self) -> Vec<Response> {
+        let as_response = |event: &Event| match event.kind {
+            EventKind::ClientResponse { response, .. } => Some(response),
+            _ => None,
+        };
+        self.events().filter_map(as_response).collect()
+    }
+
     /// How many notes with this id, such as `"committed"`, the protocol has emitted.
     pub fn note_count(&self, id: &str) -> usize {
-        let is_note = |kind: &EventKind| matches!(kind, EventKind::Note(note) if note.id == id);
-        self.world.history().events().filter(|event| is_note(&event.kind)).count()
+        self.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id)).count()
     }
 
     /// How many events have this reason.
     pub fn reason_count(&self, id: &str) -> usize {
-        self.world.history().events().filter(|event| event.reason.is_some_and(|reason| reason.0 == id)).count()
+        self.events().filter(|event| event.reason.is_some_and(|reason| reason.0 == id)).count()
+    }
+
+    /// The verdict on the protocol's invariant at `index`.
+    pub fn verdict(&self, index: usize) -> Verdict {
+        self.world.invariants()[index].verdict
     }
 
     /// The ids of the violated invariants, including those that failed after a disk wipe voided them.
@@ -122,8 +142,7 @@ impl<P: Protocol> TestCluster<P> {
     }
 
     pub fn run_for(&mut self, duration: Micros) -> &mut Self {
-        let until = self.now() + duration;
-        self.world.run_until(until);
+        self.world.run_until(self.now() + duration);
         self
     }
 
@@ -137,6 +156,14 @@ impl<P: Protocol> TestCluster<P> {
                 _ => panic!("timed out waiting for {description}"),
             };
         }
+    }
+
+    /// Like `step_until`, but returns how long it took.
+    #[track_caller]
+    pub fn time_until(&mut self, description: &str, condition: impl FnMut(&Self) -> bool) -> Micros {
+        let start = self.now();
+        self.step_until(description, condition);
+        self.now() - start
     }
 
     /// Steps until `condition` holds or `duration` elapses, and returns whether it held.
@@ -165,6 +192,14 @@ impl<P: Protocol> TestCluster<P> {
         self.resolve(Target::Leader)
     }
 
+    /// Like `wait_for_leader`, but returns how long it took.
+    #[track_caller]
+    pub fn time_until_leader(&mut self) -> Micros {
+        let start = self.now();
+        self.wait_for_leader();
+        self.now() - start
+    }
+
     pub fn inject(&mut self, fault: Fault) -> &mut Self {
         self.world.inject(Initiator::Script, &fault);
         self
@@ -190,6 +225,10 @@ impl<P: Protocol> TestCluster<P> {
         self.inject(Fault::Resume(Target::Process(node), resume_order))
     }
 
+    pub fn resign(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Resign(Target::Process(node)))
+    }
+
     pub fn isolate(&mut self, node: ProcessId) -> &mut Self {
         self.inject(Fault::Isolate(Target::Process(node)))
     }
@@ -202,8 +241,14 @@ impl<P: Protocol> TestCluster<P> {
         self.inject(Fault::CutLink { from: Target::Process(from), to: Target::Process(to), both: false })
     }
 
+    /// Gives the link a fixed latency, in this direction only.
+    pub fn set_latency(&mut self, from: ProcessId, to: ProcessId, latency: Micros) -> &mut Self {
+        let config = LinkConfig { latency: Some((latency, latency)), loss: None };
+        self.inject(Fault::ConfigureLink { from: Target::Process(from), to: Target::Process(to), both: false, config })
+    }
+
     pub fn partition(&mut self, groups: &[&[u8]]) -> &mut Self {
-        let side = |group: &&[u8]| group.iter().map(|&number| Target::Process(n(number))).collect();
+        let side = |group: &&[u8]| group.iter().map(|&number| target(number)).collect();
         self.inject(Fault::Partition(groups.iter().map(side).collect()))
     }
 
@@ -224,6 +269,16 @@ impl<P: Protocol> TestCluster<P> {
         self.inject(Fault::Read(ShortText::default(), Target::Process(node)))
     }
 
+    /// Selects messages of this kind from node `from` to node `to`.
+    pub fn messages(&self, kind: &str, from: u8, to: u8) -> MessageSelector {
+        MessageSelector::Matching { kind: Some(self.kind_index(kind)), from: Some(target(from)), to: Some(target(to)) }
+    }
+
+    /// Delays the in-flight messages of this kind from node `from` to node `to`.
+    pub fn delay(&mut self, kind: &str, from: u8, to: u8, by: Micros) -> &mut Self {
+        self.inject(Fault::Delay(self.messages(kind, from, to), by))
+    }
+
     /// Drops every message of this kind until the next heal.
     pub fn drop_kind(&mut self, kind: &str) -> &mut Self {
         let kind = Some(self.kind_index(kind));
@@ -231,6 +286,6 @@ impl<P: Protocol> TestCluster<P> {
     }
 
     pub fn change_setting(&mut self, key: u8, value: Value) -> &mut Self {
-        self.inject(Fault::ChangeSetting(conclave_engine::sim::faults::SettingScope::Protocol, key, value))
+        self.inject(Fault::ChangeSetting(SettingScope::Protocol, key, value))
     }
 }

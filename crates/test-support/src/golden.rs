@@ -5,7 +5,7 @@
 use crate::repo;
 use std::fs;
 
-/// Asserts that the file at `path`, relative to the repository root, contains `text`. If `GOLDEN` is set, overwrites the file instead.
+/// Asserts that the file at `path` (from the repository root) contains `text`. With `GOLDEN` set, writes it.
 #[track_caller]
 pub fn assert_golden(path: &str, text: &str) {
     let golden = fs::read_to_string(repo::path(path)).unwrap_or_default();
@@ -13,15 +13,13 @@ pub fn assert_golden(path: &str, text: &str) {
         return;
     }
     let matching_lines = golden.lines().zip(text.lines()).take_while(|(old, new)| old == new).count();
+    let line_number = matching_lines + 1;
     if std::env::var_os("GOLDEN").is_some() {
         fs::write(repo::path(path), text).unwrap_or_else(|error| panic!("{path} cannot be written: {error}"));
-        println!("renewed {path}, from line {} on", matching_lines + 1);
+        println!("renewed {path}, from line {line_number} on");
         return;
     }
     let line = |text: &str| text.lines().nth(matching_lines).unwrap_or("nothing").to_owned();
     let (old, new) = (line(&golden), line(text));
-    panic!(
-        "{path}, line {}:\n  golden {old}\n  now    {new}\nIf this change is intended, run make golden",
-        matching_lines + 1
-    );
+    panic!("{path}, line {line_number}:\n  golden {old}\n  now    {new}\nIf this change is intended, run make golden");
 }

@@ -1,10 +1,9 @@
-//! A Raft cluster that the test drives step by step. Timeouts last hours and links take 1 ms, so nothing happens on its
-//! own.
+//! A Raft cluster that the test drives step by step. Timeouts last hours and links take 1 ms.
 
-use crate::cluster::{TestCluster, n};
+use crate::cluster::{TestCluster, n, target};
 use conclave_engine::protocols::raft::{Disk, Raft, Settings};
 use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::faults::{Fault, MessageSelector};
 use conclave_engine::sim::time::{HOUR, MILLISECOND};
 
 pub type ManualRaft = TestCluster<Raft>;
@@ -71,8 +70,7 @@ impl RaftOps for ManualRaft {
 
     fn connect_only(&mut self, nodes: &[u8]) -> &mut Self {
         self.heal();
-        let others: Vec<ProcessId> = self.nodes().filter(|node| !nodes.contains(&node.number())).collect();
-        for node in others {
+        for node in self.nodes().filter(|node| !nodes.contains(&node.number())) {
             self.isolate(node);
         }
         self
@@ -91,13 +89,12 @@ impl RaftOps for ManualRaft {
     }
 
     fn transfer(&mut self, from: u8, to: u8) -> &mut Self {
-        self.inject(Fault::Transfer { from: Target::Process(n(from)), to: Some(Target::Process(n(to))) }).deliver_all()
+        self.inject(Fault::Transfer { from: target(from), to: Some(target(to)) }).deliver_all()
     }
 
     fn drop_messages(&mut self, kind: &str, from: Option<u8>, to: Option<u8>) -> &mut Self {
         let kind = Some(self.kind_index(kind));
-        let target = |node: Option<u8>| node.map(|node| Target::Process(n(node)));
-        self.inject(Fault::Drop(MessageSelector::All { kind, from: target(from), to: target(to) }))
+        self.inject(Fault::Drop(MessageSelector::All { kind, from: from.map(target), to: to.map(target) }))
     }
 
     fn raft(&self, node: u8) -> &Raft {

@@ -1,6 +1,7 @@
 //! Drives a single Raft server without a world and records its effects. Disk writes complete immediately unless
 //! `delay_writes` is called.
 
+use crate::cluster::n;
 use conclave_engine::protocols::raft::{
     AppendEntries, AppendEntriesReply, Command, Disk, Entry, Log, Message, Raft, Record, RequestVote, Settings, Timer,
 };
@@ -10,10 +11,6 @@ use conclave_engine::sim::protocol::{Disk as _, Protocol, Timer as _, WriteId};
 use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
 use conclave_engine::sim::rng::Pcg;
 use std::collections::VecDeque;
-
-pub fn n(number: u8) -> ProcessId {
-    ProcessId::Node(number)
-}
 
 /// One no-op entry for each of `terms`.
 pub fn entries(terms: &[u64]) -> Vec<Entry> {
@@ -97,25 +94,16 @@ impl RaftHarness {
 
     fn complete_write(&mut self, write_id: WriteId, record: &Record) {
         self.disk.apply(record);
-        let is_released = |(held, _, _): &(WriteId, ProcessId, Message)| *held <= write_id;
-        let (now, later): (Vec<_>, Vec<_>) = std::mem::take(&mut self.held).into_iter().partition(is_released);
-        self.held = later;
-        self.sent.extend(now.into_iter().map(|(_, to, message)| (to, message)));
+        let (released, held): (Vec<_>, _) = self.held.drain(..).partition(|(after, ..)| *after <= write_id);
+        self.held = held;
+        self.sent.extend(released.into_iter().map(|(_, to, message)| (to, message)));
         self.dispatch(|raft, fx| raft.on_persisted(write_id, fx));
     }
 
     fn dispatch(&mut self, handle: impl FnOnce(&mut Raft, &mut Effects<'_, Raft>)) {
         let mut out = Vec::new();
-        let mut fx = Effects::new(
-            self.me,
-            self.topology,
-            &self.settings,
-            0,
-            &mut self.rng,
-            &mut self.running_timers,
-            &mut self.write_count,
-            &mut out,
-        );
+        let Self { me, topology, settings, rng, running_timers, write_count, .. } = self;
+        let mut fx = Effects::new(*me, *topology, settings, 0, rng, running_timers, write_count, &mut out);
         handle(&mut self.raft, &mut fx);
         self.apply_effects(out);
     }
@@ -224,17 +212,10 @@ pub fn pre_vote_request(term: u64, last_term: u64, last_index: u64) -> Message {
 }
 
 /// An AppendEntries with one entry for each of `terms`, following `prev`, which is (term, index).
-pub fn append(term: u64, prev: (u64, u64), terms: &[u64], commit: u64) -> Message {
-    let (prev_term, prev_index) = prev;
-    Message::AppendEntries(AppendEntries {
-        term,
-        prev_index,
-        prev_term,
-        entries: entries(terms),
-        leader_commit: commit,
-        round: 0,
-        is_snapshot: false,
-    })
+pub fn append(term: u64, prev: (u64, u64), terms: &[u64], leader_commit: u64) -> Message {
+    let ((prev_term, prev_index), entries) = (prev, entries(terms));
+    let args = AppendEntries { term, prev_index, prev_term, entries, leader_commit, round: 0, is_snapshot: false };
+    Message::AppendEntries(args)
 }
 
 pub fn heartbeat(term: u64) -> Message {

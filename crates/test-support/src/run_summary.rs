@@ -22,6 +22,13 @@ pub fn play(document: &str, until_ms: Micros) -> SummaryJson {
     SummaryJson(parser::parse(&to_json_line(&summary)).expect("the summary is JSON"))
 }
 
+/// Plays a scenario with these top-level `fields` and an action every 200 ms, until just before another would be due.
+pub fn play_actions(fields: &str, actions: &[&str]) -> SummaryJson {
+    let entry = |(step, action)| format!(r#"{{ "at": "{}ms", {action} }}"#, 200 * step);
+    let script: Vec<String> = (1_u64..).zip(actions).map(entry).collect();
+    play(&format!(r#"{{ {fields}, "script": [ {} ] }}"#, script.join(", ")), 200 * (actions.len() as u64 + 1) - 1)
+}
+
 /// Plays a scenario file and returns the JSON lines that `conclave-cli run --events` would print.
 pub fn event_lines(document: &str, until_ms: Micros) -> String {
     let recording = parse_scenario(document).unwrap_or_else(|errors| panic!("{document}\n{errors:?}"));
@@ -49,7 +56,7 @@ impl SummaryJson {
 
     /// How many messages of this kind were sent.
     pub fn sent_count(&self, kind: &str) -> u64 {
-        self.get(&format!("messages.{kind}.sent")).parse().unwrap_or(0)
+        self.number(&format!("messages.{kind}.sent"))
     }
 
     /// The numbers of the nodes that have this role.
@@ -65,6 +72,10 @@ impl SummaryJson {
 
     pub fn node_field(&self, number: u64, field: &str) -> String {
         self.get(&format!("nodes.{}.{field}", number - 1))
+    }
+
+    pub fn node_fields<const N: usize>(&self, number: u64, fields: [&str; N]) -> [String; N] {
+        fields.map(|field| self.node_field(number, field))
     }
 
     pub fn assert_no_violations(&self) -> &SummaryJson {

@@ -14,15 +14,9 @@ use conclave_engine::sim::config::settings::Value;
 use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::inspection::DisplayValue;
 use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::time::Micros;
 
-pub fn ms(milliseconds: u64) -> Micros {
-    milliseconds * MILLISECOND
-}
-
-pub fn n(number: u8) -> ProcessId {
-    ProcessId::Node(number)
-}
+pub use crate::cluster::{ms, n};
 
 /// A simulation together with the scheduler that runs its script.
 pub struct ScenarioRun {
@@ -37,7 +31,7 @@ impl ScenarioRun {
     }
 
     pub fn builtin(id: &str) -> ScenarioRun {
-        ScenarioRun::new(&BuiltinScenario::by_id(id).unwrap().scenario())
+        ScenarioRun::new(&builtin_scenario(id))
     }
 
     pub fn run_until(&mut self, at: Micros) -> &mut ScenarioRun {
@@ -108,6 +102,10 @@ impl ScenarioRun {
     pub fn members(&self) -> Members {
         self.sim.kernel().members
     }
+}
+
+pub fn builtin_scenario(id: &str) -> Scenario {
+    BuiltinScenario::by_id(id).unwrap_or_else(|| panic!("no built-in scenario {id}")).scenario()
 }
 
 pub fn raft_scenario() -> Scenario {

@@ -1,6 +1,7 @@
 //! A minimal protocol for testing the world and the player. A node that times out claims the next term and becomes
 //! leader, and higher terms win. It is not a real election algorithm and can violate its own invariant.
 
+use crate::cluster::ms;
 use conclave_engine::scenarios::algorithm_registry::{Algorithm, Registration};
 use conclave_engine::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
 use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
@@ -14,7 +15,7 @@ use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, Messa
 use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
 use conclave_engine::sim::rule::{Reason, Rule};
-use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros};
+use conclave_engine::sim::time::{HOUR, Micros};
 
 pub static TOY: Registration = Registration::new::<Toy>("toy", 250);
 
@@ -41,11 +42,7 @@ pub struct ToySettings {
 
 impl Default for ToySettings {
     fn default() -> ToySettings {
-        ToySettings {
-            election_timeout: (150 * MILLISECOND, 300 * MILLISECOND),
-            heartbeat: 75 * MILLISECOND,
-            connected: false,
-        }
+        ToySettings { election_timeout: (ms(150), ms(300)), heartbeat: ms(75), connected: false }
     }
 }
 
@@ -184,11 +181,8 @@ impl InvariantChecker<Toy> for ToyChecker {
         let as_leader = |process: ProcessId| view.process(process).filter(|process| process.role == Role::Leader);
         let Some(me) = as_leader(changed) else { return };
         verdicts.record_check(0);
-        let rival = view
-            .topology
-            .nodes()
-            .find(|&other| other != changed && as_leader(other).is_some_and(|process| process.term == me.term));
-        if let Some(rival) = rival {
+        let is_rival = |&other: &ProcessId| other != changed && as_leader(other).is_some_and(|toy| toy.term == me.term);
+        if let Some(rival) = view.topology.nodes().find(is_rival) {
             verdicts.record_violation(0, [Some(changed), Some(rival)], [me.term, 0, 0]);
         }
     }
@@ -216,8 +210,7 @@ impl Toy {
     fn send_heartbeat(&mut self, fx: &mut Effects<'_, Toy>) {
         let count = self.heartbeats.len() as u64;
         fx.broadcast(&ToyMessage::Heartbeat { term: self.term, count });
-        let duration = fx.settings.heartbeat;
-        fx.set_timer(ToyTimer::Heartbeat, duration);
+        fx.set_timer(ToyTimer::Heartbeat, fx.settings.heartbeat);
     }
 
     fn become_follower(&mut self, leader: Option<ProcessId>, term: u64, fx: &mut Effects<'_, Toy>) {

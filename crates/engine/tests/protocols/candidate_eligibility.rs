@@ -1,22 +1,15 @@
 //! Restrictions on who can become leader: Raft priorities, a Bully quorum and a lag limit for lease candidates.
 
-use conclave_test_support::run_summary::{SummaryJson, play};
+use conclave_test_support::run_summary::{SummaryJson, play, play_actions};
 
 /// Runs `actions` in order on N1 with `priority`, N2 with priority 2 and N3 with 3. No election starts on its own.
 fn run_raft(priority: u64, initial: &str, actions: &[&str]) -> SummaryJson {
-    let script: Vec<String> = actions
-        .iter()
-        .enumerate()
-        .map(|(index, action)| format!(r#"{{ "at": "{}ms", {action} }}"#, 200 * (index + 1)))
-        .collect();
-    let json = format!(
-        r#"{{ "algorithm": "raft", "nodes": 3, "wires": {{ "latency": "10ms" }},
+    let fields = format!(
+        r#""algorithm": "raft", "nodes": 3, "wires": {{ "latency": "10ms" }},
         "settings": {{ "preset": "raft_rs", "election_timeout": "1h", "heartbeat": "50ms", "tick": "0ms" }},
-        "initial": {{ "1": {{ "priority": {priority}{initial} }}, "2": {{ "priority": 2 }}, "3": {{ "priority": 3 }} }},
-        "script": [ {} ] }}"#,
-        script.join(", ")
+        "initial": {{ "1": {{ "priority": {priority}{initial} }}, "2": {{ "priority": 2 }}, "3": {{ "priority": 3 }} }}"#
     );
-    play(&json, 200 * (actions.len() as u64 + 1) - 1)
+    play_actions(&fields, actions)
 }
 
 const TIMEOUT_1: &str = r#""timeout_now": 1"#;
@@ -24,11 +17,8 @@ const TIMEOUT_1: &str = r#""timeout_now": 1"#;
 #[test]
 fn candidate_needs_majority_without_higher_priority() {
     for (priority, role) in [(0, "follower"), (1, "follower"), (2, "leader"), (3, "leader")] {
-        assert_eq!(
-            run_raft(priority, "", &[TIMEOUT_1]).assert_no_violations().node_field(1, "role"),
-            role,
-            "{priority}"
-        );
+        let run = run_raft(priority, "", &[TIMEOUT_1]);
+        assert_eq!(run.assert_no_violations().node_field(1, "role"), role, "{priority}");
     }
     // A priority that changes mid-run applies from the next election on.
     let actions =

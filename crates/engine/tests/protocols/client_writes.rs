@@ -8,13 +8,11 @@ fn write_outcomes(run: &SummaryJson) -> [u64; 4] {
 
 #[test]
 fn write_has_one_of_four_outcomes() {
-    let run = play(
-        r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": ["150ms", "300ms"], "check_quorum": true },
+    let json = r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": ["150ms", "300ms"], "check_quorum": true },
         "initial": { "1": { "election_timeout": "100ms" } }, "wires": { "latency": "5ms" },
         "script": [ { "at": "1s", "request": "a" }, { "at": "2s", "request": "b", "to": 2 }, { "at": "3s", "isolate": 1 },
-        { "after": "1ms", "request": "c", "to": 1 }, { "at": "4s", "crash": 2 }, { "after": "1ms", "request": "d", "to": 2 } ] }"#,
-        5_000,
-    );
+        { "after": "1ms", "request": "c", "to": 1 }, { "at": "4s", "crash": 2 }, { "after": "1ms", "request": "d", "to": 2 } ] }"#;
+    let run = play(json, 5_000);
     assert_eq!(write_outcomes(&run), [1, 1, 1, 1]);
     assert_eq!(run.get("lost_writes"), "0");
 }
@@ -22,13 +20,11 @@ fn write_has_one_of_four_outcomes() {
 #[test]
 fn time_without_commits_is_measured_while_leader_receives_nothing() {
     // The leader's heartbeats still arrive, so no follower starts an election.
-    let run = play(
-        r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": ["150ms", "300ms"], "check_quorum": false },
+    let json = r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": ["150ms", "300ms"], "check_quorum": false },
         "initial": { "1": { "election_timeout": "100ms" } }, "wires": { "latency": "5ms" },
         "script": [ { "at": "4s", "cut": { "from": 2, "to": 1, "one_way": true } },
-        { "at": "4s", "cut": { "from": 3, "to": 1, "one_way": true } }, { "at": "5s", "request": "x" } ] }"#,
-        40_000,
-    );
+        { "at": "4s", "cut": { "from": 3, "to": 1, "one_way": true } }, { "at": "5s", "request": "x" } ] }"#;
+    let run = play(json, 40_000);
     assert_eq!(write_outcomes(&run), [0, 0, 0, 1]);
     assert_eq!(run.get("uncommitted_us"), "35000000");
     assert!(run.number("majority_leaderless_us") < 1_000_000);
@@ -36,11 +32,9 @@ fn time_without_commits_is_measured_while_leader_receives_nothing() {
 
 #[test]
 fn time_without_commits_ends_at_next_commit() {
-    let run = play(
-        r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": ["150ms", "300ms"] }, "wires": { "latency": "5ms" },
-        "script": [ { "at": "2s", "crash": "leader" }, { "after": "0ms", "request": "x" }, { "at": "4s", "request": "y" } ] }"#,
-        9_000,
-    );
+    let json = r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": ["150ms", "300ms"] }, "wires": { "latency": "5ms" },
+        "script": [ { "at": "2s", "crash": "leader" }, { "after": "0ms", "request": "x" }, { "at": "4s", "request": "y" } ] }"#;
+    let run = play(json, 9_000);
     // There was no leader at 2 s. The next write committed one round trip after 4 s.
     assert_eq!(write_outcomes(&run), [1, 0, 0, 1]);
     assert_eq!(run.get("uncommitted_us"), "2010000");

@@ -66,7 +66,7 @@ fn check_fencing<P: Protocol>(settings: P::Settings, job: Job, grants_tokens: bo
     config.workload.job = job;
     config.workload.interval = 60 * MILLISECOND;
     config.workload.duration = 25 * MILLISECOND;
-    let mut chaos = Chaos::new(config, 11, AllowedFaults { wipe: false, ..AllowedFaults::all() });
+    let mut chaos = Chaos::new(config, 11, AllowedFaults::ALL);
     chaos.mean_interval = fault_interval;
     let mut checker = LedgerChecker { highest_token: None, holders: BTreeMap::new(), rows_seen: 0, refused: 0 };
     let mut batch = 0;
@@ -85,10 +85,8 @@ fn check_fencing<P: Protocol>(settings: P::Settings, job: Job, grants_tokens: bo
     }
     let store = &chaos.world.kernel().store;
     let stats = store.stats;
-    assert!(
-        stats.accepted > 500 && checker.refused > 0 && checker.holders.len() > 10,
-        "the run did not exercise fencing"
-    );
+    let is_exercised = stats.accepted > 500 && checker.refused > 0 && checker.holders.len() > 10;
+    assert!(is_exercised, "the run did not exercise fencing");
     assert_eq!((stats.corrupted, stats.lost_updates, stats.duplicate_runs, stats.diverged), (0, 0, 0, 0));
     let invariant = chaos.world.invariants().iter().find(|status| status.invariant.id == "store_tokens_never_go_back");
     assert_eq!(invariant.map(|status| status.verdict), Some(Verdict::Holds));

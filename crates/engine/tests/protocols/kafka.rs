@@ -3,7 +3,6 @@
 use conclave_engine::protocols::kafka::{KafkaSettings, Process};
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::request::Response;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
@@ -23,9 +22,7 @@ fn elected_cluster(settings: KafkaSettings) -> Brokers {
 }
 
 fn acked_writes(brokers: &Brokers) -> usize {
-    let is_ack =
-        |kind: &EventKind| matches!(kind, EventKind::ClientResponse { response: Response::Written { .. }, .. });
-    brokers.world.history().events().filter(|event| is_ack(&event.kind)).count()
+    brokers.responses().iter().filter(|response| matches!(response, Response::Written { .. })).count()
 }
 
 // a crashed leader is replaced by the next in-sync replica.
@@ -93,9 +90,7 @@ fn silent_follower_stays_in_isr_until_new_records_arrive() {
 fn caught_up_follower_leaves_isr_30_to_45_seconds_after_it_stops_fetching() {
     let mut brokers = low_latency_cluster(KafkaSettings::kraft());
     brokers.cut_link(n(1), n(2)).request(n(1), "a");
-    let start = brokers.now();
-    brokers.step_until("N2 leaves the ISR", |brokers| isr(brokers) == [n(1), n(3)]);
-    let elapsed = brokers.now() - start;
+    let elapsed = brokers.time_until("N2 leaves the ISR", |brokers| isr(brokers) == [n(1), n(3)]);
     assert!(elapsed > ms(29_000) && elapsed < ms(45_100), "{elapsed} us");
 }
 
@@ -129,9 +124,7 @@ fn zookeeper_session_expires_on_a_tick() {
     for offset_ms in [0, 2_000, 4_000] {
         let mut brokers = low_latency_cluster(KafkaSettings::kafka_zookeeper());
         brokers.run_for(ms(offset_ms)).crash(n(1));
-        let start = brokers.now();
-        brokers.wait_for_leader();
-        let elapsed = brokers.now() - start;
+        let elapsed = brokers.time_until_leader();
         assert!(elapsed >= ms(12_000) && elapsed <= ms(21_100), "{elapsed} us");
         assert_eq!(brokers.now() % ms(3_000), ms(1), "a tick plus one network delay");
     }
@@ -191,7 +184,7 @@ fn acks_1_write_can_be_lost() {
     assert_eq!(acked_writes(&brokers), 1);
     brokers.heal().run_for(ms(3_000));
     assert!(brokers.world.disk(n(1)).log.is_empty());
-    assert!(matches!(brokers.world.invariants()[2].verdict, Verdict::Suspended { .. }));
+    assert!(matches!(brokers.verdict(2), Verdict::Suspended { .. }));
 }
 
 // every in-sync replica is down.
@@ -222,7 +215,7 @@ fn unclean_election_loses_records() {
     assert_eq!(brokers.leaders(), [n(2)]);
     brokers.restart(n(1)).run_for(ms(5_000));
     assert!(brokers.world.disk(n(1)).log.is_empty());
-    assert!(matches!(brokers.world.invariants()[1].verdict, Verdict::Suspended { violation: Some(_), .. }));
+    assert!(matches!(brokers.verdict(1), Verdict::Suspended { violation: Some(_), .. }));
 }
 
 #[test]
@@ -240,7 +233,7 @@ fn run_random_faults(nodes: u8, seed: u64, settings: KafkaSettings) {
     config.network.loss = 20_000;
     config.network.duplicate = 20_000;
     config.network.disk_latency = (0, 20 * MILLISECOND);
-    let mut chaos = Chaos::new(config, seed, AllowedFaults { wipe: false, ..AllowedFaults::all() });
+    let mut chaos = Chaos::new(config, seed, AllowedFaults::ALL);
     chaos.run(1_000_000);
     chaos.report("appointed");
     chaos.assert_no_violations();

@@ -23,25 +23,20 @@ fn new_leader_keeps_replica_behind_its_start_offset_out_of_isr() {
 
 #[test]
 fn first_epoch_exceeds_all_epochs_in_logs() {
-    let run = run_kafka(
-        r#""initial": { "1": { "log": [1] }, "2": { "log": [1, 1] }, "3": { "log": [1, 1] } },
-        "script": [ { "when": "leader", "request": "x" }, { "at": "3s", "crash": 1 } ]"#,
-        10_000,
-    );
+    let fields = r#""initial": { "1": { "log": [1] }, "2": { "log": [1, 1] }, "3": { "log": [1, 1] } },
+        "script": [ { "when": "leader", "request": "x" }, { "at": "3s", "crash": 1 } ]"#;
+    let run = run_kafka(fields, 10_000);
     assert_eq!(run.assert_no_violations().leader_history(), [1, 2]);
-    assert_eq!(
-        (run.get("leaders.0.reign"), run.node_field(2, "log"), run.node_field(3, "log")),
-        ("2".into(), "1 2".into(), "1 2".into())
-    );
+    assert_eq!(run.get("leaders.0.reign"), "2");
+    assert_eq!(run.node_field(2, "log"), "1 2");
+    assert_eq!(run.node_field(3, "log"), "1 2");
 }
 
 #[test]
 fn wiped_controller_recovers_state_from_brokers() {
-    let run = run_kafka(
-        r#""script": [ { "at": "1s", "crash": 3 }, { "at": "4s", "restart": 3 }, { "at": "8s", "wipe": "S1" },
-        { "at": "8100ms", "restart": "S1" }, { "at": "10s", "crash": 1 } ]"#,
-        13_000,
-    );
+    let fields = r#""script": [ { "at": "1s", "crash": 3 }, { "at": "4s", "restart": 3 }, { "at": "8s", "wipe": "S1" },
+        { "at": "8100ms", "restart": "S1" }, { "at": "10s", "crash": 1 } ]"#;
+    let run = run_kafka(fields, 13_000);
     assert_eq!(run.nodes_with_role("leader"), [2]);
     assert_eq!(run.get("servers.0.leader"), "2");
 }
@@ -49,11 +44,9 @@ fn wiped_controller_recovers_state_from_brokers() {
 #[test]
 fn fenced_leader_can_be_reappointed() {
     // Broker 2's clock runs ten times as fast, so no later leader can match its clock-based tokens.
-    let run = run_kafka(
-        r#""work": { "job": "database", "clock_token": true }, "script": [ { "at": "0ms", "drift": 2, "rate": "+900%" },
-        { "at": "3s", "crash": 1 }, { "at": "9s", "crash": 2 } ]"#,
-        20_000,
-    );
+    let fields = r#""work": { "job": "database", "clock_token": true }, "script": [ { "at": "0ms", "drift": 2, "rate": "+900%" },
+        { "at": "3s", "crash": 1 }, { "at": "9s", "crash": 2 } ]"#;
+    let run = run_kafka(fields, 20_000);
     let leaders = run.leader_history();
     assert!(leaders.iter().filter(|&&node| node == 3).count() > 1, "{leaders:?}");
 }
@@ -68,11 +61,9 @@ fn transfer_to_current_leader_is_a_no_op() {
 
 #[test]
 fn lease_is_reacquired_after_service_is_wiped() {
-    let run = play(
-        r#"{ "algorithm": "lease", "nodes": 3,
-        "script": [ { "at": "5s", "wipe": "S1" }, { "at": "5100ms", "restart": "S1" } ] }"#,
-        20_000,
-    );
+    let json = r#"{ "algorithm": "lease", "nodes": 3,
+        "script": [ { "at": "5s", "wipe": "S1" }, { "at": "5100ms", "restart": "S1" } ] }"#;
+    let run = play(json, 20_000);
     assert_eq!(run.nodes_with_role("leader").len(), 1);
 }
 
@@ -82,13 +73,11 @@ fn lease_is_reacquired_after_service_is_wiped() {
 fn outage_shorter_than_renew_deadline_keeps_holder() {
     for seed in 1..=10 {
         let run_outage = |length: &str| {
-            play(
-                &format!(
-                    r#"{{ "algorithm": "lease", "nodes": 3, "seed": {seed}, "settings": {{ "preset": "kubernetes" }},
-                    "script": [ {{ "at": ["20s", "22s"], "isolate": "S1" }}, {{ "after": "{length}", "heal": true }} ] }}"#
-                ),
-                60_000,
-            )
+            let json = format!(
+                r#"{{ "algorithm": "lease", "nodes": 3, "seed": {seed}, "settings": {{ "preset": "kubernetes" }},
+                "script": [ {{ "at": ["20s", "22s"], "isolate": "S1" }}, {{ "after": "{length}", "heal": true }} ] }}"#
+            );
+            play(&json, 60_000)
         };
         // The renew deadline is 10 s, and the holder retries every 2 s.
         assert_eq!(run_outage("7900ms").leader_history().len(), 1, "seed {seed}");
@@ -103,12 +92,10 @@ fn holder_renews_on_next_attempt_after_lost_reply() {
     // The holder retries every 2 s, so a second failed attempt would use 4 s of its 10 s deadline.
     let drop_reply = r#"{ "at": "20s", "drop": { "kind": "done" } }"#;
     let run_for_23s = |script: &str| {
-        play(
-            &format!(
-                r#"{{ "algorithm": "lease", "nodes": 2, "settings": {{ "preset": "kubernetes" }}, "script": [ {script} ] }}"#
-            ),
-            23_000,
-        )
+        let json = format!(
+            r#"{{ "algorithm": "lease", "nodes": 2, "settings": {{ "preset": "kubernetes" }}, "script": [ {script} ] }}"#
+        );
+        play(&json, 23_000)
     };
     let (baseline, with_loss) = (run_for_23s(r#"{ "at": "20s", "heal": true }"#), run_for_23s(drop_reply));
     assert_eq!(with_loss.sent_count("conflict"), baseline.sent_count("conflict") + 1);
@@ -118,21 +105,17 @@ fn holder_renews_on_next_attempt_after_lost_reply() {
 
 #[test]
 fn lease_is_released_despite_lost_reply() {
-    let run = play(
-        r#"{ "algorithm": "lease", "nodes": 2, "settings": { "preset": "kubernetes", "release": true },
-        "script": [ { "at": "20s", "drop": { "kind": "done" } }, { "at": "21s", "resign": "leader" } ] }"#,
-        27_000,
-    );
+    let json = r#"{ "algorithm": "lease", "nodes": 2, "settings": { "preset": "kubernetes", "release": true },
+        "script": [ { "at": "20s", "drop": { "kind": "done" } }, { "at": "21s", "resign": "leader" } ] }"#;
+    let run = play(json, 27_000);
     assert_eq!(run.leader_history().len(), 2, "the successor should not wait for the lease to expire");
 }
 
 #[test]
 fn resigned_holder_can_soon_reacquire_lease() {
-    let run = play(
-        r#"{ "algorithm": "lease", "nodes": 2, "settings": { "preset": "kubernetes", "release": true },
-        "script": [ { "at": "20s", "resign": "leader" }, { "at": "30s", "resign": "leader" } ] }"#,
-        40_000,
-    );
+    let json = r#"{ "algorithm": "lease", "nodes": 2, "settings": { "preset": "kubernetes", "release": true },
+        "script": [ { "at": "20s", "resign": "leader" }, { "at": "30s", "resign": "leader" } ] }"#;
+    let run = play(json, 40_000);
     let leaders = run.leader_history();
     assert_eq!((leaders.len(), leaders[0]), (3, leaders[2]));
 }
@@ -140,13 +123,11 @@ fn resigned_holder_can_soon_reacquire_lease() {
 #[test]
 fn unreleased_lease_must_expire() {
     for seed in 1..=10 {
-        let run = play(
-            &format!(
-                r#"{{ "algorithm": "lease", "nodes": 3, "seed": {seed}, "settings": {{ "preset": "kubernetes", "release": false }},
-                "script": [ {{ "at": "20s", "resign": "leader" }} ] }}"#
-            ),
-            50_000,
+        let json = format!(
+            r#"{{ "algorithm": "lease", "nodes": 3, "seed": {seed}, "settings": {{ "preset": "kubernetes", "release": false }},
+            "script": [ {{ "at": "20s", "resign": "leader" }} ] }}"#
         );
+        let run = play(&json, 50_000);
         let leaders = run.leader_history();
         assert!(leaders.len() == 2 && leaders[0] != leaders[1], "seed {seed}: {leaders:?}");
         assert!(run.get("leaders.1.from_us").parse::<u64>().unwrap() > 33_000_000);
@@ -155,13 +136,11 @@ fn unreleased_lease_must_expire() {
 
 /// The store's accepted writes and lost updates when Bully has a leader on each side of a partition.
 fn store_counts(fields: &str, script: &str) -> Vec<String> {
-    let run = play(
-        &format!(
-            r#"{{ "algorithm": "bully", "store": {{ "fencing": "off" }}, {fields}
-            "script": [ {script} {{ "at": "2s", "partition": [[1, 2], [3, 4, 5]] }} ] }}"#
-        ),
-        6_000,
+    let json = format!(
+        r#"{{ "algorithm": "bully", "store": {{ "fencing": "off" }}, {fields}
+        "script": [ {script} {{ "at": "2s", "partition": [[1, 2], [3, 4, 5]] }} ] }}"#
     );
+    let run = play(&json, 6_000);
     ["accepted", "lost_updates"].map(|count| run.get(&format!("store.{count}"))).to_vec()
 }
 

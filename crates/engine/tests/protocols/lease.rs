@@ -3,7 +3,7 @@
 use conclave_engine::protocols::lease::{LeaseSettings, Process};
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, LinkConfig, ResumeOrder, Target};
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
 use conclave_engine::sim::world::WorldConfig;
@@ -56,7 +56,7 @@ fn released_lease_is_acquired_at_next_poll() {
     let scheduler = LeaseSettings { release: true, ..LeaseSettings::kubernetes() };
     for seed in 1..=20 {
         let (mut candidates, holder) = cluster_with_holder(scheduler.clone(), seed);
-        candidates.inject(Fault::Resign(Target::Process(holder)));
+        candidates.resign(holder);
         let start = candidates.now();
         let next = candidates.wait_for_leader();
         assert_ne!(next, holder);
@@ -68,10 +68,8 @@ fn released_lease_is_acquired_at_next_poll() {
 #[test]
 fn exiting_controller_manager_lets_its_lease_expire() {
     let (mut candidates, holder) = cluster_with_holder(LeaseSettings::kubernetes(), 1);
-    candidates.inject(Fault::Resign(Target::Process(holder)));
-    let start = candidates.now();
-    candidates.wait_for_leader();
-    assert!(candidates.now() - start > ms(12_000));
+    candidates.resign(holder);
+    assert!(candidates.time_until_leader() > ms(12_000));
 }
 
 // L-7: lock delay.
@@ -97,9 +95,7 @@ fn patroni_replicas_are_notified_when_leader_key_expires() {
     for seed in 1..=10 {
         let (mut candidates, holder) = cluster_with_holder(LeaseSettings::patroni(), seed);
         candidates.crash(holder);
-        let start = candidates.now();
-        candidates.wait_for_leader();
-        let elapsed = candidates.now() - start;
+        let elapsed = candidates.time_until_leader();
         assert!(elapsed > ms(19_900) && elapsed < ms(30_200), "{elapsed} us");
         candidates.assert_no_violations();
     }
@@ -108,7 +104,7 @@ fn patroni_replicas_are_notified_when_leader_key_expires() {
 #[test]
 fn released_key_notifies_watchers() {
     let (mut candidates, holder) = cluster_with_holder(LeaseSettings::patroni(), 1);
-    candidates.inject(Fault::Resign(Target::Process(holder)));
+    candidates.resign(holder);
     let start = candidates.now();
     assert_ne!(candidates.wait_for_leader(), holder);
     assert!(candidates.now() - start < ms(100));
@@ -160,9 +156,8 @@ fn chubby_client_keeps_lock_during_service_outage() {
     assert_eq!((candidates.note_count("in_jeopardy"), candidates.note_count("lost_lease")), (1, 0));
     // An isolated holder steps down when its grace period ends, before the lock delay admits another candidate.
     candidates.isolate(holder);
-    let start = candidates.now();
-    candidates.step_until("the holder steps down", |candidates| candidates.leaders().is_empty());
-    assert!(candidates.now() - start > ms(52_000) && candidates.now() - start < ms(57_100));
+    let elapsed = candidates.time_until("the holder steps down", |candidates| candidates.leaders().is_empty());
+    assert!(elapsed > ms(52_000) && elapsed < ms(57_100));
     candidates.wait_for_leader();
     candidates.assert_no_violations();
 }
@@ -174,9 +169,7 @@ fn isolated_holder_steps_down_before_successor_starts() {
     let (mut candidates, holder) = cluster_with_holder(LeaseSettings::kubernetes(), 3);
     candidates.isolate(holder);
     candidates.step_until("the holder steps down", |candidates| candidates.leaders().is_empty());
-    let stopped = candidates.now();
-    candidates.wait_for_leader();
-    assert!(candidates.now() - stopped > ms(3_000));
+    assert!(candidates.time_until_leader() > ms(3_000));
     candidates.assert_no_violations();
 }
 
@@ -184,13 +177,7 @@ fn isolated_holder_steps_down_before_successor_starts() {
 fn holder_loses_lease_when_service_is_slow() {
     let (mut candidates, holder) = cluster_with_holder(LeaseSettings::kubernetes(), 2);
     for node in 1..=3 {
-        let link = LinkConfig { latency: Some((ms(11_000), ms(11_000))), loss: None };
-        candidates.inject(Fault::ConfigureLink {
-            from: Target::Process(SERVICE),
-            to: Target::Process(n(node)),
-            both: false,
-            config: link,
-        });
+        candidates.set_latency(SERVICE, n(node), ms(11_000));
     }
     candidates.run_for(ms(40_000));
     assert_ne!(candidates.leaders(), [holder]);
@@ -211,7 +198,7 @@ fn resumed_holder_overlaps_with_successor() {
     candidates.step_until("one leader", |candidates| candidates.leaders().len() == 1);
     assert_ne!(candidates.leaders(), [holder]);
     assert_eq!(candidates.now() - start, ms(10_000));
-    let verdict = candidates.world.invariants()[0].verdict;
+    let verdict = candidates.verdict(0);
     assert!(matches!(verdict, Verdict::Suspended { violation: Some(_), .. }), "{verdict:?}");
 }
 
@@ -219,7 +206,7 @@ fn resumed_holder_overlaps_with_successor() {
 fn renew_deadline_equal_to_lease_duration_suspends_invariant() {
     let settings = LeaseSettings { lease_duration: 10 * SECOND, renew_deadline: 10 * SECOND, ..LeaseSettings::quick() };
     let (candidates, _) = cluster_with_holder(settings, 1);
-    let verdict = candidates.world.invariants()[0].verdict;
+    let verdict = candidates.verdict(0);
     assert!(matches!(verdict, Verdict::Suspended { reason: "holders_give_up_too_late", .. }), "{verdict:?}");
 }
 
@@ -229,10 +216,8 @@ fn drift_beyond_safety_margin_creates_two_holders() {
     for (seed, slow) in (1..=10).map(|seed| (seed, seed % 2 == 0)) {
         let (mut candidates, holder) = cluster_with_holder(LeaseSettings::kubernetes(), seed);
         // On a 40% slow clock, the 10 s deadline takes 16.7 s and outlasts the 15 s lease. 10% slow is harmless.
-        candidates
-            .inject(Fault::Drift(Target::Process(holder), if slow { -400_000 } else { -100_000 }))
-            .run_for(ms(10_000));
-        candidates.isolate(holder);
+        let rate = if slow { -400_000 } else { -100_000 };
+        candidates.inject(Fault::Drift(Target::Process(holder), rate)).run_for(ms(10_000)).isolate(holder);
         let overlapped = candidates.holds_within(ms(40_000), |candidates| candidates.leaders().len() == 2);
         assert!(slow || !overlapped, "two holders although the drift is within the bound");
         overlaps += u32::from(overlapped);
@@ -246,7 +231,7 @@ fn run_random_faults(seed: u64, allowed: AllowedFaults) {
     config.network.loss = 20_000;
     config.network.duplicate = 20_000;
     config.network.disk_latency = (0, 20 * MILLISECOND);
-    let mut chaos = Chaos::new(config, seed, AllowedFaults { wipe: false, ..allowed });
+    let mut chaos = Chaos::new(config, seed, allowed);
     chaos.request_ppm = 0;
     chaos.mean_interval = 500 * MILLISECOND;
     chaos.run(1_000_000);
@@ -258,10 +243,10 @@ fn run_random_faults(seed: u64, allowed: AllowedFaults) {
 
 #[test]
 fn a_million_events_with_all_faults() {
-    run_random_faults(3, AllowedFaults::all());
+    run_random_faults(3, AllowedFaults::ALL);
 }
 
 #[test]
 fn a_million_events_without_pauses_or_drift() {
-    run_random_faults(4, AllowedFaults { pause: false, drift: false, ..AllowedFaults::all() });
+    run_random_faults(4, AllowedFaults { pause: false, drift: false, ..AllowedFaults::ALL });
 }

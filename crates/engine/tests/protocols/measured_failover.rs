@@ -10,6 +10,7 @@ use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::protocol::Protocol;
 use conclave_engine::sim::rng::Pcg;
 use conclave_engine::sim::time::Micros;
 use conclave_engine::sim::world::WorldConfig;
@@ -32,7 +33,7 @@ fn print_row(label: &str, measured: (u64, u64), durations: Vec<Micros>) -> (u64,
     (median, p90)
 }
 
-fn configure_test_machine<P: conclave_engine::sim::protocol::Protocol>(config: &mut WorldConfig<P>, seed: u64) {
+fn configure_test_machine<P: Protocol>(config: &mut WorldConfig<P>, seed: u64) {
     config.seed = seed;
     config.network.latency = (ms(2), ms(12));
 }
@@ -46,28 +47,26 @@ enum LeaderFault {
 /// Times from the fault until a surviving server serves as leader.
 fn zab_failover(nodes: u8, settings: &ZabSettings, fault: LeaderFault) -> Vec<Micros> {
     let trial = |seed| {
-        let mut servers: TestCluster<Zab> =
-            TestCluster::with_config(nodes, settings.clone(), |config| configure_test_machine(config, seed));
+        let mut servers =
+            TestCluster::<Zab>::with_config(nodes, settings.clone(), |config| configure_test_machine(config, seed));
         let leader = servers.wait_for_leader();
         servers.run_for(ms(2_000) + seed * 7_919 % ms(2_000));
         match fault {
             LeaderFault::Killed => servers.crash(leader),
             LeaderFault::Paused => servers.pause(leader),
         };
-        let start = servers.now();
         let serves = |servers: &TestCluster<Zab>| servers.leaders().iter().any(|&other| other != leader);
-        servers.step_until("a new leader serves", serves);
+        let elapsed = servers.time_until("a new leader serves", serves);
         servers.assert_no_violations();
-        servers.now() - start
+        elapsed
     };
     (1..=TRIALS).map(trial).collect()
 }
 
-/// Times from pausing the leader until another server leads. Raft only sees missed heartbeats, so a pause equals a
-/// kill.
+/// Times from pausing the leader until another server leads. Raft sees only missed heartbeats, as after a kill.
 fn raft_failover(nodes: u8, settings: &raft::Settings) -> Vec<Micros> {
     let trial = |seed| {
-        let mut servers: TestCluster<Raft> = TestCluster::with_config(nodes, settings.clone(), |config| {
+        let mut servers = TestCluster::<Raft>::with_config(nodes, settings.clone(), |config| {
             config.seed = seed;
             config.network.latency = (ms(1), ms(3));
             // Members start at different times, so their ticks are out of phase.
@@ -78,9 +77,7 @@ fn raft_failover(nodes: u8, settings: &raft::Settings) -> Vec<Micros> {
         });
         let leader = servers.wait_for_leader();
         servers.run_for(ms(3_000) + seed * 7_919 % ms(1_000)).pause(leader);
-        let start = servers.now();
-        servers.step_until("a new leader", |servers| servers.leaders().iter().any(|&other| other != leader));
-        servers.now() - start
+        servers.time_until("a new leader", |servers| servers.leaders().iter().any(|&other| other != leader))
     };
     (1..=TRIALS).map(trial).collect()
 }
@@ -88,14 +85,12 @@ fn raft_failover(nodes: u8, settings: &raft::Settings) -> Vec<Micros> {
 /// Times from resuming a paused Zab leader until it steps down.
 fn stale_leader_durations(settings: &ZabSettings) -> Vec<Micros> {
     let trial = |seed| {
-        let mut servers: TestCluster<Zab> =
-            TestCluster::with_config(3, settings.clone(), |config| configure_test_machine(config, seed));
+        let mut servers =
+            TestCluster::<Zab>::with_config(3, settings.clone(), |config| configure_test_machine(config, seed));
         let leader = servers.wait_for_leader();
         servers.run_for(ms(2_000) + seed * 7_919 % ms(2_000)).pause(leader).run_for(14 * settings.tick_time);
         servers.resume(leader, ResumeOrder::TimersFirst);
-        let start = servers.now();
-        servers.step_until("the old leader steps down", |servers| !servers.leaders().contains(&leader));
-        servers.now() - start
+        servers.time_until("the old leader steps down", |servers| !servers.leaders().contains(&leader))
     };
     (1..=TRIALS).map(trial).collect()
 }
@@ -104,18 +99,15 @@ fn stale_leader_durations(settings: &ZabSettings) -> Vec<Micros> {
 fn recipe_failover(herd: bool, fault: LeaderFault) -> Vec<Micros> {
     let settings = RecipeSettings { herd, lead_until_lost: true, ..RecipeSettings::zookeeper() };
     let trial = |seed| {
-        let mut contenders: TestCluster<Process> =
-            TestCluster::with_config(5, settings.clone(), |config| configure_test_machine(config, seed));
+        let mut contenders =
+            TestCluster::<Process>::with_config(5, settings.clone(), |config| configure_test_machine(config, seed));
         let leader = contenders.wait_for_leader();
         contenders.run_for(ms(6_000) + seed * 7_919 % ms(4_000));
         match fault {
             LeaderFault::Killed => contenders.crash(leader),
             LeaderFault::Paused => contenders.pause(leader),
         };
-        let start = contenders.now();
-        let leads = |node: ProcessId| node != leader;
-        contenders.step_until("the next contender leads", |contenders| contenders.leaders().into_iter().any(leads));
-        contenders.now() - start
+        contenders.time_until("a new leader", |contenders| contenders.leaders().iter().any(|&id| id != leader))
     };
     (1..=TRIALS).map(trial).collect()
 }

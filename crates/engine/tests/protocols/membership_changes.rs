@@ -28,6 +28,7 @@ fn run_actions(algorithm: &str, actions: &[&str]) -> SummaryJson {
 }
 
 const WRITE: &str = r#""request": "x""#;
+const CRASH_1_AND_2: &str = r#""crash": 1 }, { "after": "0ms", "crash": 2"#;
 
 /// Counts the `nodes` whose summary `field` equals `value`.
 fn count_nodes_with(run: &SummaryJson, nodes: std::ops::RangeInclusive<u64>, field: &str, value: &str) -> usize {
@@ -38,19 +39,11 @@ fn count_nodes_with(run: &SummaryJson, nodes: std::ops::RangeInclusive<u64>, fie
 fn non_voters_replicate_but_do_not_count_toward_quorum() {
     for (algorithm, title) in [("paxos", "learner"), ("zab", "observing")] {
         let run = run_actions(algorithm, &[WRITE]);
-        assert_eq!(
-            (count_nodes_with(&run, 4..=5, "title", title), count_nodes_with(&run, 1..=5, "commit", "1")),
-            (2, 5),
-            "{algorithm}"
-        );
-        assert_eq!(
-            (run.node_field(4, "members"), run.node_field(4, "learners")),
-            ("1 2 3".into(), "4 5".into()),
-            "{algorithm}"
-        );
+        let counts = (count_nodes_with(&run, 4..=5, "title", title), count_nodes_with(&run, 1..=5, "commit", "1"));
+        assert_eq!(counts, (2, 5), "{algorithm}");
+        assert_eq!(run.node_fields(4, ["members", "learners"]), ["1 2 3", "4 5"], "{algorithm}");
         // Non-voters cannot replace crashed voters in a quorum or become leader.
-        let crash_two_voters = r#""crash": 1 }, { "after": "0ms", "crash": 2"#;
-        let run = run_actions(algorithm, &[crash_two_voters, WRITE]);
+        let run = run_actions(algorithm, &[CRASH_1_AND_2, WRITE]);
         assert_eq!((run.node_field(4, "commit"), run.get("requests.written")), ("0".into(), "0".into()), "{algorithm}");
         assert!(run.leader_history().iter().all(|&leader| leader <= 3), "{algorithm}: {:?}", run.leader_history());
     }
@@ -60,16 +53,11 @@ fn non_voters_replicate_but_do_not_count_toward_quorum() {
 fn voters_can_be_added_and_removed() {
     for algorithm in ["paxos", "zab"] {
         let run = run_actions(algorithm, &[r#""add": 4"#, r#""promote": 5"#, r#""remove": 1"#, WRITE]);
-        assert_eq!(
-            count_nodes_with(&run, 1..=5, "members", "2 3 4 5"),
-            5,
-            "{algorithm}: {}",
-            run.node_field(2, "members")
-        );
+        let updated = count_nodes_with(&run, 1..=5, "members", "2 3 4 5");
+        assert_eq!(updated, 5, "{algorithm}: {}", run.node_field(2, "members"));
         assert_eq!(run.get("requests.written"), "1", "{algorithm}");
         // The new voters continue from the old voters' log.
-        let crash_old_voters = r#""crash": 1 }, { "after": "0ms", "crash": 2"#;
-        let run = run_actions(algorithm, &[WRITE, r#""voters": [3, 4, 5]"#, crash_old_voters, WRITE, WRITE]);
+        let run = run_actions(algorithm, &[WRITE, r#""voters": [3, 4, 5]"#, CRASH_1_AND_2, WRITE, WRITE]);
         assert_eq!(run.get("requests.written"), "3", "{algorithm}");
     }
 }
@@ -90,22 +78,10 @@ fn node_that_missed_a_change_learns_it_before_electing() {
     let crash_5 = r#""crash": 5"#;
     for algorithm in ["paxos", "zab"] {
         let crash_3_restart_5 = r#""crash": 3 }, { "after": "0ms", "restart": 5"#;
-        let run = run_actions(
-            algorithm,
-            &[
-                crash_5,
-                r#""voters": [3, 4, 5]"#,
-                r#""crash": 1 }, { "after": "0ms", "crash": 2"#,
-                crash_3_restart_5,
-                WRITE,
-                WRITE,
-            ],
-        );
-        assert!(
-            run.nodes_with_role("leader") == [4] || run.nodes_with_role("leader") == [5],
-            "{algorithm}: {:?}",
-            run.leader_history()
-        );
+        let actions = [crash_5, r#""voters": [3, 4, 5]"#, CRASH_1_AND_2, crash_3_restart_5, WRITE, WRITE];
+        let run = run_actions(algorithm, &actions);
+        let new_voter_leads = run.nodes_with_role("leader") == [4] || run.nodes_with_role("leader") == [5];
+        assert!(new_voter_leads, "{algorithm}: {:?}", run.leader_history());
         assert_eq!(run.node_field(5, "members"), "3 4 5", "{algorithm}");
     }
 }
@@ -129,12 +105,10 @@ fn invalid_change_is_rejected_with_a_reason() {
 }
 
 /// Mixes membership changes with every fault except disk loss, then heals the cluster and expects a leader.
-fn run_random_changes<P: Protocol>(config: WorldConfig<P>, seed: u64) {
-    let mut config = config;
+fn run_random_changes<P: Protocol>(mut config: WorldConfig<P>, seed: u64) {
     config.network.disk_latency = (0, 8 * MILLISECOND);
     config.network.loss = 20_000;
-    let allowed = AllowedFaults { wipe: false, ..AllowedFaults::all() };
-    let (mut chaos, mut rng) = (Chaos::new(config, seed, allowed), Pcg::new(seed, 3));
+    let (mut chaos, mut rng) = (Chaos::new(config, seed, AllowedFaults::ALL), Pcg::new(seed, 3));
     let mut changes = 0;
     for round in 1..=400 {
         chaos.run(round * 500);
@@ -177,10 +151,8 @@ fn raft_invariants_hold_under_membership_changes() {
 #[test]
 fn paxos_invariants_hold_under_membership_changes() {
     for seed in 1..=3 {
-        run_random_changes(
-            WorldConfig::<Paxos>::new(6, seed, PaxosSettings { members: 3, ..PaxosSettings::default() }),
-            seed,
-        );
+        let settings = PaxosSettings { members: 3, ..PaxosSettings::default() };
+        run_random_changes(WorldConfig::<Paxos>::new(6, seed, settings), seed);
     }
 }
 

@@ -48,9 +48,7 @@ fn observation_1_crash_is_detected_only_by_missed_heartbeats() {
         } else {
             servers.pause(leader)
         };
-        let start = servers.now();
-        servers.step_until("a candidate", |servers| servers.nodes().any(|node| servers.role(node) == Role::Candidate));
-        servers.now() - start
+        servers.time_until("a candidate", |servers| servers.nodes().any(|node| servers.role(node) == Role::Candidate))
     };
     let waits = |crash| {
         let mut waits: Vec<Micros> = (1..=40).map(|seed| first_candidate(seed, crash)).collect();
@@ -85,8 +83,7 @@ fn count_split_votes(pre_vote: bool) -> (u32, u32) {
 fn observation_2_stickiness_causes_split_votes_and_pre_vote_prevents_most() {
     let (without, with_ignored_vote) = count_split_votes(false);
     let (with, _) = count_split_votes(true);
-    // Measured with three servers: 18 of 150 kills without PreVote, each with an ignored vote request; none with
-    // PreVote.
+    // Measured on three servers: 18 of 150 kills without PreVote, each with an ignored vote request; none with it.
     assert!((8..=30).contains(&without), "{without} of 150");
     assert!(with_ignored_vote * 10 >= without * 9, "{with_ignored_vote} of {without} had an ignored vote request");
     assert!(with * 6 <= without, "{with} with pre-vote, {without} without");
@@ -118,7 +115,7 @@ fn observation_4_check_quorum_often_deposes_leader_after_successor_is_elected() 
     let mut overlapping = 0;
     for seed in 1..=20 {
         let (mut servers, leader) = etcd_cluster(5, half_second_timeout(seed % 2 == 0), seed);
-        let companion = servers.nodes().find(|&node| node != leader).expect("a follower");
+        let companion = servers.other_than(leader);
         let majority: Vec<u8> =
             servers.nodes().filter(|&p| p != leader && p != companion).map(ProcessId::number).collect();
         servers.partition(&[&[leader.number(), companion.number()], &majority]);
@@ -145,9 +142,8 @@ fn observation_5_resumed_leader_steps_down_quickly_and_serves_no_read() {
         let next = servers.leaders().into_iter().find(|&other| other != leader).expect("a new leader");
         let before = term(&servers, next);
         servers.resume(leader, ResumeOrder::TimersFirst);
-        let start = servers.now();
-        servers.step_until("the old leader steps down", |servers| servers.role(leader) != Role::Leader);
-        assert!(servers.now() - start < ms(110), "{} us", servers.now() - start);
+        let elapsed = servers.time_until("the old leader steps down", |servers| servers.role(leader) != Role::Leader);
+        assert!(elapsed < ms(110), "{elapsed} us");
         servers.run_for(ms(2_000));
         assert_eq!(servers.leaders(), [next]);
         assert_eq!(term(&servers, next), before, "the new leader must not be disrupted");
@@ -159,15 +155,13 @@ fn observation_5_resumed_leader_steps_down_quickly_and_serves_no_read() {
 fn observation_6_followers_retry_when_leader_port_is_closed() {
     // Detection is immediate and the finalize wait takes 200 ms. The leader's port is still closed, which adds 100 ms.
     let settings = ZabSettings::zookeeper();
-    let mut servers: TestCluster<Zab> =
-        TestCluster::with_config(3, settings, |config| config.network.latency = (ms(1), ms(2)));
+    let mut servers = TestCluster::<Zab>::with_config(3, settings, |config| config.network.latency = (ms(1), ms(2)));
     let leader = servers.wait_for_leader();
     servers.run_for(ms(2_000));
     let refused = servers.sent_count("refused");
     servers.crash(leader);
-    let start = servers.now();
-    servers.step_until("a new leader serves", |servers| servers.leaders().iter().any(|&other| other != leader));
-    let elapsed = servers.now() - start;
+    let elapsed =
+        servers.time_until("a new leader serves", |servers| servers.leaders().iter().any(|&other| other != leader));
     assert!(servers.sent_count("refused") > refused);
     assert!(elapsed > ms(300) && elapsed < ms(400), "{elapsed} us");
     assert!(servers.leaders() != [n(3)]);

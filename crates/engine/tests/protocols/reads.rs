@@ -1,6 +1,10 @@
 //! Read consistency as clients see it, for ReadIndex, lease and local reads.
 
+use conclave_engine::lab::metric::Metric;
+use conclave_engine::lab::trial::TrialRunner;
 use conclave_engine::protocols::raft::{Raft, ReadMode, Settings};
+use conclave_engine::search::explore::Search;
+use conclave_engine::search::goal::Goal;
 use conclave_engine::sim::checks::client_history::RequestOutcome;
 use conclave_engine::sim::checks::linearizability::check_linearizability;
 use conclave_engine::sim::cluster::process_id::ProcessId;
@@ -8,6 +12,8 @@ use conclave_engine::sim::faults::{Fault, Initiator, Target};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::MILLISECOND;
 use conclave_engine::sim::world::WorldConfig;
+use conclave_formats::document::search_goal::parse_search_goal;
+use conclave_formats::document::{parse_experiment, parse_scenario};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::run_summary::{SummaryJson, event_lines, play};
 
@@ -36,20 +42,15 @@ fn stale_leader_serves_no_read_index_reads() {
 /// later isolated, it must not count that reply as confirming a read.
 #[test]
 fn reply_from_earlier_term_does_not_confirm_read() {
-    let run = play(
-        r#"{ "algorithm": "raft", "nodes": 3, "seed": 8829, "settings": { "preset": "paper" },
+    let json = r#"{ "algorithm": "raft", "nodes": 3, "seed": 8829, "settings": { "preset": "paper" },
         "script": [ { "at": "210ms", "request": "w1", "to": 1 },
         { "at": "750ms", "crash": 1 }, { "at": "750ms", "restart": 1 }, { "at": "750ms", "crash": 2 }, { "at": "750ms", "restart": 2 },
         { "at": "950ms", "pause": 2 }, { "at": "1130ms", "read": "x", "of": 1 },
         { "at": "1140ms", "timeout_now": 3 }, { "at": "1160ms", "timeout_now": 1 }, { "at": "1160ms", "resume": 2, "order": "inbox first" },
-        { "at": "2s", "isolate": 1 }, { "at": "4s", "requests": 70, "to": 2 }, { "at": "7s", "read": "x", "of": 1 } ] }"#,
-        8_000,
-    );
-    assert_eq!(
-        (run.get("leaders.3.node"), run.get("leaders.3.reign")),
-        ("1".into(), "5".into()),
-        "N1 leads for the third time"
-    );
+        { "at": "2s", "isolate": 1 }, { "at": "4s", "requests": 70, "to": 2 }, { "at": "7s", "read": "x", "of": 1 } ] }"#;
+    let run = play(json, 8_000);
+    let tenure = (run.get("leaders.3.node"), run.get("leaders.3.reign"));
+    assert_eq!(tenure, ("1".into(), "5".into()), "N1 leads for the third time");
     assert_eq!((run.number("reads.answered"), run.number("reads.unanswered")), (0, 1));
     run.assert_no_violations();
 }
@@ -78,12 +79,10 @@ fn slow_clock_causes_stale_lease_read() {
 
 #[test]
 fn local_reads_are_served_without_leader_and_can_be_stale() {
-    let run = play(
-        r#"{ "algorithm": "raft", "nodes": 3, "settings": { "reads": "local" }, "wires": { "latency": "5ms" },
+    let json = r#"{ "algorithm": "raft", "nodes": 3, "settings": { "reads": "local" }, "wires": { "latency": "5ms" },
         "script": [ { "at": "2s", "request": "x=1" }, { "at": "3s", "isolate": "follower" }, { "at": "3100ms", "request": "x=2" },
-        { "at": "4s", "read": "x", "of": 1 }, { "at": "4s", "read": "x", "of": 2 }, { "at": "4s", "read": "x", "of": 3 } ] }"#,
-        5_000,
-    );
+        { "at": "4s", "read": "x", "of": 1 }, { "at": "4s", "read": "x", "of": 2 }, { "at": "4s", "read": "x", "of": 3 } ] }"#;
+    let run = play(json, 5_000);
     assert_eq!((run.number("reads.answered"), run.get("stale_reads.0.found")), (3, "x=1".into()));
     assert_eq!(run.get("stale_reads.1"), "");
 }
@@ -108,35 +107,27 @@ fn every_log_based_protocol_reports_read_values() {
 #[test]
 fn stale_zookeeper_read_is_reported() {
     // An isolated follower keeps serving clients until it detects the partition.
-    let run = play(
-        r#"{ "algorithm": "zab", "nodes": 3, "settings": { "preset": "zookeeper" }, "script": [ { "when": "followed", "heal": true },
+    let json = r#"{ "algorithm": "zab", "nodes": 3, "settings": { "preset": "zookeeper" }, "script": [ { "when": "followed", "heal": true },
         { "after": "5s", "request": "x=1" }, { "after": "1s", "isolate": 1 }, { "after": "100ms", "request": "x=2" },
-        { "after": "1s", "read": "x", "of": 1 } ] }"#,
-        20_000,
-    );
+        { "after": "1s", "read": "x", "of": 1 } ] }"#;
+    let run = play(json, 20_000);
     assert_eq!((run.get("linearizable"), run.get("stale_reads.0.found")), ("false".into(), "x=1".into()));
     run.assert_no_violations();
 }
 
 #[test]
 fn lab_counts_stale_reads_and_search_finds_one() {
-    use conclave_engine::lab::metric::Metric;
-    use conclave_engine::lab::trial::TrialRunner;
-    use conclave_engine::search::explore::Search;
-    use conclave_engine::search::goal::Goal;
-    use conclave_formats::document::search_goal::parse_search_goal;
-    use conclave_formats::document::{parse_experiment, parse_scenario};
     let experiment = parse_experiment(
         r#"{ "base": { "algorithm": "raft", "nodes": 3, "script": [ { "at": "1s", "request": "a" }, { "at": "2s", "isolate": "follower" },
         { "at": "3s", "request": "b" }, { "at": "4s", "read": "x", "of": 1 }, { "at": "4s", "read": "x", "of": 2 }, { "at": "4s", "read": "x", "of": 3 } ] },
         "vary": { "settings.reads": ["read_index", "local"] }, "since": "start", "until": "end", "limit": "5s", "metrics": ["stale_reads"] }"#,
     )
     .expect("an experiment");
-    let stale_counts = experiment
+    let stale = experiment
         .cases
         .iter()
         .map(|case| TrialRunner::new(case).expect("a valid case").run(1).value(Metric::StaleReads));
-    assert_eq!(stale_counts.collect::<Vec<u64>>(), [0, 1]);
+    assert_eq!(stale.collect::<Vec<u64>>(), [0, 1]);
     assert_eq!(parse_search_goal("stale read"), Ok(Goal::StaleRead));
     let local = parse_scenario(r#"{ "algorithm": "raft", "settings": { "reads": "local" } }"#).expect("a document");
     let search = Search::new(local.scenario, Goal::StaleRead, Vec::new(), 1);
@@ -147,14 +138,9 @@ fn lab_counts_stale_reads_and_search_finds_one() {
 /// equally fast. Crashes are excluded because a restarted server forgets its leader. Returns the number of answered and
 /// stale reads.
 fn reads_under_leases(seed: u64, drift_ppm: i32) -> (usize, usize) {
-    let timeout_range = (300 * MILLISECOND, 600 * MILLISECOND);
-    let settings = Settings {
-        election_timeout: timeout_range,
-        check_quorum: true,
-        read_mode: ReadMode::Lease,
-        ..Settings::paper()
-    };
-    let allowed = AllowedFaults { crash: false, wipe: false, drift: false, ..AllowedFaults::all() };
+    let election_timeout = (300 * MILLISECOND, 600 * MILLISECOND);
+    let settings = Settings { election_timeout, check_quorum: true, read_mode: ReadMode::Lease, ..Settings::paper() };
+    let allowed = AllowedFaults { crash: false, drift: false, ..AllowedFaults::ALL };
     let mut chaos = Chaos::new(WorldConfig::<Raft>::new(3, seed, settings), seed, allowed);
     chaos.mean_interval = 100 * MILLISECOND;
     for round in 1..=60 {

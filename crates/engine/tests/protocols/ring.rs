@@ -1,7 +1,6 @@
 //! Ring election: message complexity, skipping crashed nodes and behavior under faults.
 
 use conclave_engine::protocols::ring::{Direction, Ring, RingSettings, State};
-use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::ResumeOrder;
@@ -9,6 +8,7 @@ use conclave_engine::sim::rng::Pcg;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{HOUR, SECOND};
 use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::scenario_run::ScenarioRun;
 
 /// Settings whose leader timeout never expires, so the test decides which node starts an election.
 fn manual_settings() -> RingSettings {
@@ -32,7 +32,7 @@ fn assert_all_follow(cluster: &TestCluster<Ring>, leader: u8) {
 
 /// The number of Election and Elected messages sent when `initiators` start an election.
 fn message_counts(nodes: u8, direction: Direction, initiators: &[u8]) -> (u64, u64) {
-    let mut cluster: TestCluster<Ring> = TestCluster::new(nodes, RingSettings { direction, ..manual_settings() });
+    let mut cluster = TestCluster::<Ring>::new(nodes, RingSettings { direction, ..manual_settings() });
     for &node in initiators {
         cluster.time_out(n(node));
     }
@@ -47,11 +47,8 @@ fn single_initiator_costs_2n_to_3n_minus_1_messages() {
     for nodes in 2..=10_u8 {
         let n = u64::from(nodes);
         assert_eq!(message_counts(nodes, Direction::Ascending, &[nodes]), (n, n), "the highest node initiates");
-        assert_eq!(
-            message_counts(nodes, Direction::Ascending, &[1]),
-            (2 * n - 1, n),
-            "the highest node's successor initiates"
-        );
+        let counts = message_counts(nodes, Direction::Ascending, &[1]);
+        assert_eq!(counts, (2 * n - 1, n), "the highest node's successor initiates");
     }
 }
 
@@ -67,7 +64,7 @@ fn concurrent_initiators_cost_most_in_descending_ring() {
 
 #[test]
 fn single_node_elects_itself_without_messages() {
-    let mut cluster: TestCluster<Ring> = TestCluster::new(1, RingSettings::default());
+    let mut cluster = TestCluster::<Ring>::new(1, RingSettings::default());
     cluster.run_for(5 * SECOND);
     assert_eq!(cluster.leaders(), [n(1)]);
     assert!(cluster.world.kernel().counts_by_kind.iter().all(|tally| tally.sent == 0));
@@ -91,7 +88,7 @@ fn crashed_successor_is_skipped_and_does_not_preempt_on_restart() {
 
 #[test]
 fn id_of_crashed_node_is_dropped_after_one_lap() {
-    let mut cluster: TestCluster<Ring> = TestCluster::new(5, manual_settings());
+    let mut cluster = TestCluster::<Ring>::new(5, manual_settings());
     cluster.time_out(n(5)).run_for(ms(15)).crash(n(5)).run_for(ms(500));
     assert_eq!(cluster.reason_count("went_all_round"), 1);
     assert_eq!(cluster.leaders(), []);
@@ -105,16 +102,12 @@ fn partition_creates_two_leaders_and_suspends_invariant() {
     let mut cluster = five_nodes();
     cluster.partition(&[&[1, 2], &[3, 4, 5]]).run_for(4 * SECOND);
     assert_eq!(cluster.leaders(), [n(2), n(5)]);
-    let verdict = cluster.world.invariants()[0].verdict;
+    let verdict = cluster.verdict(0);
     assert!(matches!(verdict, Verdict::Suspended { reason: "message_lost", violation: Some(_), .. }), "{verdict:?}");
     cluster.heal().run_for(SECOND);
     assert_all_follow(&cluster, 5);
     cluster.run_for(10 * SECOND);
-    assert_eq!(
-        cluster.world.invariants()[0].verdict,
-        Verdict::Holds,
-        "the invariant applies again after the partition heals"
-    );
+    assert_eq!(cluster.verdict(0), Verdict::Holds, "the invariant applies again after the partition heals");
 }
 
 #[test]
@@ -131,8 +124,8 @@ fn resumed_leader_still_considers_itself_leader() {
 /// The ring's failure model allows crashes and restarts, so the invariants are checked throughout the run.
 #[test]
 fn a_million_events_with_crashes_violate_no_invariant() {
-    let mut cluster: TestCluster<Ring> =
-        TestCluster::with_config(5, RingSettings::default(), |config| config.network.latency = (ms(1), ms(25)));
+    let mut cluster =
+        TestCluster::<Ring>::with_config(5, RingSettings::default(), |config| config.network.latency = (ms(1), ms(25)));
     cluster.world.enable_history(0);
     let mut rng = Pcg::new(7, 7);
     while cluster.world.event_count() < 1_000_000 {
@@ -171,11 +164,7 @@ fn ring_converges_after_any_faults() {
         }
         cluster.heal();
         for node in 1..=5 {
-            cluster.inject(conclave_engine::sim::faults::Fault::Resume(
-                conclave_engine::sim::faults::Target::Process(n(node)),
-                ResumeOrder::Random,
-            ));
-            cluster.restart(n(node));
+            cluster.resume(n(node), ResumeOrder::Random).restart(n(node));
         }
         cluster.run_for(20 * SECOND);
         assert_eq!(cluster.leaders().len(), 1);
@@ -187,27 +176,16 @@ fn ring_converges_after_any_faults() {
 
 #[test]
 fn builtin_scenarios_match_their_descriptions() {
-    use conclave_engine::playback::headless;
-    use conclave_engine::playback::recording::Recording;
-    use conclave_engine::playback::scheduler::Scheduler;
     let run_builtin = |id: &str, until| {
-        let scenario = BuiltinScenario::by_id(id).expect("a built-in scenario").scenario();
-        let mut sim = scenario.open_with_history(1 << 16).expect("a valid scenario");
-        let mut scheduler = Scheduler::new(&Recording::new(scenario));
-        let mut max_leaders = 0;
-        headless::run(sim.as_mut(), &mut scheduler, &[], until, |sim| {
-            let roles = sim.kernel().role_states.iter().filter(|role_state| role_state.label_id == "leader");
-            max_leaders = max_leaders.max(roles.count());
-            true
-        });
-        let nodes = usize::from(sim.kernel().topology.nodes);
-        let followed: Vec<Option<ProcessId>> =
-            sim.kernel().role_states[..nodes].iter().map(|role_state| role_state.leader).collect();
-        (sim.kernel().message_counts(0).sent, max_leaders, followed)
+        let mut run = ScenarioRun::builtin(id);
+        let kernel = run.run_until(until).sim.kernel();
+        let followed: Vec<_> =
+            kernel.role_states[..usize::from(kernel.topology.nodes)].iter().map(|state| state.leader).collect();
+        (kernel.message_counts(0).sent, followed)
     };
-    assert_eq!(run_builtin("ring-dead-neighbour", 12 * SECOND).2, [Some(n(4)); 5]);
-    let (ids, _, followed) = run_builtin("ring-against-the-numbers", SECOND);
+    assert_eq!(run_builtin("ring-dead-neighbour", 12 * SECOND).1, [Some(n(4)); 5]);
+    let (ids, followed) = run_builtin("ring-against-the-numbers", SECOND);
     assert_eq!((ids, followed), (15, vec![Some(n(5)); 5]));
-    assert_eq!(run_builtin("ring-two-rings", ms(6_400)).2, [2, 2, 5, 5, 5].map(|leader| Some(n(leader))));
-    assert_eq!(run_builtin("ring-two-rings", 12 * SECOND).2, [Some(n(5)); 5]);
+    assert_eq!(run_builtin("ring-two-rings", ms(6_400)).1, [2, 2, 5, 5, 5].map(|leader| Some(n(leader))));
+    assert_eq!(run_builtin("ring-two-rings", 12 * SECOND).1, [Some(n(5)); 5]);
 }

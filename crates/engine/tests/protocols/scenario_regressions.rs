@@ -1,6 +1,6 @@
 //! Regression tests for fault handling, written as scenario files.
 
-use conclave_test_support::run_summary::play;
+use conclave_test_support::run_summary::{SummaryJson, play};
 
 #[test]
 fn store_messages_can_be_duplicated() {
@@ -12,11 +12,9 @@ fn store_messages_can_be_duplicated() {
         play(&json, 4_000)
     };
     let (once, twice) = (run(r#""heal": true"#), run(r#""duplicate": {}"#));
-    let delivered = |run: &conclave_test_support::run_summary::SummaryJson| {
-        ["store_write", "store_accepted"]
-            .map(|kind| run.get(&format!("messages.{kind}.delivered")).parse().unwrap_or(0))
-    };
-    let (baseline, duplicated): ([u64; 2], [u64; 2]) = (delivered(&once), delivered(&twice));
+    let kinds = ["store_write", "store_accepted"];
+    let delivered = |run: &SummaryJson| kinds.map(|kind| run.number(&format!("messages.{kind}.delivered")));
+    let (baseline, duplicated) = (delivered(&once), delivered(&twice));
     assert!(duplicated.iter().sum::<u64>() > baseline.iter().sum(), "{baseline:?} {duplicated:?}");
     assert_eq!(twice.get("store.double_runs"), "0");
 }
@@ -29,21 +27,17 @@ fn single_zab_server_commits_acknowledged_write() {
 
 #[test]
 fn time_advances_when_proposer_has_zero_backoff() {
-    let run = play(
-        r#"{ "algorithm": "paxos", "settings": { "back_off": "0ms", "window": "1ms" },
-        "script": [ { "when": "followed", "crash": "leader" } ] }"#,
-        8_000,
-    );
+    let json = r#"{ "algorithm": "paxos", "settings": { "back_off": "0ms", "window": "1ms" },
+        "script": [ { "when": "followed", "crash": "leader" } ] }"#;
+    let run = play(json, 8_000);
     assert_eq!(run.assert_no_violations().get("at_us"), "8000000");
 }
 
 #[test]
 fn quiet_condition_counts_from_last_role_change() {
-    let run = play(
-        r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": "1h" }, "wires": { "latency": "10ms" },
-        "script": [ { "at": "100ms", "timeout_now": 1 }, { "when": "quiet for 500ms", "crash": "leader" } ] }"#,
-        2_000,
-    );
+    let json = r#"{ "algorithm": "raft", "nodes": 3, "settings": { "election_timeout": "1h" }, "wires": { "latency": "10ms" },
+        "script": [ { "at": "100ms", "timeout_now": 1 }, { "when": "quiet for 500ms", "crash": "leader" } ] }"#;
+    let run = play(json, 2_000);
     // The leader is elected at 120 ms and followed at 130 ms. Its first commit, at 140 ms, changes no role.
     assert_eq!(run.get("leaders.0.until_us"), "630000");
 }
@@ -68,11 +62,9 @@ fn short_pause_does_not_delay_timers() {
 #[test]
 fn delayed_message_suspends_bully_invariant_on_arrival() {
     let run_delayed = |until_ms| {
-        play(
-            r#"{ "algorithm": "bully", "nodes": 5,
-            "script": [ { "at": "5ms", "delay": { "kind": "election", "from": 3, "to": 4, "by": "3s" } } ] }"#,
-            until_ms,
-        )
+        let json = r#"{ "algorithm": "bully", "nodes": 5,
+            "script": [ { "at": "5ms", "delay": { "kind": "election", "from": 3, "to": 4, "by": "3s" } } ] }"#;
+        play(json, until_ms)
     };
     assert_eq!(run_delayed(3_020).assert_no_violations().get("suspended.0.why"), "message_late");
     assert_eq!(run_delayed(6_000).assert_no_violations().get("suspended"), "");
@@ -97,11 +89,9 @@ fn restart_or_resume_by_role_targets_the_stopped_node() {
 #[test]
 fn rejoin_by_role_targets_the_isolated_node() {
     // The isolated node learns of the third leader only if all its links have healed.
-    let run = play(
-        r#"{ "algorithm": "raft", "script": [
-            { "at": "1s", "isolate": "leader" }, { "at": "3s", "rejoin": "leader" }, { "at": "4s", "crash": "leader" } ] }"#,
-        6_000,
-    );
+    let json = r#"{ "algorithm": "raft", "script": [
+            { "at": "1s", "isolate": "leader" }, { "at": "3s", "rejoin": "leader" }, { "at": "4s", "crash": "leader" } ] }"#;
+    let run = play(json, 6_000);
     let up: Vec<u64> = (1..=5).filter(|&node| run.node_field(node, "status") == "up").collect();
     assert_eq!(up.len(), 4);
     assert!(up.iter().all(|&node| run.node_field(node, "term") == run.node_field(up[0], "term")));

@@ -9,14 +9,15 @@ use conclave_engine::scenarios::scenario::Scenario;
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::checks::leadership_metrics::Tenure;
 use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::event::{Event, EventKind};
 use conclave_engine::sim::faults::{Fault, Target};
 use conclave_engine::sim::fencing::store::FencingMode;
 use conclave_engine::sim::request::Response;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::SECOND;
-use conclave_test_support::scenario_run::{ScenarioRun, ms, n, with_setting};
+use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario, ms, n, with_setting};
 use conclave_text::builtin_scenarios::localized_scenario;
 
 #[test]
@@ -37,10 +38,8 @@ fn comparison_faults_hit_a_leader_and_cause_failover_in_every_protocol() {
                 |tenure: &&Tenure| tenure.from < fault_at && tenure.until.is_none_or(|until| until >= fault_at);
             assert!(run.tenures().iter().any(|tenure| was_leading(&tenure)), "{context}: there was no leader");
             let recovery_at = run.action_time(1).unwrap_or(15 * SECOND);
-            assert!(
-                run.tenures().iter().any(|tenure| (fault_at..recovery_at).contains(&tenure.from)),
-                "{context}: no successor was elected"
-            );
+            let has_successor = run.tenures().iter().any(|tenure| (fault_at..recovery_at).contains(&tenure.from));
+            assert!(has_successor, "{context}: no successor was elected");
             let has_failed_action = run.sim.history().events().any(|event| event.kind == EventKind::ActionFailed);
             assert!(!has_failed_action, "{context}: an action had no target");
         }
@@ -53,12 +52,7 @@ fn builtin_scenarios_have_titles_and_violate_no_invariants() {
     {
         let scenario = localized_scenario(builtin);
         assert!(!scenario.title.is_empty() && scenario.title.len() < 60, "{}", builtin.id);
-        assert!(
-            !scenario.description.is_empty() && scenario.description.len() < 160,
-            "{}: {}",
-            builtin.id,
-            scenario.description.len()
-        );
+        assert!((1..160).contains(&scenario.description.len()), "{}: {}", builtin.id, scenario.description.len());
         assert!(scenario.script.len() < 200);
         let mut run = ScenarioRun::new(&scenario);
         run.run_until(10 * SECOND);
@@ -117,7 +111,7 @@ fn equal_timeouts_split_votes_until_they_are_randomized() {
 
 #[test]
 fn rejoining_node_deposes_the_leader_unless_pre_vote_is_on() {
-    let scenario = BuiltinScenario::by_id("raft-disruptive-server").unwrap().scenario();
+    let scenario = builtin_scenario("raft-disruptive-server");
     let mut run = ScenarioRun::new(&scenario);
     run.run_until(ms(3_999));
     let before = run.tenures().to_vec();
@@ -147,16 +141,12 @@ fn send_only_follower_drives_up_the_term() {
 
 #[test]
 fn send_only_leader_blocks_commits_unless_check_quorum_is_on() {
-    let scenario = BuiltinScenario::by_id("raft-half-deaf-leader").unwrap().scenario();
+    let scenario = builtin_scenario("raft-half-deaf-leader");
     let mut run = ScenarioRun::new(&scenario);
     run.run_until(ms(7_999));
     assert_eq!(run.leaders(), [n(1)]);
     assert_eq!(run.tenures().len(), 1);
-    assert_eq!(
-        run.log_terms(n(1)).len() as u64,
-        run.commit_index(n(1)) + 1,
-        "the write is in the log but not committed"
-    );
+    assert_eq!(run.log_terms(n(1)).len() as u64, run.commit_index(n(1)) + 1, "the write is logged but not committed");
     run.run_until(9 * SECOND);
     assert_eq!(run.log_terms(n(1)).len() as u64, run.commit_index(n(1)), "the write commits after the heal");
 
@@ -181,9 +171,8 @@ fn minority_write_is_truncated_and_majority_write_survives() {
     assert_eq!(run.leaders().len(), 1);
     assert!(run.note_count("truncated") >= 1);
     assert_eq!(run.log_terms(n(1)), run.log_terms(n(3)));
-    let is_write_ack = |event: &conclave_engine::sim::event::Event| {
-        matches!(event.kind, EventKind::ClientResponse { response: Response::Written { .. }, .. })
-    };
+    let is_write_ack =
+        |event: &Event| matches!(event.kind, EventKind::ClientResponse { response: Response::Written { .. }, .. });
     assert_eq!(run.sim.history().events().filter(|&event| is_write_ack(event)).count(), 1);
 }
 
@@ -191,9 +180,9 @@ fn minority_write_is_truncated_and_majority_write_survives() {
 fn candidate_with_a_stale_log_loses_the_election() {
     let mut run = ScenarioRun::builtin("raft-log-check");
     run.run_until(3 * SECOND);
-    let candidate = run.sim.history().events().find(
-        |event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == conclave_engine::sim::cluster::term_and_role::Role::Candidate),
-    );
+    let is_candidacy =
+        |event: &&Event| matches!(event.kind, EventKind::RoleChanged(state) if state.role == Role::Candidate);
+    let candidate = run.sim.history().events().find(is_candidacy);
     assert_eq!(candidate.map(|event| event.process), Some(n(5)));
     let winner = run.tenures()[0].process;
     assert!(winner.number() <= 3, "{winner}");
@@ -213,7 +202,7 @@ fn old_term_entry_on_a_majority_can_be_overwritten() {
 
 #[test]
 fn vote_survives_a_restart_but_not_a_disk_wipe() {
-    let mut scenario = BuiltinScenario::by_id("raft-remembered-vote").unwrap().scenario();
+    let mut scenario = builtin_scenario("raft-remembered-vote");
     let mut run = ScenarioRun::new(&scenario);
     run.run_until(SECOND);
     assert_eq!(run.tenures().len(), 1);
@@ -292,7 +281,7 @@ fn crashed_server_is_replaced_through_joint_consensus() {
 
 #[test]
 fn membership_bug_of_2015_loses_committed_entries_unless_its_rule_is_enabled() {
-    let scenario = BuiltinScenario::by_id("raft-members-2015").unwrap().scenario();
+    let scenario = builtin_scenario("raft-members-2015");
     let mut run = ScenarioRun::new(&scenario);
     run.run_until(8 * SECOND);
     assert!(!run.invariants_hold());

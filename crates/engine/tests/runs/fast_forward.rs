@@ -29,9 +29,8 @@ fn wait_for_role_change(player: &mut Player, speed: (u32, u32)) -> (Micros, bool
             keeps_skipping = change.is_some_and(|change| !change.has_new_leader);
             fast_forward = change.and_then(|change| FastForward::plan(player.now(), change.at, speed));
         }
-        let factor = fast_forward
-            .filter(|fast_forward| player.now() < fast_forward.until)
-            .map_or(1, |fast_forward| u64::from(fast_forward.factor));
+        let active = fast_forward.filter(|plan| player.now() < plan.until);
+        let factor = active.map_or(1, |plan| u64::from(plan.factor));
         player.advance(FRAME * factor * u64::from(speed.0) / u64::from(speed.1));
     }
     (wall, keeps_skipping)
@@ -57,14 +56,8 @@ fn a_role_changes_within_five_seconds_of_any_leader_fault() {
                 let fault = make_fault(Target::Process(leader));
                 player.apply_action(fault.clone());
                 let (waited, _) = wait_for_role_change(&mut player, speed);
-                let context = format!(
-                    "{}, {} nodes, {}, {fault:?}: {} ms",
-                    algorithm.id(),
-                    setup.scenario.nodes,
-                    setup.scenario.preset,
-                    waited / MILLISECOND
-                );
-                assert!(waited <= 5 * SECOND, "{context}");
+                let (id, nodes, preset) = (algorithm.id(), setup.scenario.nodes, setup.scenario.preset);
+                assert!(waited <= 5 * SECOND, "{id}, {nodes} nodes, {preset}, {fault:?}: {} ms", waited / MILLISECOND);
             }
         }
     }

@@ -1,8 +1,5 @@
 //! Each built-in fencing scenario shows the damage that its title describes, and correct fencing prevents that damage.
 
-use conclave_engine::playback::headless;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
 use conclave_engine::scenarios::builtin::{BuiltinScenario, ELECTION_SCENARIOS, FENCING_SCENARIOS};
 use conclave_engine::scenarios::scenario::Scenario;
 use conclave_engine::sim::checks::invariants::Verdict;
@@ -15,21 +12,17 @@ use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
 use conclave_formats::report::event_lines::EventLine;
 use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario};
 use conclave_text::comparison::ComparisonStats;
 use conclave_text::event_text::describe_event;
 use conclave_text::lookup::Words;
 
 const RUN_TIME: Micros = 25 * SECOND;
 
-fn builtin_scenario(id: &str) -> Scenario {
-    BuiltinScenario::by_id(id).unwrap_or_else(|| panic!("no built-in scenario {id}")).scenario()
-}
-
 fn play(scenario: &Scenario) -> Box<dyn Simulation> {
-    let mut sim = scenario.open_with_history(1 << 20).unwrap();
-    let mut scheduler = Scheduler::new(&Recording::new(scenario.clone()));
-    headless::run(sim.as_mut(), &mut scheduler, &[], RUN_TIME, |_| true);
-    sim
+    let mut run = ScenarioRun::new(scenario);
+    run.run_until(RUN_TIME);
+    run.sim
 }
 
 fn damage_of(scenario: &Scenario) -> WriteStats {
@@ -125,20 +118,15 @@ fn every_fencing_scenario_is_covered_and_every_protocol_has_a_pause_scenario() {
         assert!(known.contains(&builtin.id), "{} has no expectation", builtin.id);
         let scenario = builtin.scenario();
         let starts_fenced = !matches!(scenario.store.fencing, FencingMode::Off);
-        assert!(
-            starts_fenced || scenario.with_correct_fencing().store.fencing == FencingMode::On,
-            "{}: must start with fencing off, so that the damage is visible",
-            builtin.id
-        );
+        let can_be_fenced = starts_fenced || scenario.with_correct_fencing().store.fencing == FencingMode::On;
+        assert!(can_be_fenced, "{}: must start with fencing off, so that the damage is visible", builtin.id);
         assert!(ELECTION_SCENARIOS.iter().all(|other| other.id != builtin.id));
     }
     assert_eq!(known.len(), FENCING_SCENARIOS.len());
     for protocol in ["raft", "paxos", "zab", "bully", "zookeeper", "lease", "appointed"] {
         let paused = FENCING_SCENARIOS.iter().filter(|builtin| builtin.id.contains("paused"));
-        assert!(
-            paused.map(BuiltinScenario::scenario).any(|scenario| scenario.algorithm.id() == protocol),
-            "{protocol}"
-        );
+        let is_covered = paused.map(BuiltinScenario::scenario).any(|scenario| scenario.algorithm.id() == protocol);
+        assert!(is_covered, "{protocol}");
     }
 }
 
@@ -163,8 +151,8 @@ fn stale_leader_time_grows_only_while_a_successor_leads() {
         sim.step();
     }
     let longest = |sim: &dyn Simulation| {
-        let measures = &sim.kernel().metrics;
-        (0..measures.tenures.len()).map(|index| measures.tenure_overlap(index, sim.now())).max()
+        let metrics = &sim.kernel().metrics;
+        (0..metrics.tenures.len()).map(|index| metrics.tenure_overlap(index, sim.now())).max()
     };
     let before = longest(sim.as_ref());
     assert!(before > Some(0) && before <= Some(sim.kernel().metrics.multi_leader), "{before:?}");
@@ -246,15 +234,11 @@ fn clock_based_token_locks_out_the_current_leader() {
     let (n1_tenures, deposed): (Vec<Tenure>, Vec<Tenure>) =
         kernel.metrics.tenures.iter().copied().partition(|tenure| tenure.process == ProcessId::Node(1));
     let is_short = |duration: Micros| duration < 500 * MILLISECOND;
-    assert!(
-        !deposed.is_empty() && deposed.iter().all(|tenure| tenure.until.is_some_and(|at| is_short(at - tenure.from)))
-    );
+    assert!(!deposed.is_empty());
+    assert!(deposed.iter().all(|tenure| tenure.until.is_some_and(|at| is_short(at - tenure.from))));
     let late = kernel.store.ledger.iter().find(|row| row.at > deposed[0].from).expect("a write");
-    assert_eq!(
-        (late.writer, late.outcome),
-        (ProcessId::Node(1), WriteOutcome::Accepted),
-        "`clock_token`: the older holder looks newer"
-    );
+    assert_eq!(late.writer, ProcessId::Node(1));
+    assert_eq!(late.outcome, WriteOutcome::Accepted, "`clock_token`: the older holder looks newer");
     assert!(n1_tenures.len() > 1);
     let fixed = play(&builtin_scenario("raft-clock-token").with_correct_fencing());
     let is_rejected = |row: &LedgerEntry| row.writer == ProcessId::Node(1) && row.outcome == WriteOutcome::Rejected;
@@ -279,11 +263,11 @@ fn leader_steps_down_as_soon_as_it_sees_a_higher_term() {
 #[test]
 fn stale_leader_time_is_measured_exactly() {
     let sim = play(&builtin_scenario("recipe-zombie"));
-    let measures = &sim.kernel().metrics;
-    let [first, second, ..] = measures.tenures.as_slice() else { panic!("two leaders") };
+    let metrics = &sim.kernel().metrics;
+    let [first, second, ..] = metrics.tenures.as_slice() else { panic!("two leaders") };
     let until = first.until.expect("the old leader stepped down");
-    assert_eq!(measures.stale_leader_time(first.process, sim.now()), until - second.from);
-    assert_eq!(measures.stale_leader_time(first.process, sim.now()), measures.multi_leader);
+    assert_eq!(metrics.stale_leader_time(first.process, sim.now()), until - second.from);
+    assert_eq!(metrics.stale_leader_time(first.process, sim.now()), metrics.multi_leader);
     let stale = |row: &&LedgerEntry| row.writer == first.process && row.outcome == WriteOutcome::Stale;
     let rows = ledger(sim.as_ref());
     assert!(rows.iter().filter(stale).all(|row| row.at > second.from), "no damage before the window opens");
@@ -351,9 +335,7 @@ fn late_write_count_survives_ledger_eviction() {
     let late = ComparisonStats::from_simulation(sim.as_ref()).stale_writes;
     assert!(late > 0);
     sim.run_until(200 * SECOND);
-    assert!(
-        ledger(sim.as_ref()).iter().all(|row| row.outcome == WriteOutcome::Accepted),
-        "the late writes were evicted"
-    );
+    let rows = ledger(sim.as_ref());
+    assert!(rows.iter().all(|row| row.outcome == WriteOutcome::Accepted), "the late writes were evicted");
     assert_eq!(ComparisonStats::from_simulation(sim.as_ref()).stale_writes, late);
 }

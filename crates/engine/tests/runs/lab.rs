@@ -19,8 +19,8 @@ fn load_experiment(name: &str) -> Experiment {
 }
 
 fn case_index(experiment: &Experiment, name: &str) -> usize {
-    let cases = 0..experiment.cases.len();
-    cases.into_iter().find(|&case| experiment.case_name(case) == name).unwrap_or_else(|| panic!("no case {name}"))
+    let index = (0..experiment.cases.len()).find(|&case| experiment.case_name(case) == name);
+    index.unwrap_or_else(|| panic!("no case {name}"))
 }
 
 /// One metric's value in each trial of the named case.
@@ -86,10 +86,8 @@ fn csv_rows_round_trip() {
     }
     assert_eq!(parse_csv(&experiment, &text), Ok(whole));
     let truncated = text.rsplit_once("\n4,").expect("rows").0;
-    assert_eq!(
-        parse_csv(&experiment, truncated).expect_err("truncated input").message,
-        "some rows for the last seed are missing"
-    );
+    let error = parse_csv(&experiment, truncated).expect_err("truncated input");
+    assert_eq!(error.message, "some rows for the last seed are missing");
     let error = parse_csv(&experiment, "a,b\n").expect_err("no rows");
     assert!(error.message.starts_with("the row does not match this experiment") && error.line == 1);
 }
@@ -116,10 +114,8 @@ fn every_builtin_experiment_runs() {
             }
         }
         let highlighted = &experiment.display.highlighted;
-        assert!(
-            is_known(highlighted) || experiment.points.iter().any(|point| point.name == *highlighted),
-            "{name}: {highlighted}"
-        );
+        let is_point = experiment.points.iter().any(|point| point.name == *highlighted);
+        assert!(is_known(highlighted) || is_point, "{name}: {highlighted}");
         count += 1;
     }
     assert!(count >= 11, "{count} experiments");
@@ -195,10 +191,8 @@ fn split_vote_rate_matches_the_formula() {
             let stats = summarize(&experiment, &format!("{name}, {latency}%"), Metric::SplitVote, 2_000);
             let expected = formulas::split_vote_ppm(nodes, up, latency * 10_000);
             let (low, high) = stats.proportion_interval.expect("a share");
-            assert!(
-                (low.saturating_sub(10_000)..=high + 10_000).contains(&expected),
-                "{name}, {latency}%: {low} to {high}, formula {expected}"
-            );
+            let tolerated = low.saturating_sub(10_000)..=high + 10_000;
+            assert!(tolerated.contains(&expected), "{name}, {latency}%: {low} to {high}, formula {expected}");
         }
     }
 }
@@ -206,16 +200,13 @@ fn split_vote_rate_matches_the_formula() {
 #[test]
 fn longer_timeouts_slow_failover_and_reduce_false_positives() {
     let experiment = load_experiment("trade-off");
-    let points: Vec<(f64, f64)> = experiment
-        .points
-        .iter()
-        .map(|point| {
-            let failover = summarize(&experiment, &format!("failover, {}", point.name), Metric::NewLeader, 200);
-            let no_faults = summarize(&experiment, &format!("no faults, {}", point.name), Metric::Terms, 200);
-            assert_eq!(failover.not_started, 0);
-            (failover.median().expect("a median") as f64, no_faults.mean.expect("a mean") as f64)
-        })
-        .collect();
+    let measure = |point: &str| {
+        let failover = summarize(&experiment, &format!("failover, {point}"), Metric::NewLeader, 200);
+        let no_faults = summarize(&experiment, &format!("no faults, {point}"), Metric::Terms, 200);
+        assert_eq!(failover.not_started, 0);
+        (failover.median().expect("a median") as f64, no_faults.mean.expect("a mean") as f64)
+    };
+    let points: Vec<(f64, f64)> = experiment.points.iter().map(|point| measure(&point.name)).collect();
     assert!(points.is_sorted_by(|a, b| a.0 < b.0), "recovery takes longer: {points:?}");
     assert!(points.is_sorted_by(|a, b| a.1 >= b.1), "false alarms get rarer: {points:?}");
     assert!(points[0].1 > 5.0 * points[points.len() - 2].1);

@@ -8,7 +8,6 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::playback::recording::{Recording, UserAction};
 use conclave_engine::playback::scheduler::Scheduler;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::scenarios::condition::Condition;
 use conclave_engine::scenarios::scenario::Scenario;
 use conclave_engine::scenarios::script::{Entry, Trigger};
@@ -21,17 +20,11 @@ use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
 use conclave_engine::sim::request::{ELECTION_ONLY_REASONS, Response, ShortText};
 use conclave_engine::sim::rule::Reason;
 use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_test_support::cluster::{ms, target};
+use conclave_test_support::scenario_run::builtin_scenario;
 use conclave_test_support::toy::toy;
 use conclave_text::lookup::Words;
 use proptest::prelude::*;
-
-fn ms(milliseconds: u64) -> Micros {
-    milliseconds * MILLISECOND
-}
-
-fn node(number: u8) -> Target {
-    Target::Process(ProcessId::Node(number))
-}
 
 /// A scenario with every kind of script trigger, an unreliable network and random pauses.
 fn busy_scenario() -> Scenario {
@@ -47,17 +40,18 @@ fn busy_scenario() -> Scenario {
         Entry { trigger: Trigger::At(ms(800), ms(1_600)), action: Fault::Isolate(Target::Leader) },
         Entry::when(Condition::Elected, Fault::Heal),
         Entry::when(Condition::Quiet(ms(120)), Fault::Pause(Target::Leader)),
-        Entry::after(ms(250), Fault::Resume(node(2), ResumeOrder::Random)),
+        Entry::after(ms(250), Fault::Resume(target(2), ResumeOrder::Random)),
     ];
     scenario
 }
 
 fn user_actions() -> Vec<UserAction> {
+    let action = |at_ms, fault| UserAction { at: ms(at_ms), after_steps: 0, fault };
     vec![
-        UserAction { at: ms(700), after_steps: 0, fault: Fault::CutLink { from: node(1), to: node(2), both: false } },
-        UserAction { at: ms(1_900), after_steps: 0, fault: Fault::Crash(node(4)) },
-        UserAction { at: ms(1_900), after_steps: 0, fault: Fault::Restart(node(4)) },
-        UserAction { at: ms(2_200), after_steps: 0, fault: Fault::Heal },
+        action(700, Fault::CutLink { from: target(1), to: target(2), both: false }),
+        action(1_900, Fault::Crash(target(4))),
+        action(1_900, Fault::Restart(target(4))),
+        action(2_200, Fault::Heal),
     ]
 }
 
@@ -88,11 +82,10 @@ fn assert_same(a: &Player, b: &Player) {
     assert!(shared > 0);
 }
 
-/// A lease guarantees a single leader only while the clocks agree, so two leaders under clock drift are not a
-/// violation.
+/// A lease guarantees a single leader only while the clocks agree, so two leaders under drift are no violation.
 #[test]
 fn suspended_invariant_creates_no_violation_milestone() {
-    let scenario = BuiltinScenario::by_id("lease-slow-clock").expect("known built-in scenario").scenario();
+    let scenario = builtin_scenario("lease-slow-clock");
     let player = play_to(&Recording::new(scenario), ms(4_400));
     let failed_while_suspended =
         |status: &InvariantStatus| matches!(status.verdict, Verdict::Suspended { violation: Some(_), .. });
@@ -130,36 +123,26 @@ fn history_starts_with_a_boot_event() {
 
 #[test]
 fn step_back_restores_the_exact_previous_state() {
-    let mut player = Player::new(recording()).unwrap();
-    player.advance(ms(650));
+    let mut player = play_to(&recording(), ms(650));
+    let snapshot = |player: &Player| {
+        let sim = player.sim();
+        (sim.event_count(), sim.history().digest(), sim.kernel().role_states.clone())
+    };
     let mut snapshots = Vec::new();
     for _ in 0..200 {
-        snapshots.push((
-            player.now(),
-            player.sim().event_count(),
-            player.sim().history().digest(),
-            format!("{:?}", player.sim().kernel().role_states),
-        ));
+        snapshots.push(snapshot(&player));
         player.step();
     }
-    for snapshot in snapshots.into_iter().rev() {
+    for expected in snapshots.into_iter().rev() {
         player.step_back();
-        let current = (
-            player.now(),
-            player.sim().event_count(),
-            player.sim().history().digest(),
-            format!("{:?}", player.sim().kernel().role_states),
-        );
-        assert_eq!(current.1, snapshot.1);
-        assert_eq!((current.2, current.3), (snapshot.2, snapshot.3));
+        assert_eq!(snapshot(&player), expected);
     }
     assert!(!player.is_live());
 }
 
 #[test]
 fn step_then_step_back_restores_the_exact_time() {
-    let mut player = Player::new(recording()).unwrap();
-    player.advance(1_234_567);
+    let mut player = play_to(&recording(), 1_234_567);
     player.step();
     assert_ne!(player.now(), 1_234_567);
     player.step_back();
@@ -195,12 +178,11 @@ fn long_rewind_retains_part_of_the_history() {
 
 #[test]
 fn user_action_is_replayed_at_the_same_step() {
-    let mut player = Player::new(Recording::new(busy_scenario())).unwrap();
-    player.advance(ms(640));
+    let mut player = play_to(&Recording::new(busy_scenario()), ms(640));
     for _ in 0..7 {
         player.step();
     }
-    assert!(player.apply_action(Fault::Isolate(node(3))).rejection.is_none());
+    assert!(player.apply_action(Fault::Isolate(target(3))).rejection.is_none());
     player.step();
     player.apply_action(Fault::Write(ShortText::new("x").unwrap(), Target::Leader));
     player.advance(ms(900));
@@ -215,7 +197,7 @@ fn action_in_the_past_keeps_the_old_future_as_a_branch() {
     player.seek(ms(1_000));
     assert!(!player.is_live());
     assert_eq!(player.furthest_time(), ms(3_000));
-    let outcome = player.apply_action(Fault::Crash(node(5)));
+    let outcome = player.apply_action(Fault::Crash(target(5)));
     assert_eq!((outcome.rejection, outcome.previous_branch), (None, Some(0)));
     assert!(player.is_live());
     assert_eq!(player.recording().actions.len(), 2, "the later actions are in the other branch");
@@ -238,13 +220,11 @@ fn rejected_membership_change_is_not_recorded() {
     let raft = Algorithm::by_id("raft").expect("raft");
     let mut player = Player::new(Recording::new(Scenario::new(raft))).expect("valid scenario");
     player.seek_bounded(SeekTarget::At(2 * SECOND));
-    let change = |step, number| Fault::ChangeMember(step, node(number), Target::Leader);
+    let change = |step, number| Fault::ChangeMember(step, target(number), Target::Leader);
     assert_eq!(player.apply_action(change(MembershipChange::Remove, 5)).rejection, None);
     // The removal is not committed yet.
-    assert_eq!(
-        player.apply_action(change(MembershipChange::AddLearner, 5)).rejection,
-        Some(Reason("change_not_committed"))
-    );
+    let rejection = player.apply_action(change(MembershipChange::AddLearner, 5)).rejection;
+    assert_eq!(rejection, Some(Reason("change_not_committed")));
     assert_eq!(player.recording().actions.len(), 1);
     player.seek_bounded(SeekTarget::At(3 * SECOND));
     assert_eq!(player.apply_action(change(MembershipChange::AddLearner, 5)).rejection, None);
@@ -260,7 +240,7 @@ fn rejected_admin_command_is_not_recorded() {
     let leader = player.sim().kernel().resolve(Target::Leader).expect("a leader");
     let other = (1..=4).map(ProcessId::Node).find(|&process| process != leader).expect("a follower that votes");
     let mut rejection = |fault: Fault| player.apply_action(fault).rejection.map(|reason| reason.0);
-    assert_eq!(rejection(Fault::TimeoutNow(node(5))), Some("not_a_voter"), "a learner");
+    assert_eq!(rejection(Fault::TimeoutNow(target(5))), Some("not_a_voter"), "a learner");
     assert_eq!(rejection(Fault::TimeoutNow(Target::Process(leader))), Some("leads_already"));
     assert_eq!(rejection(Fault::Transfer { from: Target::Process(other), to: None }), Some("not_the_leader"));
     assert_eq!(rejection(Fault::Transfer { from: Target::Leader, to: Some(Target::Process(other)) }), None);
@@ -272,7 +252,7 @@ fn rejected_admin_command_is_not_recorded() {
 #[test]
 fn rejected_action_leaves_the_run_unchanged() {
     let mut player = play_to(&recording(), ms(400));
-    let outcome = player.apply_action(Fault::Restart(node(1)));
+    let outcome = player.apply_action(Fault::Restart(target(1)));
     assert_eq!(outcome.rejection, Some(Reason("already_up")));
     assert_same(&player, &play_to(&recording(), ms(400)));
     assert_eq!(player.recording().actions.len(), 4);
@@ -280,12 +260,11 @@ fn rejected_action_leaves_the_run_unchanged() {
 
 #[test]
 fn undo_and_redo_step_through_actions() {
-    let mut player = Player::new(Recording::new(Scenario::new(toy()))).unwrap();
+    let mut player = play_to(&Recording::new(Scenario::new(toy())), ms(500));
+    assert!(player.apply_action(Fault::Crash(target(1))).rejection.is_none());
+    assert!(player.apply_action(Fault::Crash(target(2))).rejection.is_none());
     player.advance(ms(500));
-    assert!(player.apply_action(Fault::Crash(node(1))).rejection.is_none());
-    assert!(player.apply_action(Fault::Crash(node(2))).rejection.is_none());
-    player.advance(ms(500));
-    player.apply_action(Fault::Restart(node(1)));
+    player.apply_action(Fault::Restart(target(1)));
     player.advance(ms(500));
     let original = player.recording().clone();
 
@@ -293,7 +272,8 @@ fn undo_and_redo_step_through_actions() {
     assert_eq!(player.now(), ms(1_000));
     player.undo().unwrap();
     assert_eq!(player.now(), ms(500));
-    assert_eq!(player.sim().history().actions.iter().filter(|action| action.fault == Fault::Crash(node(1))).count(), 1);
+    let actions = &player.sim().history().actions;
+    assert_eq!(actions.iter().filter(|action| action.fault == Fault::Crash(target(1))).count(), 1);
     assert_eq!(player.recording().actions.len(), 1);
     player.undo().unwrap();
     assert!(player.undo().is_none());
@@ -306,15 +286,14 @@ fn undo_and_redo_step_through_actions() {
 
 #[test]
 fn forced_split_vote_is_undone_in_one_step() {
-    let mut player = Player::new(Recording::new(Scenario::new(toy()))).expect("valid scenario");
-    player.advance(ms(500));
-    player.apply_action(Fault::Crash(node(3)));
+    let mut player = play_to(&Recording::new(Scenario::new(toy())), ms(500));
+    player.apply_action(Fault::Crash(target(3)));
     for number in [1, 2, 4] {
-        player.apply_action(Fault::TimeoutNow(node(number)));
+        player.apply_action(Fault::TimeoutNow(target(number)));
     }
     let all = player.recording().actions.clone();
     player.undo().expect("the split vote");
-    assert_eq!(player.last_action(), Some(&Fault::Crash(node(3))));
+    assert_eq!(player.last_action(), Some(&Fault::Crash(target(3))));
     player.redo().expect("the split vote");
     assert_eq!((&player.recording().actions, player.can_redo()), (&all, false));
     player.undo().expect("the split vote");
@@ -327,7 +306,7 @@ fn two_hundred_actions_can_be_undone_and_redone() {
     let mut player = Player::new(Recording::new(Scenario::new(toy()))).unwrap();
     for round in 0..100 {
         player.advance(ms(20));
-        let other = node(1 + round % 5);
+        let other = target(1 + round % 5);
         assert!(player.apply_action(Fault::Crash(other)).rejection.is_none());
         player.advance(ms(20));
         assert!(player.apply_action(Fault::Restart(other)).rejection.is_none());
@@ -364,16 +343,13 @@ fn milestones_can_be_navigated_in_both_directions() {
 #[test]
 fn store_corruption_is_a_milestone() {
     for id in ["lease-paused-scheduler", "appointed-paused-leader"] {
-        let scenario = BuiltinScenario::by_id(id).expect("known built-in scenario").scenario();
+        let scenario = builtin_scenario(id);
         let mut player = Player::new(Recording::new(scenario)).unwrap();
         while player.milestones().last().is_none_or(|milestone| milestone.kind != MilestoneKind::Corruption) {
             assert!(player.next_milestone(), "{id}");
         }
-        assert_eq!(
-            player.sim().kernel().store.stats.corrupted,
-            1,
-            "{id}: stops right after the first corrupting write"
-        );
+        let corrupted = player.sim().kernel().store.stats.corrupted;
+        assert_eq!(corrupted, 1, "{id}: stops right after the first corrupting write");
     }
 }
 
@@ -441,8 +417,7 @@ fn filtered_milestones_can_be_navigated_in_both_directions() {
 
 #[test]
 fn failed_milestone_search_leaves_the_player_unchanged() {
-    let mut player = Player::new(recording()).unwrap();
-    player.advance(ms(650));
+    let mut player = play_to(&recording(), ms(650));
     let expected = play_to(&recording(), ms(650));
     assert!(!player.seek_next(MilestoneFilter::Commit));
     assert!(player.is_live());
@@ -454,8 +429,7 @@ fn failed_milestone_search_leaves_the_player_unchanged() {
 
 #[test]
 fn next_milestone_stays_put_if_there_is_none() {
-    let mut player = Player::new(Recording::new(Scenario::new(Algorithm::by_id("raft").unwrap()))).unwrap();
-    player.advance(5 * SECOND);
+    let mut player = play_to(&Recording::new(Scenario::new(Algorithm::by_id("raft").unwrap())), 5 * SECOND);
     let before = player.moment();
     assert!(!player.next_milestone(), "a healthy cluster has no further milestones");
     assert_eq!((player.moment(), player.furthest_moment()), (before, before));

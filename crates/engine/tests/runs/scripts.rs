@@ -4,10 +4,11 @@ use conclave_engine::playback::headless;
 use conclave_engine::scenarios::condition::Condition;
 use conclave_engine::scenarios::scenario::{InitialState, Scenario};
 use conclave_engine::scenarios::script::{Entry, Trigger};
+use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::term_and_role::RoleState;
 use conclave_engine::sim::config::data_value::DataValue;
 use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::event::{Event, EventKind};
 use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, ResumeOrder, Target};
 use conclave_engine::sim::inspection::DisplayValue;
 use conclave_engine::sim::time::SECOND;
@@ -110,23 +111,16 @@ fn split_vote_condition_holds_only_when_no_candidate_can_win() {
         run.run_until(2 * SECOND);
         let Some(at) = run.action_time(0) else { continue };
         seen += 1;
-        let action_id = run
-            .sim
-            .history()
-            .events()
-            .find(|event| event.at == at && matches!(event.kind, EventKind::Action { .. }))
-            .unwrap()
-            .id;
+        let is_action = |event: &&Event| event.at == at && matches!(event.kind, EventKind::Action { .. });
+        let action_id = run.sim.history().events().find(is_action).unwrap().id;
         let before = run.sim.history().events().take_while(|event| event.id < action_id);
         let terms = before.filter_map(|event| match event.kind {
             EventKind::RoleChanged(role_state) => role_state.term,
             _ => None,
         });
         let split_term = terms.max();
-        assert!(
-            run.tenures().iter().all(|tenure| tenure.term != split_term),
-            "seed {seed}: {split_term:?} had a leader"
-        );
+        let was_leaderless = run.tenures().iter().all(|tenure| tenure.term != split_term);
+        assert!(was_leaderless, "seed {seed}: {split_term:?} had a leader");
     }
     assert!(seen > 10, "{seen}");
 }
@@ -137,13 +131,8 @@ fn script_entries_run_after_events_at_the_same_time() {
     scenario.network.latency = (ms(10), ms(10));
     let mut run = ScenarioRun::new(&scenario);
     run.run_until(SECOND);
-    let delivery = run
-        .sim
-        .history()
-        .events()
-        .find(|event| event.at > ms(500) && matches!(event.kind, EventKind::Delivered { .. }))
-        .unwrap()
-        .at;
+    let is_delivery = |event: &&Event| event.at > ms(500) && matches!(event.kind, EventKind::Delivered { .. });
+    let delivery = run.sim.history().events().find(is_delivery).unwrap().at;
     scenario.script = vec![Entry::at(delivery, Fault::Crash(Target::Leader)), Entry::at(delivery, Fault::Heal)];
     let mut run = ScenarioRun::new(&scenario);
     run.run_until(SECOND);
@@ -168,13 +157,11 @@ fn nodes_start_in_the_configured_state() {
     scenario.links = vec![(n(3), n(4), LinkConfig { latency: Some((ms(99), ms(99))), loss: None })];
     let run = ScenarioRun::new(&scenario);
     assert_eq!(run.log_terms(n(1)), [1, 4]);
-    assert_eq!(
-        (run.inspect_value(n(1), "term"), run.inspect_value(n(1), "vote")),
-        (DisplayValue::Number(4), DisplayValue::Process(n(3)))
-    );
+    assert_eq!(run.inspect_value(n(1), "term"), DisplayValue::Number(4));
+    assert_eq!(run.inspect_value(n(1), "vote"), DisplayValue::Process(n(3)));
     assert_eq!(run.sim.setting(n(1), 0), Value::Range(ms(900), ms(900)));
     assert_eq!(run.sim.setting(n(2), 0), Value::Range(ms(150), ms(300)));
-    assert_eq!(run.sim.kernel().statuses[1], conclave_engine::sim::checks::leadership_metrics::Status::Down);
+    assert_eq!(run.sim.kernel().statuses[1], Status::Down);
     assert_eq!(run.sim.kernel().network.link(n(3), n(4)).overrides.latency, Some((ms(99), ms(99))));
 }
 

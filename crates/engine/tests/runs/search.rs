@@ -47,10 +47,8 @@ fn search_enables_the_feature_that_a_disabled_rule_protects() {
         let document = format!("{{ algorithm: raft, without: [{rule}] }}");
         let found = find_run(&document, Goal::Violation, 12).unwrap_or_else(|| panic!("no run without {rule}"));
         assert!(format_scenario_json(&Recording::new(found)).contains(setting), "{rule}");
-        let document = format!(
-            "{{ algorithm: raft, without: [{rule}], settings: {{ {setting}: {} }} }}",
-            if setting == "follower_reads" { "false" } else { "0" }
-        );
+        let off = if setting == "follower_reads" { "false" } else { "0" };
+        let document = format!("{{ algorithm: raft, without: [{rule}], settings: {{ {setting}: {off} }} }}");
         assert_eq!(find_run(&document, Goal::Violation, 1), None, "an explicit setting takes precedence");
     }
 }
@@ -67,10 +65,8 @@ fn search_injects_only_the_allowed_faults() {
     let document = "{ algorithm: raft, without: [forget_vote], faults: [crash, restart] }";
     let found = find_run(document, Goal::Violation, 8).expect("a counterexample");
     let actions: Vec<&str> = found.script.iter().map(|entry| entry.action.id()).collect();
-    assert!(
-        actions.iter().all(|action| ["crash", "restart", "request", "requests", "read"].contains(action)),
-        "{actions:?}"
-    );
+    let allowed = ["crash", "restart", "request", "requests", "read"];
+    assert!(actions.iter().all(|action| allowed.contains(action)), "{actions:?}");
     let errors = parse_scenario("{ algorithm: raft, faults: [crush] }").expect_err("unknown action");
     assert!(errors[0].to_string().contains("did you mean \"crash\"?"), "{}", errors[0]);
 }
@@ -106,11 +102,8 @@ fn counterexample_has_a_turning_point_and_an_explanation() {
     let found = find_run(document, Goal::Violation, 8).expect("a run");
     let (minimized, at) = new_search(document, Goal::Violation).minimize(found);
     let likelihoods = estimate_likelihoods(&minimized, Goal::Violation, at);
-    assert_eq!(
-        likelihoods.first().map(|likelihood| likelihood.hits < ROLLOUTS),
-        Some(true),
-        "without faults the violation is not certain"
-    );
+    let is_uncertain = likelihoods.first().map(|likelihood| likelihood.hits < ROLLOUTS);
+    assert_eq!(is_uncertain, Some(true), "without faults the violation is not certain");
     assert_eq!(likelihoods.last().map(|likelihood| (likelihood.at, likelihood.hits)), Some((at, ROLLOUTS)));
     assert!(turning_point(&likelihoods).is_some_and(|turn| turn < at));
     let counterexample = CounterexampleReport::new(minimized, at, "broken promise").expect("valid scenario");
@@ -118,10 +111,8 @@ fn counterexample_has_a_turning_point_and_an_explanation() {
         counterexample.recording.scenario.title,
         "Leader Completeness violated with one rule disabled. Servers vote without checking the candidate's log"
     );
-    assert!(
-        counterexample.outcome.title.ends_with(" violated")
-            && counterexample.steps.iter().any(|step| step.text.contains("leader"))
-    );
+    assert!(counterexample.outcome.title.ends_with(" violated"));
+    assert!(counterexample.steps.iter().any(|step| step.text.contains("leader")));
 }
 
 #[test]

@@ -12,10 +12,8 @@ fn setting_changes_apply_immediately_and_invalid_values_are_rejected() {
     let (at, message) = *sent(&world, 1, 2).iter().find(|&&(at, _)| at > ms(100)).unwrap();
     assert!(delivered(&world, 1, 2).contains(&(at + ms(33), message)));
     inject(&mut world, Fault::ChangeSetting(SettingScope::Node(n(1)), HEARTBEAT, Value::Duration(ms(7))));
-    assert_eq!(
-        (world.setting(n(1), HEARTBEAT), world.setting(n(2), HEARTBEAT)),
-        (Value::Duration(ms(7)), Value::Duration(ms(75)))
-    );
+    assert_eq!(world.setting(n(1), HEARTBEAT), Value::Duration(ms(7)));
+    assert_eq!(world.setting(n(2), HEARTBEAT), Value::Duration(ms(75)));
     inject(&mut world, Fault::ChangeSetting(SettingScope::Protocol, CONNECTED, Value::Bool(true)));
     assert_eq!(world.setting(n(3), CONNECTED), Value::Bool(true));
     for (scope, key, value) in [
@@ -54,7 +52,7 @@ fn every_sent_message_is_delivered_lost_or_in_flight() {
     for second in 1..=30 {
         world.run_until(second * SECOND);
         for kind in 0..2 {
-            let is_in_flight = |flight: &&conclave_engine::sim::network::in_flight::Flight| {
+            let is_in_flight = |flight: &&Flight| {
                 let is_free = matches!(flight.state, FlightState::Free | FlightState::Lost(_));
                 !is_free && flight.message.kind == kind
             };

@@ -16,26 +16,15 @@ use conclave_engine::sim::faults::slow_disk::DiskConfig;
 use conclave_engine::sim::faults::{
     Fault, Initiator, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target,
 };
-use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::network::in_flight::{Flight, FlightState};
 use conclave_engine::sim::protocol::LinkChange;
 use conclave_engine::sim::rule::Reason;
 use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::time::{HOUR, Micros, SECOND};
 use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_test_support::cluster::{ms, n, target};
 use conclave_test_support::toy::{CONNECTED, HEARTBEAT, Toy, ToySettings};
 use proptest::prelude::*;
-
-fn ms(milliseconds: u64) -> Micros {
-    milliseconds * MILLISECOND
-}
-
-fn n(number: u8) -> ProcessId {
-    ProcessId::Node(number)
-}
-
-fn target(number: u8) -> Target {
-    Target::Process(n(number))
-}
 
 /// A world with one-hour timeouts and a fixed 10 ms latency, so nothing happens until a test injects a fault.
 fn idle_world(nodes: u8, configure: impl FnOnce(&mut WorldConfig<Toy>)) -> World<Toy> {

@@ -22,11 +22,9 @@ fn latency_is_within_bounds_and_averages_the_midpoint() {
     });
     inject(&mut world, Fault::TimeoutNow(target(1)));
     world.run_until(5 * SECOND);
-    let latencies: Vec<Micros> = delivered(&world, 1, 2)
-        .iter()
-        .map(|&(at, message)| at - sent(&world, 1, 2)[message.nth as usize - 1].0)
-        .take(1_000)
-        .collect();
+    let sends = sent(&world, 1, 2);
+    let latency = |&(at, message): &(Micros, MessageRef)| at - sends[message.nth as usize - 1].0;
+    let latencies: Vec<Micros> = delivered(&world, 1, 2).iter().map(latency).take(1_000).collect();
     assert!(latencies.iter().all(|latency| (ms(10)..=ms(20)).contains(latency)));
     let mean = latencies.iter().sum::<Micros>() / latencies.len() as u64;
     assert!((14_700..15_300).contains(&mean), "{mean}");
@@ -109,15 +107,13 @@ fn partition_cuts_links_between_groups_until_healed() {
 #[test]
 fn per_link_config_applies_until_reset() {
     let mut world = idle_world(3, |_| ());
+    let configure = |config| Fault::ConfigureLink { from: target(1), to: target(2), both: false, config };
     let custom = LinkConfig { latency: Some((ms(70), ms(70))), loss: None };
-    inject(&mut world, Fault::ConfigureLink { from: target(1), to: target(2), both: false, config: custom });
+    inject(&mut world, configure(custom));
     inject(&mut world, Fault::TimeoutNow(target(1)));
     world.run_until(ms(200));
     assert_eq!((delivered(&world, 1, 2)[0].0, delivered(&world, 1, 3)[0].0), (ms(70), ms(10)));
-    inject(
-        &mut world,
-        Fault::ConfigureLink { from: target(1), to: target(2), both: false, config: LinkConfig::default() },
-    );
+    inject(&mut world, configure(LinkConfig::default()));
     let before = sent(&world, 1, 2).len();
     world.run_until(ms(400));
     let (at, message) = sent(&world, 1, 2)[before];
@@ -156,17 +152,13 @@ fn message_can_be_dropped_delayed_delivered_early_or_duplicated() {
     inject(&mut world, Fault::Duplicate(MessageSelector::Matching { kind: Some(1), from: None, to: Some(target(2)) }));
     world.run_until(ms(30));
     assert_eq!(delivered(&world, 1, 2).iter().map(|&(_, message)| message.nth).collect::<Vec<_>>(), [2, 2]);
-    assert_eq!(
-        delivered(&world, 1, 3).iter().map(|&(at, message)| (at, message.nth)).collect::<Vec<_>>(),
-        [(ms(10), 2), (ms(15), 1)]
-    );
+    let arrivals = delivered(&world, 1, 3).iter().map(|&(at, message)| (at, message.nth)).collect::<Vec<_>>();
+    assert_eq!(arrivals, [(ms(10), 2), (ms(15), 1)]);
     world.inject(Initiator::User, &Fault::Drop(first(2)));
     assert_eq!(last_rejection(&world), Some(Reason("no_such_message")));
     world.run_until(ms(76));
-    inject(
-        &mut world,
-        Fault::Deliver(MessageSelector::Matching { kind: None, from: Some(target(1)), to: Some(target(3)) }),
-    );
+    let to_n3 = MessageSelector::Matching { kind: None, from: Some(target(1)), to: Some(target(3)) };
+    inject(&mut world, Fault::Deliver(to_n3));
     world.run_until(ms(77));
     assert_eq!(delivered(&world, 1, 3).last().unwrap().0, ms(76));
 }

@@ -147,11 +147,8 @@ fn random_pauses_have_the_configured_rate_and_length() {
     inject(&mut world, Fault::ChangeSetting(SettingScope::Pauses, 0, Value::Duration(0)));
     let event_count = world.event_count();
     world.run_until(420 * SECOND);
-    assert!(
-        events(&world)
-            .filter(|event| event.id >= event_count)
-            .all(|event| !matches!(event.kind, EventKind::Paused { .. }))
-    );
+    let is_pause = |event: &Event| matches!(event.kind, EventKind::Paused { .. });
+    assert!(!events(&world).filter(|event| event.id >= event_count).any(is_pause));
     assert!(world.kernel().statuses[..5].iter().all(|&status| status == Status::Up));
 }
 

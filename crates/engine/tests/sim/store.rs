@@ -216,11 +216,8 @@ fn legal_late_write_records_the_newer_token() {
     fixture.write(A, 33, 0);
     fixture.store.annotate(0, 7, Some(FencingToken::new(34)));
     let row = fixture.store.ledger[0];
-    assert_eq!(
-        (row.outcome, row.newer_token, row.event),
-        (WriteOutcome::Accepted, Some(FencingToken::new(34)), 7),
-        "F-5"
-    );
+    let recorded = (row.outcome, row.newer_token, row.event);
+    assert_eq!(recorded, (WriteOutcome::Accepted, Some(FencingToken::new(34)), 7), "F-5");
     assert_eq!((fixture.store.stats.corrupted, fixture.store.last_corruption), (0, None));
 }
 
@@ -231,10 +228,8 @@ fn store_issues_increasing_tokens_and_repeats_the_token_on_retry() {
         Some(StoreMessage::State { granted, .. }) => granted.map(|token| token.number),
         other => panic!("{other:?}"),
     };
-    assert_eq!(
-        [request_token(A, 1), request_token(A, 1), request_token(B, 1), request_token(A, 2)],
-        [Some(1), Some(1), Some(2), Some(3)]
-    );
+    let tokens = [request_token(A, 1), request_token(A, 1), request_token(B, 1), request_token(A, 2)];
+    assert_eq!(tokens, [Some(1), Some(1), Some(2), Some(3)]);
 }
 
 #[test]
@@ -249,8 +244,7 @@ fn fence_on_one_resource_does_not_protect_another() {
         if raised_on_both {
             second.raise_fence(B, 34);
         }
-        // B has read both resources. The old leader's late write reaches the second, then B writes based on its stale
-        // read.
+        // B has read both resources. A's late write reaches the second, then B writes based on its stale read.
         second.write(A, 33, 1);
         second.write(B, 34, 1);
         second.store.stats.lost_updates

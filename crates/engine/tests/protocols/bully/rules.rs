@@ -1,19 +1,24 @@
 //! Each Bully rule (docs/protocols/bully.md), plus applicable cases from other projects' test suites.
 
-use conclave_engine::protocols::bully::{Acceptance, Attempt, Bully, BullyMessage, BullySettings, State};
+use conclave_engine::protocols::bully::{Acceptance, Attempt, Bully, BullyMessage, BullyRecord, BullySettings, State};
 use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::Settings;
+use conclave_engine::sim::config::settings::{Settings, Value};
 use conclave_engine::sim::effects::{Effect, Effects};
 use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::network::message::Message;
 use conclave_engine::sim::protocol::{Protocol, WriteId};
 use conclave_engine::sim::request::Response;
 use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::rule::Reason;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
+/// Five nodes whose initial election is over.
 fn five_nodes() -> TestCluster<Bully> {
-    TestCluster::new(5, BullySettings::default())
+    let mut cluster = TestCluster::new(5, BullySettings::default());
+    cluster.run_for(ms(1_000));
+    cluster
 }
 
 /// Asserts that `coordinator` is the coordinator and that all `followers` follow it.
@@ -28,7 +33,7 @@ fn assert_all_follow(cluster: &TestCluster<Bully>, coordinator: ProcessId, follo
 #[test]
 fn b1_highest_node_wins_initial_election() {
     for nodes in [2, 3, 5, 7] {
-        let mut cluster: TestCluster<Bully> = TestCluster::new(nodes, BullySettings::default());
+        let mut cluster = TestCluster::<Bully>::new(nodes, BullySettings::default());
         cluster.run_for(ms(50));
         let others: Vec<u8> = (1..nodes).collect();
         assert_all_follow(&cluster, n(nodes), &others);
@@ -38,7 +43,7 @@ fn b1_highest_node_wins_initial_election() {
 
 #[test]
 fn single_node_becomes_coordinator_without_messages() {
-    let mut cluster: TestCluster<Bully> = TestCluster::new(1, BullySettings::default());
+    let mut cluster = TestCluster::<Bully>::new(1, BullySettings::default());
     cluster.run_for(ms(5_000));
     assert_eq!(cluster.leaders(), [n(1)]);
     assert!(cluster.world.kernel().counts_by_kind.iter().all(|tally| tally.sent == 0));
@@ -47,13 +52,10 @@ fn single_node_becomes_coordinator_without_messages() {
 #[test]
 fn b1_coordinator_timeout_starts_election() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     cluster.crash(n(5));
-    assert!(
-        !cluster.holds_within(ms(180), |cluster| cluster.role(n(1)) == Role::Candidate),
-        "the last heartbeat was too recent"
-    );
-    assert!(cluster.holds_within(ms(320), |cluster| cluster.role(n(1)) == Role::Candidate));
+    let is_candidate = |cluster: &TestCluster<Bully>| cluster.role(n(1)) == Role::Candidate;
+    assert!(!cluster.holds_within(ms(180), is_candidate), "the last heartbeat was too recent");
+    assert!(cluster.holds_within(ms(320), is_candidate));
     cluster.run_for(ms(1_000));
     assert_all_follow(&cluster, n(4), &[1, 2, 3]);
     cluster.assert_no_violations();
@@ -62,7 +64,6 @@ fn b1_coordinator_timeout_starts_election() {
 #[test]
 fn b2_election_message_goes_only_to_higher_nodes() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     let before = cluster.sent_count("election");
     cluster.time_out(n(3));
     assert_eq!(cluster.sent_count("election") - before, 2);
@@ -74,13 +75,12 @@ fn b4_election_message_from_higher_node_is_ignored() {
     let mut node = StandaloneNode::boot(2, 5, BullySettings::default());
     let effects = node.receive(4, BullyMessage::Election { attempt: attempt(1, 1) });
     assert!(sent_messages(&effects).is_empty());
-    assert!(effects.contains(&Effect::Ignore(conclave_engine::sim::rule::Reason("asked_by_a_higher_node"))));
+    assert!(effects.contains(&Effect::Ignore(Reason("asked_by_a_higher_node"))));
 }
 
 #[test]
 fn b5_unanswered_node_becomes_coordinator_and_notifies_lower_nodes() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     cluster.crash(n(5));
     cluster.crash(n(4));
     cluster.time_out(n(3));
@@ -97,7 +97,6 @@ fn b5_unanswered_node_becomes_coordinator_and_notifies_lower_nodes() {
 #[test]
 fn b6_node_waits_after_ok_and_retries_without_announcement() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     cluster.crash(n(5));
     cluster.time_out(n(3));
     cluster.run_for(ms(20));
@@ -135,7 +134,6 @@ fn variant_accepts_claims_not_below_current_coordinator() {
 #[test]
 fn b8_recovered_highest_node_takes_over_immediately() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     cluster.crash(n(5)).run_for(ms(2_000));
     assert_all_follow(&cluster, n(4), &[1, 2, 3]);
     cluster.restart(n(5));
@@ -162,7 +160,6 @@ fn b9_reply_to_earlier_attempt_is_ignored() {
 #[test]
 fn b9_node_runs_one_election_at_a_time() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     cluster.crash(n(5));
     cluster.time_out(n(3));
     let elections_sent = cluster.sent_count("election");
@@ -176,7 +173,6 @@ fn b9_node_runs_one_election_at_a_time() {
 fn nodes_agree_regardless_of_initiator() {
     for initiator in 1..=5 {
         let mut cluster = five_nodes();
-        cluster.run_for(ms(1_000));
         cluster.time_out(n(initiator));
         cluster.run_for(ms(500));
         assert_all_follow(&cluster, n(5), &[1, 2, 3, 4]);
@@ -200,21 +196,15 @@ fn election_waits_until_incarnation_is_persisted() {
 #[test]
 fn bully_has_no_log_or_fencing_token() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     assert_eq!(cluster.role_state(n(5)).token, None);
     assert_eq!(cluster.role_state(n(5)).term, None);
     cluster.request(n(5), "v");
-    let refused = |kind: &_| {
-        use conclave_engine::sim::event::EventKind;
-        matches!(kind, EventKind::ClientResponse { response: Response::Rejected(reason), .. } if reason.0 == "keeps_no_log")
-    };
-    assert!(cluster.world.history().events().any(|event| refused(&event.kind)));
+    assert!(cluster.responses().contains(&Response::Rejected(Reason("keeps_no_log"))));
 }
 
 #[test]
 fn inspection_shows_election_phase() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     let line = |cluster: &TestCluster<Bully>, node| cluster.world.inspect(node).subtitle.map(|(id, _)| id);
     assert_eq!(line(&cluster, n(3)), Some("follows"));
     assert_eq!(line(&cluster, n(5)), Some("coordinates"));
@@ -232,9 +222,8 @@ fn inspection_shows_election_phase() {
 #[test]
 fn timeout_change_applies_to_running_timer() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     let field = BullySettings::FIELDS.iter().find(|field| field.id == "silence").expect("a setting");
-    cluster.change_setting(field.key, conclave_engine::sim::config::settings::Value::Duration(ms(1_000)));
+    cluster.change_setting(field.key, Value::Duration(ms(1_000)));
     cluster.crash(n(5)).run_for(ms(900));
     assert_eq!(cluster.process(n(1)).coordinator(), Some(n(5)), "the new timeout has not expired");
     cluster.run_for(ms(500));
@@ -244,7 +233,6 @@ fn timeout_change_applies_to_running_timer() {
 #[test]
 fn paused_coordinator_causes_split_brain_until_nodes_reconnect() {
     let mut cluster = five_nodes();
-    cluster.run_for(ms(1_000));
     cluster.pause(n(5)).run_for(ms(800));
     assert_eq!(cluster.leaders(), [n(4), n(5)]);
     cluster.resume(n(5), ResumeOrder::InboxFirst);
@@ -253,7 +241,7 @@ fn paused_coordinator_causes_split_brain_until_nodes_reconnect() {
     assert_all_follow(&cluster, n(5), &[1, 2, 3, 4]);
 }
 
-type BullyEffects = Vec<Effect<BullyMessage, conclave_engine::protocols::bully::BullyRecord>>;
+type BullyEffects = Vec<Effect<BullyMessage, BullyRecord>>;
 
 /// A single Bully process that tests drive directly, without a `World`.
 struct StandaloneNode {
@@ -279,16 +267,8 @@ impl StandaloneNode {
 
     fn receive(&mut self, from: u8, message: BullyMessage) -> BullyEffects {
         let mut effects = Vec::new();
-        let mut fx = Effects::new(
-            self.me,
-            self.topology,
-            &self.settings,
-            0,
-            &mut self.rng,
-            &mut self.running_timers,
-            &mut self.write_ids,
-            &mut effects,
-        );
+        let Self { me, topology, settings, rng, running_timers, write_ids, .. } = self;
+        let mut fx = Effects::new(*me, *topology, settings, 0, rng, running_timers, write_ids, &mut effects);
         self.process.on_message(n(from), message, &mut fx);
         effects
     }
@@ -299,10 +279,9 @@ fn attempt(incarnation: u32, number: u32) -> Attempt {
 }
 
 fn sent_messages(effects: &BullyEffects) -> Vec<(ProcessId, &'static str)> {
-    use conclave_engine::sim::network::message::Message;
     let as_send = |effect: &_| match effect {
         Effect::Send { to, message, .. } => {
-            Some((*to, <BullyMessage as Message>::KINDS[usize::from(BullyMessage::kind(message))].id))
+            Some((*to, BullyMessage::KINDS[usize::from(BullyMessage::kind(message))].id))
         }
         _ => None,
     };

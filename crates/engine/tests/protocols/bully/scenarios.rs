@@ -3,7 +3,8 @@
 use conclave_engine::protocols::bully::{Bully, BullySettings, State};
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::{Fault, ResumeOrder, SettingScope, Target};
 use conclave_engine::sim::rng::Pcg;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{END_OF_TIME, HOUR};
@@ -60,7 +61,7 @@ fn worst_case_sends_n_squared_minus_n_minus_1_messages() {
 #[test]
 fn recovered_highest_node_sends_only_n_minus_1_announcements() {
     for nodes in 2..=10_u8 {
-        let mut cluster: TestCluster<Bully> = TestCluster::new(nodes, BullySettings::default());
+        let mut cluster = TestCluster::<Bully>::new(nodes, BullySettings::default());
         cluster.run_for(ms(1_000));
         cluster.crash(n(nodes)).run_for(ms(2_000));
         let before = message_counts(&cluster);
@@ -93,33 +94,29 @@ fn restarted_highest_node_reclaims_leadership() {
 
 #[test]
 fn partition_causes_split_brain_and_suspends_invariant() {
-    let mut cluster: TestCluster<Bully> = TestCluster::new(5, BullySettings::default());
+    let mut cluster = TestCluster::<Bully>::new(5, BullySettings::default());
     cluster.run_for(ms(1_000));
-    assert_eq!(cluster.world.invariants()[0].verdict, Verdict::Holds);
+    assert_eq!(cluster.verdict(0), Verdict::Holds);
     cluster.partition(&[&[1, 2], &[3, 4, 5]]).run_for(ms(1_000));
     assert_eq!(cluster.leaders(), [n(2), n(5)]);
-    let verdict = cluster.world.invariants()[0].verdict;
+    let verdict = cluster.verdict(0);
     assert!(matches!(verdict, Verdict::Suspended { reason: "message_lost", violation: Some(_), .. }), "{verdict:?}");
-    assert_eq!(cluster.world.invariants()[1].verdict, Verdict::NotGuaranteed);
+    assert_eq!(cluster.verdict(1), Verdict::NotGuaranteed);
     cluster.heal().run_for(ms(500));
     assert_eq!(cluster.leaders(), [n(5)]);
     cluster.run_for(ms(2_000));
-    assert_eq!(
-        cluster.world.invariants()[0].verdict,
-        Verdict::Holds,
-        "the invariant applies again after the partition heals"
-    );
+    assert_eq!(cluster.verdict(0), Verdict::Holds, "the invariant applies again after the partition heals");
 }
 
 #[test]
 fn pause_creates_second_coordinator_and_suspends_invariant() {
-    let mut cluster: TestCluster<Bully> = TestCluster::new(5, BullySettings::default());
+    let mut cluster = TestCluster::<Bully>::new(5, BullySettings::default());
     cluster.run_for(ms(1_000));
     cluster.pause(n(5)).run_for(ms(1_000));
     assert_eq!(cluster.process(n(4)).state, State::Coordinator);
     cluster.resume(n(5), ResumeOrder::TimersFirst);
     assert_eq!(cluster.process(n(5)).state, State::Coordinator);
-    let verdict = cluster.world.invariants()[0].verdict;
+    let verdict = cluster.verdict(0);
     assert!(matches!(verdict, Verdict::Suspended { reason: "node_pauses", violation: Some(_), .. }), "{verdict:?}");
     cluster.run_for(ms(300));
     assert_eq!(cluster.leaders(), [n(5)]);
@@ -127,7 +124,7 @@ fn pause_creates_second_coordinator_and_suspends_invariant() {
 
 #[test]
 fn flapping_highest_node_takes_over_each_time() {
-    let mut cluster: TestCluster<Bully> = TestCluster::new(5, BullySettings::default());
+    let mut cluster = TestCluster::<Bully>::new(5, BullySettings::default());
     for _ in 0..10 {
         cluster.run_for(ms(500)).crash(n(5)).run_for(ms(1_000));
         assert_eq!(cluster.leaders(), [n(4)]);
@@ -144,7 +141,7 @@ fn latency_above_timeout_creates_several_coordinators() {
         TestCluster::with_config(5, BullySettings::default(), |config| config.network.latency = (ms(120), ms(120)));
     cluster.run_for(ms(115));
     assert_eq!(cluster.leaders().len(), 5);
-    assert!(matches!(cluster.world.invariants()[0].verdict, Verdict::Suspended { reason: "message_late", .. }));
+    assert!(matches!(cluster.verdict(0), Verdict::Suspended { reason: "message_late", .. }));
 }
 
 #[test]
@@ -152,7 +149,7 @@ fn one_lost_ok_creates_two_coordinators() {
     let mut cluster = manual_cluster(5);
     cluster.crash(n(5)).run_for(ms(50)).drop_kind("ok").time_out(n(3)).run_for(ms(125));
     assert_eq!(cluster.leaders(), [n(3), n(4)]);
-    assert!(matches!(cluster.world.invariants()[0].verdict, Verdict::Suspended { violation: Some(_), .. }));
+    assert!(matches!(cluster.verdict(0), Verdict::Suspended { violation: Some(_), .. }));
 }
 
 /// Bully's failure model allows crashes and restarts, so the invariant is checked throughout the run.
@@ -172,14 +169,14 @@ fn a_million_events_with_crashes_violate_no_invariant() {
             _ => cluster.restart(node),
         };
     }
-    assert_eq!(cluster.world.invariants()[0].verdict, Verdict::Holds, "at {} us", cluster.now());
+    assert_eq!(cluster.verdict(0), Verdict::Holds, "at {} us", cluster.now());
     assert!(cluster.world.invariants()[0].checks > 1_000);
 }
 
 /// Arbitrary faults suspend the invariant, but no node may get stuck, and the cluster must converge afterward.
 #[test]
 fn a_million_events_with_all_faults_converge() {
-    let mut cluster: TestCluster<Bully> = TestCluster::with_config(5, BullySettings::default(), |config| {
+    let mut cluster = TestCluster::<Bully>::with_config(5, BullySettings::default(), |config| {
         config.network.loss = 50_000;
         config.network.duplicate = 20_000;
         config.network.tail_probability = 10_000;
@@ -197,10 +194,7 @@ fn a_million_events_with_all_faults_converge() {
             3 => cluster.isolate(a),
             4 => cluster.heal(),
             5 => cluster.time_out(a),
-            6 => cluster.inject(conclave_engine::sim::faults::Fault::Drift(
-                conclave_engine::sim::faults::Target::Process(a),
-                100_000,
-            )),
+            6 => cluster.inject(Fault::Drift(Target::Process(a), 100_000)),
             _ => cluster.restart(a),
         };
     }
@@ -212,15 +206,13 @@ fn a_million_events_with_all_faults_converge() {
 }
 
 fn clear_faults(cluster: &mut TestCluster<Bully>) {
-    use conclave_engine::sim::config::settings::Value;
-    use conclave_engine::sim::faults::{Fault, SettingScope, Target};
     cluster.heal();
     for key in [1, 3, 4] {
         cluster.inject(Fault::ChangeSetting(SettingScope::Network, key, Value::Probability(0)));
     }
     cluster.inject(Fault::ChangeSetting(SettingScope::Pauses, 0, Value::Duration(0)));
     for node in 1..=5 {
-        cluster.inject(Fault::Resume(Target::Process(n(node)), ResumeOrder::Random)).restart(n(node));
+        cluster.resume(n(node), ResumeOrder::Random).restart(n(node));
         cluster.inject(Fault::Drift(Target::Process(n(node)), 0));
     }
 }

@@ -1,16 +1,16 @@
 //! Multi-Paxos with an elected leader: rules P-8 to P-14 and failure scenarios.
 
-use conclave_engine::protocols::paxos::{Acceptance, Ballot, Paxos, PaxosDisk, PaxosSettings, Phase, Value};
+use conclave_engine::protocols::paxos::{Paxos, PaxosSettings, Phase, Value};
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::config::settings::Settings;
-use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::request::{Response, ShortText};
+use conclave_engine::sim::request::Response;
 use conclave_engine::sim::rule::Reason;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::paxos_fixtures::{ballot, disk};
 
 fn five_nodes() -> TestCluster<Paxos> {
     TestCluster::new(5, PaxosSettings::default())
@@ -20,28 +20,12 @@ fn no_lease() -> PaxosSettings {
     PaxosSettings { leases: false, ..PaxosSettings::default() }
 }
 
-fn ballot(number: u64, by: u8) -> Ballot {
-    Ballot { number, node: by }
-}
-
-fn value(text: &str) -> Value {
-    Value::Write { request: 0, text: ShortText::new(text).expect("the text fits") }
-}
-
 fn chosen_log(cluster: &TestCluster<Paxos>, node: ProcessId) -> Vec<String> {
     cluster.process(node).chosen().iter().map(Value::to_string).collect()
 }
 
-fn responses(cluster: &TestCluster<Paxos>) -> Vec<Response> {
-    let as_response = |event: &conclave_engine::sim::event::Event| match event.kind {
-        EventKind::ClientResponse { response, .. } => Some(response),
-        _ => None,
-    };
-    cluster.world.history().events().filter_map(as_response).collect()
-}
-
 fn last_response(cluster: &TestCluster<Paxos>) -> Option<Response> {
-    responses(cluster).last().copied()
+    cluster.responses().last().copied()
 }
 
 fn is_rejected(response: Option<Response>, expected_reason: &str) -> bool {
@@ -58,7 +42,7 @@ fn leader_is_elected_within_a_second_and_writes_are_chosen() {
         cluster.request(leader, text).run_for(ms(20));
     }
     let written = |index| Response::Written { index };
-    assert_eq!(responses(&cluster), [written(1), written(2), written(3)]);
+    assert_eq!(cluster.responses(), [written(1), written(2), written(3)]);
     cluster.run_for(ms(200));
     for node in cluster.nodes() {
         assert_eq!(chosen_log(&cluster, node), ["a", "b", "c"], "{node}");
@@ -69,7 +53,7 @@ fn leader_is_elected_within_a_second_and_writes_are_chosen() {
 #[test]
 fn p8_one_phase_1_covers_all_slots() {
     let short_timeout = PaxosSettings { leader_timeout: ms(300), ..PaxosSettings::default() };
-    let mut cluster: TestCluster<Paxos> = TestCluster::with_config(5, PaxosSettings::default(), |config| {
+    let mut cluster = TestCluster::<Paxos>::with_config(5, PaxosSettings::default(), |config| {
         config.setting_overrides = vec![(n(4), short_timeout)]
     });
     let leader = cluster.wait_for_leader();
@@ -85,12 +69,9 @@ fn p8_one_phase_1_covers_all_slots() {
 
 #[test]
 fn p9_new_leader_adopts_values_and_fills_gaps() {
-    let mut first_disk = PaxosDisk { promised: ballot(3, 1), ..PaxosDisk::default() };
-    first_disk.accepted.insert(1, Acceptance { ballot: ballot(3, 1), value: value("x") });
-    first_disk.accepted.insert(3, Acceptance { ballot: ballot(3, 1), value: value("z") });
-    let second_disk = PaxosDisk { promised: ballot(3, 1), ..first_disk.clone() };
-    let mut cluster: TestCluster<Paxos> = TestCluster::with_config(3, PaxosSettings::default(), |config| {
-        config.disks = vec![(n(1), first_disk), (n(2), second_disk)];
+    let with_gap = disk(ballot(3, 1), &[(1, "x"), (3, "z")]);
+    let mut cluster = TestCluster::<Paxos>::with_config(3, PaxosSettings::default(), |config| {
+        config.disks = vec![(n(1), with_gap.clone()), (n(2), with_gap)];
         config.down = vec![n(1)];
     });
     let leader = cluster.wait_for_leader();
@@ -107,14 +88,10 @@ fn p9_new_leader_adopts_values_and_fills_gaps() {
 
 #[test]
 fn p9_value_with_highest_reported_ballot_wins() {
-    let disk = |ballot: Ballot, text: &str| {
-        let mut disk = PaxosDisk { promised: ballot, ..PaxosDisk::default() };
-        disk.accepted.insert(1, Acceptance { ballot, value: value(text) });
-        disk
-    };
     for (first, second) in [(n(1), n(2)), (n(2), n(1))] {
-        let mut cluster: TestCluster<Paxos> = TestCluster::with_config(3, PaxosSettings::default(), |config| {
-            config.disks = vec![(first, disk(ballot(1, 1), "old")), (second, disk(ballot(2, 2), "new"))];
+        let mut cluster = TestCluster::<Paxos>::with_config(3, PaxosSettings::default(), |config| {
+            config.disks =
+                vec![(first, disk(ballot(1, 1), &[(1, "old")])), (second, disk(ballot(2, 2), &[(1, "new")]))];
             config.down = vec![n(3)];
         });
         let leader = cluster.wait_for_leader();
@@ -129,10 +106,10 @@ fn p10_lost_accepts_are_retried_and_lagging_nodes_catch_up() {
     let mut cluster = five_nodes();
     let leader = cluster.wait_for_leader();
     cluster.drop_kind("accept").request(leader, "v").run_for(ms(50));
-    assert_eq!(responses(&cluster), []);
+    assert_eq!(cluster.responses(), []);
     cluster.heal().run_for(ms(400));
-    assert_eq!(responses(&cluster), [Response::Written { index: 1 }]);
-    let other = cluster.nodes().find(|&node| node != leader).expect("another node");
+    assert_eq!(cluster.responses(), [Response::Written { index: 1 }]);
+    let other = cluster.other_than(leader);
     cluster.crash(other);
     for _ in 0..100 {
         cluster.request(leader, "w");
@@ -145,9 +122,9 @@ fn p10_lost_accepts_are_retried_and_lagging_nodes_catch_up() {
 
 #[test]
 fn p11_leader_steps_down_on_higher_ballot() {
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(5, no_lease());
+    let mut cluster = TestCluster::<Paxos>::new(5, no_lease());
     let old = cluster.wait_for_leader();
-    let new = cluster.nodes().find(|&node| node != old).expect("another node");
+    let new = cluster.other_than(old);
     cluster.time_out(new).run_for(ms(10));
     assert_eq!(cluster.role(old), Role::Follower, "promising the new ballot deposes the old leader");
     cluster.run_for(ms(10));
@@ -155,7 +132,7 @@ fn p11_leader_steps_down_on_higher_ballot() {
     cluster.assert_no_violations();
 
     // A rejected heartbeat also deposes the leader.
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(5, no_lease());
+    let mut cluster = TestCluster::<Paxos>::new(5, no_lease());
     let old = cluster.wait_for_leader();
     cluster.isolate(old).run_for(ms(2_000));
     assert_eq!(cluster.leaders().len(), 2, "the isolated node is a stale leader");
@@ -170,7 +147,7 @@ fn token_increases_after_leader_resigns() {
     let mut cluster = five_nodes();
     let leader = cluster.wait_for_leader();
     let token = cluster.role_state(leader).token.expect("a leader has a token");
-    cluster.inject(Fault::Resign(Target::Process(leader)));
+    cluster.resign(leader);
     assert_eq!(cluster.role(leader), Role::Follower);
     let next = cluster.wait_for_leader();
     assert!(cluster.role_state(next).token > Some(token), "tokens must increase");
@@ -180,8 +157,7 @@ fn token_increases_after_leader_resigns() {
 fn p12_election_starts_only_after_leader_timeout() {
     // cocagne/paxos, test_functional, with our timings: a heartbeat within the timeout prevents an election.
     let settings = PaxosSettings { jitter: 0, ..PaxosSettings::default() };
-    let mut cluster: TestCluster<Paxos> =
-        TestCluster::with_config(3, settings, |config| config.down = vec![n(2), n(3)]);
+    let mut cluster = TestCluster::<Paxos>::with_config(3, settings, |config| config.down = vec![n(2), n(3)]);
     cluster.run_for(ms(499));
     assert_eq!(cluster.role(n(1)), Role::Follower);
     cluster.run_for(ms(1));
@@ -196,7 +172,7 @@ fn p12_election_starts_only_after_leader_timeout() {
 #[test]
 fn p12_node_defers_after_seeing_another_prepare() {
     let settings = PaxosSettings { jitter: 0, leases: false, ..PaxosSettings::default() };
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(3, settings);
+    let mut cluster = TestCluster::<Paxos>::new(3, settings);
     cluster.run_for(ms(400)).time_out(n(1)).run_for(ms(10)).crash(n(1));
     // N2 and N3 would have timed out at 500 ms. Instead, they defer for 750 ms, starting at 410 ms.
     assert!(!cluster.holds_within(ms(740), |cluster| cluster.role(n(2)) == Role::Candidate));
@@ -209,7 +185,7 @@ fn p13_granted_lease_blocks_other_proposers() {
     let mut cluster = five_nodes();
     let leader = cluster.wait_for_leader();
     cluster.run_for(ms(300));
-    let rival = cluster.nodes().find(|&node| node != leader).expect("another node");
+    let rival = cluster.other_than(leader);
     cluster.time_out(rival);
     assert_eq!(cluster.reason_count("lease_granted"), 1, "the rival's own acceptor rejects it");
     // Once the rival's own grant has expired, the other acceptors reject it.
@@ -229,7 +205,7 @@ fn p13_lease_reads_are_immediate_and_never_stale() {
     cluster.request(leader, "v").run_for(ms(100));
     cluster.read(leader);
     assert_eq!(last_response(&cluster), Some(Response::Read { as_of: 1 }));
-    let other = cluster.nodes().find(|&node| node != leader).expect("another node");
+    let other = cluster.other_than(leader);
     cluster.read(other);
     assert!(is_rejected(last_response(&cluster), "not_the_leader"));
     cluster.assert_no_violations();
@@ -237,17 +213,17 @@ fn p13_lease_reads_are_immediate_and_never_stale() {
 
 #[test]
 fn read_without_lease_waits_for_quorum() {
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(3, no_lease());
+    let mut cluster = TestCluster::<Paxos>::new(3, no_lease());
     let leader = cluster.wait_for_leader();
     cluster.request(leader, "v").run_for(ms(100));
-    let before = responses(&cluster).len();
+    let before = cluster.responses().len();
     cluster.read(leader);
-    assert_eq!(responses(&cluster).len(), before, "the leader must confirm with the followers first");
+    assert_eq!(cluster.responses().len(), before, "the leader must confirm with the followers first");
     cluster.run_for(ms(20));
     assert_eq!(last_response(&cluster), Some(Response::Read { as_of: 1 }));
     // An isolated leader cannot serve reads. They succeed again after the partition heals.
     cluster.isolate(leader).read(leader).run_for(ms(300));
-    assert_eq!(responses(&cluster).len(), before + 1);
+    assert_eq!(cluster.responses().len(), before + 1);
     cluster.heal().run_for(ms(5_000));
     let leader = cluster.wait_for_leader();
     cluster.read(leader).run_for(ms(50));
@@ -264,10 +240,10 @@ fn leader_paused_past_its_lease_serves_no_reads() {
         cluster.pause(old).run_for(ms(2_000));
         let new = cluster.leaders().into_iter().find(|&leader| leader != old).expect("a new leader");
         cluster.request(new, "w").run_for(ms(100));
-        let before = responses(&cluster).len();
+        let before = cluster.responses().len();
         cluster.resume(old, resume_order).read(old);
         assert_eq!(cluster.role(old), Role::Leader, "the old leader is stale");
-        assert_eq!(responses(&cluster).len(), before, "a stale leader must not serve the read");
+        assert_eq!(cluster.responses().len(), before, "a stale leader must not serve the read");
         cluster.run_for(ms(300));
         assert!(is_rejected(last_response(&cluster), "not_the_leader"));
         cluster.assert_no_violations();
@@ -276,7 +252,7 @@ fn leader_paused_past_its_lease_serves_no_reads() {
 
 #[test]
 fn p13_restarted_acceptor_waits_out_possible_lease() {
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(3, PaxosSettings::default());
+    let mut cluster = TestCluster::<Paxos>::new(3, PaxosSettings::default());
     let leader = cluster.wait_for_leader();
     cluster.run_for(ms(100));
     let [a, b] = [1, 2, 3].map(n).into_iter().filter(|&node| node != leader).collect::<Vec<_>>()[..] else {
@@ -295,7 +271,7 @@ fn p13_restarted_acceptor_waits_out_possible_lease() {
 fn minority_leader_cannot_get_values_chosen() {
     let mut cluster = five_nodes();
     let old = cluster.wait_for_leader();
-    let minority_peer = cluster.nodes().find(|&node| node != old).expect("another node");
+    let minority_peer = cluster.other_than(old);
     cluster.partition(&[&[old.number(), minority_peer.number()]]);
     let others: Vec<u8> =
         cluster.nodes().map(ProcessId::number).filter(|&node| n(node) != old && n(node) != minority_peer).collect();
@@ -305,7 +281,7 @@ fn minority_leader_cannot_get_values_chosen() {
     let new = cluster.leaders().into_iter().find(|&leader| leader != old).expect("a new leader");
     cluster.request(new, "kept").run_for(ms(100));
     cluster.heal().run_for(ms(1_000));
-    assert!(responses(&cluster).contains(&Response::Unknown(Reason("outcome_unknown"))));
+    assert!(cluster.responses().contains(&Response::Unknown(Reason("outcome_unknown"))));
     assert_eq!(chosen_log(&cluster, old), ["kept"]);
     cluster.assert_no_violations();
 }
@@ -315,7 +291,7 @@ fn chosen_value_survives_leader_crash() {
     let mut cluster = five_nodes();
     let old = cluster.wait_for_leader();
     cluster.request(old, "v").run_for(ms(20)).crash(old);
-    assert_eq!(responses(&cluster), [Response::Written { index: 1 }]);
+    assert_eq!(cluster.responses(), [Response::Written { index: 1 }]);
     let new = cluster.wait_for_leader();
     cluster.run_for(ms(100));
     assert_eq!(chosen_log(&cluster, new), ["v"]);
@@ -326,7 +302,7 @@ fn chosen_value_survives_leader_crash() {
 fn each_preset_elects_within_its_deadline() {
     for (index, deadline) in [(0, 1_000), (1, 8_000), (2, 7_000)] {
         let (name, preset) = PaxosSettings::PRESETS[index];
-        let mut cluster: TestCluster<Paxos> = TestCluster::new(5, preset());
+        let mut cluster = TestCluster::<Paxos>::new(5, preset());
         cluster.wait_for_leader();
         assert!(cluster.now() < ms(deadline), "{name} took {} us", cluster.now());
         let leader = cluster.resolve(Target::Leader);
@@ -356,12 +332,12 @@ fn excess_drift_suspends_only_the_stale_read_invariant() {
     let mut cluster = five_nodes();
     let leader = cluster.wait_for_leader();
     cluster.inject(Fault::Drift(Target::Process(leader), -5_000));
-    assert_eq!(cluster.world.invariants()[5].verdict, Verdict::Holds, "within the lease's drift margin");
+    assert_eq!(cluster.verdict(5), Verdict::Holds, "within the lease's drift margin");
     cluster.inject(Fault::Drift(Target::Process(leader), -500_000));
-    assert!(matches!(cluster.world.invariants()[5].verdict, Verdict::Suspended { .. }));
-    assert_eq!(cluster.world.invariants()[0].verdict, Verdict::Holds);
+    assert!(matches!(cluster.verdict(5), Verdict::Suspended { .. }));
+    assert_eq!(cluster.verdict(0), Verdict::Holds);
     cluster.inject(Fault::Drift(Target::Process(leader), 0)).run_for(ms(3_000));
-    assert_eq!(cluster.world.invariants()[5].verdict, Verdict::Holds);
+    assert_eq!(cluster.verdict(5), Verdict::Holds);
 }
 
 #[test]
@@ -375,7 +351,7 @@ fn inspection_shows_lease_and_quorum() {
     assert_eq!(cluster.world.timer_names()[usize::from(progress.timer)], "lease");
     cluster.request(leader, "v");
     assert_eq!(cluster.world.inspect(leader).quorum.map(|quorum| quorum.label_id), Some("accepts"));
-    let follower = cluster.nodes().find(|&node| node != leader).expect("another node");
+    let follower = cluster.other_than(leader);
     let progress = cluster.world.inspect(follower).timer_progress.expect("the grant timer is running");
     assert_eq!(cluster.world.timer_names()[usize::from(progress.timer)], "grant");
     assert!(matches!(cluster.process(leader).phase, Phase::Leading(_)));

@@ -11,7 +11,7 @@ use conclave_test_support::cluster::{TestCluster, ms, n};
 
 /// Runs a million events with client reads and writes and every fault that Paxos tolerates.
 fn run_random_faults(settings: PaxosSettings, seed: u64, disk_latency: (u64, u64)) -> TestCluster<Paxos> {
-    let mut cluster: TestCluster<Paxos> = TestCluster::with_config(5, settings, |config| {
+    let mut cluster = TestCluster::<Paxos>::with_config(5, settings, |config| {
         config.seed = seed;
         config.network.latency = (ms(1), ms(40));
         config.network.loss = 50_000;
@@ -26,6 +26,7 @@ fn run_random_faults(settings: PaxosSettings, seed: u64, disk_latency: (u64, u64
     while cluster.world.event_count() < 1_000_000 {
         cluster.run_for(rng.between(ms(1), ms(400)));
         let [a, b] = [0; 2].map(|_| n(rng.between(1, 5) as u8));
+        let from_a = MessageSelector::Matching { kind: None, from: Some(Target::Process(a)), to: None };
         match rng.between(0, 19) {
             0 => cluster.crash(a),
             1 => cluster.cut_link(a, b),
@@ -36,15 +37,8 @@ fn run_random_faults(settings: PaxosSettings, seed: u64, disk_latency: (u64, u64
             7 => cluster.inject(Fault::Drift(Target::Process(a), rng.between(0, 10_000) as i32 - 5_000)),
             8 => cluster.pause(a),
             9 => cluster.inject(Fault::Resume(Target::Process(a), ResumeOrder::Random)),
-            10 => cluster.inject(Fault::Delay(
-                MessageSelector::Matching { kind: None, from: Some(Target::Process(a)), to: None },
-                ms(700),
-            )),
-            11 => cluster.inject(Fault::Duplicate(MessageSelector::Matching {
-                kind: None,
-                from: Some(Target::Process(a)),
-                to: None,
-            })),
+            10 => cluster.inject(Fault::Delay(from_a, ms(700))),
+            11 => cluster.inject(Fault::Duplicate(from_a)),
             12 | 13 => cluster.restart(a),
             14 | 15 => cluster.inject(Fault::Read(ShortText::default(), Target::Leader)),
             16 => cluster.inject(Fault::Read(ShortText::default(), Target::OldLeader)),
@@ -78,7 +72,7 @@ fn a_million_events_of_single_decree_runs_violate_no_invariant() {
     let mut events = 0;
     let mut decided = 0;
     for seed in 0.. {
-        let mut cluster: TestCluster<Paxos> = TestCluster::with_config(5, PaxosSettings::PRESETS[3].1(), |config| {
+        let mut cluster = TestCluster::<Paxos>::with_config(5, PaxosSettings::PRESETS[3].1(), |config| {
             config.seed = seed;
             config.network.latency = (ms(1), ms(60));
             config.network.loss = 100_000;

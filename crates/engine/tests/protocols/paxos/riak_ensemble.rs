@@ -16,9 +16,8 @@ fn riak_cluster() -> TestCluster<Paxos> {
 fn isolated_leader_steps_down_within_a_second() {
     let mut cluster = riak_cluster();
     let leader = cluster.leaders()[0];
-    let start = cluster.isolate(leader).now();
-    cluster.step_until("the leader steps down", |cluster| cluster.leaders().is_empty());
-    assert!(cluster.now() - start <= ms(1_000), "{}", cluster.now() - start);
+    let elapsed = cluster.isolate(leader).time_until("the leader steps down", |cluster| cluster.leaders().is_empty());
+    assert!(elapsed <= ms(1_000), "{elapsed} us");
     cluster.run_for(ms(60_000)).heal().run_for(ms(10_000));
     assert_eq!(cluster.leaders().len(), 1);
     assert_ne!(cluster.leaders(), [leader], "the old leader follows its successor");
@@ -31,20 +30,17 @@ fn failover_takes_five_and_a_half_to_nine_seconds() {
     for offset_ms in (0..5_000).step_by(700) {
         let mut cluster = riak_cluster();
         let leader = cluster.run_for(ms(offset_ms)).leaders()[0];
-        let start = cluster.crash(leader).now();
-        cluster.wait_for_leader();
-        let elapsed = cluster.now() - start;
+        let elapsed = cluster.crash(leader).time_until_leader();
         assert!(elapsed > ms(5_500) && elapsed < ms(9_200), "{elapsed} us");
     }
 }
 
-/// riak_ensemble_peer.erl (probe): a peer that cannot reach a majority never raises the epoch, and rejoins as a
-/// follower.
+/// riak_ensemble_peer.erl (probe): a peer that cannot reach a majority keeps its epoch and rejoins as a follower.
 #[test]
 fn rejoining_follower_does_not_disrupt_leader() {
     let mut cluster = riak_cluster();
     let leader = cluster.leaders()[0];
-    let follower = cluster.nodes().find(|&node| node != leader).expect("a follower");
+    let follower = cluster.other_than(leader);
     let term = cluster.role_state(leader).term;
     cluster.isolate(follower).run_for(ms(60_000)).heal().run_for(ms(10_000));
     assert_eq!((cluster.leaders(), cluster.role_state(leader).term), (vec![leader], term));

@@ -10,12 +10,10 @@ fn run_paxos(fields: &str, until_ms: Micros) -> SummaryJson {
 
 /// Runs single-decree Paxos on three nodes with the given initial disks and script.
 fn run_single_decree(initial: &str, script: &str) -> SummaryJson {
-    let run = run_paxos(
-        &format!(
-            r#""nodes": 3, "settings": {{ "preset": "single_decree" }}, "initial": {{ {initial} }}, "script": [ {script} ]"#
-        ),
-        3_000,
+    let fields = format!(
+        r#""nodes": 3, "settings": {{ "preset": "single_decree" }}, "initial": {{ {initial} }}, "script": [ {script} ]"#
     );
+    let run = run_paxos(&fields, 3_000);
     assert_eq!(run.get("broken"), "");
     run
 }
@@ -24,10 +22,9 @@ fn run_single_decree(initial: &str, script: &str) -> SummaryJson {
 fn summary_lists_chosen_values() {
     let run = run_single_decree("", r#"{ "at": "10ms", "request": "foo", "to": 1 }"#);
     assert!((1..=3).all(|node| run.node_field(node, "chosen") == "foo"));
-    let run = run_paxos(
-        r#""nodes": 3, "script": [ { "when": "leader", "request": "a" }, { "after": "1ms", "request": "b" } ]"#,
-        3_000,
-    );
+    let fields =
+        r#""nodes": 3, "script": [ { "when": "leader", "request": "a" }, { "after": "1ms", "request": "b" } ]"#;
+    let run = run_paxos(fields, 3_000);
     assert!((1..=3).all(|node| run.node_field(node, "chosen") == "a, b"));
     // No value has been chosen yet.
     assert_eq!(run_paxos(r#""nodes": 3"#, 100).node_field(1, "chosen"), "null");
@@ -77,21 +74,15 @@ fn initial_slot_number_is_limited() {
 fn without_leases_leader_continues_until_quorum_rejects_it() {
     // Node 5 sends Prepare and crashes before the promises arrive. Only node 1 has a timeout short enough to expire.
     let leaders = |unreachable_nodes: &[u64]| {
-        let long_timeouts = (2..=5)
-            .map(|node| format!(r#""{node}": {{ "window": "1h", "deference": "1h" }}"#))
-            .collect::<Vec<_>>()
-            .join(", ");
-        let cuts: String = unreachable_nodes
-            .iter()
-            .map(|node| format!(r#"{{ "at": "600ms", "cut": {{ "from": 5, "to": {node} }} }}, "#))
-            .collect();
-        let run = run_paxos(
-            &format!(
-                r#""wires": {{ "latency": "10ms" }}, "settings": {{ "leases": false, "slack": "0ms" }}, "initial": {{ {long_timeouts} }},
-                "script": [ {cuts} {{ "at": "700ms", "timeout_now": 5 }}, {{ "at": "715ms", "crash": 5 }} ]"#
-            ),
-            3_000,
+        let long_timeouts =
+            [2, 3, 4, 5].map(|node| format!(r#""{node}": {{ "window": "1h", "deference": "1h" }}"#)).join(", ");
+        let cut = |node| format!(r#"{{ "at": "600ms", "cut": {{ "from": 5, "to": {node} }} }}, "#);
+        let cuts: String = unreachable_nodes.iter().map(cut).collect();
+        let fields = format!(
+            r#""wires": {{ "latency": "10ms" }}, "settings": {{ "leases": false, "slack": "0ms" }}, "initial": {{ {long_timeouts} }},
+            "script": [ {cuts} {{ "at": "700ms", "timeout_now": 5 }}, {{ "at": "715ms", "crash": 5 }} ]"#
         );
+        let run = run_paxos(&fields, 3_000);
         run.assert_no_violations().leader_history()
     };
     assert_eq!(leaders(&[1, 3, 4]), [1], "only node 2 rejects the leader");

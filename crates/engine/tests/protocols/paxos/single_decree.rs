@@ -1,16 +1,19 @@
 //! Single-decree Paxos: rules P-1 to P-7, failure scenarios and test cases from cocagne/paxos.
 
-use conclave_engine::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosSettings, Phase, Value};
+use conclave_engine::protocols::paxos::{
+    Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosMessage, PaxosSettings, Phase, Value,
+};
 use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::effects::Effects;
+use conclave_engine::sim::faults::{Fault, MessageSelector};
 use conclave_engine::sim::protocol::{Disk as _, Protocol};
 use conclave_engine::sim::request::Response;
+use conclave_engine::sim::rng::Pcg;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
-use conclave_engine::sim::world::WorldConfig;
-use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::cluster::{TestCluster, ms, n, target};
+use conclave_test_support::paxos_fixtures::{ballot, value};
 
 fn single_decree() -> PaxosSettings {
     PaxosSettings { mode: Mode::SingleDecree, ..PaxosSettings::default() }
@@ -18,10 +21,6 @@ fn single_decree() -> PaxosSettings {
 
 fn three_nodes() -> TestCluster<Paxos> {
     TestCluster::new(3, single_decree())
-}
-
-fn ballot(number: u64, by: u8) -> Ballot {
-    Ballot { number, node: by }
 }
 
 /// The value a node has learned, as text.
@@ -33,22 +32,6 @@ fn accepted(cluster: &TestCluster<Paxos>, node: u8) -> Option<(Ballot, String)> 
     cluster.process(n(node)).accepted(1).map(|Acceptance { ballot, value }| (ballot, value.to_string()))
 }
 
-fn responses(cluster: &TestCluster<Paxos>) -> Vec<Response> {
-    let as_response = |event: &conclave_engine::sim::event::Event| match event.kind {
-        EventKind::ClientResponse { response: answer, .. } => Some(answer),
-        _ => None,
-    };
-    cluster.world.history().events().filter_map(as_response).collect()
-}
-
-/// Delays all in-flight messages of one kind from `from` to `to`.
-fn delay(cluster: &mut TestCluster<Paxos>, kind: &str, from: u8, to: u8, by: Micros) {
-    let kind = Some(cluster.kind_index(kind));
-    let selector =
-        MessageSelector::Matching { kind, from: Some(Target::Process(n(from))), to: Some(Target::Process(n(to))) };
-    cluster.inject(Fault::Delay(selector, by));
-}
-
 #[test]
 fn uncontended_round_chooses_value() {
     let mut cluster = three_nodes();
@@ -58,7 +41,7 @@ fn uncontended_round_chooses_value() {
     assert_eq!((cluster.sent_count("promise"), cluster.sent_count("accept")), (2, 2));
     cluster.run_for(ms(20));
     assert_eq!(learned(&cluster, 1).as_deref(), Some("v"));
-    assert_eq!(responses(&cluster), [Response::Written { index: 1 }]);
+    assert_eq!(cluster.responses(), [Response::Written { index: 1 }]);
     cluster.run_for(ms(20));
     for node in 1..=3 {
         assert_eq!(accepted(&cluster, node), Some((ballot(1, 1), "v".into())));
@@ -90,13 +73,10 @@ fn p1_new_ballot_exceeds_all_used_or_seen() {
 
 #[test]
 fn promises_count_once_and_only_for_their_ballot() {
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(5, single_decree());
+    let mut cluster = TestCluster::<Paxos>::new(5, single_decree());
     cluster.time_out(n(1));
-    cluster.inject(Fault::Duplicate(MessageSelector::Matching {
-        kind: None,
-        from: None,
-        to: Some(Target::Process(n(2))),
-    }));
+    let selector = MessageSelector::Matching { kind: None, from: None, to: Some(target(2)) };
+    cluster.inject(Fault::Duplicate(selector));
     cluster.isolate(n(3)).isolate(n(4)).isolate(n(5)).run_for(ms(100));
     assert!(matches!(cluster.process(n(1)).phase, Phase::Preparing { promises, .. } if promises.len() == 2));
     assert!(cluster.reason_count("counted_already") > 0);
@@ -111,11 +91,8 @@ fn p2_acceptor_promises_only_higher_ballots_and_answers_duplicates() {
     // cocagne/paxos, test_essential
     let mut cluster = three_nodes();
     cluster.time_out(n(1));
-    cluster.inject(Fault::Duplicate(MessageSelector::Matching {
-        kind: None,
-        from: None,
-        to: Some(Target::Process(n(2))),
-    }));
+    let selector = MessageSelector::Matching { kind: None, from: None, to: Some(target(2)) };
+    cluster.inject(Fault::Duplicate(selector));
     cluster.run_for(ms(15));
     assert_eq!((cluster.sent_count("promise"), cluster.sent_count("nack")), (3, 0));
     assert_eq!(cluster.process(n(2)).promised(), ballot(1, 1));
@@ -156,11 +133,7 @@ fn p3_accept_is_not_sent_until_there_is_a_value() {
 fn p4_acceptor_accepts_without_prior_promise() {
     // cocagne/paxos, test_essential: N3 never sees the prepare.
     let mut cluster = three_nodes();
-    cluster.inject(Fault::Drop(MessageSelector::Matching {
-        kind: Some(0),
-        from: None,
-        to: Some(Target::Process(n(3))),
-    }));
+    cluster.inject(Fault::Drop(MessageSelector::Matching { kind: Some(0), from: None, to: Some(target(3)) }));
     cluster.request(n(1), "v");
     cluster.run_for(ms(50));
     assert_eq!(cluster.process(n(3)).promised(), ballot(1, 1));
@@ -172,8 +145,8 @@ fn p4_acceptor_accepts_without_prior_promise() {
 fn p4_accept_below_promised_ballot_is_rejected() {
     let mut cluster = three_nodes();
     cluster.request(n(1), "v").run_for(ms(20));
-    delay(&mut cluster, "accept", 1, 2, ms(500));
-    delay(&mut cluster, "accept", 1, 3, ms(500));
+    cluster.delay("accept", 1, 2, ms(500));
+    cluster.delay("accept", 1, 3, ms(500));
     cluster.cut_link(n(1), n(2)).cut_link(n(1), n(3)).request(n(3), "w").run_for(ms(100));
     assert_eq!(learned(&cluster, 3).as_deref(), Some("w"));
     cluster.run_for(ms(500));
@@ -185,11 +158,6 @@ fn p4_accept_below_promised_ballot_is_rejected() {
 #[test]
 fn p5_learner_counts_acceptances_per_ballot() {
     // cocagne/paxos, test_essential, third row: A says (1,A) bar, B says (5,A) foo, A says (5,A) foo.
-    use conclave_engine::protocols::paxos::PaxosMessage;
-    use conclave_engine::sim::effects::Effects;
-    use conclave_engine::sim::request::ShortText;
-    use conclave_engine::sim::rng::Pcg;
-    let value = |text: &str| Value::Write { request: 0, text: ShortText::new(text).expect("the text fits") };
     let rows: [&[(u8, u64, &str, bool)]; 3] = [
         &[(1, 1, "foo", false), (1, 1, "foo", false), (2, 1, "foo", true)],
         &[(1, 5, "foo", false), (1, 1, "bar", false), (2, 5, "foo", true)],
@@ -212,7 +180,7 @@ fn p5_learner_counts_acceptances_per_ballot() {
 
 #[test]
 fn value_survives_proposer_crash() {
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(3, single_decree());
+    let mut cluster = TestCluster::<Paxos>::new(3, single_decree());
     cluster.cut_link(n(1), n(3)).request(n(1), "v").run_for(ms(30));
     assert_eq!(accepted(&cluster, 2), Some((ballot(1, 1), "v".into())));
     cluster.crash(n(1));
@@ -231,8 +199,7 @@ fn unchosen_value_survives_only_if_its_acceptor_is_in_quorum() {
         cluster.inject(Fault::Drop(MessageSelector::Matching { kind: Some(2), from: None, to: None }));
         cluster.heal();
         assert!(accepted(&cluster, 1).is_some() && accepted(&cluster, 2).is_none() && accepted(&cluster, 3).is_none());
-        let crashed = if second_acceptor == 1 { 2 } else { 1 };
-        if crashed == 1 {
+        if second_acceptor == 2 {
             cluster.crash(n(1));
         } else {
             cluster.crash(n(1)).restart(n(1)).crash(n(2));
@@ -245,7 +212,7 @@ fn unchosen_value_survives_only_if_its_acceptor_is_in_quorum() {
 
 #[test]
 fn minority_cannot_choose_value() {
-    let mut cluster: TestCluster<Paxos> = TestCluster::new(5, single_decree());
+    let mut cluster = TestCluster::<Paxos>::new(5, single_decree());
     cluster.partition(&[&[1, 2], &[3, 4, 5]]).request(n(1), "v").run_for(ms(5_000));
     assert_eq!(cluster.note_count("chosen"), 0);
     cluster.request(n(4), "w").run_for(ms(200));
@@ -258,8 +225,7 @@ fn minority_cannot_choose_value() {
 /// Starts two competing proposers with different values, 15 ms apart.
 fn duel(backoff: (Micros, Micros), growing: bool, seed: u64) -> TestCluster<Paxos> {
     let settings = PaxosSettings { backoff, exponential_backoff: growing, ..single_decree() };
-    let mut cluster: TestCluster<Paxos> =
-        TestCluster::with_config(3, settings, |config: &mut WorldConfig<Paxos>| config.seed = seed);
+    let mut cluster = TestCluster::<Paxos>::with_config(3, settings, |config| config.seed = seed);
     cluster.request(n(1), "v").run_for(ms(15));
     cluster.request(n(3), "w");
     cluster
@@ -287,8 +253,8 @@ fn p7_randomized_growing_backoff_ends_duels() {
 
 #[test]
 fn promise_is_sent_only_after_it_is_persisted() {
-    let mut cluster: TestCluster<Paxos> =
-        TestCluster::with_config(3, single_decree(), |config| config.network.disk_latency = (ms(50), ms(50)));
+    let mut cluster =
+        TestCluster::<Paxos>::with_config(3, single_decree(), |config| config.network.disk_latency = (ms(50), ms(50)));
     cluster.request(n(1), "v");
     assert_eq!(cluster.sent_count("prepare"), 0, "the ballot is persisted first");
     cluster.run_for(ms(50));
@@ -325,8 +291,7 @@ fn initial_disk_fields_set_promised_and_accepted_state() {
     ] {
         assert!(disk.set_initial_field(topology, n(1), field, &value).is_err(), "{field} {value:?}");
     }
-    let mut cluster: TestCluster<Paxos> =
-        TestCluster::with_config(3, single_decree(), |config| config.disks.push((n(1), disk)));
+    let mut cluster = TestCluster::<Paxos>::with_config(3, single_decree(), |config| config.disks.push((n(1), disk)));
     cluster.request(n(2), "w").run_for(ms(1_000));
     assert_eq!(learned(&cluster, 2).as_deref(), Some("v"), "N1 rejected the first ballot and reported v in the second");
 }

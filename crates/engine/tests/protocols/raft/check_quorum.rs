@@ -3,11 +3,13 @@
 use conclave_engine::protocols::raft::{Message, Raft, Role, Settings, Timer};
 use conclave_engine::sim::config::settings::Value;
 use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::inspection::VoterStatus;
+use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_test_support::cluster::{TestCluster, ms};
+use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft};
 use conclave_test_support::raft_harness::{
-    RaftHarness, append, append_ok, disk, heartbeat, n, pre_vote_request, vote_request,
+    RaftHarness, append, append_ok, disk, heartbeat, pre_vote_request, vote_request,
 };
 
 fn with_check_quorum() -> Settings {
@@ -45,9 +47,7 @@ fn r_21_isolated_leader_steps_down_after_one_to_two_timeouts() {
         let mut cluster = TestCluster::<Raft>::with_config(5, with_check_quorum(), |config| config.seed = seed);
         let leader = cluster.wait_for_leader();
         cluster.run_for(ms(400 + seed * 13)).isolate(leader);
-        let isolated_at = cluster.now();
-        cluster.step_until("the old leader to step down", |cluster| cluster.role_state(leader).label_id != "leader");
-        let elapsed = cluster.now() - isolated_at;
+        let elapsed = cluster.time_until("a step-down", |cluster| cluster.role_state(leader).label_id != "leader");
         // The last reply may have arrived one round trip before the partition.
         assert!((55 * MILLISECOND..=300 * MILLISECOND).contains(&elapsed), "{elapsed}");
         cluster.assert_no_violations();
@@ -127,11 +127,8 @@ fn stuck_candidate_rejoins_by_replying_to_stale_leader() {
     cluster.campaign(1);
     cluster.isolate_node(3).campaign(3).campaign(3).heal_and_deliver();
     cluster.campaign(3);
-    assert_eq!(
-        (cluster.term(3), cluster.term(1), cluster.title(3)),
-        (4, 1, "candidate"),
-        "the vote requests are ignored"
-    );
+    let state = (cluster.term(3), cluster.term(1), cluster.title(3));
+    assert_eq!(state, (4, 1, "candidate"), "the vote requests are ignored");
     cluster.send_heartbeats(1);
     assert_eq!((cluster.title(1), cluster.term(1)), ("follower", 4), "the heartbeat was answered with the higher term");
     cluster.campaign(3);
@@ -151,11 +148,8 @@ fn forget_leader_ends_stickiness() {
     assert_eq!(cluster.title(1), "follower");
     cluster.isolate_node(1).write(3, "x").heal_and_deliver();
     cluster.inject(Fault::ForgetLeader(Target::Process(n(2)))).campaign(1);
-    assert_eq!(
-        (cluster.title(1), cluster.title(3), cluster.term(1)),
-        ("pre_candidate", "leader", 2),
-        "server 1's log is behind"
-    );
+    let state = (cluster.title(1), cluster.title(3), cluster.term(1));
+    assert_eq!(state, ("pre_candidate", "leader", 2), "server 1's log is behind");
     cluster.assert_no_violations();
 }
 
@@ -163,9 +157,8 @@ fn forget_leader_ends_stickiness() {
 fn stale_leader_is_rejected_with_current_term() {
     let mut server = RaftHarness::new(3, with_check_quorum(), disk(5, None, &[]));
     server.receive(2, append(3, (0, 0), &[], 0));
-    assert!(
-        matches!(server.take_one_sent().1, Message::AppendEntriesReply(reply) if reply.term == 5 && !reply.success)
-    );
+    let sent = server.take_one_sent().1;
+    assert!(matches!(sent, Message::AppendEntriesReply(reply) if reply.term == 5 && !reply.success));
 }
 
 #[test]
@@ -183,16 +176,12 @@ fn etcd_preset_elects_within_a_few_seconds() {
     let old = cluster.wait_for_leader();
     assert!(cluster.now() < ms(4_000));
     cluster.run_for(ms(1_000)).crash(old);
-    let crashed_at = cluster.now();
-    cluster.wait_for_leader();
-    assert!(cluster.now() - crashed_at < ms(6_000));
+    assert!(cluster.time_until_leader() < ms(6_000));
     cluster.assert_no_violations();
 }
 
 #[test]
 fn inspection_shows_followers_as_active_until_they_go_silent() {
-    use conclave_engine::sim::inspection::VoterStatus;
-    use conclave_engine::sim::simulation::Simulation;
     let mut cluster = TestCluster::<Raft>::new(3, Settings::paper());
     let leader = cluster.wait_for_leader();
     cluster.run_for(ms(300));

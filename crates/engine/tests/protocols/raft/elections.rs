@@ -1,11 +1,15 @@
 //! Raft elections: timeouts, campaigning, counting votes, winning and stepping down.
 
-use conclave_engine::protocols::raft::{Message, Role, Settings, Timer};
+use conclave_engine::protocols::raft::{Message, Raft, Role, Settings, Timer};
 use conclave_engine::sim::cluster::term_and_role;
+use conclave_engine::sim::config::settings::{Settings as _, Value, field_by_id};
+use conclave_engine::sim::request::AdminCommand;
 use conclave_engine::sim::time::MILLISECOND;
-use conclave_test_support::cluster::{TestCluster, ms};
+use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
-use conclave_test_support::raft_harness::{RaftHarness, append, disk, heartbeat, n, vote, vote_args, vote_request};
+use conclave_test_support::raft_harness::{
+    RaftHarness, append, disk, heartbeat, pre_vote, pre_vote_request, vote, vote_args, vote_request,
+};
 
 fn new_server(nodes: u8) -> RaftHarness {
     RaftHarness::new(nodes, Settings::paper(), disk(0, None, &[]))
@@ -17,7 +21,7 @@ fn server_at_term_1(nodes: u8) -> RaftHarness {
 
 #[test]
 fn cluster_elects_leader_and_replaces_it_after_crash() {
-    let mut cluster = TestCluster::<conclave_engine::protocols::raft::Raft>::new(5, Settings::paper());
+    let mut cluster = TestCluster::<Raft>::new(5, Settings::paper());
     let old = cluster.wait_for_leader();
     assert!(cluster.now() < ms(1_000));
     cluster.run_for(ms(500));
@@ -71,7 +75,7 @@ fn pre_candidate_keeps_term_and_candidate_increments_it() {
     server.time_out();
     assert!(matches!(server.raft.role, Role::PreCandidate { .. }));
     assert_eq!((server.raft.current_term, server.disk.term), (4, 4));
-    server.receive(2, conclave_test_support::raft_harness::pre_vote(5, true));
+    server.receive(2, pre_vote(5, true));
     assert!(matches!(server.raft.role, Role::Candidate { .. }));
     assert_eq!(server.raft.current_term, 5);
 }
@@ -82,7 +86,7 @@ fn follower_cannot_become_leader_nor_leader_candidate() {
     server.receive(2, vote(1, true)).receive(3, vote(1, true));
     assert!(!server.raft.is_leader());
     server.become_leader();
-    server.command(conclave_engine::sim::request::AdminCommand::TimeoutNow);
+    server.command(AdminCommand::TimeoutNow);
     assert!(server.raft.is_leader());
 }
 
@@ -151,11 +155,10 @@ fn timeout_probability_grows_by_a_tenth_per_tick() {
 
 #[test]
 fn single_value_timeout_range_is_exact_and_invalid_ranges_are_rejected() {
-    use conclave_engine::sim::config::settings::{Settings as _, Value};
     let same = (150 * MILLISECOND, 150 * MILLISECOND);
     let mut server = RaftHarness::new(3, Settings { election_timeout: same, ..Settings::paper() }, disk(0, None, &[]));
     assert!((0..50).all(|_| server.time_out().election_timeout == 150 * MILLISECOND));
-    let field = conclave_engine::sim::config::settings::field_by_id(Settings::FIELDS, "election_timeout").unwrap();
+    let field = field_by_id(Settings::FIELDS, "election_timeout").unwrap();
     assert!(!field.kind.accepts(Value::Range(300 * MILLISECOND, 150 * MILLISECOND)));
     assert!(!field.kind.accepts(Value::Range(0, 150 * MILLISECOND)));
 }
@@ -179,10 +182,9 @@ fn heartbeat_goes_to_each_follower_once() {
     let sent = server.take_sent();
     let to: Vec<_> = sent.iter().map(|(to, _)| *to).collect();
     assert_eq!(to, [n(2), n(3)]);
-    assert!(
-        sent.iter()
-            .all(|(_, message)| matches!(message, Message::AppendEntries(a) if a.term == 1 && a.leader_commit == 0))
-    );
+    let is_heartbeat =
+        |sent: &Message| matches!(sent, Message::AppendEntries(a) if a.term == 1 && a.leader_commit == 0);
+    assert!(sent.iter().all(|(_, message)| is_heartbeat(message)));
 }
 
 #[test]
@@ -286,11 +288,8 @@ fn isolated_candidate_concedes_after_heal() {
     cluster.heal_and_deliver();
     cluster.send_heartbeats(3).write(3, "x").send_heartbeats(3);
     assert_eq!(cluster.title(1), "follower");
-    assert!(
-        (1..=3).all(|node| cluster.term(node) == 1
-            && cluster.log_terms(node) == [1, 1]
-            && cluster.commit_index(node) == 2)
-    );
+    assert!((1..=3).all(|node| cluster.term(node) == 1 && cluster.log_terms(node) == [1, 1]));
+    assert!((1..=3).all(|node| cluster.commit_index(node) == 2));
     cluster.assert_no_violations();
 }
 
@@ -321,7 +320,7 @@ fn election_timer_resets_only_on_granted_vote_or_current_leader() {
     assert_eq!(timer_resets(vote_request(1, 2, 2)), 0, "vote denied for a stale term");
     assert_eq!(timer_resets(append(1, (1, 1), &[], 0)), 0, "append from a stale leader");
     assert_eq!(timer_resets(vote(5, false)), 0, "higher term seen");
-    assert_eq!(timer_resets(conclave_test_support::raft_harness::pre_vote_request(3, 2, 2)), 0, "pre-vote granted");
+    assert_eq!(timer_resets(pre_vote_request(3, 2, 2)), 0, "pre-vote granted");
 }
 
 #[test]
@@ -358,7 +357,7 @@ fn split_vote_is_resolved_by_next_timeout() {
 
 #[test]
 fn even_partition_elects_no_leader() {
-    let mut cluster = TestCluster::<conclave_engine::protocols::raft::Raft>::new(4, Settings::paper());
+    let mut cluster = TestCluster::<Raft>::new(4, Settings::paper());
     cluster.partition(&[&[1, 2], &[3, 4]]);
     assert!(!cluster.holds_within(ms(20_000), |cluster| !cluster.leaders().is_empty()));
     cluster.heal();
@@ -368,11 +367,8 @@ fn even_partition_elects_no_leader() {
 
 #[test]
 fn up_to_date_log_beats_higher_term() {
-    let mut cluster = manual_raft(
-        3,
-        manual_settings(),
-        &[(1, disk(1, None, &[1, 1])), (2, disk(1, None, &[1, 1])), (3, disk(7, None, &[]))],
-    );
+    let disks = [(1, disk(1, None, &[1, 1])), (2, disk(1, None, &[1, 1])), (3, disk(7, None, &[]))];
+    let mut cluster = manual_raft(3, manual_settings(), &disks);
     cluster.campaign(3);
     assert_eq!(cluster.title(3), "candidate");
     assert_eq!((cluster.term(1), cluster.term(2)), (8, 8));
@@ -388,15 +384,10 @@ fn uncontended_election_and_no_op_each_cost_two_messages_per_peer() {
         let mut cluster = manual_raft(nodes, Settings { pre_vote, ..manual_settings() }, &[]);
         cluster.campaign(1);
         let others = u64::from(nodes) - 1;
-        assert_eq!(cluster.sent_count("vote_request") + cluster.sent_count("vote"), 2 * others);
-        assert_eq!(
-            cluster.sent_count("pre_vote_request") + cluster.sent_count("pre_vote"),
-            if pre_vote { 2 * others } else { 0 }
-        );
-        assert_eq!(
-            cluster.sent_count("append") + cluster.sent_count("append_reply") + cluster.sent_count("heartbeat"),
-            2 * others
-        );
+        let sent = |kinds: &[&str]| kinds.iter().map(|kind| cluster.sent_count(kind)).sum::<u64>();
+        assert_eq!(sent(&["vote_request", "vote"]), 2 * others);
+        assert_eq!(sent(&["pre_vote_request", "pre_vote"]), if pre_vote { 2 * others } else { 0 });
+        assert_eq!(sent(&["append", "append_reply", "heartbeat"]), 2 * others);
         assert_eq!(cluster.commit_index(1), 1);
     }
 }
@@ -408,8 +399,6 @@ fn leader_has_token_only_after_committing_in_its_term() {
     assert_eq!(cluster.role_state(n(1)).role, term_and_role::Role::Leader);
     assert_eq!(cluster.role_state(n(1)).token, None);
     cluster.heal_and_deliver();
-    cluster
-        .inject(conclave_engine::sim::faults::Fault::Resign(conclave_engine::sim::faults::Target::Process(n(1))))
-        .campaign(1);
+    cluster.resign(n(1)).campaign(1);
     assert_eq!(cluster.role_state(n(1)).token, Some(term_and_role::Term::new(2)));
 }

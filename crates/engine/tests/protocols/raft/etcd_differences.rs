@@ -1,22 +1,22 @@
 //! Differences between etcd's Raft and the paper. Each test cites its source at these revisions: etcd-io/raft cdfbeed,
 //! etcd c34dc7ee0, raft-rs aafb07c.
 
-use conclave_engine::protocols::raft::{AppendEntriesReply, Message, Raft, Settings};
+use conclave_engine::protocols::raft::{AppendEntriesReply, Message, Raft, Settings, Timer};
+use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::config::settings::Value;
 use conclave_engine::sim::faults::{Fault, SettingScope};
 use conclave_engine::sim::request::{Request, ShortText};
 use conclave_engine::sim::time::MILLISECOND;
 use conclave_formats::document::parse_scenario;
-use conclave_test_support::cluster::{TestCluster, ms};
-use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, heartbeat, n, vote_request};
+use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, heartbeat, vote_request};
 use conclave_test_support::run_summary::play;
 
 fn plain_etcd() -> Settings {
     Settings { pre_vote: false, check_quorum: false, ..Settings::etcd() }
 }
 
-/// raft.go (Step): a leader with a lower term gets a reply only if checkQuorum or preVote is on. A candidate never
-/// does.
+/// raft.go (Step): a lower-term leader gets a reply only if checkQuorum or preVote is on. A candidate never does.
 #[test]
 fn only_stale_leaders_get_replies_and_only_with_pre_vote_or_check_quorum() {
     let with = |pre_vote, check_quorum| Settings { pre_vote, check_quorum, ..Settings::etcd() };
@@ -35,12 +35,10 @@ fn only_stale_leaders_get_replies_and_only_with_pre_vote_or_check_quorum() {
 /// once.
 #[test]
 fn cut_link_causes_one_election_in_raft_rs() {
-    let run = play(
-        r#"{ "algorithm": "raft", "nodes": 3, "settings": { "preset": "raft_rs" },
+    let json = r#"{ "algorithm": "raft", "nodes": 3, "settings": { "preset": "raft_rs" },
         "initial": { "3": { "election_timeout": ["1900ms", "1900ms"] } },
-        "script": [ { "at": "10s", "cut": { "from": 1, "to": 3 } } ] }"#,
-        120_000,
-    );
+        "script": [ { "at": "10s", "cut": { "from": 1, "to": 3 } } ] }"#;
+    let run = play(json, 120_000);
     assert_eq!(run.leader_history().len(), 2);
     assert!(run.node_field(1, "role") == "leader" && run.node_field(2, "follows") == "1", "{:?}", run.leader_history());
     run.assert_no_violations();
@@ -107,7 +105,7 @@ fn stale_rejection_does_not_resend_matched_entries() {
     assert_eq!(server.take_sent(), []);
     assert_eq!(server.raft.commit_index, 4);
     // A follower that also rejects a later round must have lost its disk.
-    server.fire_timer(conclave_engine::protocols::raft::Timer::Heartbeat).take_sent();
+    server.fire_timer(Timer::Heartbeat).take_sent();
     server.receive(2, rejection(1));
     let (to, sent) = server.take_one_sent();
     assert!(to == n(2) && matches!(&sent, Message::AppendEntries(append) if append.prev_index == 1), "{sent:?}");
@@ -118,17 +116,13 @@ fn wiped_follower_receives_whole_log() {
     let mut servers = TestCluster::<Raft>::new(3, Settings::paper());
     let leader = servers.wait_for_leader();
     servers.request(leader, "x").run_for(ms(500));
-    let other = servers.nodes().find(|&node| node != leader).expect("a follower");
+    let other = servers.other_than(leader);
     servers.wipe(other).restart(other).run_for(ms(2_000));
     assert_eq!(servers.process(other).log, servers.process(leader).log);
 }
 
 /// Sends the leader one request whose disk write takes `latency_ms`. Later writes are instant.
-fn stall_leader_write(
-    settings: Settings,
-    seed: u64,
-    latency_ms: u64,
-) -> (TestCluster<Raft>, conclave_engine::sim::cluster::process_id::ProcessId) {
+fn stall_leader_write(settings: Settings, seed: u64, latency_ms: u64) -> (TestCluster<Raft>, ProcessId) {
     let mut servers = TestCluster::<Raft>::with_config(3, settings, |config| config.seed = seed);
     let leader = servers.wait_for_leader();
     servers.run_for(ms(3_000));
@@ -159,8 +153,7 @@ fn slow_disk_write_deposes_leader() {
     }
 }
 
-/// etcd, server/etcdserver/raft.go (start): the leader sends entries before it persists them and handles the commit
-/// afterward.
+/// etcd, server/etcdserver/raft.go (start): the leader sends entries, persists them, then handles the commit.
 #[test]
 fn leader_replicates_before_persisting_and_responds_after() {
     let mut server = RaftHarness::new(3, plain_etcd(), disk(0, None, &[]));
@@ -191,10 +184,8 @@ fn settings_that_prevent_elections_produce_a_warning() {
     };
     assert_eq!(warning(r#""election_timeout": "1000ms", "heartbeat": "100ms""#), Some("no_spread"));
     assert_eq!(warning(r#""preset": "etcd", "election_timeout": ["1000ms", "1050ms"]"#), Some("no_spread"));
-    assert_eq!(
-        warning(r#""election_timeout": ["50ms", "90ms"], "heartbeat": "90ms""#),
-        Some("timeout_below_heartbeat")
-    );
+    let slow_heartbeat = r#""election_timeout": ["50ms", "90ms"], "heartbeat": "90ms""#;
+    assert_eq!(warning(slow_heartbeat), Some("timeout_below_heartbeat"));
     for preset in ["paper", "etcd", "wide", "raft_rs"] {
         assert_eq!(warning(&format!(r#""preset": "{preset}""#)), None);
     }

@@ -4,10 +4,10 @@
 
 use super::membership::{HEAL, TIMEOUT_1, TIMEOUT_2, WRITE, isolate, run_raft};
 use conclave_formats::document::parse_scenario;
-use conclave_test_support::run_summary::play;
+use conclave_test_support::run_summary::{SummaryJson, play};
 
 /// Returns one summary field for each of `nodes`.
-fn field_of(run: &conclave_test_support::run_summary::SummaryJson, nodes: &[u64], field: &str) -> Vec<String> {
+fn field_of(run: &SummaryJson, nodes: &[u64], field: &str) -> Vec<String> {
     nodes.iter().map(|&node| run.node_field(node, field)).collect()
 }
 
@@ -16,15 +16,11 @@ fn cluster_grows_from_one_to_three_and_shrinks_again() {
     // testdata/confchange_v2_add_double_auto.txt
     let actions = [TIMEOUT_1, r#""voters": [1, 2, 3]"#, WRITE, r#""voters": [1]"#, WRITE];
     let run = run_raft(3, r#""members": 1"#, "", &actions[..3]);
-    assert_eq!(
-        (field_of(&run, &[1, 2, 3], "members"), run.node_field(3, "commit")),
-        (vec!["1 2 3".into(); 3], "4".into())
-    );
+    assert_eq!(field_of(&run, &[1, 2, 3], "members"), ["1 2 3"; 3]);
+    assert_eq!(run.node_field(3, "commit"), "4");
     let run = run_raft(3, r#""members": 1"#, "", &actions);
-    assert_eq!(
-        (field_of(&run, &[2, 3], "title"), run.node_field(1, "members")),
-        (vec!["outside".into(); 2], "1".into())
-    );
+    assert_eq!(field_of(&run, &[2, 3], "title"), ["outside"; 2]);
+    assert_eq!(run.node_field(1, "members"), "1");
     assert_eq!((run.nodes_with_role("leader"), run.node_field(1, "commit")), (vec![1], "7".into()));
 }
 
@@ -66,11 +62,8 @@ fn removing_or_demoting_target_aborts_transfer() {
     let drop_timeout_now = r#""drop": { "kind": "timeout_now", "every": true }"#;
     for change in [r#""remove": 3"#, r#""add": 3, "learner": true"#, r#""voters": [1, 2]"#] {
         let run = run_raft(3, r#""members": 3"#, "", &[drop_timeout_now, TIMEOUT_1, r#""transfer": 3"#, change, WRITE]);
-        assert_eq!(
-            (run.nodes_with_role("leader"), run.node_field(1, "transfer")),
-            (vec![1], "null".into()),
-            "{change}"
-        );
+        assert_eq!(run.nodes_with_role("leader"), [1], "{change}");
+        assert_eq!(run.node_field(1, "transfer"), "null", "{change}");
         assert_eq!((run.node_field(1, "members"), run.get("requests.written")), ("1 2".into(), "1".into()), "{change}");
     }
     // Other changes are blocked during a transfer, like writes.
@@ -83,24 +76,19 @@ fn voter_can_be_demoted_and_promoted_again() {
     // TestAddLearner, TestRestoreVoterToLearner.
     let demote = r#""add": 3, "learner": true"#;
     let run = run_raft(3, r#""members": 3"#, "", &[TIMEOUT_1, demote, r#""timeout_now": 3"#, WRITE]);
-    assert_eq!(
-        (run.node_field(3, "title"), run.node_field(3, "learners"), run.leader_history()),
-        ("learner".into(), "3".into(), vec![1])
-    );
+    assert_eq!(run.node_fields(3, ["title", "learners"]), ["learner", "3"]);
+    assert_eq!(run.leader_history(), [1]);
     let run = run_raft(3, r#""members": 3"#, "", &[TIMEOUT_1, demote, r#""promote": 3"#, r#""timeout_now": 3"#]);
     assert_eq!((run.nodes_with_role("leader"), run.node_field(1, "members")), (vec![3], "1 2 3".into()));
     // A leader that demotes itself steps down and follows its successor.
     let run = run_raft(3, r#""members": 3"#, "", &[TIMEOUT_1, r#""add": 1, "learner": true"#, TIMEOUT_2, WRITE]);
-    assert_eq!(
-        (run.node_field(1, "title"), run.node_field(1, "commit")),
-        ("learner".into(), run.node_field(2, "commit"))
-    );
+    assert_eq!(run.node_field(1, "title"), "learner");
+    assert_eq!(run.node_field(1, "commit"), run.node_field(2, "commit"));
 }
 
 #[test]
 fn adding_member_just_before_quorum_check_does_not_depose_leader() {
-    // TestAddNodeCheckQuorum: the leader checks its quorum every second from 0.1 s on, and the new server never
-    // replies.
+    // TestAddNodeCheckQuorum: the leader checks its quorum every second from 0.1 s on, and the new server is down.
     let json = r#"{ "algorithm": "raft", "nodes": 2, "wires": { "latency": "10ms" },
         "settings": { "members": 1, "check_quorum": true, "election_timeout": "1s", "heartbeat": "50ms" },
         "initial": { "1": { "election_timeout": "100ms" }, "2": { "down": true } },
@@ -152,21 +140,12 @@ fn server_starts_from_snapshot_and_sends_it_to_empty_follower() {
     for settings in [r#""members": 2"#, r#""members": 1, "learners": 1"#] {
         let initial = r#""1": { "snapshot": [11, 11] }"#;
         let run = run_raft(2, settings, initial, &[]);
-        assert_eq!(
-            ["snapshot", "commit", "last_index", "term"].map(|field| run.node_field(1, field)),
-            ["11"; 4],
-            "{settings}"
-        );
+        assert_eq!(run.node_fields(1, ["snapshot", "commit", "last_index", "term"]), ["11"; 4], "{settings}");
         let run = run_raft(2, settings, initial, &[TIMEOUT_1]);
-        assert_eq!(
-            (run.nodes_with_role("leader"), run.node_field(1, "term"), run.sent_count("snapshot")),
-            (vec![1], "12".into(), 1)
-        );
-        assert_eq!(
-            ["snapshot", "log", "commit"].map(|field| run.node_field(2, field)),
-            ["11", "12", "12"],
-            "{settings}"
-        );
+        assert_eq!(run.nodes_with_role("leader"), [1]);
+        assert_eq!(run.node_field(1, "term"), "12");
+        assert_eq!(run.sent_count("snapshot"), 1);
+        assert_eq!(run.node_fields(2, ["snapshot", "log", "commit"]), ["11", "12", "12"], "{settings}");
     }
 }
 

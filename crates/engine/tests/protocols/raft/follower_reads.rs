@@ -83,25 +83,19 @@ fn lost_read_index_request_is_retried_unless_leader_changes() {
 
 #[test]
 fn leader_without_quorum_gives_no_read_index() {
-    let run = run_raft(
-        5,
-        FOLLOWER_READS,
-        "",
-        &[TIMEOUT_1, r#""partition": [[1, 2], [3, 4, 5]]"#, r#""timeout_now": 3"#, WRITE, &read_from(2)],
-    );
+    let actions = [TIMEOUT_1, r#""partition": [[1, 2], [3, 4, 5]]"#, r#""timeout_now": 3"#, WRITE, &read_from(2)];
+    let run = run_raft(5, FOLLOWER_READS, "", &actions);
     assert_eq!((read_outcomes(&run), run.get("linearizable")), ([0, 0, 1], "true".into()));
 }
 
 #[test]
 fn etcd_followers_serve_reads_and_tikv_followers_do_not() {
     let answered = |preset: &str| {
-        let run = play(
-            &format!(
-                "{{ \"algorithm\": \"raft\", \"settings\": {{ \"preset\": \"{preset}\" }}, \"script\": [ {{ \"when\": \"followed\", \"heal\": true }}, {{ \"after\": \"20s\", \"read\": \"x\", \"of\": \"follower\" }} ] }}"
-            ),
-            90_000,
+        let json = format!(
+            r#"{{ "algorithm": "raft", "settings": {{ "preset": "{preset}" }},
+            "script": [ {{ "when": "followed", "heal": true }}, {{ "after": "20s", "read": "x", "of": "follower" }} ] }}"#
         );
-        read_outcomes(&run)[0]
+        read_outcomes(&play(&json, 90_000))[0]
     };
     assert_eq!(["etcd", "raft_rs", "tikv", "cockroachdb"].map(answered), [1, 1, 0, 0]);
 }
@@ -121,7 +115,7 @@ fn follower_reads_are_never_stale_under_faults() {
         let settings = Settings { follower_reads: true, snapshot_every: 5, ..Settings::paper() };
         let mut config = WorldConfig::<Raft>::new(5, seed, settings);
         (config.network.loss, config.network.disk_latency) = (20_000, (0, 8 * MILLISECOND));
-        let mut chaos = Chaos::new(config, seed, AllowedFaults { wipe: false, ..AllowedFaults::all() });
+        let mut chaos = Chaos::new(config, seed, AllowedFaults::ALL);
         chaos.run(8_000);
         chaos.assert_no_violations();
         let kernel = chaos.world.kernel();

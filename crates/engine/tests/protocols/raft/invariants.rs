@@ -6,6 +6,10 @@ use conclave_engine::sim::simulation::Simulation;
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 
+fn verdict(cluster: &TestCluster<Raft>, id: &str) -> Option<Verdict> {
+    cluster.world.invariants().iter().find(|status| status.invariant.id == id).map(|status| status.verdict)
+}
+
 #[test]
 fn wipe_voids_invariants_and_allows_a_violation() {
     let mut cluster = manual_raft(3, manual_settings(), &[]);
@@ -13,16 +17,10 @@ fn wipe_voids_invariants_and_allows_a_violation() {
     cluster.wipe(n(2)).crash_node(1).restart_node(2);
     cluster.connect_only(&[2, 3]).campaign(3);
     cluster.write(3, "y").send_heartbeats(3);
-    let verdict = |id: &str| {
-        cluster.world.invariants().iter().find(|status| status.invariant.id == id).map(|status| status.verdict)
-    };
-    assert!(
-        matches!(verdict("one_leader_per_term"), Some(Verdict::Voided { violation: Some(_), .. })),
-        "{:?}",
-        verdict("one_leader_per_term")
-    );
-    assert!(matches!(verdict("committed_survive"), Some(Verdict::Voided { .. })));
-    assert_eq!(verdict("commit_never_falls"), Some(Verdict::Holds), "a lost disk does not void it");
+    let one_leader = verdict(&cluster, "one_leader_per_term");
+    assert!(matches!(one_leader, Some(Verdict::Voided { violation: Some(_), .. })), "{one_leader:?}");
+    assert!(matches!(verdict(&cluster, "committed_survive"), Some(Verdict::Voided { .. })));
+    assert_eq!(verdict(&cluster, "commit_never_falls"), Some(Verdict::Holds), "a lost disk does not void it");
 }
 
 #[test]
@@ -34,13 +32,7 @@ fn only_guaranteed_invariants_are_checked() {
     for status in cluster.world.invariants() {
         assert_eq!(status.invariant.guaranteed, status.checks > 0, "{}", status.invariant.id);
     }
-    let verdict = cluster
-        .world
-        .invariants()
-        .iter()
-        .find(|status| status.invariant.id == "one_believes")
-        .map(|status| status.verdict);
-    assert_eq!(verdict, Some(Verdict::NotGuaranteed));
+    assert_eq!(verdict(&cluster, "one_believes"), Some(Verdict::NotGuaranteed));
 }
 
 #[test]

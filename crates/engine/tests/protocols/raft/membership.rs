@@ -1,18 +1,15 @@
 //! Raft membership changes (R-26 to R-29) as scenario files. Only heartbeat timers expire on their own, and actions are
 //! 200 ms apart.
 
-use conclave_test_support::run_summary::{SummaryJson, play};
+use conclave_test_support::run_summary::{SummaryJson, play, play_actions};
 
 /// Runs `actions` and checks the invariants. `settings` usually sets the initial members, as in `"members": 3`.
 pub(super) fn run_raft(nodes: u8, settings: &str, initial: &str, actions: &[&str]) -> SummaryJson {
-    let entry = |(index, action): (usize, &&str)| format!(r#"{{ "at": "{}ms", {action} }}"#, 200 * (index + 1));
-    let script: Vec<String> = actions.iter().enumerate().map(entry).collect();
-    let json = format!(
-        r#"{{ "algorithm": "raft", "nodes": {nodes}, "wires": {{ "latency": "10ms" }}, "initial": {{ {initial} }},
-        "settings": {{ "election_timeout": "1h", "heartbeat": "50ms", {settings} }}, "script": [ {} ] }}"#,
-        script.join(", ")
+    let fields = format!(
+        r#""algorithm": "raft", "nodes": {nodes}, "wires": {{ "latency": "10ms" }}, "initial": {{ {initial} }},
+        "settings": {{ "election_timeout": "1h", "heartbeat": "50ms", {settings} }}"#
     );
-    let run = play(&json, 200 * (actions.len() as u64 + 1) - 1);
+    let run = play_actions(&fields, actions);
     run.assert_no_violations();
     run
 }
@@ -30,10 +27,8 @@ pub(super) fn isolate(node: u8) -> String {
 fn new_member_receives_whole_log_and_counts_immediately() {
     let actions = [TIMEOUT_1, WRITE, r#""add": 4"#, WRITE];
     let run = run_raft(4, r#""members": 3"#, "", &actions[..2]);
-    assert_eq!(
-        (run.node_field(4, "title"), run.node_field(4, "log"), run.node_field(1, "members")),
-        ("outside".into(), "".into(), "1 2 3".into())
-    );
+    assert_eq!(run.node_fields(4, ["title", "log"]), ["outside", ""]);
+    assert_eq!(run.node_field(1, "members"), "1 2 3");
     let run = run_raft(4, r#""members": 3"#, "", &actions);
     assert_eq!((run.node_field(4, "log"), run.node_field(4, "title")), (run.node_field(1, "log"), "follower".into()));
     assert_eq!((run.node_field(4, "members"), run.node_field(1, "commit")), ("1 2 3 4".into(), "4".into()));
@@ -48,10 +43,7 @@ fn learner_replicates_but_neither_counts_nor_campaigns_until_promoted() {
     let settings = r#""members": 2, "learners": 1"#;
     let isolate_2 = isolate(2);
     let run = run_raft(3, settings, "", &[TIMEOUT_1, &isolate_2, WRITE, r#""timeout_now": 3"#]);
-    assert_eq!(
-        (run.node_field(3, "title"), run.node_field(3, "term"), run.node_field(3, "last_index")),
-        ("learner".into(), "1".into(), "2".into())
-    );
+    assert_eq!(run.node_fields(3, ["title", "term", "last_index"]), ["learner", "1", "2"]);
     assert_eq!((run.node_field(1, "commit"), run.leader_history()), ("1".into(), vec![1]));
     // TestLearnerPromotion: a promoted learner can become leader.
     let run = run_raft(3, settings, "", &[TIMEOUT_1, r#""promote": 3"#, r#""timeout_now": 3"#]);
@@ -65,8 +57,7 @@ fn learner_grants_votes_but_is_asked_only_if_considered_a_voter() {
     // TestLearnerCanVote: the candidate already considers the learner a voter.
     let run = run_raft(2, r#""members": 1, "learners": 1"#, r#""1": { "members": 2 }"#, &[TIMEOUT_1]);
     assert_eq!((run.nodes_with_role("leader"), run.node_field(2, "vote")), (vec![1], "1".into()));
-    // test_learner_respond_vote: with one of two voters isolated, there is no leader until the learner is forcibly
-    // promoted.
+    // test_learner_respond_vote: with one of two voters isolated, only forcibly promoting the learner gives a leader.
     let (settings, cut_off) = (r#""members": 2, "learners": 1"#, isolate(2));
     let run = run_raft(3, settings, "", &[&cut_off, TIMEOUT_1]);
     assert_eq!((run.node_field(1, "title"), run.sent_count("vote_request")), ("candidate".into(), 1));
@@ -78,22 +69,17 @@ fn learner_grants_votes_but_is_asked_only_if_considered_a_voter() {
 fn server_outside_its_own_config_follows_and_never_campaigns() {
     // TestNonPromotableVoterWithCheckQuorum.
     let run = run_raft(2, r#""check_quorum": true"#, r#""2": { "members": 1 }"#, &[TIMEOUT_2, TIMEOUT_1, TIMEOUT_2]);
-    assert_eq!(
-        (run.nodes_with_role("leader"), run.node_field(2, "follows"), run.node_field(2, "term")),
-        (vec![1], "1".into(), "1".into())
-    );
+    assert_eq!(run.nodes_with_role("leader"), [1]);
+    assert_eq!(run.node_fields(2, ["follows", "term"]), ["1", "1"]);
 }
 
 #[test]
 fn leader_that_removes_itself_leads_until_removal_commits() {
     let run = run_raft(3, r#""members": 3"#, "", &[TIMEOUT_1, r#""remove": "leader""#]);
     assert_eq!((run.nodes_with_role("leader"), run.node_field(1, "title")), (vec![], "outside".into()));
-    assert_eq!(
-        (run.node_field(2, "members"), run.node_field(1, "commit"), run.node_field(2, "commit")),
-        ("2 3".into(), "2".into(), "2".into())
-    );
-    // With one of the two remaining voters isolated, the removal cannot commit. The leader stays but does not count
-    // itself.
+    assert_eq!(run.node_fields(2, ["members", "commit"]), ["2 3", "2"]);
+    assert_eq!(run.node_field(1, "commit"), "2");
+    // With one of the two remaining voters isolated, the removal can't commit. The leader stays but doesn't count.
     let cut_off = isolate(3);
     let run = run_raft(3, r#""members": 3"#, "", &[TIMEOUT_1, &cut_off, r#""remove": 1"#, WRITE]);
     assert_eq!((run.nodes_with_role("leader"), run.node_field(1, "commit")), (vec![1], "1".into()));
@@ -146,27 +132,11 @@ fn joint_consensus_replaces_several_members() {
     // Neither the old nor the new majority can commit alone.
     for split in [r#""partition": [[1, 2, 3], [4, 5]]"#, r#""partition": [[1, 4, 5], [2, 3]]"#] {
         let run = run_raft(5, r#""members": 3"#, "", &[TIMEOUT_1, split, r#""voters": [1, 4, 5]"#, WRITE]);
-        assert_eq!(
-            (run.node_field(1, "commit"), run.node_field(1, "members_before")),
-            ("1".into(), "1 2 3".into()),
-            "{split}"
-        );
+        assert_eq!(run.node_fields(1, ["commit", "members_before"]), ["1", "1 2 3"], "{split}");
     }
     // A new leader completes the change that the old leader started.
-    let run = run_raft(
-        5,
-        r#""members": 3"#,
-        "",
-        &[
-            TIMEOUT_1,
-            r#""partition": [[1, 2, 3], [4, 5]]"#,
-            r#""voters": [2, 4, 5]"#,
-            r#""crash": 1"#,
-            HEAL,
-            TIMEOUT_2,
-            HEAL,
-        ],
-    );
+    let (split, change) = (r#""partition": [[1, 2, 3], [4, 5]]"#, r#""voters": [2, 4, 5]"#);
+    let run = run_raft(5, r#""members": 3"#, "", &[TIMEOUT_1, split, change, r#""crash": 1"#, HEAL, TIMEOUT_2, HEAL]);
     assert_eq!((run.nodes_with_role("leader"), run.node_field(5, "members")), (vec![2], "2 4 5".into()));
 }
 
@@ -184,10 +154,8 @@ fn forced_config_recovers_from_losing_majority() {
     let run = run_raft(5, r#""members": 5"#, "", &[TIMEOUT_1, WRITE, crash_three, WRITE]);
     assert_eq!((run.node_field(1, "commit"), run.get("requests.unanswered")), ("2".into(), "1".into()));
     let run = run_raft(5, r#""members": 5"#, "", &[TIMEOUT_1, WRITE, crash_three, force, r#""add": 2"#, WRITE]);
-    assert_eq!(
-        (run.nodes_with_role("leader"), run.node_field(2, "members"), run.node_field(2, "last_index")),
-        (vec![1], "1 2".into(), "6".into())
-    );
+    assert_eq!(run.nodes_with_role("leader"), [1]);
+    assert_eq!(run.node_fields(2, ["members", "last_index"]), ["1 2", "6"]);
     assert_eq!(run.get("suspended.0.why"), "majority_overruled");
     assert_eq!(run.get("lost_writes"), "0");
 }

@@ -3,9 +3,9 @@
 use conclave_engine::protocols::raft::{Message, Raft, Role, Settings};
 use conclave_engine::sim::inspection::DisplayValue;
 use conclave_engine::sim::simulation::Simulation;
-use conclave_test_support::cluster::{TestCluster, ms};
+use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
-use conclave_test_support::raft_harness::{RaftHarness, disk, heartbeat, n, pre_vote, pre_vote_request, vote_args};
+use conclave_test_support::raft_harness::{RaftHarness, disk, heartbeat, pre_vote, pre_vote_request, vote_args};
 
 fn with_pre_vote() -> Settings {
     Settings { pre_vote: true, ..Settings::paper() }
@@ -107,7 +107,7 @@ fn isolated_server_rejoins_without_disruption() {
         let mut cluster = TestCluster::<Raft>::new(5, Settings { pre_vote, ..Settings::paper() });
         let leader = cluster.wait_for_leader();
         let term = cluster.process(leader).current_term;
-        let other = cluster.nodes().find(|&node| node != leader).expect("five nodes");
+        let other = cluster.other_than(leader);
         cluster.run_for(ms(200)).isolate(other).request(leader, "x").run_for(ms(3_000));
         assert_eq!(cluster.process(other).current_term > term + 5, disrupts);
         cluster.heal().run_for(ms(2_000));
@@ -122,7 +122,7 @@ fn one_way_partition_disrupts_despite_pre_vote_unless_check_quorum_is_on() {
         let mut cluster = TestCluster::<Raft>::new(3, Settings { pre_vote: true, check_quorum, ..Settings::paper() });
         let leader = cluster.wait_for_leader();
         let term = cluster.process(leader).current_term;
-        let deaf = cluster.nodes().find(|&node| node != leader).expect("three nodes");
+        let deaf = cluster.other_than(leader);
         cluster.run_for(ms(500)).cut_one_way(leader, deaf).run_for(ms(3_000));
         let highest_term = cluster.nodes().map(|node| cluster.process(node).current_term).max();
         assert_eq!(highest_term > Some(term), disrupts, "check_quorum {check_quorum}");

@@ -1,16 +1,14 @@
 //! Reproduces published Raft election statistics from many seeded runs.
 
-use conclave_engine::protocols::raft::{Command, Disk, Entry, Log, Raft, Settings};
+use conclave_engine::protocols::raft::{Raft, Settings};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::{Fault, Initiator, Target};
 use conclave_engine::sim::rng::Pcg;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
 use conclave_engine::sim::world::{World, WorldConfig};
-
-fn n(number: u8) -> ProcessId {
-    ProcessId::Node(number)
-}
+use conclave_test_support::cluster::n;
+use conclave_test_support::raft_harness::disk;
 
 /// Sorted durations in milliseconds.
 struct Durations(Vec<f64>);
@@ -72,11 +70,8 @@ fn wide_area_election_times_match_thesis() {
     for (failed, mean, p99) in [(0, 430.0, 834.0), (1, 469.0, 1_007.0), (2, 627.0, 1_930.0)] {
         let times = wide_area(failed);
         assert!(is_within(times.mean(), mean, 2.0), "{failed} failed: mean {:.1}, published {mean}", times.mean());
-        assert!(
-            is_within(times.quantile(990), p99, 10.0),
-            "{failed} failed: p99 {:.0}, published {p99}",
-            times.quantile(990)
-        );
+        let actual = times.quantile(990);
+        assert!(is_within(actual, p99, 10.0), "{failed} failed: p99 {actual:.0}, published {p99}");
     }
 }
 
@@ -96,7 +91,7 @@ fn figure_16(low: u64, high: u64, runs: u64, limit: Micros, configure: impl Fn(&
         config.network.latency = (1_500, 3_000);
         config.network.disk_latency = (5 * MILLISECOND, 11 * MILLISECOND);
         config.down = vec![n(5)];
-        config.disks = (1..=4).map(|node| (n(node), disk_with_log(usize::from(node)))).collect();
+        config.disks = (1..=4).map(|node| (n(node), disk(1, None, &vec![1; usize::from(node)]))).collect();
         // The last heartbeat reached the followers within 1 ms of each other. Staggered boots reproduce that spread.
         config.down.extend((1..=4).map(n));
         let mut world = World::new(config);
@@ -110,11 +105,6 @@ fn figure_16(low: u64, high: u64, runs: u64, limit: Micros, configure: impl Fn(&
         run_until_leader(&mut world, limit + elapsed).saturating_sub(elapsed)
     };
     Durations::from_micros((1..=runs).map(run).collect())
-}
-
-/// A disk with `length` log entries, all from term 1.
-fn disk_with_log(length: usize) -> Disk {
-    Disk { term: 1, vote: None, log: Log::from_entries(vec![Entry { term: 1, command: Command::Noop }; length]) }
 }
 
 fn as_published(_: &mut Settings) {}
@@ -182,13 +172,7 @@ fn split_vote_percent(nodes: u8, up: u8, latency_percent: u64) -> f64 {
     let split = (1..=runs).filter(|&seed| {
         world.restart(seed);
         run_until_leader(&mut world, 100 * SECOND);
-        world
-            .kernel()
-            .role_states
-            .iter()
-            .filter_map(|role_state| role_state.term)
-            .max()
-            .is_some_and(|term| term.number > 1)
+        world.kernel().role_states.iter().filter_map(|role_state| role_state.term).any(|term| term.number > 1)
     });
     split.count() as f64 / runs as f64 * 100.0
 }
@@ -199,10 +183,8 @@ fn split_vote_rate_matches_computed_probability() {
         [(5, 4, 10, 5.2), (5, 4, 20, 18.1), (5, 3, 10, 27.1), (5, 3, 20, 48.8), (3, 2, 5, 9.8), (9, 6, 20, 34.5)]
     {
         let actual = split_vote_percent(nodes, up, latency);
-        assert!(
-            (actual - percent).abs() < 2.5,
-            "{up} of {nodes}, latency {latency} %: {actual:.1} %, computed {percent} %"
-        );
+        let error = (actual - percent).abs();
+        assert!(error < 2.5, "{up} of {nodes}, latency {latency} %: {actual:.1} %, computed {percent} %");
     }
 }
 

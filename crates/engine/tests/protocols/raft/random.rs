@@ -8,27 +8,25 @@ use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, MessageSelector
 use conclave_engine::sim::request::ShortText;
 use conclave_engine::sim::rng::Pcg;
 use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_test_support::cluster::ms;
 
-const MS: Micros = MILLISECOND;
-
+/// Unlike `Chaos`, also targets nodes by role, transfers leadership, degrades links and changes settings mid-run.
 struct FaultInjector {
     world: World<Raft>,
     rng: Pcg,
-    elections: u64,
 }
 
 impl FaultInjector {
     fn new(nodes: u8, seed: u64, settings: Settings) -> FaultInjector {
         let mut config = WorldConfig::<Raft>::new(nodes, seed, settings);
-        config.network.latency = (5 * MS, 25 * MS);
+        config.network.latency = (ms(5), ms(25));
         config.network.tail_probability = 5_000;
         config.network.loss = 20_000;
         config.network.duplicate = 20_000;
-        config.network.disk_latency = (MS, 12 * MS);
-        config.pauses.interval = 20_000 * MS;
-        FaultInjector { world: World::new(config), rng: Pcg::new(seed, 99), elections: 0 }
+        config.network.disk_latency = (ms(1), ms(12));
+        config.pauses.interval = ms(20_000);
+        FaultInjector { world: World::new(config), rng: Pcg::new(seed, 99) }
     }
 
     fn between(&mut self, low: u64, high: u64) -> u64 {
@@ -60,7 +58,7 @@ impl FaultInjector {
             13 => Fault::Heal,
             16 => Fault::Drop(selector),
             17 => Fault::Duplicate(selector),
-            18 => Fault::Delay(selector, 300 * MS),
+            18 => Fault::Delay(selector, ms(300)),
             19 => Fault::Deliver(selector),
             20 => Fault::Drift(target, self.between(0, 400_000) as i32 - 200_000),
             21..=24 => Fault::Write(ShortText::from_u64(self.between(1, 1 << 40)), Target::Leader),
@@ -73,15 +71,14 @@ impl FaultInjector {
             38 => Fault::Resign(target),
             39 => Fault::ForgetLeader(target),
             40 => {
-                let slow = LinkConfig { latency: Some((20 * MS, 120 * MS)), loss: Some(200_000) };
+                let slow = LinkConfig { latency: Some((ms(20), ms(120))), loss: Some(200_000) };
                 let link = if self.between(0, 1) == 0 { slow } else { LinkConfig::default() };
                 Fault::ConfigureLink { from: target, to: other, both: false, config: link }
             }
-            41 => Fault::ChangeSetting(
-                SettingScope::Protocol,
-                self.between(3, 7) as u8,
-                Value::Bool(self.between(0, 1) == 0),
-            ),
+            41 => {
+                let key = self.between(3, 7) as u8;
+                Fault::ChangeSetting(SettingScope::Protocol, key, Value::Bool(self.between(0, 1) == 0))
+            }
             _ => Fault::Restart(target),
         }
     }
@@ -95,7 +92,6 @@ impl FaultInjector {
             }
             self.assert_invariants();
         }
-        self.elections += self.world.kernel().metrics.tenures.len() as u64;
     }
 
     #[track_caller]
@@ -108,16 +104,12 @@ impl FaultInjector {
     fn recover(&mut self) {
         let topology = self.world.kernel().topology;
         self.world.inject(Initiator::Script, &Fault::Heal);
-        for node in topology.nodes() {
-            for fault in [
-                Fault::Restart(Target::Process(node)),
-                Fault::Resume(Target::Process(node), ResumeOrder::Random),
-                Fault::Drift(Target::Process(node), 0),
-            ] {
+        for node in topology.nodes().map(Target::Process) {
+            for fault in [Fault::Restart(node), Fault::Resume(node, ResumeOrder::Random), Fault::Drift(node, 0)] {
                 self.world.inject(Initiator::Script, &fault);
             }
         }
-        let deadline = self.world.now() + 60_000 * MS;
+        let deadline = self.world.now() + ms(60_000);
         while !self.world.kernel().metrics.has_quorum_leader() {
             assert!(self.world.now() < deadline, "no leader one minute after recovery");
             self.world.step();
@@ -128,8 +120,9 @@ impl FaultInjector {
 fn run_random_faults(nodes: u8, seed: u64, settings: Settings, events: u64) {
     let mut injector = FaultInjector::new(nodes, seed, settings);
     injector.run(events);
+    let elections = injector.world.kernel().metrics.tenures.len();
     injector.recover();
-    assert!(injector.elections > 100, "only {} elections", injector.elections);
+    assert!(elections > 100, "only {elections} elections");
     for status in injector.world.invariants().iter().filter(|status| status.invariant.guaranteed) {
         assert!(status.checks > 100, "{} was checked too rarely: {}", status.invariant.id, status.checks);
     }

@@ -1,10 +1,11 @@
 //! Linearizable reads.
 
-use conclave_engine::protocols::raft::{Message, Settings};
+use conclave_engine::protocols::raft::{AppendEntriesReply, Message, Raft, Settings};
 use conclave_engine::sim::request::{Request, Response, ShortText};
 use conclave_engine::sim::rule::Reason;
-use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
-use conclave_test_support::raft_harness::{RaftHarness, append_ok, disk, n, vote};
+use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
+use conclave_test_support::raft_harness::{RaftHarness, append_ok, disk, heartbeat, vote};
 
 fn read_request() -> Request {
     Request::Read(ShortText::default())
@@ -26,9 +27,13 @@ fn latest_round(server: &mut RaftHarness) -> u64 {
     rounds.max().expect("an append")
 }
 
+fn served_reads(cluster: &ManualRaft) -> usize {
+    cluster.responses().iter().filter(|response| matches!(response, Response::Read { .. })).count()
+}
+
 fn append_reply(term: u64, index: u64, round: u64) -> Message {
     let Message::AppendEntriesReply(reply) = append_ok(term, index) else { unreachable!() };
-    Message::AppendEntriesReply(conclave_engine::protocols::raft::AppendEntriesReply { round, ..reply })
+    Message::AppendEntriesReply(AppendEntriesReply { round, ..reply })
 }
 
 #[test]
@@ -66,13 +71,7 @@ fn rejection_in_same_term_confirms_leadership() {
     let round = latest_round(&mut server);
     for voter in [4, 5] {
         let Message::AppendEntriesReply(reply) = append_reply(2, 0, round) else { unreachable!() };
-        server.receive(
-            voter,
-            Message::AppendEntriesReply(conclave_engine::protocols::raft::AppendEntriesReply {
-                success: false,
-                ..reply
-            }),
-        );
+        server.receive(voter, Message::AppendEntriesReply(AppendEntriesReply { success: false, ..reply }));
     }
     assert_eq!(server.responses.len(), 1);
 }
@@ -90,7 +89,7 @@ fn follower_rejects_read() {
     let mut server = RaftHarness::new(3, Settings::paper(), disk(1, None, &[]));
     server.request(1, read_request());
     assert_eq!(server.responses, [(1, Response::Rejected(Reason("no_leader_known")))]);
-    server.receive(2, conclave_test_support::raft_harness::heartbeat(1)).request(2, read_request());
+    server.receive(2, heartbeat(1)).request(2, read_request());
     assert_eq!(server.responses[1], (2, Response::Rejected(Reason("not_the_leader"))));
 }
 
@@ -107,13 +106,6 @@ fn stale_leader_cannot_serve_read() {
     cluster.campaign(1).write(1, "old");
     cluster.partition(&[&[1, 2], &[3, 4, 5]]).campaign(3).write(3, "new");
     cluster.read(n(1)).deliver_all();
-    let served_reads = |cluster: &conclave_test_support::manual_raft::ManualRaft| {
-        use conclave_engine::sim::event::EventKind;
-        use conclave_engine::sim::simulation::Simulation;
-        let is_read =
-            |kind: &EventKind| matches!(kind, EventKind::ClientResponse { response: Response::Read { .. }, .. });
-        cluster.world.history().events().filter(|event| is_read(&event.kind)).count()
-    };
     assert_eq!(served_reads(&cluster), 0);
     cluster.read(n(3)).deliver_all();
     assert_eq!(served_reads(&cluster), 1);
@@ -122,14 +114,10 @@ fn stale_leader_cannot_serve_read() {
 
 #[test]
 fn next_heartbeat_retries_lost_round() {
-    use conclave_test_support::cluster::{TestCluster, ms};
-    let mut cluster = TestCluster::<conclave_engine::protocols::raft::Raft>::new(3, Settings::paper());
+    let mut cluster = TestCluster::<Raft>::new(3, Settings::paper());
     let leader = cluster.wait_for_leader();
     cluster.run_for(ms(200)).isolate(leader).read(leader).run_for(ms(5)).heal();
     cluster.run_for(ms(200));
-    use conclave_engine::sim::event::EventKind;
-    use conclave_engine::sim::simulation::Simulation;
-    let is_read = |kind: &EventKind| matches!(kind, EventKind::ClientResponse { response: Response::Read { .. }, .. });
-    assert_eq!(cluster.world.history().events().filter(|event| is_read(&event.kind)).count(), 1);
+    assert_eq!(served_reads(&cluster), 1);
     cluster.assert_no_violations();
 }

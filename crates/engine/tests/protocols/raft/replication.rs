@@ -4,10 +4,11 @@ use conclave_engine::protocols::raft::{AppendEntriesReply, Command, Message, Raf
 use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::faults::{Fault, MessageSelector};
 use conclave_engine::sim::request::{Request, Response, ShortText};
+use conclave_engine::sim::rule::Reason;
 use conclave_engine::sim::simulation::Simulation;
-use conclave_test_support::cluster::{TestCluster, ms};
-use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
-use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, n, vote};
+use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
+use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, vote};
 
 fn take_reply(server: &mut RaftHarness) -> AppendEntriesReply {
     match server.take_one_sent() {
@@ -37,11 +38,8 @@ fn new_leader_commits_old_entries_with_its_no_op() {
     cluster.campaign(1);
     cluster.drop_messages("append", None, None).write(1, "x");
     assert_eq!((cluster.log_terms(1), cluster.commit_index(1)), (vec![1, 2, 4, 4], 3));
-    let mut cluster = manual_raft(
-        3,
-        manual_settings(),
-        &[(1, disk(2, None, &[1, 2])), (2, disk(2, None, &[1, 2])), (3, disk(2, None, &[1]))],
-    );
+    let disks = [(1, disk(2, None, &[1, 2])), (2, disk(2, None, &[1, 2])), (3, disk(2, None, &[1]))];
+    let mut cluster = manual_raft(3, manual_settings(), &disks);
     cluster.isolate_node(1).campaign(2);
     assert_eq!((cluster.log_terms(2), cluster.log_terms(3)), (vec![1, 2, 3], vec![1, 2, 3]));
     assert_eq!(cluster.commit_index(2), 3);
@@ -51,21 +49,16 @@ fn new_leader_commits_old_entries_with_its_no_op() {
 #[test]
 fn preceding_entries_commit_in_order() {
     for old in [&[][..], &[2], &[1, 2], &[1]] {
-        let mut cluster = manual_raft(
-            3,
-            manual_settings(),
-            &[(1, disk(2, None, old)), (2, disk(2, None, old)), (3, disk(2, None, old))],
-        );
+        let disks = [(1, disk(2, None, old)), (2, disk(2, None, old)), (3, disk(2, None, old))];
+        let mut cluster = manual_raft(3, manual_settings(), &disks);
         cluster.campaign(1).write(1, "x").send_heartbeats(1);
         let expected: Vec<u64> = old.iter().copied().chain([3, 3]).collect();
         for node in 1..=3 {
             assert_eq!(cluster.log_terms(node), expected);
             assert_eq!(cluster.commit_index(node), expected.len() as u64);
         }
-        assert_eq!(
-            cluster.raft(3).log.entries().last().map(|entry| entry.command),
-            ShortText::new("x").map(Command::Write)
-        );
+        let last_command = cluster.raft(3).log.entries().last().map(|entry| entry.command);
+        assert_eq!(last_command, ShortText::new("x").map(Command::Write));
         cluster.assert_no_violations();
     }
 }
@@ -116,11 +109,8 @@ fn follower_learns_commit_within_two_heartbeats_after_lost_ack() {
     cluster.time_out(n(1)).run_for(ms(305));
     assert!(cluster.process(n(1)).is_leader());
     let start = cluster.now();
-    cluster
-        .inject(Fault::Drop(MessageSelector::All { kind: Some(6), from: None, to: None }))
-        .request(n(1), "x")
-        .run_for(ms(15))
-        .heal();
+    cluster.inject(Fault::Drop(MessageSelector::All { kind: Some(6), from: None, to: None }));
+    cluster.request(n(1), "x").run_for(ms(15)).heal();
     assert_eq!(cluster.process(n(1)).commit_index, 1);
     let learned = cluster.holds_within(ms(500), |cluster| cluster.process(n(3)).commit_index == 2);
     assert!(learned);
@@ -155,8 +145,7 @@ fn commit_event_names_its_rule() {
     cluster.campaign(1).write(1, "x").send_heartbeats(1);
     let rules = |node: u8| -> Vec<String> {
         let committed = |kind: &EventKind| matches!(kind, EventKind::Note(note) if note.id == "committed");
-        let of_node =
-            cluster.world.history().events().filter(|event| event.process == n(node) && committed(&event.kind));
+        let of_node = cluster.events().filter(|event| event.process == n(node) && committed(&event.kind));
         of_node.map(|event| event.rule.expect("decided by a rule").to_string()).collect()
     };
     assert_eq!(rules(1), ["R-14"; 2], "the leader counts replicas");
@@ -233,8 +222,7 @@ fn minority_leader_writes_are_discarded_and_reported_as_unknown() {
     cluster.send_heartbeats(3).send_heartbeats(3);
     assert!((1..=5).all(|node| cluster.log_terms(node) == [1, 2, 2] && cluster.commit_index(node) == 3));
     assert_eq!(cluster.note_count("truncated"), 2);
-    let lost = |kind: &EventKind| matches!(kind, EventKind::ClientResponse { response: Response::Unknown(reason), .. } if reason.0 == "lost_leadership");
-    assert!(cluster.world.history().events().any(|event| lost(&event.kind)));
+    assert!(cluster.responses().contains(&Response::Unknown(Reason("lost_leadership"))));
     cluster.assert_no_violations();
 }
 
@@ -242,12 +230,8 @@ fn minority_leader_writes_are_discarded_and_reported_as_unknown() {
 fn write_is_acknowledged_once_majority_has_it() {
     let mut cluster = manual_raft(3, manual_settings(), &[]);
     cluster.campaign(1).isolate_node(2).isolate_node(3).write(1, "x");
-    let acked_writes = |cluster: &conclave_test_support::manual_raft::ManualRaft| {
-        let is_ack = |kind: &EventKind| {
-            matches!(kind, EventKind::ClientResponse { response: Response::Written { index: 2 }, .. })
-        };
-        cluster.world.history().events().filter(|event| is_ack(&event.kind)).count()
-    };
+    let ack = Response::Written { index: 2 };
+    let acked_writes = |cluster: &ManualRaft| cluster.responses().into_iter().filter(|&r| r == ack).count();
     assert_eq!(acked_writes(&cluster), 0);
     cluster.heal_and_deliver();
     cluster.send_heartbeats(1);
@@ -274,7 +258,7 @@ fn lagging_follower_catches_up_in_batches_despite_loss() {
         config.network.duplicate = 200_000;
     });
     let leader = cluster.wait_for_leader();
-    let other = cluster.nodes().find(|&node| node != leader).expect("three nodes");
+    let other = cluster.other_than(leader);
     cluster.isolate(other);
     for _ in 0..300 {
         cluster.request(leader, "x").run_for(ms(2));
@@ -313,18 +297,12 @@ fn restarted_server_relearns_commit_index() {
 #[test]
 fn old_term_entry_on_majority_can_be_overwritten() {
     // Figure 8 of the Raft paper, with three servers.
-    let mut cluster = manual_raft(
-        3,
-        manual_settings(),
-        &[(1, disk(2, None, &[1])), (3, disk(2, Some(3), &[2])), (2, disk(2, None, &[]))],
-    );
+    let disks = [(1, disk(2, None, &[1])), (3, disk(2, Some(3), &[2])), (2, disk(2, None, &[]))];
+    let mut cluster = manual_raft(3, manual_settings(), &disks);
     cluster.drop_messages("append_reply", None, None).connect_only(&[1, 2]).campaign(1);
     assert_eq!(cluster.log_terms(2), [1, 3]);
-    let mut cluster = manual_raft(
-        3,
-        manual_settings(),
-        &[(1, disk(2, None, &[1])), (3, disk(2, Some(3), &[2])), (2, disk(2, None, &[1]))],
-    );
+    let disks = [(1, disk(2, None, &[1])), (3, disk(2, Some(3), &[2])), (2, disk(2, None, &[1]))];
+    let mut cluster = manual_raft(3, manual_settings(), &disks);
     cluster.connect_only(&[2, 3]).campaign(3);
     assert_eq!(cluster.log_terms(2), [2, 3], "the old entry was on two of three servers and was overwritten");
     cluster.assert_no_violations();

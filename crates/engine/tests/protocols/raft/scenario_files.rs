@@ -1,19 +1,17 @@
 //! Well-known Raft cases as scenario files: dueling candidates, stuck servers, leadership transfer and diverging logs.
 //! Only heartbeat timers expire on their own, and actions are 200 ms apart.
 
-use conclave_test_support::run_summary::{SummaryJson, play};
+use super::membership::{HEAL, TIMEOUT_1, TIMEOUT_2, WRITE};
+use conclave_test_support::run_summary::{SummaryJson, play, play_actions};
 use std::collections::BTreeSet;
 
 /// Runs `actions` and stops just before another would be due. `settings` starts with the heartbeat interval.
 fn run_raft(nodes: u8, settings: &str, initial: &str, actions: &[&str]) -> SummaryJson {
-    let entry = |(index, action): (usize, &&str)| format!(r#"{{ "at": "{}ms", {action} }}"#, 200 * (index + 1));
-    let script: Vec<String> = actions.iter().enumerate().map(entry).collect();
-    let json = format!(
-        r#"{{ "algorithm": "raft", "nodes": {nodes}, "wires": {{ "latency": "10ms" }}, "initial": {{ {initial} }},
-        "settings": {{ "election_timeout": "1h", "heartbeat": {settings} }}, "script": [ {} ] }}"#,
-        script.join(", ")
+    let fields = format!(
+        r#""algorithm": "raft", "nodes": {nodes}, "wires": {{ "latency": "10ms" }}, "initial": {{ {initial} }},
+        "settings": {{ "election_timeout": "1h", "heartbeat": {settings} }}"#
     );
-    play(&json, 200 * (actions.len() as u64 + 1) - 1)
+    play_actions(&fields, actions)
 }
 
 /// Checks the invariants and returns one summary field for every node.
@@ -24,10 +22,6 @@ fn field_of_all(run: &SummaryJson, field: &str) -> Vec<String> {
 
 const HEARTBEATS: &str = r#""50ms""#;
 const NO_HEARTBEATS: &str = r#""1h""#;
-const HEAL: &str = r#""heal": true"#;
-const WRITE: &str = r#""request": "x""#;
-const TIMEOUT_1: &str = r#""timeout_now": 1"#;
-const TIMEOUT_2: &str = r#""timeout_now": 2"#;
 const TIMEOUT_3: &str = r#""timeout_now": 3"#;
 const ISOLATE_1: &str = r#""isolate": 1"#;
 const ISOLATE_3: &str = r#""isolate": 3"#;
@@ -38,10 +32,8 @@ fn losing_candidate_deposes_winner_unless_pre_vote_is_on() {
     let actions = [r#""cut": { "from": 1, "to": 3 }"#, TIMEOUT_1, TIMEOUT_3, HEAL, TIMEOUT_3];
     let run = run_raft(3, NO_HEARTBEATS, "", &actions);
     assert_eq!(field_of_all(&run, "title"), ["follower", "follower", "candidate"]);
-    assert_eq!(
-        (field_of_all(&run, "term"), field_of_all(&run, "last_index")),
-        (vec!["2".into(); 3], vec!["1".into(), "1".into(), "0".into()])
-    );
+    assert_eq!(field_of_all(&run, "term"), ["2"; 3]);
+    assert_eq!(field_of_all(&run, "last_index"), ["1", "1", "0"]);
     let run = run_raft(3, r#""1h", "pre_vote": true"#, "", &actions);
     assert_eq!((run.nodes_with_role("leader"), field_of_all(&run, "term")), (vec![1], vec!["1".into(); 3]));
 }
@@ -51,10 +43,8 @@ fn stuck_candidate_rejoins_by_replying_to_leader() {
     let settings = r#""1h", "check_quorum": true"#;
     let actions = [TIMEOUT_1, ISOLATE_1, TIMEOUT_3, TIMEOUT_3, HEAL, START_HEARTBEATS, TIMEOUT_3];
     let run = run_raft(3, settings, "", &actions[..5]);
-    assert_eq!(
-        (field_of_all(&run, "title"), field_of_all(&run, "term")),
-        (vec!["leader".into(), "follower".into(), "candidate".into()], vec!["1".into(), "1".into(), "3".into()])
-    );
+    assert_eq!(field_of_all(&run, "title"), ["leader", "follower", "candidate"]);
+    assert_eq!(field_of_all(&run, "term"), ["1", "1", "3"]);
     assert!(run_raft(3, settings, "", &actions[..6]).nodes_with_role("leader").is_empty());
     let run = run_raft(3, settings, "", &actions);
     assert_eq!((run.nodes_with_role("leader"), field_of_all(&run, "term")), (vec![3], vec!["4".into(); 3]));
@@ -73,12 +63,8 @@ fn two_successful_pre_candidates_split_vote_and_retry() {
 fn diverged_terms_do_not_prevent_election() {
     for etcd in ["", r#", "refused_by_quorum_steps_back": true"#] {
         let settings = format!(r#""1h", "pre_vote": true{etcd}"#);
-        let run = run_raft(
-            3,
-            &settings,
-            "",
-            &[TIMEOUT_1, ISOLATE_3, TIMEOUT_2, TIMEOUT_3, HEAL, r#""isolate": 2"#, TIMEOUT_3, TIMEOUT_1],
-        );
+        let actions = [TIMEOUT_1, ISOLATE_3, TIMEOUT_2, TIMEOUT_3, HEAL, r#""isolate": 2"#, TIMEOUT_3, TIMEOUT_1];
+        let run = run_raft(3, &settings, "", &actions);
         assert_eq!((run.leader_history(), run.node_field(1, "term")), (vec![1, 2, 1], "3".into()));
     }
 }
@@ -115,11 +101,8 @@ fn leadership_transfers_to_target_that_catches_up_in_time() {
     assert_eq!(leaders(&[TIMEOUT_1, ISOLATE_3, WRITE, HEAL, &three]), [1, 3], "a lagging target catches up first");
     assert_eq!(leaders(&[TIMEOUT_1, ISOLATE_3, &three, &two]), [1, 2], "a new target replaces the first");
     let run = run_raft(3, HEARTBEATS, "", &[TIMEOUT_1, ISOLATE_3, &three, WRITE, &one, WRITE]);
-    assert_eq!(
-        (run.leader_history(), run.node_field(1, "commit")),
-        (vec![1], "2".into()),
-        "no writes until the transfer is canceled"
-    );
+    assert_eq!(run.leader_history(), [1], "no writes until the transfer is canceled");
+    assert_eq!(run.node_field(1, "commit"), "2", "no writes until the transfer is canceled");
 }
 
 #[test]
@@ -127,11 +110,8 @@ fn leader_overwrites_uncommitted_entries() {
     let initial = r#""1": { "term": 1, "vote": 1, "log": [1] }, "2": { "term": 1, "vote": 1, "log": [1] },
         "3": { "term": 2, "vote": 3, "log": [2] }, "4": { "term": 2, "vote": 3 }, "5": { "term": 2, "vote": 3 }"#;
     let run = run_raft(5, HEARTBEATS, initial, &[TIMEOUT_1]);
-    assert_eq!(
-        (run.nodes_with_role("leader"), run.node_field(1, "term")),
-        (vec![], "2".into()),
-        "a majority has voted in term 2"
-    );
+    assert!(run.nodes_with_role("leader").is_empty(), "a majority has voted in term 2");
+    assert_eq!(run.node_field(1, "term"), "2", "a majority has voted in term 2");
     let run = run_raft(5, HEARTBEATS, initial, &[TIMEOUT_1, TIMEOUT_1]);
     assert_eq!(field_of_all(&run, "log"), ["1 3"; 5]);
 }

@@ -19,10 +19,7 @@ fn run_with_outage(settings: &str, until_ms: u64) -> SummaryJson {
 #[test]
 fn lagging_follower_gets_snapshot_then_remaining_entries() {
     let run = run_with_outage(r#""snapshot_every": 4"#, 4_000);
-    assert_eq!(
-        (run.node_field(1, "snapshot"), run.node_field(1, "log"), run.node_field(1, "commit")),
-        ("4".into(), "1 1".into(), "6".into())
-    );
+    assert_eq!(run.node_fields(1, ["snapshot", "log", "commit"]), ["4", "1 1", "6"]);
     assert_eq!((run.sent_count("snapshot"), run.leader_history()), (1, vec![1]));
     for field in ["snapshot", "log", "commit", "last_index"] {
         assert_eq!(run.node_field(3, field), run.node_field(1, field), "{field}");
@@ -38,8 +35,7 @@ fn snapshot_may_take_longer_than_election_timeout() {
     let run = run_with_outage(slow, 3_900);
     assert_eq!((run.node_field(3, "commit"), run.leader_history()), ("0".into(), vec![1]));
     let run = run_with_outage(slow, 5_000);
-    assert_eq!(
-        (run.node_field(3, "commit"), run.sent_count("snapshot"), run.leader_history()),
-        ("6".into(), 1, vec![1])
-    );
+    assert_eq!(run.node_field(3, "commit"), "6");
+    assert_eq!(run.sent_count("snapshot"), 1);
+    assert_eq!(run.leader_history(), [1]);
 }

@@ -1,22 +1,17 @@
 //! Leadership transfer, resignation, and stepping down after being fenced by the store.
 
-use conclave_engine::protocols::raft::{Message, RequestVote, Role, Settings, Timer};
+use conclave_engine::protocols::raft::{Message, Raft, RequestVote, Role, Settings, Timer};
+use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::faults::{Fault, Target};
 use conclave_engine::sim::request::AdminCommand;
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_test_support::cluster::n;
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
-use conclave_test_support::raft_harness::{RaftHarness, append_ok, disk, n, vote, vote_args};
+use conclave_test_support::raft_harness::{RaftHarness, append_ok, disk, heartbeat, vote, vote_args};
 
 fn manual_check_quorum() -> Settings {
-    let minutes = (60 * SECOND, 120 * SECOND);
-    Settings {
-        election_timeout: minutes,
-        heartbeat: 20 * SECOND,
-        check_quorum: true,
-        pre_vote: true,
-        ..Settings::paper()
-    }
+    let election_timeout = (60 * SECOND, 120 * SECOND);
+    Settings { election_timeout, heartbeat: 20 * SECOND, check_quorum: true, pre_vote: true, ..Settings::paper() }
 }
 
 fn leader_of_3() -> RaftHarness {
@@ -55,9 +50,7 @@ fn transfer_is_aborted_after_timeout() {
     cluster.assert_no_violations();
 }
 
-fn transfer_target(
-    raft: &conclave_engine::protocols::raft::Raft,
-) -> Option<conclave_engine::sim::cluster::process_id::ProcessId> {
+fn transfer_target(raft: &Raft) -> Option<ProcessId> {
     match &raft.role {
         Role::Leader(leader) => leader.transfer_target,
         _ => None,
@@ -95,7 +88,7 @@ fn lagging_target_catches_up_before_transfer() {
 #[test]
 fn timeout_now_starts_forced_election_without_pre_vote() {
     let mut server = RaftHarness::new(3, Settings { pre_vote: true, ..Settings::paper() }, disk(1, None, &[]));
-    server.receive(2, conclave_test_support::raft_harness::heartbeat(1)).take_sent();
+    server.receive(2, heartbeat(1)).take_sent();
     server.receive(2, Message::TimeoutNow { term: 1 });
     assert_eq!(server.raft.current_term, 2);
     let forced = Message::RequestVote(RequestVote { force: true, ..vote_args(2, 0, 0) });
@@ -137,7 +130,7 @@ fn only_leader_transfers_and_only_to_voter() {
     follower.command(AdminCommand::Transfer(Some(n(2))));
     assert_eq!(follower.reasons.last(), Some(&"not_the_leader"));
     let mut leader = leader_of_3();
-    leader.command(AdminCommand::Transfer(Some(conclave_engine::sim::cluster::process_id::ProcessId::Store)));
+    leader.command(AdminCommand::Transfer(Some(ProcessId::Store)));
     assert_eq!((leader.reasons.last(), transfer_target(&leader.raft)), (Some(&"not_a_voter"), None));
 }
 
@@ -152,7 +145,7 @@ fn timeout_now_is_resent_on_next_append_reply() {
 #[test]
 fn resigning_leader_becomes_follower_in_same_term() {
     let mut cluster = manual_raft(3, manual_settings(), &[]);
-    cluster.campaign(1).inject(Fault::Resign(Target::Process(n(1)))).deliver_all();
+    cluster.campaign(1).resign(n(1)).deliver_all();
     assert_eq!((cluster.title(1), cluster.term(1), cluster.leader_of(1)), ("follower", 1, None));
     cluster.campaign(1);
     assert_eq!(cluster.term(1), 2);

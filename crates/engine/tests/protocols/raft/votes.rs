@@ -1,7 +1,8 @@
 //! Granting and persisting votes (R-5, R-6, R-6b).
 
 use conclave_engine::protocols::raft::{Message, RequestVote, Role, Settings};
-use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, n, vote, vote_args, vote_request};
+use conclave_test_support::cluster::n;
+use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, vote, vote_args, vote_request};
 use conclave_test_support::run_summary::play;
 
 fn server_with(term: u64, voted: Option<u8>, terms: &[u64]) -> RaftHarness {
@@ -120,8 +121,7 @@ fn candidate_requests_votes_immediately_but_counts_own_vote_once_persisted() {
 
 #[test]
 fn votes_based_on_entries_lost_in_crash_do_not_elect() {
-    // When N1 first requests votes, it has an entry that N2 and N3 have committed but its own slow disk has not
-    // persisted.
+    // When N1 first requests votes, it has an entry that N2 and N3 have committed but its slow disk has not written.
     let json = r#"{ "algorithm": "raft", "nodes": 3, "seed": 240, "settings": { "preset": "paper" }, "script": [
         { "at": "0ms", "slow_disk": 1, "time": ["117ms", "117ms"] },
         { "at": "250ms", "timeout_now": 1 },

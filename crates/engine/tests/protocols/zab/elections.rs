@@ -1,49 +1,21 @@
 //! Fast Leader Election: which server wins, which servers follow and how many notifications it takes.
 
-use conclave_engine::protocols::zab::disk::Disk;
+use conclave_engine::protocols::zab::ZabSettings;
 use conclave_engine::protocols::zab::vote::State;
-use conclave_engine::protocols::zab::{Zab, ZabSettings};
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::data_value::DataValue;
 use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::faults::{Fault, LinkConfig, MessageSelector, Target};
-use conclave_engine::sim::protocol::Disk as _;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::world::WorldConfig;
-use conclave_test_support::cluster::{TestCluster, ms, n};
-
-type Servers = TestCluster<Zab>;
-
-/// A disk with `current_epoch` and a single-epoch history that ends at `zxid`.
-fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
-    let mut disk = Disk::default();
-    let topology = Topology { nodes: 3, servers: 0 };
-    let numbers = |numbers: &[u64]| DataValue::List(numbers.iter().map(|&number| DataValue::Number(number)).collect());
-    disk.set_initial_field(topology, n(1), "zxid", &numbers(&zxid)).expect("a valid zxid");
-    disk.set_initial_field(topology, n(1), "current_epoch", &DataValue::Number(current_epoch)).expect("a valid epoch");
-    disk
-}
-
-fn with_disks(disks: &[(u64, [u64; 2])]) -> Servers {
-    TestCluster::with_config(disks.len() as u8, ZabSettings::zookeeper(), |config: &mut WorldConfig<Zab>| {
-        for (index, &(epoch, zxid)) in disks.iter().enumerate() {
-            config.disks.push((n(index as u8 + 1), disk(epoch, zxid)));
-        }
-    })
-}
-
-fn votes_sent(servers: &Servers) -> u64 {
-    servers.sent_count("looking_vote")
-}
+use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_test_support::cluster::{ms, n};
+use conclave_test_support::zab_ensemble::{ZabEnsemble, ensemble_with};
 
 #[test]
 fn equal_histories_elect_highest_id() {
     for (nodes, low, high) in [(3, 10, 12), (5, 36, 60)] {
-        let mut servers = Servers::new(nodes, ZabSettings::zookeeper());
+        let mut servers = ZabEnsemble::new(nodes, ZabSettings::zookeeper());
         let leader = servers.wait_for_leader();
         assert_eq!(leader, n(nodes));
-        let sent = votes_sent(&servers);
+        let sent = servers.sent_count("looking_vote");
         assert!((low..=high).contains(&sent), "{sent} notifications of {nodes} servers");
         assert!(servers.now() >= ms(200), "elected before the finalize wait ended");
         servers.assert_no_violations();
@@ -52,13 +24,13 @@ fn equal_histories_elect_highest_id() {
 
 #[test]
 fn single_server_elects_itself() {
-    let mut servers = Servers::new(1, ZabSettings::zookeeper());
+    let mut servers = ZabEnsemble::new(1, ZabSettings::zookeeper());
     assert_eq!(servers.wait_for_leader(), n(1));
 }
 
 #[test]
 fn newest_history_beats_highest_id() {
-    let mut servers = with_disks(&[(1, [1, 5]), (1, [1, 4]), (1, [1, 3])]);
+    let mut servers = ensemble_with(&[(1, [1, 5]), (1, [1, 4]), (1, [1, 3])], ZabSettings::zookeeper(), |_| ());
     assert_eq!(servers.wait_for_leader(), n(1));
     servers.run_for(ms(500)).assert_no_violations();
     assert!(servers.nodes().all(|node| servers.process(node).history().len() == 5));
@@ -66,14 +38,14 @@ fn newest_history_beats_highest_id() {
 
 #[test]
 fn newer_epoch_beats_longer_history() {
-    let mut servers = with_disks(&[(1, [1, 5]), (2, [1, 4]), (2, [1, 3])]);
+    let mut servers = ensemble_with(&[(1, [1, 5]), (2, [1, 4]), (2, [1, 3])], ZabSettings::zookeeper(), |_| ());
     assert_eq!(servers.wait_for_leader(), n(2));
     servers.run_for(ms(500)).assert_no_violations();
 }
 
 #[test]
 fn late_joiner_with_highest_id_follows() {
-    let mut servers = Servers::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(3)));
+    let mut servers = ZabEnsemble::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(3)));
     assert_eq!(servers.wait_for_leader(), n(2));
     servers.run_for(ms(5_000)).restart(n(3)).run_for(ms(1_000));
     assert_eq!(servers.role_state(n(3)).leader, Some(n(2)));
@@ -84,7 +56,7 @@ fn late_joiner_with_highest_id_follows() {
 
 /// Returns the winner when server 3 starts `delay_ms` after servers 1 and 2 begin their finalize wait.
 fn winner_with_late_vote(delay_ms: u64) -> ProcessId {
-    let mut servers = Servers::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(3)));
+    let mut servers = ZabEnsemble::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(3)));
     servers.step_until("a quorum in the finalize wait", |servers| {
         servers.process(n(1)).is_finalizing() && servers.process(n(2)).is_finalizing()
     });
@@ -106,7 +78,7 @@ fn better_vote_after_finalize_wait_is_too_late() {
 
 #[test]
 fn server_joins_established_quorum_from_any_round() {
-    let mut servers = Servers::new(3, ZabSettings::zookeeper());
+    let mut servers = ZabEnsemble::new(3, ZabSettings::zookeeper());
     let leader = servers.wait_for_leader();
     assert_eq!(leader, n(3));
     // Server 1 restarts repeatedly and must rejoin each time.
@@ -121,7 +93,7 @@ fn server_joins_established_quorum_from_any_round() {
 
 #[test]
 fn late_server_adopts_newer_round() {
-    let mut servers = Servers::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(1)));
+    let mut servers = ZabEnsemble::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(1)));
     assert_eq!(servers.wait_for_leader(), n(3));
     servers.run_for(ms(1_000)).crash(n(3)).run_for(ms(500));
     assert_eq!(servers.process(n(2)).round(), 2);
@@ -135,7 +107,7 @@ fn late_server_adopts_newer_round() {
 
 #[test]
 fn restarted_server_rejoins_without_disruption() {
-    let mut servers = Servers::new(3, ZabSettings::zookeeper());
+    let mut servers = ZabEnsemble::new(3, ZabSettings::zookeeper());
     let leader = servers.wait_for_leader();
     servers.run_for(ms(1_000));
     let epoch = servers.role_state(leader).term;
@@ -150,7 +122,7 @@ fn restarted_server_rejoins_without_disruption() {
 #[test]
 fn zero_weight_servers_never_lead() {
     let settings = ZabSettings { weighted_servers: 3, ..ZabSettings::zookeeper() };
-    let mut servers = Servers::new(9, settings);
+    let mut servers = ZabEnsemble::new(9, settings);
     servers.step_until("a leader", |servers| !servers.leaders().is_empty());
     assert_eq!(servers.leaders(), [n(3)]);
     servers.run_for(ms(2_000));
@@ -162,7 +134,7 @@ fn zero_weight_servers_never_lead() {
 
 #[test]
 fn seven_servers_survive_three_leader_crashes() {
-    let mut servers = Servers::new(7, ZabSettings::zookeeper());
+    let mut servers = ZabEnsemble::new(7, ZabSettings::zookeeper());
     for round in 0..3 {
         let leader = servers.wait_for_leader();
         assert_eq!(leader, n(7 - round));
@@ -178,7 +150,7 @@ fn seven_servers_survive_three_leader_crashes() {
 
 #[test]
 fn late_server_does_not_follow_unresponsive_leader() {
-    let mut servers = Servers::with_config(5, ZabSettings::zookeeper(), |config| config.down.push(n(1)));
+    let mut servers = ZabEnsemble::with_config(5, ZabSettings::zookeeper(), |config| config.down.push(n(1)));
     let leader = servers.wait_for_leader();
     assert_eq!(leader, n(5));
     servers.run_for(ms(1_000));
@@ -186,15 +158,14 @@ fn late_server_does_not_follow_unresponsive_leader() {
     servers.pause(leader).restart(n(1)).run_for(ms(1_000));
     assert_eq!(servers.process(n(1)).state(), State::Looking);
     assert!(servers.reason_count("no_settled_quorum_yet") > 0);
-    let next = servers.wait_for_leader();
-    assert_eq!(next, n(4));
+    assert_eq!(servers.wait_for_leader(), n(4));
 }
 
 // Z-8: a server that has decided replies only to LOOKING servers.
 
 #[test]
 fn decided_servers_reply_to_looking_server() {
-    let mut servers = Servers::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(1)));
+    let mut servers = ZabEnsemble::with_config(3, ZabSettings::zookeeper(), |config| config.down.push(n(1)));
     servers.wait_for_leader();
     servers.run_for(ms(1_000));
     let before = servers.sent_count("following_vote") + servers.sent_count("leading_vote");
@@ -207,44 +178,30 @@ fn decided_servers_reply_to_looking_server() {
 #[test]
 fn best_server_loses_when_it_starts_looking_too_early() {
     let mut servers =
-        Servers::with_config(5, ZabSettings::zookeeper(), |config| config.network.latency = (ms(1), ms(1)));
+        ZabEnsemble::with_config(5, ZabSettings::zookeeper(), |config| config.network.latency = (ms(1), ms(1)));
     let leader = servers.wait_for_leader();
     assert_eq!(leader, n(5));
     servers.run_for(ms(1_000));
     // Server 4 detects the crash 30 ms before the others. They are still FOLLOWING, so they ignore its vote, and server
     // 4 resends it only after they have decided.
     for other in 1..=3 {
-        let link = LinkConfig { latency: Some((ms(30), ms(30))), loss: None };
-        servers.inject(Fault::ConfigureLink {
-            from: Target::Process(n(5)),
-            to: Target::Process(n(other)),
-            both: false,
-            config: link,
-        });
+        servers.set_latency(n(5), n(other), ms(30));
     }
     for other in 1..=3 {
-        let link = LinkConfig { latency: Some((ms(2), ms(2))), loss: None };
-        servers.inject(Fault::ConfigureLink {
-            from: Target::Process(n(other)),
-            to: Target::Process(n(4)),
-            both: false,
-            config: link,
-        });
+        servers.set_latency(n(other), n(4), ms(2));
     }
     servers.crash(leader);
-    let next = servers.wait_for_leader();
-    assert_eq!(next, n(3), "server 4 ranks higher but voted too early");
+    assert_eq!(servers.wait_for_leader(), n(3), "server 4 ranks higher but voted too early");
     servers.assert_no_violations();
 }
 
 #[test]
 fn leader_without_quorum_steps_down_after_init_limit() {
-    let mut servers = Servers::new(3, ZabSettings::zookeeper_fast());
+    let mut servers = ZabEnsemble::new(3, ZabSettings::zookeeper_fast());
     servers.drop_kind("follower_info");
     servers.step_until("a prospective leader", |servers| servers.process(n(3)).state() == State::Leading);
-    let start = servers.now();
-    servers.step_until("N3 steps down", |servers| servers.process(n(3)).state() == State::Looking);
-    assert_eq!(servers.now() - start, ms(2_000), "initLimit is 10 ticks of 200 ms");
+    let elapsed = servers.time_until("N3 steps down", |servers| servers.process(n(3)).state() == State::Looking);
+    assert_eq!(elapsed, ms(2_000), "initLimit is 10 ticks of 200 ms");
     assert_eq!(servers.note_count("established"), 0);
     servers.heal();
     servers.wait_for_leader();
@@ -252,23 +209,21 @@ fn leader_without_quorum_steps_down_after_init_limit() {
 }
 
 /// The rule ID of each recorded note named `id`.
-fn rules_of(servers: &Servers, id: &str) -> Vec<String> {
-    let notes =
-        servers.world.history().events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id));
+fn rules_of(servers: &ZabEnsemble, id: &str) -> Vec<String> {
+    let notes = servers.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id));
     notes.map(|event| event.rule.map_or_else(String::new, |rule| rule.to_string())).collect()
 }
 
 #[test]
 fn step_down_event_names_its_rule() {
-    let mut servers = Servers::new(3, ZabSettings::zookeeper_fast());
-    servers
-        .drop_kind("follower_info")
-        .step_until("the leader steps down", |servers| servers.note_count("gave_up") == 1);
+    let mut servers = ZabEnsemble::new(3, ZabSettings::zookeeper_fast());
+    servers.drop_kind("follower_info");
+    servers.step_until("the leader steps down", |servers| servers.note_count("gave_up") == 1);
     assert_eq!(rules_of(&servers, "gave_up"), ["Z-12"]);
     // A leader that resigns closes its followers' connections.
-    let mut servers = Servers::new(3, ZabSettings::zookeeper_fast());
+    let mut servers = ZabEnsemble::new(3, ZabSettings::zookeeper_fast());
     let leader = servers.wait_for_leader();
-    servers.run_for(ms(500)).inject(Fault::Resign(Target::Process(leader))).run_for(ms(100));
+    servers.run_for(ms(500)).resign(leader).run_for(ms(100));
     assert_eq!(rules_of(&servers, "lost_leader"), ["Z-23", "Z-23"]);
 }
 
@@ -277,12 +232,12 @@ fn step_down_event_names_its_rule() {
 #[test]
 fn disloyal_voter_only_delays_election() {
     let settings = ZabSettings { init_limit: 5, ..ZabSettings::zookeeper_fast() };
-    let mut servers = Servers::with_config(5, settings, |config| config.down.extend([n(4), n(5)]));
+    let mut servers = ZabEnsemble::with_config(5, settings, |config| config.down.extend([n(4), n(5)]));
     let kind = Some(servers.kind_index("follower_info"));
     let from = Some(Target::Process(n(1)));
     servers.inject(Fault::Drop(MessageSelector::Matching { kind, from, to: None }));
     assert!(servers.holds_within(ms(10_000), |servers| servers.leaders() == [n(3)]));
-    let mut servers = Servers::new(5, ZabSettings { init_limit: 15, ..ZabSettings::zookeeper_fast() });
+    let mut servers = ZabEnsemble::new(5, ZabSettings { init_limit: 15, ..ZabSettings::zookeeper_fast() });
     let kind = Some(servers.kind_index("follower_info"));
     servers.inject(Fault::Drop(MessageSelector::All { kind, from, to: None }));
     assert!(servers.holds_within(ms(20_000), |servers| servers.leaders() == [n(5)]));

@@ -26,21 +26,13 @@ fn established(nodes: u8, settings: ZabSettings) -> (ZabEnsemble, ProcessId) {
 /// The kinds of packets that `from` has sent to `to` since `since`, excluding votes and pings.
 fn packets(servers: &ZabEnsemble, from: ProcessId, to: ProcessId, since: Micros) -> Vec<&'static str> {
     let kinds = servers.world.message_kinds();
-    let sent = servers.world.history().events().filter_map(|event| match event.kind {
+    let sent = servers.events().filter_map(|event| match event.kind {
         EventKind::Sent { message, .. } if message.from == from && message.to == to && event.at >= since => {
             Some(kinds[usize::from(message.kind)].id)
         }
         _ => None,
     });
     sent.filter(|kind| !kind.ends_with("_vote") && *kind != "ping").collect()
-}
-
-fn responses(servers: &ZabEnsemble) -> Vec<Response> {
-    let as_response = |kind: &EventKind| match kind {
-        EventKind::ClientResponse { response: answer, .. } => Some(*answer),
-        _ => None,
-    };
-    servers.world.history().events().filter_map(|event| as_response(&event.kind)).collect()
 }
 
 // Discovery.
@@ -62,8 +54,7 @@ fn first_epoch_exchanges_expected_packets() {
 
 #[test]
 fn new_epoch_exceeds_every_accepted_epoch_in_quorum() {
-    // Zab1_0Test.testLastAcceptedEpoch, Zab1_0Test.testLeaderBehind: a follower's accepted epoch of 20 results in epoch
-    // 21.
+    // Zab1_0Test.testLastAcceptedEpoch, Zab1_0Test.testLeaderBehind: a follower's accepted epoch 20 gives epoch 21.
     let mut servers = ensemble_with(&[(0, [1, 0]), (0, [1, 0]), (0, [1, 0])], ZabSettings::zookeeper(), |config| {
         config.disks[0].1.accepted_epoch = 20;
     });
@@ -76,15 +67,11 @@ fn new_epoch_exceeds_every_accepted_epoch_in_quorum() {
 
 #[test]
 fn late_server_with_newer_accepted_epoch_does_not_disrupt_leader() {
-    let (mut servers, leader) = {
-        let mut servers =
-            ensemble_with(&[(0, [1, 0]), (0, [1, 0]), (0, [1, 0])], ZabSettings::zookeeper_fast(), |config| {
-                config.disks[0].1.accepted_epoch = 20;
-                config.down.push(n(1));
-            });
-        let leader = servers.wait_for_leader();
-        (servers, leader)
-    };
+    let mut servers = ensemble_with(&[(0, [1, 0]); 3], ZabSettings::zookeeper_fast(), |config| {
+        config.disks[0].1.accepted_epoch = 20;
+        config.down.push(n(1));
+    });
+    let leader = servers.wait_for_leader();
     servers.restart(n(1)).run_for(ms(5_000));
     assert_eq!(servers.leaders(), [leader]);
     assert!(servers.reason_count("promised_a_newer_epoch") > 0);
@@ -92,17 +79,13 @@ fn late_server_with_newer_accepted_epoch_does_not_disrupt_leader() {
 
 #[test]
 fn epoch_quorum_requires_leaders_own_accepted_epoch() {
-    // Zab1_0Test.testLeaderInElectingFollowers: the leader's disk is slow, and the followers alone cannot establish an
-    // epoch.
+    // Zab1_0Test.testLeaderInElectingFollowers: the leader's disk is slow, and followers alone can't set an epoch.
     let mut servers = ZabEnsemble::with_config(3, ZabSettings::zookeeper(), |config| {
         config.network.disk_latency = (ms(300), ms(300))
     });
     servers.step_until("an epoch is proposed", |servers| servers.note_count("epoch_proposed") == 1);
-    assert_eq!(
-        servers.world.disk(n(3)).accepted_epoch,
-        1,
-        "the leader persists its accepted epoch before proposing it"
-    );
+    let accepted_epoch = servers.world.disk(n(3)).accepted_epoch;
+    assert_eq!(accepted_epoch, 1, "the leader persists its accepted epoch before proposing it");
     servers.wait_for_leader();
     servers.assert_no_violations();
 }
@@ -213,19 +196,10 @@ fn crash_between_history_and_epoch_writes_loses_nothing() {
                 config.network.disk_latency = (ms(15), ms(15));
             });
         let leader = servers.wait_for_leader();
-        servers
-            .run_for(ms(300))
-            .restart(n(1))
-            .run_for(ms(crash_after_ms))
-            .crash(n(1))
-            .run_for(ms(100))
-            .restart(n(1))
-            .run_for(ms(3_000));
-        assert_eq!(
-            servers.process(n(1)).delivered(),
-            servers.process(leader).delivered(),
-            "stopped after {crash_after_ms} ms"
-        );
+        servers.run_for(ms(300)).restart(n(1)).run_for(ms(crash_after_ms));
+        servers.crash(n(1)).run_for(ms(100)).restart(n(1)).run_for(ms(3_000));
+        let delivered = |node| servers.process(node).delivered();
+        assert_eq!(delivered(n(1)), delivered(leader), "stopped after {crash_after_ms} ms");
         servers.assert_no_violations();
     }
 }
@@ -252,10 +226,10 @@ fn follower_forwards_write_to_leader() {
     servers.request(n(1), "x").run_for(ms(200));
     assert_eq!(servers.sent_count("request"), 1);
     let written = Response::Written { index: Zxid::new(1, 1).to_u64() };
-    assert_eq!(responses(&servers), [written]);
+    assert_eq!(servers.responses(), [written]);
     assert!(servers.nodes().all(|node| servers.process(node).delivered().len() == 1));
     servers.request(leader, "y").run_for(ms(200)).read(n(2)).run_for(ms(10));
-    assert_eq!(responses(&servers)[2], Response::Read { as_of: 2 });
+    assert_eq!(servers.responses()[2], Response::Read { as_of: 2 });
 }
 
 #[test]
@@ -279,9 +253,7 @@ fn leader_crash_is_detected_immediately() {
     let (mut servers, leader) = established(3, ZabSettings::zookeeper());
     servers.crash(leader).run_for(ms(11));
     assert!((1..=2).all(|server| servers.process(n(server)).state() == State::Looking));
-    let start = servers.now();
-    servers.wait_for_leader();
-    let elapsed = servers.now() - start;
+    let elapsed = servers.time_until_leader();
     assert!(elapsed >= ms(200) && elapsed < ms(500), "{elapsed} us");
 }
 
@@ -290,9 +262,8 @@ fn leader_steps_down_at_next_tick_after_followers_disconnect() {
     for offset in 0..8 {
         let (mut servers, leader) = established(3, ZabSettings::zookeeper());
         servers.run_for(ms(offset * 270)).crash(n(1)).crash(n(2));
-        let start = servers.now();
-        servers.step_until("the leader steps down", |servers| servers.role(leader) != Role::Leader);
-        assert!(servers.now() - start <= ms(2_010), "{} us", servers.now() - start);
+        let elapsed = servers.time_until("the leader steps down", |servers| servers.role(leader) != Role::Leader);
+        assert!(elapsed <= ms(2_010), "{elapsed} us");
     }
 }
 
@@ -303,11 +274,8 @@ fn partition_is_detected_after_sync_limit() {
         servers.run_for(ms(offset * 270)).isolate(leader);
         let start = servers.now();
         servers.step_until("the followers enter LOOKING", |servers| servers.process(n(1)).state() == State::Looking);
-        let follower_elapsed = servers.now() - start;
-        assert!(
-            follower_elapsed > ms(8_900) && follower_elapsed <= ms(10_010),
-            "followers after {follower_elapsed} us"
-        );
+        let elapsed = servers.now() - start;
+        assert!(elapsed > ms(8_900) && elapsed <= ms(10_010), "followers after {elapsed} us");
         servers.step_until("the leader steps down", |servers| servers.role(leader) != Role::Leader);
         let leader_elapsed = servers.now() - start;
         assert!(leader_elapsed > ms(9_000) && leader_elapsed <= ms(12_010), "the leader after {leader_elapsed} us");
@@ -322,9 +290,8 @@ fn resumed_leader_steps_down_within_a_tick() {
         servers.run_for(ms(offset * 230)).pause(leader).run_for(ms(14_000));
         assert_eq!(servers.leaders().len(), 2, "the other servers have elected a new leader");
         servers.resume(leader, ResumeOrder::TimersFirst);
-        let start = servers.now();
-        servers.step_until("the old leader steps down", |servers| servers.role(leader) != Role::Leader);
-        assert!(servers.now() - start <= ms(2_000));
+        let elapsed = servers.time_until("the old leader steps down", |servers| servers.role(leader) != Role::Leader);
+        assert!(elapsed <= ms(2_000));
         servers.run_for(ms(3_000));
         assert_ne!(servers.leaders(), [leader]);
         servers.assert_no_violations();
@@ -364,9 +331,7 @@ fn synced_follower_times_out_after_sync_limit() {
     servers.step_until("a follower has synchronized", |servers| servers.sent_count("ack") > 0);
     assert_eq!(servers.sent_count("up_to_date"), 0);
     servers.isolate(n(5));
-    let start = servers.now();
-    servers.step_until("a follower loses its leader", |servers| servers.note_count("lost_leader") > 0);
-    let elapsed = servers.now() - start;
+    let elapsed = servers.time_until("a follower loses its leader", |servers| servers.note_count("lost_leader") > 0);
     assert!(elapsed > ms(9_900) && elapsed < ms(10_100), "{elapsed} us");
 }
 

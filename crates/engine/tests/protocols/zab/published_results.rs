@@ -42,11 +42,9 @@ fn election_time(finalize_wait: Micros, seed: u64) -> Micros {
     servers.step_until("a server detects the crash", |servers| {
         servers.nodes().any(|node| node != leader && servers.process(node).state() == State::Looking)
     });
-    let start = servers.now();
-    servers.step_until("a server is elected", |servers| {
+    servers.time_until("a server is elected", |servers| {
         servers.nodes().any(|node| node != leader && servers.process(node).state() == State::Leading)
-    });
-    servers.now() - start
+    })
 }
 
 #[test]
@@ -66,9 +64,7 @@ fn detection_times_for_crash_partition_and_lost_quorum() {
         servers.wait_for_leader();
         servers.run_for(ms(7_300));
         inject_fault(&mut servers);
-        let start = servers.now();
-        servers.step_until("the server enters LOOKING", |servers| servers.process(n(node)).state() == State::Looking);
-        servers.now() - start
+        servers.time_until("the server enters LOOKING", |servers| servers.process(n(node)).state() == State::Looking)
     };
     assert!(time_to_looking(|servers| _ = servers.crash(n(3)), 1) < ms(50));
     let silent = time_to_looking(|servers| _ = servers.isolate(n(3)), 1);
@@ -86,9 +82,7 @@ fn discovery_and_synchronization_end_within_init_limit() {
         let mut servers = Servers::new(3, ZabSettings::zookeeper());
         servers.drop_kind(lost);
         servers.step_until("N3 is LEADING", |servers| servers.process(n(3)).state() == State::Leading);
-        let start = servers.now();
-        servers.step_until("N3 steps down", |servers| servers.process(n(3)).state() == State::Looking);
-        let elapsed = servers.now() - start;
+        let elapsed = servers.time_until("N3 steps down", |servers| servers.process(n(3)).state() == State::Looking);
         assert!(elapsed > ms(19_000) && elapsed < ms(21_000), "{lost}: {elapsed} us");
     }
 }

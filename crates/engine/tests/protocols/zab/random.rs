@@ -10,7 +10,7 @@ fn run_random_faults(nodes: u8, seed: u64, settings: ZabSettings) {
     config.network.latency = (MILLISECOND, 20 * MILLISECOND);
     config.network.disk_latency = (0, 8 * MILLISECOND);
     config.network.loss = 10_000;
-    let mut chaos = Chaos::new(config, seed, AllowedFaults { wipe: false, ..AllowedFaults::all() });
+    let mut chaos = Chaos::new(config, seed, AllowedFaults::ALL);
     chaos.run(1_000_000);
     chaos.report("zab");
     chaos.assert_no_violations();

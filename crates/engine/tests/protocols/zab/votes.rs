@@ -23,8 +23,7 @@ fn votes_are_ordered_by_epoch_then_zxid_then_server_id() {
 #[test]
 fn looking_and_leading_servers_with_same_vote_agree() {
     // FLEOutOfElectionTest.testLookingNormal:
-    // 0, 1 and 3 are LOOKING and 4 is LEADING, all voting for (4, (2,1), round 1, epoch 1). Servers are numbered from 1
-    // here.
+    // 0, 1 and 3 are LOOKING and 4 is LEADING, all voting for (4, (2,1), round 1, epoch 1). IDs start at 1 here.
     let ballot = |state| Ballot { vote: vote(5, (2, 1), 1), round: 1, state, old_format: false };
     let looking = ballot(State::Looking);
     let ballots = Ballots::from([(1, looking), (2, looking), (4, looking), (5, ballot(State::Leading))]);

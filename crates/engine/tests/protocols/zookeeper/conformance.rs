@@ -1,26 +1,18 @@
 //! Black-box election recipe tests ported from ZooKeeper, Curator and etcd.
 
-use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::protocols::zookeeper::RecipeSettings;
+use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
+use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
 use conclave_formats::document::parse_scenario;
-use conclave_test_support::cluster::{TestCluster, ms, n};
-
-type Contenders = TestCluster<Process>;
-
-/// A cluster whose contenders have joined the queue in node order.
-fn queued(nodes: u8, settings: RecipeSettings) -> Contenders {
-    let mut contenders = Contenders::with_config(nodes, settings, |config| config.down.extend((2..=nodes).map(n)));
-    contenders.wait_for_leader();
-    for other in 2..=nodes {
-        contenders.restart(n(other)).run_for(ms(1_000));
-    }
-    contenders
-}
+use conclave_test_support::cluster::{ms, n};
+use conclave_test_support::recipe_cluster::{Contenders, queued};
+use conclave_test_support::scenario_run::ScenarioRun;
 
 /// The IDs of the notes that `client` has recorded, in order.
 fn notes(contenders: &Contenders, client: u8) -> Vec<&'static str> {
@@ -28,20 +20,14 @@ fn notes(contenders: &Contenders, client: u8) -> Vec<&'static str> {
         EventKind::Note(note) if event.process == n(client) => Some(note.id),
         _ => None,
     };
-    contenders.world.history().events().filter_map(as_note).collect()
+    contenders.events().filter_map(as_note).collect()
 }
 
 /// The time at which `client` first recorded the note `id`.
 fn first_note_time(contenders: &Contenders, client: u8, id: &str) -> Micros {
     let is_match =
         |event: &&Event| matches!(event.kind, EventKind::Note(note) if note.id == id) && event.process == n(client);
-    contenders
-        .world
-        .history()
-        .events()
-        .find(is_match)
-        .map(|event| event.at)
-        .unwrap_or_else(|| panic!("N{client} never recorded {id}"))
+    contenders.events().find(is_match).unwrap_or_else(|| panic!("N{client} never recorded {id}")).at
 }
 
 fn isolate_from_ensemble(contenders: &mut Contenders, client: u8) {
@@ -97,7 +83,7 @@ fn second_offer_waits_then_leads() {
     contenders.wait_for_leader();
     contenders.restart(n(2));
     contenders.step_until("N2 waits", |contenders| contenders.role_state(n(2)).label_id == "waiting");
-    contenders.inject(Fault::Resign(Target::Process(n(1))));
+    contenders.resign(n(1));
     contenders.step_until("N2 leads", |contenders| contenders.role(n(2)) == Role::Leader);
     assert_eq!(notes(&contenders, 2), ["session_opened", "entered", "watch_fired", "leads"]);
     assert_eq!(contenders.sent_count("children"), 3, "N1 lists the children once and N2 twice");
@@ -116,7 +102,7 @@ fn assert_all_lead_in_turn(nodes: u8) {
         let [leader] = contenders.leaders()[..] else { panic!("one leader") };
         assert!(!past_leaders.contains(&leader));
         past_leaders.push(leader);
-        contenders.inject(Fault::Resign(Target::Process(leader)));
+        contenders.resign(leader);
     }
     contenders.run_for(ms(1_000));
     assert_eq!(contenders.leaders(), []);
@@ -142,7 +128,7 @@ fn observer_sees_leaders_in_order() {
     let settings = RecipeSettings { requeue: false, ..RecipeSettings::herd() };
     let mut contenders = queued(3, settings);
     assert_eq!(contenders.role_state(n(3)).leader, Some(n(1)));
-    contenders.inject(Fault::Resign(Target::Process(n(1))));
+    contenders.resign(n(1));
     let mut seen = vec![n(1)];
     for _ in 0..2_000 {
         contenders.world.step();
@@ -164,11 +150,8 @@ fn earlier_children_do_not_block_election() {
     let mut world = recording.scenario.open().expect("a valid scenario");
     world.run_until(ms(5_000));
     let kernel = world.kernel();
-    let leader =
-        kernel.topology.nodes().find(|&node| kernel.role_states[kernel.topology.slot(node)].role == Role::Leader);
-    let token = leader
-        .and_then(|leader| kernel.role_states[kernel.topology.slot(leader)].token)
-        .expect("a leader with a token");
+    let mut role_states = kernel.topology.nodes().map(|node| kernel.role_states[kernel.topology.slot(node)]);
+    let token = role_states.find(|state| state.role == Role::Leader).expect("a leader").token.expect("a token");
     assert!(token.number > 40);
     let queue = world.inspect(ProcessId::Server(1)).log;
     assert_eq!(queue.iter().map(|cell| cell.number).collect::<Vec<_>>(), [7, 8]);
@@ -183,17 +166,13 @@ fn run_stale_leader(fenced: bool) -> Box<dyn Simulation> {
         "script": [ {{ "at": "6s", "pause": "leader" }} ] }}"#
     );
     let recording = parse_scenario(&json).unwrap_or_else(|errors| panic!("{errors:?}"));
-    let mut world = recording.scenario.open_with_history(1 << 20).expect("a valid scenario");
-    let mut scheduler = conclave_engine::playback::scheduler::Scheduler::new(&recording);
-    conclave_engine::playback::headless::run(world.as_mut(), &mut scheduler, &[], ms(12_500), |_| true);
+    let mut run = ScenarioRun::new(&recording.scenario);
+    run.run_until(ms(12_500));
+    let mut world = run.sim;
     let kernel = world.kernel();
-    let paused = kernel.topology.nodes().find(|&node| {
-        kernel.statuses[kernel.topology.slot(node)] == conclave_engine::sim::checks::leadership_metrics::Status::Paused
-    });
-    world.inject(
-        conclave_engine::sim::faults::Initiator::Script,
-        &Fault::Resume(Target::Process(paused.expect("a paused leader")), ResumeOrder::TimersFirst),
-    );
+    let paused = kernel.topology.nodes().find(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Paused);
+    let resume = Fault::Resume(Target::Process(paused.expect("a paused leader")), ResumeOrder::TimersFirst);
+    world.inject(Initiator::Script, &resume);
     world.run_until(ms(16_000));
     world
 }
@@ -207,6 +186,5 @@ fn fencing_store_rejects_stale_leaders_write() {
 }
 
 fn fenced_kind() -> u8 {
-    use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
     FIRST_STORE_KIND + STORE_KINDS.iter().position(|kind| kind.id == "store_fenced").expect("a kind") as u8
 }

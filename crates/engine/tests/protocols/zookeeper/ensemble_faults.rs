@@ -126,10 +126,8 @@ fn client_side_expiry_allows_reconnecting_to_wiped_ensemble() {
         ["S1", "S2", "S3"].map(|server| format!(r#"{{ "at": "3s", "{action}": "{server}" }}"#)).join(", ")
     });
     let script = format!(r#""script": [ {} ]"#, actions.join(", "));
-    assert_eq!(
-        run_recipe(1, &format!(r#"{ZOOKEEPER}, "give_up_alone": true"#), &script, 30_000).nodes_with_role("leader"),
-        [1]
-    );
+    let run = run_recipe(1, &format!(r#"{ZOOKEEPER}, "give_up_alone": true"#), &script, 30_000);
+    assert_eq!(run.nodes_with_role("leader"), [1]);
     // A client that keeps waiting for its old session is rejected forever.
     assert_eq!(run_recipe(1, ZOOKEEPER, &script, 30_000).node_field(1, "title"), "disconnected");
 }
@@ -142,10 +140,6 @@ fn former_leader_does_not_follow_itself() {
         let script = format!(r#""script": [ {{ "at": "3s", {action} }} ]"#);
         let run = run_recipe(1, &format!(r#"{ZOOKEEPER}, "requeue": false"#), &script, 6_000);
         assert_eq!((run.leader_history(), run.nodes_with_role("leader")), (vec![1], vec![]), "{action}");
-        assert_eq!(
-            (run.node_field(1, "follows"), run.node_field(1, "leader")),
-            ("null".into(), "null".into()),
-            "{action}"
-        );
+        assert_eq!(run.node_fields(1, ["follows", "leader"]), ["null", "null"], "{action}");
     }
 }

@@ -11,7 +11,7 @@ fn run_random_faults(nodes: u8, seed: u64, settings: RecipeSettings) {
     config.network.latency = (MILLISECOND, 20 * MILLISECOND);
     config.network.disk_latency = (0, 8 * MILLISECOND);
     config.network.loss = 10_000;
-    let mut chaos = Chaos::new(config, seed, AllowedFaults { wipe: false, ..AllowedFaults::all() });
+    let mut chaos = Chaos::new(config, seed, AllowedFaults::ALL);
     chaos.request_ppm = 0;
     chaos.mean_interval = 200 * MILLISECOND;
     chaos.run(1_000_000);
@@ -30,9 +30,6 @@ fn a_million_events_with_three_contenders() {
 
 #[test]
 fn a_million_events_with_five_contenders_watching_one_znode() {
-    run_random_faults(
-        5,
-        9,
-        RecipeSettings { lead_until_lost: true, client_side_expiry: true, ..RecipeSettings::herd() },
-    );
+    let settings = RecipeSettings { lead_until_lost: true, client_side_expiry: true, ..RecipeSettings::herd() };
+    run_random_faults(5, 9, settings);
 }

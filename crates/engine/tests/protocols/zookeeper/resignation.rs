@@ -1,21 +1,16 @@
 //! A contender that resigns permanently (K-7), in any state, never leads again and leaves no znode behind.
 
-use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::protocols::zookeeper::RecipeSettings;
 use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::faults::{Fault, MessageSelector};
 use conclave_engine::sim::simulation::Simulation;
-use conclave_test_support::cluster::{TestCluster, ms, n};
-
-type Contenders = TestCluster<Process>;
+use conclave_test_support::cluster::{ms, n};
+use conclave_test_support::recipe_cluster::Contenders;
 
 const SERVERS: [ProcessId; 3] = [ProcessId::Server(1), ProcessId::Server(2), ProcessId::Server(3)];
 
 fn no_requeue() -> RecipeSettings {
     RecipeSettings { requeue: false, ..RecipeSettings::zookeeper() }
-}
-
-fn resign(contenders: &mut Contenders) -> &mut Contenders {
-    contenders.inject(Fault::Resign(Target::Process(n(1))))
 }
 
 /// Asserts that the only contender stays resigned and leaves no znode behind.
@@ -33,13 +28,13 @@ fn assert_stays_resigned(contenders: &mut Contenders) {
 #[test]
 fn resigns_before_session_is_created() {
     let mut contenders = Contenders::new(1, no_requeue());
-    assert_stays_resigned(resign(contenders.run_for(ms(100))));
+    assert_stays_resigned(contenders.run_for(ms(100)).resign(n(1)));
 }
 
 #[test]
 fn resigns_while_ensemble_is_down() {
     let mut contenders = Contenders::with_config(1, no_requeue(), |config| config.down.extend(SERVERS));
-    resign(contenders.run_for(ms(5_000)));
+    contenders.run_for(ms(5_000)).resign(n(1));
     for server in SERVERS {
         contenders.restart(server);
     }
@@ -51,7 +46,7 @@ fn resigns_while_znode_is_being_created() {
     for wait_ms in [1, 15, 25] {
         let mut contenders = Contenders::new(1, no_requeue());
         contenders.step_until("a create request", |contenders| contenders.sent_count("create") == 1);
-        assert_stays_resigned(resign(contenders.run_for(ms(wait_ms))));
+        assert_stays_resigned(contenders.run_for(ms(wait_ms)).resign(n(1)));
         assert_eq!(contenders.sent_count("delete"), 1);
     }
 }
@@ -64,7 +59,7 @@ fn resigns_after_create_request_or_reply_is_lost() {
         contenders.inject(Fault::Drop(MessageSelector::Matching { kind, from: None, to: None }));
         contenders
             .step_until("the client disconnects", |contenders| contenders.role_state(n(1)).label_id == "disconnected");
-        assert_stays_resigned(resign(&mut contenders));
+        assert_stays_resigned(contenders.resign(n(1)));
         assert_eq!(contenders.sent_count("delete"), u64::from(lost == "created"));
     }
 }
@@ -74,7 +69,7 @@ fn resigns_while_session_expires() {
     let mut contenders = Contenders::new(1, no_requeue());
     contenders.wait_for_leader();
     contenders.isolate(n(1)).run_for(ms(500));
-    resign(&mut contenders).run_for(ms(10_000)).heal();
+    contenders.resign(n(1)).run_for(ms(10_000)).heal();
     contenders.step_until("the client learns of the expiry", |contenders| contenders.note_count("lost_session") == 1);
     assert_stays_resigned(&mut contenders);
 }
@@ -82,6 +77,6 @@ fn resigns_while_session_expires() {
 #[test]
 fn contender_with_requeue_leads_again() {
     let mut contenders = Contenders::new(1, RecipeSettings::zookeeper());
-    resign(contenders.run_for(ms(100)));
+    contenders.run_for(ms(100)).resign(n(1));
     assert_eq!(contenders.wait_for_leader(), n(1));
 }

@@ -1,13 +1,12 @@
 //! Failure scenarios for the ZooKeeper recipe: queue order, watches, expired sessions and lost replies.
 
-use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::protocols::zookeeper::RecipeSettings;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::faults::{Fault, MessageSelector, ResumeOrder, Target};
 use conclave_engine::sim::simulation::Simulation;
-use conclave_test_support::cluster::{TestCluster, ms, n};
-
-type Contenders = TestCluster<Process>;
+use conclave_test_support::cluster::{ms, n};
+use conclave_test_support::recipe_cluster::Contenders;
 
 fn s(number: u8) -> ProcessId {
     ProcessId::Server(number)
@@ -122,10 +121,8 @@ fn session_expires_within_one_tick_after_timeout() {
         assert!(expired_after > ms(4_000) && expired_after <= ms(6_000 + 20), "{expired_after} us after the last ping");
         waits.push(expired_after);
     }
-    assert!(
-        waits.iter().max() > waits.iter().min().map(|shortest| shortest + ms(500)).as_ref(),
-        "the delay depends on the tick phase"
-    );
+    let threshold = waits.iter().min().map(|shortest| shortest + ms(500));
+    assert!(waits.iter().max() > threshold.as_ref(), "the delay depends on the tick phase");
 }
 
 #[test]
@@ -149,9 +146,8 @@ fn ensemble_leader_change_restarts_session_timers() {
     contenders.step_until("a new ensemble leader", |contenders| {
         (1..=3).any(|server| s(server) != leading && contenders.role_state(s(server)).label_id == "server_leading")
     });
-    let start = contenders.now();
-    contenders.step_until("the session expires", |contenders| contenders.note_count("session_expired") > 0);
-    let waited = contenders.now() - start;
+    let waited =
+        contenders.time_until("the session expires", |contenders| contenders.note_count("session_expired") > 0);
     assert!(waited > ms(4_000) && waited <= ms(6_100), "a full timeout again: {waited} us");
 }
 
@@ -198,7 +194,7 @@ fn two_expiries_in_one_tick_yield_one_leader() {
 #[test]
 fn predecessor_deleted_before_watch_is_detected() {
     let mut contenders = queued(2, RecipeSettings::zookeeper());
-    contenders.inject(Fault::Resign(Target::Process(n(1))));
+    contenders.resign(n(1));
     // The aim is for contender 2 to see contender 1 in the list, but set its watch after that znode is gone.
     contenders.crash(n(2)).restart(n(2));
     contenders.run_for(ms(12_000));
@@ -215,7 +211,7 @@ fn leadership_follows_creation_order() {
     let mut contenders = queued(10, settings);
     for leader in 1..=10 {
         assert_eq!(contenders.wait_for_leader(), n(leader));
-        contenders.inject(Fault::Resign(Target::Process(n(leader)))).run_for(ms(500));
+        contenders.resign(n(leader)).run_for(ms(500));
         assert_eq!(title(&contenders, leader), "resigned");
     }
     assert!(contenders.leaders().is_empty());
@@ -239,7 +235,7 @@ fn delete_is_retried_until_confirmed() {
     let mut contenders = queued(2, settings);
     let kind = Some(contenders.kind_index("delete"));
     contenders.inject(Fault::Drop(MessageSelector::Matching { kind, from: None, to: None }));
-    contenders.inject(Fault::Resign(Target::Process(n(1))));
+    contenders.resign(n(1));
     contenders.step_until("N1 has resigned", |contenders| title(contenders, 1) == "resigned");
     assert_eq!(contenders.sent_count("delete"), 2);
     contenders.step_until("N2 leads", |contenders| contenders.leaders() == [n(2)]);
@@ -310,9 +306,7 @@ fn lead_until_lost_steps_down_one_timeout_after_disconnect() {
         let pings = contenders.sent_count("ping");
         contenders.step_until("a ping", |contenders| contenders.sent_count("ping") > pings);
         contenders.isolate(n(1));
-        let start = contenders.now();
-        contenders.step_until("N1 steps down", |contenders| contenders.role(n(1)) == Role::Follower);
-        let elapsed = contenders.now() - start;
+        let elapsed = contenders.time_until("N1 steps down", |contenders| contenders.role(n(1)) == Role::Follower);
         // The last message from the ensemble arrived up to a third of the timeout before the partition.
         assert!(elapsed > ms(timeout_ms) - ms(1_400) && elapsed <= ms(timeout_ms + 1), "{elapsed} us");
     }

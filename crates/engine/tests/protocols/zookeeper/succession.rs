@@ -11,13 +11,11 @@ fn run_recipe(fields: &str, until_ms: Micros) -> SummaryJson {
 fn session_timeout_is_clamped_to_server_limits() {
     // ZooKeeperServerMainTest.testMinMaxSessionTimeOut: the configured limits, or 2 and 20 ticks by default.
     let granted = |settings: &str| {
-        let run = run_recipe(
-            &format!(
-                r#""nodes": 2, "settings": {{ "preset": "zookeeper", {settings} }},
-                "initial": {{ "1": {{ "session_timeout": "1s" }}, "2": {{ "session_timeout": "5min" }} }}"#
-            ),
-            3_000,
+        let fields = format!(
+            r#""nodes": 2, "settings": {{ "preset": "zookeeper", {settings} }},
+            "initial": {{ "1": {{ "session_timeout": "1s" }}, "2": {{ "session_timeout": "5min" }} }}"#
         );
+        let run = run_recipe(&fields, 3_000);
         [run.node_field(1, "session_ms"), run.node_field(2, "session_ms")]
     };
     assert_eq!(granted(r#""min_session_timeout": "10s", "max_session_timeout": "15s""#), ["10000", "15000"]);
@@ -38,12 +36,10 @@ fn one_leader_after_ensemble_outage() {
 #[test]
 fn old_leader_steps_down_before_successor_leads() {
     // Curator, TestLeaderLatch.testResettingOfLeadershipAfterConcurrentLeadershipChange.
-    let run = run_recipe(
-        r#""nodes": 2, "settings": { "preset": "zookeeper" }, "initial": { "2": { "down": true } },
+    let fields = r#""nodes": 2, "settings": { "preset": "zookeeper" }, "initial": { "2": { "down": true } },
         "script": [ { "at": "2s", "restart": 2 }, { "at": "5s", "cut": { "from": 1, "to": "S1" } }, { "at": "5s", "cut": { "from": 1, "to": "S2" } },
-            { "at": "5s", "cut": { "from": 1, "to": "S3" } }, { "at": "14s", "heal": true } ]"#,
-        20_000,
-    );
+            { "at": "5s", "cut": { "from": 1, "to": "S3" } }, { "at": "14s", "heal": true } ]"#;
+    let run = run_recipe(fields, 20_000);
     assert_eq!((run.leader_history(), run.nodes_with_role("leader")), (vec![1, 2], vec![2]));
     assert!(
         run.get("leaders.0.until_us").parse::<u64>().unwrap() < run.get("leaders.1.from_us").parse::<u64>().unwrap()
@@ -54,12 +50,9 @@ fn old_leader_steps_down_before_successor_leads() {
 #[test]
 fn closed_session_passes_leadership_and_client_requeues() {
     for lead_until_lost in ["false", "true"] {
-        let fields = staggered_start(
-            2,
-            &format!(r#""preset": "zookeeper", "lead_until_lost": {lead_until_lost}"#),
-            r#"{ "at": "5s", "timeout_now": "leader" }, { "at": "8s", "timeout_now": "leader" }"#,
-        );
-        let run = run_recipe(&fields, 11_000);
+        let settings = format!(r#""preset": "zookeeper", "lead_until_lost": {lead_until_lost}"#);
+        let actions = r#"{ "at": "5s", "timeout_now": "leader" }, { "at": "8s", "timeout_now": "leader" }"#;
+        let run = run_recipe(&staggered_start(2, &settings, actions), 11_000);
         assert_eq!((run.leader_history(), run.node_field(2, "title")), (vec![1, 2, 1], "waiting".into()));
         run.assert_no_violations();
     }
@@ -70,10 +63,9 @@ fn staggered_start(nodes: u8, settings: &str, actions: &str) -> String {
     let down: Vec<String> = (2..=nodes).map(|node| format!(r#""{node}": {{ "down": true }}"#)).collect();
     let start: Vec<String> =
         (2..=nodes).map(|node| format!(r#"{{ "at": "{}ms", "restart": {node} }}"#, 500 * u32::from(node))).collect();
+    let (down, start) = (down.join(", "), start.join(", "));
     format!(
-        r#""nodes": {nodes}, "settings": {{ {settings} }}, "initial": {{ {} }}, "script": [ {}, {actions} ]"#,
-        down.join(", "),
-        start.join(", ")
+        r#""nodes": {nodes}, "settings": {{ {settings} }}, "initial": {{ {down} }}, "script": [ {start}, {actions} ]"#
     )
 }
 
@@ -108,10 +100,8 @@ fn concurrent_contenders_lead_in_turn() {
     for nodes in [3, 25] {
         let resign =
             vec![r#"{ "when": "leader", "resign": "leader" }, { "after": "300ms", "heal": true }"#; nodes].join(", ");
-        let run = run_recipe(
-            &format!(r#""nodes": {nodes}, "settings": {{ "requeue": false }}, "script": [ {resign} ]"#),
-            30_000,
-        );
+        let fields = format!(r#""nodes": {nodes}, "settings": {{ "requeue": false }}, "script": [ {resign} ]"#);
+        let run = run_recipe(&fields, 30_000);
         let mut all = run.leader_history();
         all.sort_unstable();
         assert_eq!(all, (1..=nodes as u64).collect::<Vec<u64>>());
@@ -135,7 +125,7 @@ fn earlier_keys_do_not_block_election() {
         run_recipe(&format!(r#""nodes": 2, "initial": {{ "S1": {before}, "S2": {before}, "S3": {before} }}"#), 5_000);
     assert_eq!(run.nodes_with_role("leader").len(), 1);
     assert_eq!(run.get("servers.0.znodes"), "7 8");
-    assert!(run.get("tokens.0.token").parse::<u64>().unwrap() > 40);
+    assert!(run.number("tokens.0.token") > 40);
 }
 
 #[test]
@@ -156,18 +146,16 @@ fn predecessor_watch_wakes_one_and_herd_wakes_all() {
 fn only_fencing_stops_stale_leaders_write() {
     // The paused leader resumes and sends a late write.
     let run = |fencing: &str| {
-        run_recipe(
-            &format!(
-                r#""nodes": 3, "settings": {{ "preset": "zookeeper", "lead_until_lost": true }},
-                "work": {{ "job": "database", "pace": "100ms" }}, "store": {{ "fencing": "{fencing}" }},
-                "script": [ {{ "at": "6s", "pause": "leader" }}, {{ "after": "6.5s", "resume": "old leader", "order": "timers first" }} ]"#
-            ),
-            16_000,
-        )
+        let fields = format!(
+            r#""nodes": 3, "settings": {{ "preset": "zookeeper", "lead_until_lost": true }},
+            "work": {{ "job": "database", "pace": "100ms" }}, "store": {{ "fencing": "{fencing}" }},
+            "script": [ {{ "at": "6s", "pause": "leader" }}, {{ "after": "6.5s", "resume": "old leader", "order": "timers first" }} ]"#
+        );
+        run_recipe(&fields, 16_000)
     };
     let (on, off) = (run("on"), run("off"));
-    assert!(on.get("store.refused").parse::<u64>().unwrap() > 0);
+    assert!(on.number("store.refused") > 0);
     assert_eq!((on.get("store.corrupted"), off.get("store.refused")), ("0".into(), "0".into()));
-    assert!(off.get("store.corrupted").parse::<u64>().unwrap() > 0);
-    assert!(on.get("leaders.0.zombie_us").parse::<u64>().unwrap() > 0);
+    assert!(off.number("store.corrupted") > 0);
+    assert!(on.number("leaders.0.zombie_us") > 0);
 }

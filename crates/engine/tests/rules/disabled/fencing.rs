@@ -1,33 +1,24 @@
-//! Fencing with a rule disabled. The faulty store modes that users can select are covered by the fencing scenario
-//! tests.
+//! Fencing with a rule disabled. `runs/fencing_scenarios.rs` covers the faulty store modes that users can select.
 
-use conclave_engine::playback::headless;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::fencing::store::{FencingMode, WriteOutcome};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::SECOND;
+use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario};
 
 /// A new leader raises the fence and reads, and then the old leader's delayed write arrives (F-4).
 fn race(fencing: FencingMode) -> Box<dyn Simulation> {
-    let mut scenario = BuiltinScenario::by_id("raft-read-then-write").expect("a built-in scenario").scenario();
+    let mut scenario = builtin_scenario("raft-read-then-write");
     scenario.workload.raise_fence = true;
     scenario.store.fencing = fencing;
-    let mut simulation = scenario.open_with_history(1 << 20).expect("a valid scenario");
-    headless::run(simulation.as_mut(), &mut Scheduler::new(&Recording::new(scenario)), &[], 25 * SECOND, |_| true);
-    simulation
+    let mut run = ScenarioRun::new(&scenario);
+    run.run_until(25 * SECOND);
+    run.sim
 }
 
 #[test]
 fn fence_on_one_resource_does_not_protect_another() {
-    let baseline = race(FencingMode::On);
-    let store = &baseline.kernel().store;
-    assert_eq!(
-        (store.stats.lost_updates, store.stats.rejected),
-        (0, 1),
-        "the fenced resource rejects the delayed write"
-    );
+    let stats = race(FencingMode::On).kernel().store.stats;
+    assert_eq!((stats.lost_updates, stats.rejected), (0, 1), "the fenced resource rejects the delayed write");
 
     let unfenced = race(FencingMode::RaisedElsewhere);
     let store = &unfenced.kernel().store;

@@ -1,24 +1,22 @@
 //! Disables each lease and Kafka rule to show why it is needed.
 
+use conclave_engine::protocols::kafka::rule_switches::Switch as KafkaRule;
+use conclave_engine::protocols::lease::rule_switches::Switch as LeaseRule;
 use conclave_engine::protocols::{kafka, lease};
 use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, LinkConfig, Target};
 use conclave_engine::sim::protocol::Protocol;
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 /// Asserts that the schedule is safe with the rule, and returns the invariants violated without it.
 #[track_caller]
-fn violations_without<P: Protocol, M: Copy>(
-    rule: M,
-    schedule: impl Fn(Option<M>) -> TestCluster<P>,
-) -> Vec<&'static str> {
+fn violations_without<P: Protocol, R>(rule: R, schedule: impl Fn(Option<R>) -> TestCluster<P>) -> Vec<&'static str> {
     assert_eq!(schedule(None).violations(), Vec::<&str>::new(), "with the rule");
     schedule(Some(rule)).violations()
 }
 
 type Candidates = TestCluster<lease::Process>;
 
-fn lease_without(rule: Option<lease::rule_switches::Switch>) -> lease::LeaseSettings {
+fn lease_without(rule: Option<LeaseRule>) -> lease::LeaseSettings {
     let rules = lease::rule_switches::Switches::from_slice(rule.as_slice());
     lease::LeaseSettings { switches: rules, jitter_percent: 0, ..lease::LeaseSettings::quick() }
 }
@@ -31,9 +29,7 @@ fn skipping_the_version_check_overlaps_leases() {
         candidates.run_for(ms(1_000));
         candidates
     };
-    assert!(
-        violations_without(lease::rule_switches::Switch::SkipVersionCheck, schedule).contains(&"leases_do_not_overlap")
-    );
+    assert!(violations_without(LeaseRule::SkipVersionCheck, schedule).contains(&"leases_do_not_overlap"));
 }
 
 #[test]
@@ -43,9 +39,7 @@ fn taking_a_held_lease_overlaps_leases() {
         candidates.run_for(ms(5_000));
         candidates
     };
-    assert!(
-        violations_without(lease::rule_switches::Switch::StealHeldLease, schedule).contains(&"leases_do_not_overlap")
-    );
+    assert!(violations_without(LeaseRule::StealHeldLease, schedule).contains(&"leases_do_not_overlap"));
 }
 
 #[test]
@@ -61,18 +55,11 @@ fn counting_the_deadline_from_the_response_overlaps_leases() {
         };
         let mut candidates = Candidates::with_config(4, lease, |config| config.seed = seed);
         let holder = candidates.wait_for_leader();
-        let slow_link = LinkConfig { latency: Some((ms(1_900), ms(1_900))), loss: None };
-        let service = Target::Process(ProcessId::Server(1));
-        candidates.inject(Fault::ConfigureLink {
-            from: service,
-            to: Target::Process(holder),
-            both: false,
-            config: slow_link,
-        });
+        candidates.set_latency(ProcessId::Server(1), holder, ms(1_900));
         candidates.run_for(ms(7_000)).cut_one_way(holder, ProcessId::Server(1)).run_for(ms(12_000));
         candidates
     };
-    let rule = lease::rule_switches::Switch::DeadlineFromResponse;
+    let rule = LeaseRule::DeadlineFromResponse;
     let violations = (1..=20).flat_map(|seed| violations_without(rule, |rule| schedule(rule, seed)));
     assert!(violations.into_iter().any(|invariant| invariant == "leases_do_not_overlap"));
 }
@@ -85,15 +72,12 @@ fn ignoring_the_renew_deadline_overlaps_leases() {
         candidates.run_for(ms(1_000)).isolate(holder).run_for(ms(8_000));
         candidates
     };
-    assert_eq!(
-        violations_without(lease::rule_switches::Switch::IgnoreRenewDeadline, schedule),
-        ["leases_do_not_overlap"]
-    );
+    assert_eq!(violations_without(LeaseRule::IgnoreRenewDeadline, schedule), ["leases_do_not_overlap"]);
 }
 
 type Brokers = TestCluster<kafka::Process>;
 
-fn kafka_without(rule: Option<kafka::rule_switches::Switch>) -> Brokers {
+fn kafka_without(rule: Option<KafkaRule>) -> Brokers {
     let rules = kafka::rule_switches::Switches::from_slice(rule.as_slice());
     let mut brokers = Brokers::new(3, kafka::KafkaSettings { switches: rules, ..kafka::KafkaSettings::quick() });
     brokers.wait_for_leader();
@@ -108,13 +92,11 @@ fn reusing_the_leader_epoch_gives_two_leaders_in_one_epoch() {
         brokers.crash(n(1)).run_for(ms(5_000));
         brokers
     };
-    assert!(
-        violations_without(kafka::rule_switches::Switch::ReuseLeaderEpoch, schedule).contains(&"one_leader_per_epoch")
-    );
+    assert!(violations_without(KafkaRule::ReuseLeaderEpoch, schedule).contains(&"one_leader_per_epoch"));
 }
 
 /// The isolated leader appends a record while the others move on without it. Then the network heals.
-fn isolate_and_heal(rule: Option<kafka::rule_switches::Switch>) -> Brokers {
+fn isolate_and_heal(rule: Option<KafkaRule>) -> Brokers {
     let mut brokers = kafka_without(rule);
     brokers.isolate(n(1)).request(n(1), "b").run_for(ms(5_000));
     brokers.request(n(2), "c").run_for(ms(1_000)).heal().run_for(ms(3_000));
@@ -123,7 +105,7 @@ fn isolate_and_heal(rule: Option<kafka::rule_switches::Switch>) -> Brokers {
 
 #[test]
 fn committing_without_the_isr_loses_records() {
-    let violations = violations_without(kafka::rule_switches::Switch::CommitWithoutIsr, isolate_and_heal);
+    let violations = violations_without(KafkaRule::CommitWithoutIsr, isolate_and_heal);
     assert_eq!(violations, ["nothing_committed_is_lost"]);
 }
 
@@ -133,18 +115,11 @@ fn skipping_follower_truncation_loses_records() {
     let schedule = |rule| {
         let mut brokers = isolate_and_heal(rule);
         brokers.crash(n(2)).crash(n(3)).run_for(ms(6_000));
-        brokers.inject(Fault::Heal).run_for(ms(1_000));
-        brokers
-    };
-    let schedule = |rule| {
-        let mut brokers = schedule(rule);
+        brokers.heal().run_for(ms(1_000));
         brokers.restart(n(2)).restart(n(3)).run_for(ms(8_000));
         brokers
     };
-    assert!(
-        violations_without(kafka::rule_switches::Switch::SkipTruncation, schedule)
-            .contains(&"nothing_committed_is_lost")
-    );
+    assert!(violations_without(KafkaRule::SkipTruncation, schedule).contains(&"nothing_committed_is_lost"));
 }
 
 #[test]
@@ -156,7 +131,5 @@ fn skipping_the_isr_check_loses_records() {
         brokers.crash(n(1)).crash(n(2)).restart(n(3)).run_for(ms(6_000));
         brokers
     };
-    assert!(
-        violations_without(kafka::rule_switches::Switch::SkipIsrCheck, schedule).contains(&"nothing_committed_is_lost")
-    );
+    assert!(violations_without(KafkaRule::SkipIsrCheck, schedule).contains(&"nothing_committed_is_lost"));
 }

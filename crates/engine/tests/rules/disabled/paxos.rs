@@ -1,14 +1,14 @@
 //! Disables each Paxos rule in docs/protocols/paxos.md to show why it is needed.
 
-use conclave_engine::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosSettings, Switch, Value};
+use conclave_engine::protocols::paxos::{Mode, Paxos, PaxosSettings, Switch};
 use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::network::in_flight::{Flight, FlightState};
 use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::sim::time::SECOND;
 use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::paxos_fixtures::{ballot, disk};
 
 type PaxosCluster = TestCluster<Paxos>;
 
@@ -38,43 +38,14 @@ fn multi_paxos() -> PaxosSettings {
     PaxosSettings::default()
 }
 
-fn ballot(number: u64, proposer: u8) -> Ballot {
-    Ballot { number, node: proposer }
-}
-
-fn value(text: &str) -> Value {
-    Value::Write { request: 0, text: ShortText::new(text).expect("within the size limit") }
-}
-
-fn disk(promised: Ballot, slots: &[(u64, Ballot, &str)]) -> PaxosDisk {
-    let mut disk = PaxosDisk { promised, ..PaxosDisk::default() };
-    for &(slot, ballot, text) in slots {
-        disk.accepted.insert(slot, Acceptance { ballot, value: value(text) });
-    }
-    disk
-}
-
-fn selector(cluster: &PaxosCluster, kind: &str, from: u8, to: u8) -> MessageSelector {
-    MessageSelector::Matching {
-        kind: Some(cluster.kind_index(kind)),
-        from: Some(Target::Process(n(from))),
-        to: Some(Target::Process(n(to))),
-    }
-}
-
-fn delay(cluster: &mut PaxosCluster, kind: &str, from: u8, to: u8, duration: Micros) {
-    let messages = selector(cluster, kind, from, to);
-    cluster.inject(Fault::Delay(messages, duration));
-}
-
 /// N1 and N2 promise N1's ballot 1, but its Accept to N2 is delayed. N2 and N3 then promise N3's ballot, whose Accept
 /// to N2 is delayed even longer.
 fn delayed_accepts(settings: PaxosSettings) -> PaxosCluster {
-    let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+    let mut cluster = PaxosCluster::new(3, settings);
     cluster.cut_link(n(1), n(3)).request(n(1), "v").run_for(ms(20));
-    delay(&mut cluster, "accept", 1, 2, ms(200));
+    cluster.delay("accept", 1, 2, ms(200));
     cluster.run_for(ms(10)).request(n(3), "w").run_for(ms(20));
-    delay(&mut cluster, "accept", 3, 2, ms(400));
+    cluster.delay("accept", 3, 2, ms(400));
     cluster
 }
 
@@ -91,7 +62,7 @@ fn promises_must_be_durable() {
 #[test]
 fn accepted_values_must_be_durable() {
     let violations = violations_without(Switch::ForgetAccepted, single_decree(), |settings| {
-        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        let mut cluster = PaxosCluster::new(3, settings);
         cluster.isolate(n(3)).request(n(1), "v").run_for(ms(100)).crash(n(2)).restart(n(2));
         cluster.heal().crash(n(1)).request(n(3), "w").run_for(ms(200));
         if cluster.process(n(3)).chosen().is_empty() {
@@ -106,7 +77,7 @@ fn accepted_values_must_be_durable() {
 #[test]
 fn proposer_must_adopt_a_reported_value() {
     let violations = violations_without(Switch::IgnoreReportedValues, single_decree(), |settings| {
-        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        let mut cluster = PaxosCluster::new(3, settings);
         cluster.isolate(n(3)).request(n(1), "v").run_for(ms(100));
         cluster.heal().crash(n(1)).request(n(3), "w").run_for(ms(200));
         cluster
@@ -118,12 +89,12 @@ fn proposer_must_adopt_a_reported_value() {
 #[test]
 fn proposer_must_adopt_the_value_with_the_highest_ballot() {
     let violations = violations_without(Switch::AdoptLowestBallot, single_decree(), |settings| {
-        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings, |config| {
+        let mut cluster = PaxosCluster::with_config(3, settings, |config| {
             // Only N1 accepted v in ballot 1. N2 and N3 chose w in ballot 2.
             config.disks = vec![
-                (n(1), disk(ballot(1, 1), &[(1, ballot(1, 1), "v")])),
-                (n(2), disk(ballot(2, 2), &[(1, ballot(2, 2), "w")])),
-                (n(3), disk(ballot(2, 2), &[(1, ballot(2, 2), "w")])),
+                (n(1), disk(ballot(1, 1), &[(1, "v")])),
+                (n(2), disk(ballot(2, 2), &[(1, "w")])),
+                (n(3), disk(ballot(2, 2), &[(1, "w")])),
             ];
             config.down = vec![n(3)];
         });
@@ -146,7 +117,7 @@ fn acceptor_must_honor_its_promise() {
 #[test]
 fn ballots_must_be_unique() {
     let violations = violations_without(Switch::ShareBallots, single_decree(), |settings| {
-        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        let mut cluster = PaxosCluster::new(3, settings);
         // N1 and N3 can't reach each other and pick the same first ballot. N2 promises both.
         cluster.cut_link(n(1), n(3)).request(n(1), "v").request(n(3), "w").run_for(ms(1_000));
         cluster
@@ -157,27 +128,23 @@ fn ballots_must_be_unique() {
 #[test]
 fn learner_must_count_acceptances_per_ballot() {
     let violations = violations_without(Switch::CountByValue, single_decree(), |settings| {
-        let mut cluster: PaxosCluster = TestCluster::new(5, settings);
+        let mut cluster = PaxosCluster::new(5, settings);
         // Only N1 and N2 accept v in ballot 1.
         cluster.request(n(1), "v").run_for(ms(20));
         for to in 3..=5 {
-            let messages = selector(&cluster, "accept", 1, to);
-            cluster.inject(Fault::Drop(messages));
+            cluster.inject(Fault::Drop(cluster.messages("accept", 1, to)));
         }
         cluster.run_for(ms(15));
         // N5 prepares with N3 and N4, which report no value. Only N5 accepts w.
         cluster.partition(&[&[1, 2], &[3, 4, 5]]).request(n(5), "w").run_for(ms(20));
         for to in 1..=4 {
-            let messages = selector(&cluster, "accept", 5, to);
-            cluster.inject(Fault::Drop(messages));
+            cluster.inject(Fault::Drop(cluster.messages("accept", 5, to)));
         }
         cluster.run_for(ms(50)).heal();
-        // N3 prepares with N1 and N2, adopts v, and accepts it alone. Three nodes have now accepted v, but not in one
-        // ballot.
+        // N3 prepares with N1 and N2, adopts v, and accepts it alone. Three nodes have accepted v, in two ballots.
         cluster.cut_link(n(3), n(5)).cut_link(n(3), n(4)).time_out(n(3)).run_for(ms(20));
         for to in [1, 2] {
-            let messages = selector(&cluster, "accept", 3, to);
-            cluster.inject(Fault::Drop(messages));
+            cluster.inject(Fault::Drop(cluster.messages("accept", 3, to)));
         }
         cluster.run_for(ms(50));
         cluster
@@ -189,10 +156,10 @@ fn learner_must_count_acceptances_per_ballot() {
 fn proposer_must_persist_its_ballots() {
     let violations = violations_without(Switch::ForgetBallots, single_decree(), |settings| {
         // N1 crashes before its own acceptance is durable, and its Accept to N2 is delayed.
-        let mut cluster: PaxosCluster =
-            TestCluster::with_config(3, settings, |config| config.network.disk_latency = (ms(30), ms(30)));
+        let mut cluster =
+            PaxosCluster::with_config(3, settings, |config| config.network.disk_latency = (ms(30), ms(30)));
         cluster.cut_link(n(1), n(3)).request(n(1), "v").run_for(ms(85));
-        delay(&mut cluster, "accept", 1, 2, ms(500));
+        cluster.delay("accept", 1, 2, ms(500));
         cluster.crash(n(1)).restart(n(1)).request(n(1), "w").run_for(ms(1_000));
         cluster
     });
@@ -202,7 +169,7 @@ fn proposer_must_persist_its_ballots() {
 #[test]
 fn promise_must_report_from_the_requested_slot() {
     let violations = violations_without(Switch::OmitChosenFromPromise, multi_paxos(), |settings| {
-        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings, |config| config.down = vec![n(3)]);
+        let mut cluster = PaxosCluster::with_config(3, settings, |config| config.down = vec![n(3)]);
         let old = cluster.wait_for_leader();
         cluster.request(old, "a").run_for(ms(500)).restart(n(3)).crash(old);
         // N3 has an empty log. It starts an election before the other survivor times out, and wins.
@@ -217,8 +184,8 @@ fn promise_must_report_from_the_requested_slot() {
 #[test]
 fn new_leader_must_fill_log_gaps() {
     let run = |settings: PaxosSettings| {
-        let with_gap = disk(ballot(3, 1), &[(1, ballot(3, 1), "x"), (3, ballot(3, 1), "z")]);
-        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings, |config| {
+        let with_gap = disk(ballot(3, 1), &[(1, "x"), (3, "z")]);
+        let mut cluster = PaxosCluster::with_config(3, settings, |config| {
             config.disks = vec![(n(1), with_gap.clone()), (n(2), with_gap)];
             config.down = vec![n(1)];
         });
@@ -230,30 +197,28 @@ fn new_leader_must_fill_log_gaps() {
     assert_eq!(run(multi_paxos().without(Switch::LeaveGaps)), 1, "the log is stuck at the gap");
 }
 
-/// Settings that make `node` time out first, so that it becomes the leader.
-fn short_timeout(node: ProcessId, settings: &PaxosSettings) -> (ProcessId, PaxosSettings) {
-    (node, PaxosSettings { leader_timeout: ms(300), jitter: 0, ..settings.clone() })
+/// Three nodes, of which N1 times out first and becomes the leader.
+fn led_by_n1(settings: PaxosSettings) -> PaxosCluster {
+    let short_timeout = PaxosSettings { leader_timeout: ms(300), jitter: 0, ..settings.clone() };
+    let mut cluster =
+        PaxosCluster::with_config(3, settings, |config| config.setting_overrides = vec![(n(1), short_timeout)]);
+    assert_eq!(cluster.wait_for_leader(), n(1));
+    cluster
 }
 
 #[test]
 fn lease_must_start_when_the_heartbeat_is_sent() {
     let settings = PaxosSettings { jitter: 0, ..multi_paxos() };
     let violations = violations_without(Switch::StartLeaseOnReply, settings, |settings| {
-        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings.clone(), |config| {
-            config.setting_overrides = vec![short_timeout(n(1), &settings)]
-        });
-        assert_eq!(cluster.wait_for_leader(), n(1));
+        let mut cluster = led_by_n1(settings);
         cluster.request(n(1), "v").run_for(ms(500));
         // Delay the last heartbeat replies by 700 ms, and block all later messages.
         cluster.step_until("both replies are in flight", |cluster| {
-            let is_reply = |flight: &&conclave_engine::sim::network::in_flight::Flight| {
-                flight.message.kind == 6
-                    && flight.state == conclave_engine::sim::network::in_flight::FlightState::InFlight
-            };
+            let is_reply = |flight: &&Flight| flight.message.kind == 6 && flight.state == FlightState::InFlight;
             cluster.world.kernel().flights.iter().filter(is_reply).count() == 2
         });
-        delay(&mut cluster, "heartbeat_reply", 2, 1, ms(700));
-        delay(&mut cluster, "heartbeat_reply", 3, 1, ms(700));
+        cluster.delay("heartbeat_reply", 2, 1, ms(700));
+        cluster.delay("heartbeat_reply", 3, 1, ms(700));
         cluster.isolate(n(1));
         cluster.step_until("a new leader", |cluster| cluster.leaders().len() == 2);
         let new = cluster.leaders().into_iter().find(|&leader| leader != n(1)).expect("a second leader");
@@ -276,10 +241,7 @@ fn restarted_acceptor_must_wait_out_the_lease() {
         ..multi_paxos()
     };
     let violations = violations_without(Switch::ForgetLease, long, |settings| {
-        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings.clone(), |config| {
-            config.setting_overrides = vec![short_timeout(n(1), &settings)]
-        });
-        assert_eq!(cluster.wait_for_leader(), n(1));
+        let mut cluster = led_by_n1(settings);
         cluster.request(n(1), "v").run_for(ms(500));
         cluster.isolate(n(1)).crash(n(2)).restart(n(2)).crash(n(3)).restart(n(3));
         cluster.time_out(n(2)).run_for(ms(100));
@@ -295,7 +257,7 @@ fn restarted_acceptor_must_wait_out_the_lease() {
 #[test]
 fn without_backoff_dueling_proposers_livelock() {
     let duel = |settings: PaxosSettings| {
-        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        let mut cluster = PaxosCluster::new(3, settings);
         cluster.request(n(1), "v").run_for(ms(15)).request(n(3), "w");
         cluster.holds_within(20 * SECOND, |cluster| cluster.note_count("chosen") > 0)
     };
@@ -307,15 +269,13 @@ fn without_backoff_dueling_proposers_livelock() {
 #[test]
 fn membership_change_needs_a_quorum_of_the_old_voters() {
     let violations = violations_without(Switch::SkipJointQuorum, multi_paxos(), |settings| {
-        let mut cluster: PaxosCluster = TestCluster::new(5, PaxosSettings { members: 3, ..settings });
+        let mut cluster = PaxosCluster::new(5, PaxosSettings { members: 3, ..settings });
         let leader = cluster.wait_for_leader();
         let others: Vec<u8> = (1..=3).filter(|&node| n(node) != leader).collect();
         cluster.partition(&[&[leader.number(), 4, 5], &others]);
         let voters = [leader, n(4), n(5)].into_iter().collect();
-        cluster
-            .inject(Fault::SetVoters(MembershipChange::Replace, voters, Target::Process(leader)))
-            .request(leader, "x")
-            .run_for(ms(5_000));
+        cluster.inject(Fault::SetVoters(MembershipChange::Replace, voters, Target::Process(leader)));
+        cluster.request(leader, "x").run_for(ms(5_000));
         cluster
     });
     assert!(violations.contains(&"learned_is_chosen"), "{violations:?}");

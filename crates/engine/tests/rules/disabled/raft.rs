@@ -1,15 +1,18 @@
 //! Disables each Raft rule in docs/protocols/raft.md to show why it is needed. Every schedule must pass with the rule
 //! and fail without it.
 
-use conclave_engine::protocols::raft::{Disk, Raft, Settings, Switch};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::config::settings::{Settings as _, Value};
+use conclave_engine::protocols::raft::{Disk, Invariants, Raft, Settings, Switch};
+use conclave_engine::sim::checks::invariants::{InvariantChecker, InvariantStatus, Verdict, Verdicts, WorldView};
+use conclave_engine::sim::cluster::process_id::Topology;
+use conclave_engine::sim::config::settings::{Settings as _, Value, field_by_id};
+use conclave_engine::sim::faults::random_pauses::PauseConfig;
 use conclave_engine::sim::faults::{Fault, MessageSelector, SettingScope, Target};
+use conclave_engine::sim::kernel::Kernel;
 use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_test_support::cluster::{TestCluster, ms, n};
+use conclave_test_support::cluster::{TestCluster, ms, n, target};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
-use conclave_test_support::raft_harness::{RaftHarness, disk};
+use conclave_test_support::raft_harness::{RaftHarness, append, disk};
 
 /// Asserts that `run` is safe with the rule, and violates at least `invariants` without it.
 #[track_caller]
@@ -53,8 +56,7 @@ fn voting_before_persisting_elects_two_leaders() {
 }
 
 fn set_disk_latency(c: &mut ManualRaft, latency: u64) {
-    let field = conclave_engine::sim::config::settings::field_by_id(NetworkConfig::FIELDS, "disk")
-        .expect("disk latency is a setting");
+    let field = field_by_id(NetworkConfig::FIELDS, "disk").expect("disk latency is a setting");
     c.inject(Fault::ChangeSetting(SettingScope::Network, field.key, Value::Range(latency, latency)));
 }
 
@@ -89,8 +91,7 @@ fn committing_old_terms_by_replica_count_loses_committed_entries() {
         // Server 1 led term 1 and server 3 led term 2. Each has entries that no other server has.
         let disks = [(1, disk(2, None, &[1; 64])), (2, disk(2, Some(3), &[])), (3, disk(2, Some(3), &[2]))];
         let mut c = manual_raft(3, settings, &disks);
-        // Server 1 wins term 3. The old entries fill its first message, and the link fails before its term 3 entry
-        // follows.
+        // Server 1 wins term 3. Old entries fill its first message, and the link fails before its new entry follows.
         c.connect_only(&[1, 2]).time_out(n(1)).run_for(5_500);
         assert_eq!(c.log_terms(2).len(), 64);
         c.cut_one_way(n(1), n(2)).deliver_all();
@@ -126,10 +127,8 @@ fn accepting_entries_from_a_stale_leader_loses_committed_entries() {
         let mut c = cluster(3, settings);
         // Server 1's first entry is delayed on its way to server 3.
         c.connect_only(&[1, 3]).time_out(n(1)).run_for(2_500);
-        c.inject(Fault::Delay(
-            MessageSelector::Matching { kind: Some(4), from: Some(Target::Process(n(1))), to: None },
-            ms(500),
-        ));
+        let selector = MessageSelector::Matching { kind: Some(4), from: Some(target(1)), to: None };
+        c.inject(Fault::Delay(selector, ms(500)));
         c.connect_only(&[2, 3]).campaign(2).campaign(2).send_heartbeats(2);
         assert_eq!((c.term(2), c.commit_index(2)), (2, 1));
         c.crash_node(2).run_for(ms(500));
@@ -144,10 +143,8 @@ fn truncating_on_every_append_loses_committed_entries() {
         let mut c = cluster(3, settings);
         // A longer message to server 2 overtakes a shorter one, and puts both entries on a majority.
         c.campaign(1).request(n(1), "a");
-        c.inject(Fault::Delay(
-            MessageSelector::Matching { kind: Some(4), from: None, to: Some(Target::Process(n(2))) },
-            ms(300),
-        ));
+        let selector = MessageSelector::Matching { kind: Some(4), from: None, to: Some(target(2)) };
+        c.inject(Fault::Delay(selector, ms(300)));
         c.deliver_all();
         c.isolate_node(3).write(1, "b");
         assert_eq!((c.commit_index(1), c.log_terms(2).len(), c.log_terms(3).len()), (3, 3, 2));
@@ -165,8 +162,8 @@ fn committing_unmatched_entries_violates_state_machine_safety() {
     let run = |settings: Settings| {
         let mut old = RaftHarness::new(2, settings.clone(), disk(1, None, &[1, 1]));
         let mut new = RaftHarness::with_id(2, 2, settings, disk(2, Some(2), &[1, 2]));
-        new.receive(1, conclave_test_support::raft_harness::append(2, (1, 1), &[2], 2));
-        old.receive(2, conclave_test_support::raft_harness::append(2, (1, 1), &[], 2));
+        new.receive(1, append(2, (1, 1), &[2], 2));
+        old.receive(2, append(2, (1, 1), &[], 2));
         check_invariants(&[&old, &new])
     };
     assert_eq!(run(manual_settings()), Vec::<&str>::new());
@@ -175,18 +172,14 @@ fn committing_unmatched_entries_violates_state_machine_safety() {
 
 /// Returns the invariants that these standalone servers violate.
 fn check_invariants(servers: &[&RaftHarness]) -> Vec<&'static str> {
-    use conclave_engine::protocols::raft::Invariants;
-    use conclave_engine::sim::checks::invariants::{InvariantChecker, Verdicts, WorldView};
-    use conclave_engine::sim::cluster::process_id::Topology;
     let processes: Vec<_> = servers.iter().map(|server| Some(server.raft.clone())).collect();
     // Give every server the newest leader's disk.
     let disks = vec![servers[servers.len() - 1].disk.clone(); servers.len()];
     let settings: Vec<_> = servers.iter().map(|server| server.settings.clone()).collect();
     let topology = Topology { nodes: servers.len() as u8, servers: 0 };
     let (mut checker, mut verdicts) = (Invariants::default(), Verdicts::new(Invariants::INVARIANTS, false));
-    let (network, pauses) =
-        (NetworkConfig::default(), conclave_engine::sim::faults::random_pauses::PauseConfig::default());
-    let kernel = conclave_engine::sim::kernel::Kernel::new(topology, network, pauses, 1, 8);
+    let (network, pauses) = (NetworkConfig::default(), PauseConfig::default());
+    let kernel = Kernel::new(topology, network, pauses, 1, 8);
     let view = WorldView {
         now: 0,
         topology,
@@ -199,9 +192,7 @@ fn check_invariants(servers: &[&RaftHarness]) -> Vec<&'static str> {
     for process in topology.nodes() {
         checker.check(&view, process, &mut verdicts);
     }
-    let is_violated = |status: &&conclave_engine::sim::checks::invariants::InvariantStatus| {
-        matches!(status.verdict, Verdict::Violated(_))
-    };
+    let is_violated = |status: &&InvariantStatus| matches!(status.verdict, Verdict::Violated(_));
     verdicts.statuses.iter().filter(is_violated).map(|status| status.invariant.id).collect()
 }
 
@@ -210,10 +201,8 @@ fn counting_votes_from_an_earlier_term_elects_two_leaders() {
     assert_violates(Switch::CountStaleVotes, &["one_leader_per_term"], |settings| {
         let mut c = cluster(3, settings);
         c.connect_only(&[1, 2]).time_out(n(1)).run_for(1_500);
-        c.inject(Fault::Delay(
-            MessageSelector::Matching { kind: Some(1), from: Some(Target::Process(n(2))), to: None },
-            ms(500),
-        ));
+        let selector = MessageSelector::Matching { kind: Some(1), from: Some(target(2)), to: None };
+        c.inject(Fault::Delay(selector, ms(500)));
         c.connect_only(&[2, 3]).time_out(n(1)).deliver_all();
         c.campaign(3).campaign(3);
         assert_eq!((c.term(1), c.term(3)), (2, 2));
@@ -227,11 +216,8 @@ fn counting_duplicate_votes_elects_two_leaders() {
     assert_violates(Switch::CountDuplicateVotes, &["one_leader_per_term"], |settings| {
         let mut c = cluster(5, settings);
         c.connect_only(&[1, 2]).time_out(n(1)).run_for(1_500);
-        c.inject(Fault::Duplicate(MessageSelector::Matching {
-            kind: Some(1),
-            from: Some(Target::Process(n(2))),
-            to: None,
-        }));
+        let selector = MessageSelector::Matching { kind: Some(1), from: Some(target(2)), to: None };
+        c.inject(Fault::Duplicate(selector));
         c.deliver_all();
         c.connect_only(&[3, 4, 5]).campaign(3);
         c
@@ -309,7 +295,7 @@ fn without_pre_vote_a_rejoining_server_deposes_the_leader() {
         let settings = Settings { pre_vote: enabled, check_quorum: enabled, ..Settings::paper() };
         let mut c = TestCluster::<Raft>::new(5, settings);
         let leader = c.wait_for_leader();
-        let other = c.nodes().find(|&node| node != leader).expect("five nodes");
+        let other = c.other_than(leader);
         c.run_for(ms(300)).isolate(other).run_for(ms(3_000)).heal().run_for(ms(1_000));
         let term = |c: &TestCluster<Raft>| c.process(leader).current_term;
         term(&c) > 5
@@ -326,15 +312,13 @@ fn ignoring_a_stale_leader_locks_out_a_server_with_a_higher_term() {
     let rejoins = |settings: Settings| {
         let mut c = TestCluster::<Raft>::new(3, settings);
         let leader = c.wait_for_leader();
-        let other = c.nodes().find(|&node| node != leader).expect("three nodes");
+        let other = c.other_than(leader);
         c.run_for(ms(300)).isolate(other).run_for(ms(2_000)).heal();
         c.holds_within(30 * SECOND, |c| c.role_state(other).leader.is_some())
     };
     assert!(rejoins(sticky_leader()));
-    assert!(
-        !rejoins(sticky_leader().without(Switch::IgnoreStaleLeader)),
-        "the server's elections are ignored for 30 s"
-    );
+    let ignoring = sticky_leader().without(Switch::IgnoreStaleLeader);
+    assert!(!rejoins(ignoring), "the server's elections are ignored for 30 s");
 }
 
 #[test]
@@ -342,9 +326,9 @@ fn sticky_voters_ignore_a_transfer_without_the_transfer_flag() {
     let transfers = |settings: Settings| {
         let mut c = TestCluster::<Raft>::new(3, settings);
         let leader = c.wait_for_leader();
-        let target = c.nodes().find(|&node| node != leader).expect("three nodes");
-        c.run_for(ms(300)).inject(Fault::Transfer { from: Target::Leader, to: Some(Target::Process(target)) });
-        c.holds_within(ms(150), |c| c.leaders() == [target])
+        let successor = c.other_than(leader);
+        c.run_for(ms(300)).inject(Fault::Transfer { from: Target::Leader, to: Some(Target::Process(successor)) });
+        c.holds_within(ms(150), |c| c.leaders() == [successor])
     };
     assert!(transfers(sticky_leader()));
     assert!(!transfers(sticky_leader().without(Switch::OmitTransferFlag)), "the transfer misses the R-25 deadline");
@@ -372,10 +356,8 @@ fn leading_before_persisting_the_term_elects_two_leaders() {
         let mut c = cluster(5, settings);
         // Only server 1 has a slow disk.
         set_disk_latency(&mut c, 30 * MILLISECOND);
-        c.cut_link(n(1), n(5))
-            .drop_messages("append", None, Some(3))
-            .drop_messages("append", None, Some(4))
-            .time_out(n(1));
+        c.cut_link(n(1), n(5)).drop_messages("append", None, Some(3)).drop_messages("append", None, Some(4));
+        c.time_out(n(1));
         set_disk_latency(&mut c, 0);
         c.run_for(ms(5));
         // If server 1 leads, its entry reaches only server 2. It then crashes and loses its term.

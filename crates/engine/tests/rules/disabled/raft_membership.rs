@@ -4,7 +4,7 @@ use super::raft::assert_violates;
 use conclave_engine::protocols::raft::{Settings, Switch};
 use conclave_engine::sim::cluster::membership::MembershipChange;
 use conclave_engine::sim::faults::{Fault, Target};
-use conclave_test_support::cluster::n;
+use conclave_test_support::cluster::{n, target};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft};
 
 /// A cluster whose first `members` nodes are voters, led by server 1.
@@ -63,19 +63,14 @@ fn skipping_joint_consensus_loses_committed_entries() {
     assert_violates(Switch::SkipJointConsensus, &["committed_survive"], |settings| {
         let mut c = elected_cluster(5, 3, settings);
         c.connect_only(&[1, 4, 5]);
-        c.inject(Fault::SetVoters(
-            MembershipChange::Replace,
-            [1, 4, 5].map(n).into_iter().collect(),
-            Target::Process(n(1)),
-        ))
-        .deliver_all();
+        let voters = [1, 4, 5].map(n).into_iter().collect();
+        c.inject(Fault::SetVoters(MembershipChange::Replace, voters, target(1))).deliver_all();
         c.write(1, "x").connect_only(&[2, 3]).campaign(2);
         c
     });
 }
 
-/// A restarted server has no commit index, so it falls back to the initial members and wins without the committed
-/// entries.
+/// A restarted server has no commit index, so it reverts to the initial members and wins without committed entries.
 #[test]
 fn using_only_committed_configurations_loses_committed_entries() {
     assert_violates(Switch::UseCommittedConfig, &["committed_survive"], |settings| {

@@ -7,7 +7,6 @@ use conclave_engine::protocols::zab::zxid::Zxid;
 use conclave_engine::sim::cluster::node_set::NodeSet;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::simulation::Simulation;
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::zab_ensemble::{ZabEnsemble, ensemble_with};
 
@@ -34,23 +33,18 @@ fn empty_server_with_the_highest_id(settings: ZabSettings) -> ZabEnsemble {
 #[test]
 fn comparing_only_server_ids_elects_an_outdated_leader() {
     let stuck = empty_server_with_the_highest_id(without(&[Switch::CompareServerIdOnly]));
-    assert!(
-        stuck.leaders().is_empty() && stuck.note_count("gave_up") > 5,
-        "Z-14 makes the wrong leader step down every time"
-    );
-    let violations = violations_without(
-        &[Switch::CompareServerIdOnly, Switch::AcceptNewerFollowers],
-        empty_server_with_the_highest_id,
-    );
+    let keeps_failing = stuck.leaders().is_empty() && stuck.note_count("gave_up") > 5;
+    assert!(keeps_failing, "Z-14 makes the wrong leader step down every time");
+    let rules = [Switch::CompareServerIdOnly, Switch::AcceptNewerFollowers];
+    let violations = violations_without(&rules, empty_server_with_the_highest_id);
     assert!(violations.contains(&"nothing_committed_is_lost"), "{violations:?}");
 }
 
 #[test]
 fn comparing_zxid_before_epoch_violates_primary_integrity() {
     let schedule = |settings| {
-        let mut servers = ensemble_with(&[(1, [1, 3]), (1, [1, 5]), (1, [1, 3])], settings, |config| {
-            config.down.push(n(2));
-        });
+        let disks = [(1, [1, 3]), (1, [1, 5]), (1, [1, 3])];
+        let mut servers = ensemble_with(&disks, settings, |config| config.down.push(n(2)));
         assert_eq!(servers.wait_for_leader(), n(3));
         servers.run_for(ms(200)).cut_link(n(3), n(1)).request(n(3), "x").run_for(ms(100)).crash(n(3));
         servers.heal().restart(n(2)).run_for(ms(20_000));
@@ -158,15 +152,14 @@ fn proposed_epochs(servers: &ZabEnsemble) -> Vec<u64> {
         EventKind::Note(note) if note.id == "epoch_proposed" => Some(note.numbers[0]),
         _ => None,
     };
-    servers.world.history().events().filter_map(|event| proposed_epoch(&event.kind)).collect()
+    servers.events().filter_map(|event| proposed_epoch(&event.kind)).collect()
 }
 
 #[test]
 fn choosing_an_epoch_without_a_quorum_reuses_it() {
     let schedule = |settings| {
-        let mut servers = ensemble_with(&[(1, [1, 5]), (1, [1, 4]), (1, [1, 6])], settings, |config| {
-            config.down.push(n(1));
-        });
+        let disks = [(1, [1, 5]), (1, [1, 4]), (1, [1, 6])];
+        let mut servers = ensemble_with(&disks, settings, |config| config.down.push(n(1)));
         servers.step_until("N2 accepts epoch 2", |servers| servers.world.disk(n(2)).accepted_epoch == 2);
         servers.crash(n(3)).restart(n(1)).run_for(ms(8_000));
         servers

@@ -1,28 +1,17 @@
 //! Disables each rule of the ZooKeeper recipe to show why it is needed.
 
+use conclave_engine::protocols::zookeeper::RecipeSettings;
 use conclave_engine::protocols::zookeeper::rule_switches::{Switch, Switches};
-use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
 use conclave_engine::sim::fencing::store::{Job, WriteOutcome};
 use conclave_engine::sim::simulation::Simulation;
-use conclave_test_support::cluster::{TestCluster, ms, n};
-
-type Contenders = TestCluster<Process>;
+use conclave_test_support::cluster::{ms, n};
+use conclave_test_support::recipe_cluster::{Contenders, queued};
 
 fn without(rules: &[Switch]) -> RecipeSettings {
     RecipeSettings { switches: Switches::from_slice(rules), ..RecipeSettings::zookeeper() }
-}
-
-/// A cluster whose clients joined the queue in node order, so N1 leads.
-fn queued(nodes: u8, settings: RecipeSettings) -> Contenders {
-    let mut contenders = Contenders::with_config(nodes, settings, |config| config.down.extend((2..=nodes).map(n)));
-    contenders.wait_for_leader();
-    for other in 2..=nodes {
-        contenders.restart(n(other)).run_for(ms(1_000));
-    }
-    contenders
 }
 
 /// Asserts that the schedule is safe with the rule, and returns the invariants violated without it.
@@ -55,10 +44,7 @@ fn skipping_the_predecessor_check_leaves_a_watch_that_never_fires() {
         contenders.step_until("N2 requests the watch", |contenders| contenders.sent_count("watch") == 1);
         // Delay the watch request until the predecessor is gone.
         let watch = MessageSelector::Matching { kind: Some(watch_kind), from: None, to: None };
-        contenders
-            .inject(Fault::Delay(watch, ms(300)))
-            .inject(Fault::Resign(Target::Process(n(1))))
-            .run_for(ms(300_000));
+        contenders.inject(Fault::Delay(watch, ms(300))).resign(n(1)).run_for(ms(300_000));
         contenders
     };
     assert_eq!(schedule(without(&[])).leaders(), [n(2)]);
@@ -73,11 +59,8 @@ fn ignoring_a_disconnect_leaves_two_leaders() {
         contenders
     };
     assert_eq!(schedule(without(&[])).leaders(), [n(2)]);
-    assert_eq!(
-        schedule(without(&[Switch::IgnoreDisconnect])).leaders(),
-        [n(1), n(2)],
-        "N1 still leads after its session expires"
-    );
+    let leaders = schedule(without(&[Switch::IgnoreDisconnect])).leaders();
+    assert_eq!(leaders, [n(1), n(2)], "N1 still leads after its session expires");
 }
 
 #[test]
@@ -136,7 +119,7 @@ fn watch_that_is_not_restored_after_reconnecting_never_fires() {
         let server: ProcessId = contenders.process(n(2)).client().expect("a client").server();
         contenders.cut_link(n(2), server);
         contenders.step_until("N2 reconnects", |contenders| contenders.note_count("reconnected") > 0);
-        contenders.run_for(ms(500)).inject(Fault::Resign(Target::Process(n(1)))).run_for(ms(300_000));
+        contenders.run_for(ms(500)).resign(n(1)).run_for(ms(300_000));
         contenders
     };
     assert_eq!(schedule(without(&[])).leaders(), [n(2)]);
@@ -187,9 +170,9 @@ fn session_id_as_fencing_token_locks_out_an_older_session() {
         let mut contenders = with_workload(rules, 2);
         contenders.restart(n(2)).run_for(ms(3_000));
         let before = accepted_from(&contenders, 1);
-        contenders.inject(Fault::Resign(Target::Process(n(1)))).run_for(ms(4_000));
+        contenders.resign(n(1)).run_for(ms(4_000));
         assert_eq!(contenders.leaders(), [n(2)]);
-        contenders.inject(Fault::Resign(Target::Process(n(2)))).run_for(ms(4_000));
+        contenders.resign(n(2)).run_for(ms(4_000));
         accepted_from(&contenders, 1) - before
     };
     assert!(schedule(&[]) > 0, "with the czxid N1 can write again");

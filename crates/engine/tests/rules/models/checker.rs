@@ -6,7 +6,6 @@
 //!
 //! With `NetworkMode::Ordered`, each connection delivers its messages once and in order until a crash breaks it. Time
 //! may then jump forward so that sessions expire. Random values are used as IDs, so each node has its own stream.
-#![allow(dead_code)]
 
 use conclave_engine::sim::cluster::membership::MembershipChange;
 use conclave_engine::sim::cluster::node_set::NodeSet;
@@ -71,14 +70,8 @@ pub trait History<P: Protocol>: Clone + Eq + Hash + Debug + Default + Send + Syn
 }
 
 /// A protocol whose state can be shared between threads, as stateright requires.
-pub trait ThreadSafeProtocol:
-    Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync
-{
-}
-impl<P: Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync> ThreadSafeProtocol
-    for P
-{
-}
+pub trait ThreadSafe: Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync {}
+impl<P: Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync> ThreadSafe for P {}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum NetworkMode {
@@ -89,7 +82,7 @@ pub enum NetworkMode {
 }
 
 /// The cluster to check, its properties, and the bounds of the search.
-pub struct ClusterModel<P: ThreadSafeProtocol, H: History<P>> {
+pub struct ClusterModel<P: ThreadSafe, H: History<P>> {
     pub topology: Topology,
     pub settings: P::Settings,
     /// The timers that may fire.
@@ -116,33 +109,33 @@ pub struct ClusterModel<P: ThreadSafeProtocol, H: History<P>> {
     pub properties: Vec<Property<ClusterModel<P, H>>>,
 }
 
-impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
+impl<P: ThreadSafe, H: History<P>> ClusterModel<P, H> {
     /// Calls a handler of a process, then applies its effects with instant disk writes.
     fn step(&self, state: &mut ClusterState<P, H>, node: ProcessId, handler: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
         let slot = self.topology.slot(node);
-        let mut effects: Vec<EffectOf<P>> = Vec::new();
-        let mut rng = self.rng(state, slot);
-        let initial_rng = rng;
-        let context = (self.now(state), &mut rng);
-        self.with_fx(context, &mut state.active_timers[slot], &mut 0, &mut effects, node, |fx| {
-            handler(&mut state.processes[slot], fx);
-        });
-        self.count_draws(state, slot, rng != initial_rng);
+        let effects = self.collect_effects(state, node, 0, |processes, _, fx| handler(&mut processes[slot], fx));
         self.apply_effects(state, node, effects);
         self.deliver_instant(state);
     }
 
-    fn now(&self, state: &ClusterState<P, H>) -> Micros {
-        self.times.get(usize::from(state.time_index)).copied().unwrap_or(0)
-    }
-
-    fn rng(&self, state: &ClusterState<P, H>, slot: usize) -> Pcg {
-        Pcg::new(1 + u64::from(state.rng_draws[slot]), slot as u64)
-    }
-
-    /// On an unreliable network, randomness only sets timer durations and is left out of the state.
-    fn count_draws(&self, state: &mut ClusterState<P, H>, slot: usize, drew: bool) {
-        state.rng_draws[slot] += u8::from(drew && self.network == NetworkMode::Ordered);
+    /// Calls `handler` with all processes and the disk of `node`, and returns the effects without applying them.
+    fn collect_effects(
+        &self,
+        state: &mut ClusterState<P, H>,
+        node: ProcessId,
+        mut last_write_id: u32,
+        handler: impl FnOnce(&mut Vec<P>, &P::Disk, &mut Effects<'_, P>),
+    ) -> Vec<EffectOf<P>> {
+        let slot = self.topology.slot(node);
+        let now = self.times.get(usize::from(state.time_index)).copied().unwrap_or(0);
+        let initial_rng = Pcg::new(1 + u64::from(state.rng_draws[slot]), slot as u64);
+        let (mut rng, timers, mut effects) = (initial_rng, &mut state.active_timers[slot], Vec::new());
+        let mut fx =
+            Effects::new(node, self.topology, &self.settings, now, &mut rng, timers, &mut last_write_id, &mut effects);
+        handler(&mut state.processes, &state.disks[slot], &mut fx);
+        // On an unreliable network, randomness only sets timer durations and is left out of the state.
+        state.rng_draws[slot] += u8::from(rng != initial_rng && self.network == NetworkMode::Ordered);
+        effects
     }
 
     fn deliver_instant(&self, state: &mut ClusterState<P, H>) {
@@ -205,18 +198,6 @@ impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
         }
     }
 
-    fn with_fx<T>(
-        &self,
-        (now, rng): (Micros, &mut Pcg),
-        active_timers: &mut u32,
-        last_write_id: &mut u32,
-        effects: &mut Vec<EffectOf<P>>,
-        node: ProcessId,
-        call: impl FnOnce(&mut Effects<'_, P>) -> T,
-    ) -> T {
-        call(&mut Effects::new(node, self.topology, &self.settings, now, rng, active_timers, last_write_id, effects))
-    }
-
     fn apply_effects(&self, state: &mut ClusterState<P, H>, node: ProcessId, effects: Vec<EffectOf<P>>) {
         let slot = self.topology.slot(node);
         let mut durable: VecDeque<WriteId> = VecDeque::new();
@@ -224,9 +205,7 @@ impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
         loop {
             while let Some(effect) = pending.pop_front() {
                 match effect {
-                    Effect::Send { to, message, .. } => {
-                        state.send(node, to, message, self.message_filter, self.network)
-                    }
+                    Effect::Send { to, message, .. } => self.send(&mut state.in_flight, node, to, message),
                     Effect::Persist { record, write_id } => {
                         state.disks[slot].apply(&record);
                         state.history.on_persist(node, &record);
@@ -236,72 +215,46 @@ impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
                 }
             }
             let Some(write_id) = durable.pop_front() else { break };
-            let mut new_effects = Vec::new();
             // New write IDs must differ from those that are still awaiting completion.
-            let mut last_write_id = durable.back().map_or(write_id.0, |last| last.0);
-            let mut rng = self.rng(state, slot);
-            let initial_rng = rng;
-            let context = (self.now(state), &mut rng);
-            let (process, active_timers) = (&mut state.processes[slot], &mut state.active_timers[slot]);
-            self.with_fx(context, active_timers, &mut last_write_id, &mut new_effects, node, |fx| {
-                process.on_persisted(write_id, fx)
-            });
-            self.count_draws(state, slot, rng != initial_rng);
-            pending.extend(new_effects);
+            let last_write_id = durable.back().map_or(write_id.0, |last| last.0);
+            pending.extend(self.collect_effects(state, node, last_write_id, |processes, _, fx| {
+                processes[slot].on_persisted(write_id, fx)
+            }));
         }
         state.history.on_step(node, &state.processes[slot]);
     }
 
     fn boot(&self, state: &mut ClusterState<P, H>, node: ProcessId) {
         let slot = self.topology.slot(node);
-        let mut effects = Vec::new();
         state.active_timers[slot] = 0;
-        let mut active_timers = 0;
-        let mut rng = self.rng(state, slot);
-        let initial_rng = rng;
-        let context = (self.now(state), &mut rng);
-        let disk = &state.disks[slot];
-        let process = self.with_fx(context, &mut active_timers, &mut 0, &mut effects, node, |fx| P::on_start(disk, fx));
-        self.count_draws(state, slot, rng != initial_rng);
-        state.active_timers[slot] = active_timers;
-        if state.processes.len() == slot {
-            state.processes.push(process);
-        } else {
-            state.processes[slot] = process;
-        }
+        let effects = self.collect_effects(state, node, 0, |processes, disk, fx| match processes.get_mut(slot) {
+            Some(process) => *process = P::on_start(disk, fx),
+            None => processes.push(P::on_start(disk, fx)),
+        });
         self.apply_effects(state, node, effects);
     }
-}
 
-impl<P: Protocol, H> ClusterState<P, H> {
-    fn send(
-        &mut self,
-        from: ProcessId,
-        to: ProcessId,
-        message: P::Message,
-        message_filter: fn(ProcessId, &P::Message) -> bool,
-        network: NetworkMode,
-    ) {
-        if !message_filter(to, &message) {
+    fn send(&self, in_flight: &mut Vec<Envelope<P::Message>>, from: ProcessId, to: ProcessId, message: P::Message) {
+        if !(self.message_filter)(to, &message) {
             return;
+        }
+        if self.network == NetworkMode::Ordered {
+            // Sort by connection, so that the order of sends on different connections doesn't affect the state.
+            let fingerprint = 1000 * u64::from(from.code()) + u64::from(to.code());
+            let after = in_flight.partition_point(|envelope| envelope.fingerprint <= fingerprint);
+            return in_flight.insert(after, Envelope { fingerprint, from, to, message });
         }
         let mut hasher = DefaultHasher::new();
         (from, to, &message).hash(&mut hasher);
-        if network == NetworkMode::Ordered {
-            // Sort by connection, so that the order of sends on different connections doesn't affect the state.
-            let fingerprint = 1000 * u64::from(from.code()) + u64::from(to.code());
-            let after = self.in_flight.partition_point(|envelope| envelope.fingerprint <= fingerprint);
-            return self.in_flight.insert(after, Envelope { fingerprint, from, to, message });
-        }
         let fingerprint = hasher.finish();
         // One copy is enough, because a message stays in flight after it is delivered.
-        if let Err(index) = self.in_flight.binary_search_by_key(&fingerprint, |envelope| envelope.fingerprint) {
-            self.in_flight.insert(index, Envelope { fingerprint, from, to, message });
+        if let Err(index) = in_flight.binary_search_by_key(&fingerprint, |envelope| envelope.fingerprint) {
+            in_flight.insert(index, Envelope { fingerprint, from, to, message });
         }
     }
 }
 
-impl<P: ThreadSafeProtocol, H: History<P>> Model for ClusterModel<P, H> {
+impl<P: ThreadSafe, H: History<P>> Model for ClusterModel<P, H> {
     type State = ClusterState<P, H>;
     type Action = ModelAction;
 
@@ -383,7 +336,7 @@ impl<P: ThreadSafeProtocol, H: History<P>> Model for ClusterModel<P, H> {
     }
 }
 
-impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
+impl<P: ThreadSafe, H: History<P>> ClusterModel<P, H> {
     /// A freshly started cluster on an unreliable network, with no timers, crashes, requests or properties.
     pub fn new(nodes: u8, settings: P::Settings) -> ClusterModel<P, H> {
         let topology = Topology { nodes, servers: settings.server_count() };
@@ -409,16 +362,12 @@ impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
 
 /// Searches the whole state space on one thread, and prints `bound` with the number of states.
 #[allow(clippy::print_stdout, reason = "reports the size of the state space")]
-pub fn explore<P: ThreadSafeProtocol, H: History<P>>(
+pub fn explore<P: ThreadSafe, H: History<P>>(
     bound: &str,
     model: ClusterModel<P, H>,
 ) -> impl Checker<ClusterModel<P, H>> + use<P, H> {
     let checker = model.checker().threads(1).finish_when(HasDiscoveries::AnyFailures).spawn_dfs().join();
-    println!(
-        "{bound}: {} unique states, {} total, maximum depth {}",
-        checker.unique_state_count(),
-        checker.state_count(),
-        checker.max_depth()
-    );
+    let (unique, total, depth) = (checker.unique_state_count(), checker.state_count(), checker.max_depth());
+    println!("{bound}: {unique} unique states, {total} total, maximum depth {depth}");
     checker
 }

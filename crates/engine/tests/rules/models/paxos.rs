@@ -41,9 +41,7 @@ fn agreement(state: &State) -> bool {
 
 fn one_value_per_ballot(state: &State) -> bool {
     let votes = &state.history.0;
-    votes
-        .iter()
-        .all(|(ballot, value, _)| votes.iter().all(|(other, other_value, _)| other != ballot || other_value == value))
+    votes.iter().all(|(ballot, value, _)| votes.iter().all(|(b, v, _)| b != ballot || v == value))
 }
 
 fn learned_is_chosen(state: &State) -> bool {
@@ -73,12 +71,12 @@ fn two_proposers(settings: PaxosSettings, crashes: u8, timer_budget: [u8; 3]) ->
             _ => true,
         },
         properties: vec![
-            Property::always("at most one value is chosen", |_, state: &State| agreement(state)),
-            Property::always("one value per ballot", |_, state: &State| one_value_per_ballot(state)),
-            Property::always("only a chosen value is learned", |_, state: &State| learned_is_chosen(state)),
-            Property::always("only a proposed value is accepted", |_, state: &State| validity(state)),
-            Property::sometimes("v is chosen", |_, state: &State| is_chosen(state, "v")),
-            Property::sometimes("w is chosen", |_, state: &State| is_chosen(state, "w")),
+            Property::always("at most one value is chosen", |_, state| agreement(state)),
+            Property::always("one value per ballot", |_, state| one_value_per_ballot(state)),
+            Property::always("only a chosen value is learned", |_, state| learned_is_chosen(state)),
+            Property::always("only a proposed value is accepted", |_, state| validity(state)),
+            Property::sometimes("v is chosen", |_, state| is_chosen(state, "v")),
+            Property::sometimes("w is chosen", |_, state| is_chosen(state, "w")),
         ],
         ..ClusterModel::new(3, settings)
     }

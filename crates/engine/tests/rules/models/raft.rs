@@ -1,10 +1,11 @@
 //! Bounded model checks of Raft with 3 servers.
 
 use super::checker::{ClusterModel, ClusterState, History, NetworkMode, explore};
-use conclave_engine::protocols::raft::{Message, Raft, Settings, Timer};
+use conclave_engine::protocols::raft::{Entry, Message, Raft, Settings, Switch, Timer};
 use conclave_engine::sim::cluster::membership::MembershipChange;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::protocol::Timer as _;
+use conclave_test_support::cluster::n;
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
@@ -37,7 +38,7 @@ fn has_unique_keys<T: Ord>(pairs: &BTreeSet<(u64, T)>) -> bool {
 
 fn logs_match(state: &State) -> bool {
     let logs: Vec<_> = state.disks.iter().map(|disk| disk.log.entries()).collect();
-    let agree = |one: &[conclave_engine::protocols::raft::Entry], other: &[conclave_engine::protocols::raft::Entry]| {
+    let agree = |one: &[Entry], other: &[Entry]| {
         let last = (0..one.len().min(other.len())).rev().find(|&index| one[index].term == other[index].term);
         last.is_none_or(|last| one[..=last] == other[..=last])
     };
@@ -50,13 +51,13 @@ fn elections(settings: Settings, timer_budget: [u8; 3], crashable: &[u8]) -> Clu
         timers: vec![Timer::Election.number()],
         timer_budget: timer_budget.to_vec(),
         crashes: u8::from(!crashable.is_empty()),
-        crashable: crashable.iter().map(|&node| ProcessId::Node(node)).collect(),
+        crashable: crashable.iter().map(|&node| n(node)).collect(),
         properties: vec![
             Property::always("one leader per term", |_, state: &State| has_unique_keys(&state.history.leaders)),
             Property::always("committed entries never change", |_, state: &State| {
                 has_unique_keys(&state.history.committed)
             }),
-            Property::always("log matching", |_, state: &State| logs_match(state)),
+            Property::always("log matching", |_, state| logs_match(state)),
             Property::sometimes("a leader is elected", |_, state: &State| !state.history.leaders.is_empty()),
             Property::sometimes("an entry is committed", |_, state: &State| !state.history.committed.is_empty()),
         ],
@@ -65,8 +66,7 @@ fn elections(settings: Settings, timer_budget: [u8; 3], crashable: &[u8]) -> Clu
 }
 
 /// Drops every message except RequestVote and its reply.
-fn only_votes(model: ClusterModel<Raft, RaftHistory>) -> ClusterModel<Raft, RaftHistory> {
-    let mut model = model;
+fn only_votes(mut model: ClusterModel<Raft, RaftHistory>) -> ClusterModel<Raft, RaftHistory> {
     model.message_filter = |_, message| matches!(message, Message::RequestVote(_) | Message::RequestVoteReply { .. });
     model.properties.retain(|property| property.name != "an entry is committed");
     model
@@ -93,19 +93,17 @@ fn two_elections_by_one_server_with_one_crash_are_safe() {
 /// Server 1 leads a cluster of two and is asked to add a third server, which may then start an election.
 fn add_third_server(settings: Settings) -> ClusterModel<Raft, RaftHistory> {
     let mut model = elections(Settings { members: 2, ..settings }, [0, 0, 1], &[]);
-    model.membership_changes = vec![(ProcessId::Node(1), MembershipChange::Add, ProcessId::Node(3).into())];
+    model.membership_changes = vec![(n(1), MembershipChange::Add, n(3).into())];
     model.setup = |model, state| {
-        model.fire_timer(state, ProcessId::Node(1), Timer::Election.number());
-        model.deliver_all(state, &[ProcessId::Node(1), ProcessId::Node(2)]);
+        model.fire_timer(state, n(1), Timer::Election.number());
+        model.deliver_all(state, &[n(1), n(2)]);
     };
-    model
-        .properties
-        .push(Property::sometimes("the added server becomes leader", |_, state: &State| third_leads(state)));
+    model.properties.push(Property::sometimes("the added server becomes leader", |_, state| third_leads(state)));
     model
 }
 
 fn third_leads(state: &State) -> bool {
-    state.history.leaders.iter().any(|&(_, leader)| leader == ProcessId::Node(3))
+    state.history.leaders.iter().any(|&(_, leader)| leader == n(3))
 }
 
 #[test]
@@ -119,13 +117,12 @@ fn adding_a_third_server_is_safe() {
 #[test]
 fn replacing_a_voter_is_safe_when_the_leader_crashes() {
     let mut model = add_third_server(Settings { learners: 1, ..Settings::default() });
-    model.membership_changes =
-        vec![(ProcessId::Node(1), MembershipChange::Replace, [1, 3].map(ProcessId::Node).into_iter().collect())];
-    (model.crashes, model.crashable) = (1, vec![ProcessId::Node(1)]);
+    model.membership_changes = vec![(n(1), MembershipChange::Replace, [1, 3].map(n).into_iter().collect())];
+    (model.crashes, model.crashable) = (1, vec![n(1)]);
     model.timer_budget = vec![0, 1, 1];
     model.setup = |model, state| {
-        model.fire_timer(state, ProcessId::Node(1), Timer::Election.number());
-        model.deliver_all(state, &[1, 2, 3].map(ProcessId::Node));
+        model.fire_timer(state, n(1), Timer::Election.number());
+        model.deliver_all(state, &[1, 2, 3].map(n));
     };
     model.network = NetworkMode::Ordered;
     let bound = "Raft, one of 2 voters replaced, two elections, ordered network, the leader crashes once";
@@ -134,7 +131,6 @@ fn replacing_a_voter_is_safe_when_the_leader_crashes() {
 
 #[test]
 fn detects_a_server_that_forgets_its_vote() {
-    use conclave_engine::protocols::raft::Switch;
     let settings = Settings::default().without(Switch::ForgetVote);
     let checker = explore("Raft without persisted votes", only_votes(elections(settings, [1, 1, 0], &[1, 2, 3])));
     assert!(checker.discovery("one leader per term").is_some());

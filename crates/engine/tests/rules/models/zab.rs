@@ -10,6 +10,7 @@ use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::protocol::{Protocol, Timer as _};
+use conclave_test_support::cluster::n;
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
@@ -39,22 +40,17 @@ fn disk(count: u32) -> Disk {
 fn count_voters(state: &ModelState, leader: ProcessId, round: u32) -> usize {
     let is_matching_vote = |message: &Message| match message {
         Message::Notification(Ballot { vote, round: vote_round, state: State::Looking, .. }) => {
-            ProcessId::Node(vote.leader) == leader && *vote_round == round
+            n(vote.leader) == leader && *vote_round == round
         }
         _ => false,
     };
-    let voters: BTreeSet<ProcessId> = state
-        .in_flight
-        .iter()
-        .filter(|envelope| is_matching_vote(&envelope.message))
-        .map(|envelope| envelope.from)
-        .collect();
-    voters.len()
+    let votes = state.in_flight.iter().filter(|envelope| is_matching_vote(&envelope.message));
+    votes.map(|envelope| envelope.from).collect::<BTreeSet<_>>().len()
 }
 
 /// The servers in the LEADING state, whether or not they go on to serve.
 fn elected(state: &ModelState) -> impl Iterator<Item = (ProcessId, &Zab)> {
-    let servers = (1..).map(ProcessId::Node).zip(&state.processes);
+    let servers = (1..).map(n).zip(&state.processes);
     servers.filter(|(_, process)| process.state() == State::Leading)
 }
 
@@ -64,17 +60,17 @@ fn elected_by_a_quorum(state: &ModelState) -> bool {
 
 /// Whether N3 is not elected. Both other servers have a newer history, so no quorum can prefer it.
 fn newest_of_a_quorum(state: &ModelState) -> bool {
-    elected(state).all(|(server, _)| server != ProcessId::Node(3))
+    elected(state).all(|(server, _)| server != n(3))
 }
 
 /// Whether every follower follows a server that voted for itself.
 fn follows_a_candidate(state: &ModelState) -> bool {
     let follows = |process: &Zab| process.role_state().leader;
-    let followers = (1..).map(ProcessId::Node).zip(&state.processes).filter(|(_, p)| p.state() == State::Following);
+    let followers = (1..).map(n).zip(&state.processes).filter(|(_, p)| p.state() == State::Following);
     let is_candidate = |leader: ProcessId| {
         state.in_flight.iter().any(|envelope| {
             let Message::Notification(Ballot { vote, .. }) = &envelope.message else { return false };
-            envelope.from == leader && ProcessId::Node(vote.leader) == leader
+            envelope.from == leader && n(vote.leader) == leader
         })
     };
     followers.filter_map(|(_, process)| follows(process)).all(is_candidate)
@@ -86,27 +82,17 @@ fn elections(settings: ZabSettings, timer_budget: [u8; 3], crashable: &[u8]) -> 
         timers: vec![Timer::FinalizeWait.number()],
         timer_budget: timer_budget.to_vec(),
         crashes: u8::from(!crashable.is_empty()),
-        crashable: crashable.iter().map(|&server| ProcessId::Node(server)).collect(),
+        crashable: crashable.iter().map(|&id| n(id)).collect(),
         message_filter: |_, message| matches!(message, Message::Notification(_)),
         initial_disks: vec![disk(2), disk(1), disk(0)],
         properties: vec![
-            Property::always("every leader has votes from a quorum", |_, state: &ModelState| {
-                elected_by_a_quorum(state)
-            }),
-            Property::always("the leader has the newest history in a quorum", |_, state: &ModelState| {
-                newest_of_a_quorum(state)
-            }),
-            Property::always("followers follow a server that voted for itself", |_, state: &ModelState| {
-                follows_a_candidate(state)
-            }),
-            Property::sometimes("N1 is elected", |_, state: &ModelState| {
-                elected(state).any(|(p, _)| p == ProcessId::Node(1))
-            }),
-            Property::sometimes("N2 is elected", |_, state: &ModelState| {
-                elected(state).any(|(p, _)| p == ProcessId::Node(2))
-            }),
+            Property::always("every leader has votes from a quorum", |_, state| elected_by_a_quorum(state)),
+            Property::always("the leader has the newest history in a quorum", |_, state| newest_of_a_quorum(state)),
+            Property::always("followers follow a server that voted for itself", |_, state| follows_a_candidate(state)),
+            Property::sometimes("N1 is elected", |_, state| elected(state).any(|(id, _)| id == n(1))),
+            Property::sometimes("N2 is elected", |_, state| elected(state).any(|(id, _)| id == n(2))),
             // Being elected is not the same as being established, so two elected leaders are allowed.
-            Property::sometimes("two servers are LEADING at once", |_, state: &ModelState| elected(state).count() == 2),
+            Property::sometimes("two servers are LEADING at once", |_, state| elected(state).count() == 2),
         ],
         ..ClusterModel::new(3, settings)
     }
@@ -129,6 +115,10 @@ fn one_leader_per_epoch(state: &ModelState) -> bool {
     epochs.len() == state.history.0.len()
 }
 
+fn has_served(state: &ModelState, server: u8) -> bool {
+    state.history.0.iter().any(|&(_, leader)| leader == n(server))
+}
+
 fn accepted_epoch_covers_current(state: &ModelState) -> bool {
     state.disks.iter().all(|disk| disk.accepted_epoch >= disk.current_epoch)
 }
@@ -139,19 +129,15 @@ fn leader_activation(settings: ZabSettings, timer_budget: [u8; 3], crashable: &[
         timers: vec![Timer::FinalizeWait.number()],
         timer_budget: timer_budget.to_vec(),
         crashes: u8::from(!crashable.is_empty()),
-        crashable: crashable.iter().map(|&server| ProcessId::Node(server)).collect(),
+        crashable: crashable.iter().map(|&id| n(id)).collect(),
         network: NetworkMode::Ordered,
         properties: vec![
-            Property::always("one leader serves per epoch", |_, state: &ModelState| one_leader_per_epoch(state)),
-            Property::always("accepted epoch is at least current epoch", |_, state: &ModelState| {
+            Property::always("one leader serves per epoch", |_, state| one_leader_per_epoch(state)),
+            Property::always("accepted epoch is at least current epoch", |_, state| {
                 accepted_epoch_covers_current(state)
             }),
-            Property::sometimes("N3 serves", |_, state: &ModelState| {
-                state.history.0.iter().any(|r| r.1 == ProcessId::Node(3))
-            }),
-            Property::sometimes("N2 serves", |_, state: &ModelState| {
-                state.history.0.iter().any(|r| r.1 == ProcessId::Node(2))
-            }),
+            Property::sometimes("N3 serves", |_, state| has_served(state, 3)),
+            Property::sometimes("N2 serves", |_, state| has_served(state, 2)),
         ],
         ..ClusterModel::new(3, settings)
     }
@@ -165,10 +151,10 @@ fn one_leader_serves_per_epoch() {
 
 /// Makes N3 serve with N2 as its follower, while messages to and from N1 are still in flight.
 fn n3_serves_with_n2(model: &ProtocolModel, state: &mut ModelState) {
-    let pair = [ProcessId::Node(2), ProcessId::Node(3)];
+    let pair = [n(2), n(3)];
     model.deliver_all(state, &pair);
-    model.fire_timer(state, ProcessId::Node(3), Timer::FinalizeWait.number());
-    model.fire_timer(state, ProcessId::Node(2), Timer::FinalizeWait.number());
+    model.fire_timer(state, n(3), Timer::FinalizeWait.number());
+    model.fire_timer(state, n(2), Timer::FinalizeWait.number());
     model.deliver_all(state, &pair);
     assert!(!state.history.0.is_empty(), "N3 serves");
 }

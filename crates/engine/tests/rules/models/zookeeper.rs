@@ -43,12 +43,8 @@ fn is_leader(process: &Process) -> bool {
 fn valid_leader_znodes(state: &State) -> Vec<Znode> {
     let own_znode =
         |process: &Process| process.client().filter(|_| is_leader(process)).and_then(|client| client.own_znode());
-    state
-        .processes
-        .iter()
-        .filter_map(own_znode)
-        .filter(|znode| tree(state).znodes.get(&znode.sequence) == Some(znode))
-        .collect()
+    let znodes = state.processes.iter().filter_map(own_znode);
+    znodes.filter(|znode| tree(state).znodes.get(&znode.sequence) == Some(znode)).collect()
 }
 
 fn lowest_znode_leads(state: &State) -> bool {
@@ -70,9 +66,8 @@ fn no_lost_watch_events(state: &State) -> bool {
                 envelope.to == ProcessId::Node(slot as u8 + 1) && envelope.from == client.server() && is_relevant
             })
         };
-        client
-            .watched_sequence()
-            .is_none_or(|sequence| tree(state).znodes.contains_key(&sequence) || has_pending_message())
+        let watched = client.watched_sequence();
+        watched.is_none_or(|sequence| tree(state).znodes.contains_key(&sequence) || has_pending_message())
     })
 }
 
@@ -107,15 +102,11 @@ fn clients(settings: RecipeSettings, timer_budget: [u8; 6], timers: &[Timer]) ->
         network: NetworkMode::Ordered,
         is_instant: |envelope| !envelope.from.is_node() && !envelope.to.is_node(),
         properties: vec![
-            Property::always("a leader with a live znode has the lowest one", |_, state: &State| {
-                lowest_znode_leads(state)
-            }),
-            Property::always("one leader per token", |_, state: &State| one_leader_per_token(state)),
-            Property::always("no watch event is lost", |_, state: &State| no_lost_watch_events(state)),
-            Property::sometimes("N1 becomes leader", |_, state: &State| led_by(state, 1)),
-            Property::sometimes("another client becomes leader", |_, state: &State| {
-                led_by(state, 2) || led_by(state, 3)
-            }),
+            Property::always("a leader with a live znode has the lowest one", |_, state| lowest_znode_leads(state)),
+            Property::always("one leader per token", |_, state| one_leader_per_token(state)),
+            Property::always("no watch event is lost", |_, state| no_lost_watch_events(state)),
+            Property::sometimes("N1 becomes leader", |_, state| led_by(state, 1)),
+            Property::sometimes("another client becomes leader", |_, state| led_by(state, 2) || led_by(state, 3)),
         ],
         ..ClusterModel::new(3, settings)
     }
