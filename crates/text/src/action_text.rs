@@ -38,8 +38,7 @@ pub fn describe_fault(words: &Words, sim: &dyn Simulation, fault: &Fault, target
     message.map_or_else(|| t!("action-unnamed").into(), |message| message.format(value))
 }
 
-/// Describes a change of disabled rules: `disabled a rule, so votes are not written to disk`. `rules` is the full new
-/// set.
+/// Describes a change of disabled rules: `disabled a rule, so votes are not written to disk`. `rules` is the new set.
 pub fn describe_disabled_rules(words: &Words, rules: &[&str]) -> String {
     match (rules.len(), rule_effects(words, rules)) {
         (0, _) => t!("action-enabled-all-rules").into(),
@@ -139,9 +138,7 @@ fn format_link_config(config: LinkConfig) -> String {
 fn format_message_filter(words: &Words, sim: &dyn Simulation, filter: MessageSelector) -> String {
     let kind_name = |kind: u8| message_kind(sim, kind).map(|kind| words.name("message", kind.id));
     let (every, kind, from, to) = match filter {
-        MessageSelector::One(name) => {
-            return t!("action-one-message", from = name.from, to = name.to);
-        }
+        MessageSelector::One(id) => return t!("action-one-message", from = id.from, to = id.to),
         MessageSelector::Matching { kind, from, to } => (false, kind, from, to),
         MessageSelector::All { kind, from, to } => (true, kind, from, to),
     };

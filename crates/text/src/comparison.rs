@@ -33,7 +33,7 @@ pub struct ComparisonStats {
 impl ComparisonStats {
     pub fn from_simulation(sim: &dyn Simulation) -> ComparisonStats {
         let kernel = sim.kernel();
-        let damage = kernel.store.stats;
+        let writes = kernel.store.stats;
         let kinds = sim.message_kinds().iter().enumerate().filter(|(_, kind)| kind.has_purpose(Purpose::Election));
         let (sent, lost) = kinds.fold((0, 0), |(sent, lost), (index, _)| {
             let tally = kernel.message_counts(index as u8);
@@ -45,10 +45,10 @@ impl ComparisonStats {
             election_messages: sent,
             election_messages_lost: lost,
             two_leaders: kernel.metrics.multi_leader,
-            rejected: damage.rejected,
-            stale_writes: damage.rejected + damage.stale,
-            conflicting: damage.corrupted,
-            accepted: damage.accepted,
+            rejected: writes.rejected,
+            stale_writes: writes.rejected + writes.stale,
+            conflicting: writes.corrupted,
+            accepted: writes.accepted,
             has_leader: kernel.role_states.iter().any(|role_state| role_state.role == Role::Leader),
             has_multiple_leaders: kernel.metrics.has_multiple_leaders(),
             has_tokens,
@@ -66,18 +66,10 @@ pub struct Side<'a> {
 
 /// A summary that a teacher can read aloud: the measurements, then the assumptions of each algorithm.
 pub fn summarize_comparison(left: &Side<'_>, right: &Side<'_>) -> Vec<String> {
-    let mut sentences = vec![compare_leaderless(left, right)];
-    sentences.push(compare_split_brain(left, right));
+    let mut sentences = vec![compare_leaderless(left, right), compare_split_brain(left, right)];
     sentences.extend([left, right].map(describe_store));
-    let mut assumptions: Vec<&'static str> = Vec::new();
-    for side in [left, right] {
-        if let Some(assumption) =
-            side.words.find("algorithm.assumes").filter(|assumption| !assumptions.contains(assumption))
-        {
-            assumptions.push(assumption);
-            sentences.push(assumption.to_owned());
-        }
-    }
+    let [first, second] = [left, right].map(|side| side.words.find("algorithm.assumes"));
+    sentences.extend(first.into_iter().chain(second.filter(|_| second != first)).map(String::from));
     sentences
 }
 

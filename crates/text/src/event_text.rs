@@ -3,7 +3,7 @@
 use crate::action_text::describe_action;
 use crate::client_reads::read_value;
 use crate::formatting::format_number;
-use crate::lookup::{Words, fallback_name};
+use crate::lookup::{Words, fallback_name, sentence_case};
 use crate::t;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
@@ -49,6 +49,7 @@ pub fn describe_event(words: &Words, sim: &dyn Simulation, event: &Event) -> Eve
 fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic, bool, String) {
     let process = event.process;
     let simple = |id: &str| words.sentence("event", id, |key| (key == "at").then(|| process.to_string()));
+    let request = |id: &str, value: u64| (Topic::Clients, false, describe_request(words, process, id, value));
     match event.kind {
         EventKind::Started { incarnation } => {
             (Topic::Actions, incarnation <= 1, simple(if incarnation > 1 { "booted_again" } else { "booted" }))
@@ -59,74 +60,58 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
         EventKind::Paused { .. } => (Topic::Actions, true, simple("paused")),
         EventKind::Resumed { timers_first: true } => (Topic::Actions, false, simple("resumed.timers_first")),
         EventKind::Resumed { .. } => (Topic::Actions, false, simple("resumed.inbox_first")),
-        EventKind::Sent { message, loss: lost, .. } => {
+        EventKind::Sent { message, loss, .. } => {
             let mut text = describe_message(words, sim, &message, "sent");
-            if let Some(reason) = lost {
+            if let Some(reason) = loss {
                 text.pop();
                 text += &format!("; {}.", words.name("loss", loss_id(reason)));
             }
-            (Topic::Messages, lost.is_none() || is_routine(sim, &message), text)
+            (Topic::Messages, loss.is_none() || is_routine(sim, &message), text)
         }
         EventKind::Delivered { message } => {
             (Topic::Messages, is_routine(sim, &message), describe_message(words, sim, &message, "delivered"))
         }
         EventKind::Queued { message } => (Topic::Messages, true, describe_message(words, sim, &message, "waits")),
-        EventKind::Lost { message, reason } => (
-            Topic::Messages,
-            is_routine(sim, &message),
-            describe_message(words, sim, &message, &format!("lost.{}", loss_id(reason))),
-        ),
+        EventKind::Lost { message, reason } => {
+            let verb = format!("lost.{}", loss_id(reason));
+            (Topic::Messages, is_routine(sim, &message), describe_message(words, sim, &message, &verb))
+        }
         EventKind::TimerFired { timer } => describe_timer(words, sim, event, timer),
         EventKind::Persisted { .. } => (Topic::Internal, true, simple("saved")),
-        EventKind::LinkChanged { peer, up } => (
-            Topic::Internal,
-            true,
-            words.sentence("event", if up { "link_up" } else { "link_down" }, |key| match key {
+        EventKind::LinkChanged { peer, up } => {
+            let text = words.sentence("event", if up { "link_up" } else { "link_down" }, |key| match key {
                 "at" => Some(process.to_string()),
                 "peer" => Some(peer.to_string()),
                 _ => None,
-            }),
-        ),
-        EventKind::RoleChanged(role_state) => describe_role_change(words, sim, event, &role_state),
-        EventKind::Note(note) => (
-            Topic::Clients,
-            !is_leader(sim, process),
-            words.sentence("report", note.id, |key| numbered_argument(process, &note.numbers, key)),
-        ),
+            });
+            (Topic::Internal, true, text)
+        }
+        EventKind::RoleChanged(role_state) => describe_role_change(words, sim, event, role_state),
+        EventKind::Note(note) => {
+            let text = words.sentence("report", note.id, |key| numbered_argument(process, &note.numbers, key));
+            (Topic::Clients, !is_leader(sim, process), text)
+        }
         EventKind::StoreApplied => (Topic::Clients, true, simple("applies")),
         EventKind::WorkloadStep { number, stage } => {
             (Topic::Clients, true, describe_work(words, process, number, stage))
         }
-        EventKind::ClientRequest { is_read: read, value, .. } => {
-            let id = if read { "asked_read" } else { "asked_write" };
-            (Topic::Clients, false, describe_request(words, process, id, value))
-        }
+        EventKind::ClientRequest { is_read: true, value, .. } => request("asked_read", value),
+        EventKind::ClientRequest { value, .. } => request("asked_write", value),
         EventKind::ClientResponse { id, response } => {
             let result = sim.kernel().clients.request(id).and_then(read_value);
             (Topic::Clients, false, describe_response(words, process, response, result))
         }
-        EventKind::WriteLost { value, is_leader: true, .. } => {
-            (Topic::Clients, false, describe_request(words, process, "write_lost.led", value))
-        }
-        EventKind::WriteLost { value, .. } => {
-            (Topic::Clients, false, describe_request(words, process, "write_lost", value))
-        }
-        EventKind::WriteRecovered { value, .. } => {
-            (Topic::Clients, false, describe_request(words, process, "write_found", value))
-        }
-        EventKind::Action { index: action } => match sim.history().actions.get(action as usize) {
+        EventKind::WriteLost { value, is_leader: true, .. } => request("write_lost.led", value),
+        EventKind::WriteLost { value, .. } => request("write_lost", value),
+        EventKind::WriteRecovered { value, .. } => request("write_found", value),
+        EventKind::Action { index } => match sim.history().actions.get(index as usize) {
             Some(action) => (Topic::Actions, false, describe_action(words, sim, action)),
             None => (Topic::Actions, false, t!("event-line-unknown-action").into()),
         },
         EventKind::ActionFailed => {
-            let reason_id = event.cause.and_then(|cause| sim.history().event(cause)).and_then(|event| event.reason);
-            let reason_text = reason_id
-                .map_or_else(|| t!("event-line-not-applicable").into(), |reason| words.name("reason", reason.0));
-            (
-                Topic::Actions,
-                false,
-                words.sentence("event", "not_acted", |key| (key == "why").then(|| reason_text.clone())),
-            )
+            let reason = event.cause.and_then(|cause| sim.history().event(cause)?.reason);
+            let why = reason.map_or_else(|| t!("event-line-not-applicable").into(), |id| words.name("reason", id.0));
+            (Topic::Actions, false, words.sentence("event", "not_acted", |key| (key == "why").then(|| why.clone())))
         }
     }
 }
@@ -167,29 +152,24 @@ fn describe_timer(words: &Words, sim: &dyn Simulation, event: &Event, timer: u8)
     (Topic::Internal, routine, text)
 }
 
-fn describe_role_change(
-    words: &Words,
-    sim: &dyn Simulation,
-    event: &Event,
-    role_state: &RoleState,
-) -> (Topic, bool, String) {
+fn describe_role_change(words: &Words, sim: &dyn Simulation, event: &Event, state: RoleState) -> (Topic, bool, String) {
     let process = event.process;
-    let id = match role_state.role {
+    let id = match state.role {
         Role::Leader => "leader",
-        Role::Follower if role_state.leader.is_some_and(|leader| leader != process) => "follows",
+        Role::Follower if state.leader.is_some_and(|leader| leader != process) => "follows",
         // Zab: elected, but the new epoch is not established yet.
-        Role::Candidate if role_state.label_id == "leading" => "elected",
+        Role::Candidate if state.label_id == "leading" => "elected",
         _ => "became",
     };
     let text = words.sentence("event", id, |key| match key {
         "at" => Some(process.to_string()),
-        "leader" => role_state.leader.map(|leader| leader.to_string()),
-        "title" => Some(role_title(words, role_state)),
-        "in_term" => Some(words.in_term(role_state.term)),
+        "leader" => state.leader.map(|leader| leader.to_string()),
+        "title" => Some(role_title(words, &state)),
+        "in_term" => Some(words.in_term(state.term)),
         _ => None,
     });
     let stepped_down = sim.kernel().metrics.tenure_ended_at(process, event.at).is_some();
-    (Topic::Leadership, role_state.role == Role::Follower && !stepped_down, text)
+    (Topic::Leadership, state.role == Role::Follower && !stepped_down, text)
 }
 
 fn stage_id(stage: WorkerStage) -> &'static str {
@@ -257,8 +237,7 @@ fn describe_response(words: &Words, process: ProcessId, response: Response, resu
     })
 }
 
-/// The value of the catalog variable `key` in a protocol report or a violation: the process, or one of its three
-/// numbers.
+/// The value of the catalog variable `key` in a protocol report or a violation: the process or one of its numbers.
 pub fn numbered_argument(process: ProcessId, numbers: &[u64; 3], key: &str) -> Option<String> {
     match key {
         "at" => Some(process.to_string()),
@@ -269,7 +248,7 @@ pub fn numbered_argument(process: ProcessId, numbers: &[u64; 3], key: &str) -> O
 
 fn describe_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, verb: &str) -> String {
     let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
-    let field = |key: &str| format_field(kind.fields, &message.values, key).map(|(_, text)| text);
+    let field = |key: &str| format_field(kind.fields, &message.values, key);
     let value = |key: &str| match key {
         "from" => Some(message.from.to_string()),
         "to" => Some(message.to.to_string()),
@@ -289,7 +268,7 @@ fn describe_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, v
     let special = special.and_then(|special| words.message(&format!("message.{}.{verb}.{special}", kind.id)));
     match special.or_else(|| words.message(&format!("message.{}.{verb}", kind.id))) {
         Some(template) => template.format(value),
-        None => crate::lookup::sentence_case(&words.sentence("event", verb, value)),
+        None => sentence_case(&words.sentence("event", verb, value)),
     }
 }
 
@@ -302,10 +281,10 @@ fn with_article(name: &str) -> String {
     t!("event-line-message", name, vowel)
 }
 
-fn format_field(fields: &[&'static str], values: &[u64], key: &str) -> Option<(&'static str, String)> {
+fn format_field(fields: &[&'static str], values: &[u64], key: &str) -> Option<String> {
     let index = fields.iter().position(|field| *field == key)?;
     let number = *values.get(index)?;
-    (number != ABSENT).then(|| (fields[index], format_number(number)))
+    (number != ABSENT).then(|| format_number(number))
 }
 
 /// The catalog id of the reason that a message was lost.

@@ -40,11 +40,10 @@ pub fn format_duration(duration: Micros) -> String {
     }
     if duration < 10 * SECOND {
         let tenths = duration % MILLISECOND / 100;
-        return match tenths {
-            0 => format!("{} ms", format_number(duration / MILLISECOND)),
-            _ if duration < 10 * MILLISECOND => format!("{}{}{tenths} ms", duration / MILLISECOND, decimal_separator()),
-            _ => format!("{} ms", format_number(duration / MILLISECOND)),
-        };
+        if tenths > 0 && duration < 10 * MILLISECOND {
+            return format!("{}{}{tenths} ms", duration / MILLISECOND, decimal_separator());
+        }
+        return format!("{} ms", format_number(duration / MILLISECOND));
     }
     match duration % SECOND / (100 * MILLISECOND) {
         0 => format!("{} s", format_number(duration / SECOND)),

@@ -7,14 +7,13 @@ use conclave_engine::sim::inspection::{DisplayValue, QuorumCount, VoterStatus};
 
 /// Formats a node's quorum tally: `5 of 5 nodes responding, 3 needed`.
 pub fn format_tally(words: &Words, tally: &QuorumCount) -> String {
-    let granted = tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count();
-    t!(
-        "inspect-value-tally",
-        count = granted,
-        total = tally.voters.len(),
-        unit = words.name("bench", tally.label_id),
-        needed = tally.needed
-    )
+    let (count, total) = (granted_votes(tally), tally.voters.len());
+    t!("inspect-value-tally", count, total, unit = words.name("bench", tally.label_id), needed = tally.needed)
+}
+
+/// The number of votes that count toward the quorum.
+pub(crate) fn granted_votes(tally: &QuorumCount) -> usize {
+    tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count()
 }
 
 pub fn format_value(words: &Words, value: &DisplayValue) -> String {

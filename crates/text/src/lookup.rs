@@ -47,10 +47,7 @@ impl Words {
 
     /// Formats the message `group.id`, asking `value` for each variable.
     pub fn sentence(&self, group: &str, id: &str, value: impl Fn(&str) -> Option<String>) -> String {
-        match self.message(&format!("{group}.{id}")) {
-            Some(message) => message.format(value),
-            None => fallback_name(id),
-        }
+        self.message(&format!("{group}.{id}")).map_or_else(|| fallback_name(id), |message| message.format(value))
     }
 
     pub fn rule(&self, rule: Rule) -> Option<RuleText> {
@@ -150,7 +147,7 @@ mod tests {
 
     #[test]
     fn unknown_id_falls_back_to_a_readable_name() {
-        let words = Words::for_algorithm("no such family");
+        let words = Words::for_algorithm("no such algorithm");
         assert_eq!(words.name("reason", "never_heard_of"), "never heard of");
         assert_eq!(words.name("loss", "cut"), "the link is down");
     }

@@ -2,8 +2,7 @@
 
 use crate::t;
 
-/// Rewrites node names and units so that they are pronounced correctly: `N3 waits 96 ms` becomes `N 3 waits 96
-/// milliseconds`.
+/// Rewrites node names and units for speech: `N3 waits 96 ms` becomes `N 3 waits 96 milliseconds`.
 pub fn to_speech(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 24);
     let chars: Vec<char> = text.chars().collect();

@@ -10,23 +10,24 @@ use super::snapshot::render_headline;
 use super::span::{TimeSpan, replay_span};
 use super::static_stage::{
     export_layout, has_ring, node_transform, render_background, render_node, render_vote_counts, small_screen_css,
+    timer_ring,
 };
 use super::svg_document::{ExportContext, render_document};
 use crate::stage::geometry::{Point, Rect, fmt_num};
-use crate::stage::labels::{escape_xml, term_class};
+use crate::stage::labels::{format_ms, term_class};
 use crate::stage::layout::Layout;
 use crate::stage::message_sprite::{MessageSprite, is_blocked_by_partition};
 use crate::stage::motion::{Delivery, VisibleMessage, collect_visible_messages, ring_dasharray, ring_remaining};
 use crate::stage::scene::Scene;
+use crate::stage::store_ledger::render_text;
 use crate::stage::svg_defs::SVG_DEFS;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::inspection::TimerProgress;
 use conclave_engine::sim::network::message::MessageKind;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_text::formatting::format_instant;
 use conclave_text::headline::headline;
-use conclave_text::messages::captions::{alt_text, playback_speed, time_range};
+use conclave_text::messages::captions::{playback_speed, time_range};
 use conclave_text::t;
 use std::fmt::Write;
 
@@ -49,24 +50,17 @@ fn play_duration_ms(span: TimeSpan) -> u64 {
 pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     let mut animation = Animation::default();
     let end = replay_span(recording, span, |sim| animation.capture(sim, context))?;
-    if animation.flights.len() > MAX_MESSAGES {
-        return Err(ExportError::SpanTooLong {
-            items: t!("picture-limit-messages"),
-            count: animation.flights.len(),
-            limit: MAX_MESSAGES,
-        });
+    let count = animation.flights.len();
+    if count > MAX_MESSAGES {
+        return Err(ExportError::SpanTooLong { items: t!("picture-limit-messages"), count, limit: MAX_MESSAGES });
     }
     let clock = AnimationClock { from: span.from, to: span.to, play_ms: play_duration_ms(span), hold_ms: HOLD_MS };
     let (layout, image_size) = (export_layout(end.as_ref(), context), context.image_size);
     let mut writer = AnimationWriter::new(clock);
     let body = animation.render(&layout, image_size, end.as_ref(), &mut writer);
-    let summary = headline(&context.words, end.as_ref());
-    let description = alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
-    let time_label = format!(
-        "{}, {}",
-        time_range(span.from, span.to),
-        playback_speed(span.to - span.from, clock.play_ms * MILLISECOND)
-    );
+    let description = context.alt_text(&headline(&context.words, end.as_ref()));
+    let speed = playback_speed(span.to - span.from, clock.play_ms * MILLISECOND);
+    let time_label = format!("{}, {speed}", time_range(span.from, span.to));
     let style = writer.stylesheet(&small_screen_css(&layout, image_size));
     let height =
         image_size.header_height() + image_size.stage_height() + image_size.clock_height() + image_size.footer_height();
@@ -96,11 +90,9 @@ struct AnimatedMessage {
 
 impl AnimatedMessage {
     /// Whether both messages are visible at the same time.
-    fn overlaps(&self, other: &AnimatedMessage) -> bool {
-        let is_active_at_start = |one: &AnimatedMessage, other: &AnimatedMessage| {
-            one.from <= other.from && one.until.is_none_or(|until| until > other.from)
-        };
-        is_active_at_start(self, other) || is_active_at_start(other, self)
+    fn overlaps(&self, other: &Self) -> bool {
+        let is_active_at = |flight: &Self, at| flight.from <= at && flight.until.is_none_or(|until| until > at);
+        is_active_at(self, other.from) || is_active_at(other, self.from)
     }
 }
 
@@ -138,34 +130,24 @@ impl Animation {
         for message in in_flight {
             let is_tracked = self.flights.iter().any(|flight| flight.until.is_none() && flight.message == message);
             if !is_tracked {
-                self.flights.push(AnimatedMessage {
-                    message,
-                    from: now,
-                    until: None,
-                    is_blocked: is_blocked_by_partition(&message, is_partitioned),
-                });
+                let is_blocked = is_blocked_by_partition(&message, is_partitioned);
+                self.flights.push(AnimatedMessage { message, from: now, until: None, is_blocked });
             }
         }
     }
 
-    fn render(
-        &self,
-        layout: &Layout,
-        image_size: ImageSize,
-        end: &dyn Simulation,
-        writer: &mut AnimationWriter,
-    ) -> String {
+    fn render(&self, layout: &Layout, size: ImageSize, end: &dyn Simulation, writer: &mut AnimationWriter) -> String {
         let class_attr = if layout.config.nodes > 6 { " class=\"many\"" } else { "" };
         let mut body = format!("<defs>{SVG_DEFS}</defs>\n");
         writer.layer(&mut body, &self.headline);
-        let _ = writeln!(body, "<g transform=\"translate(0 {})\"{class_attr}>", fmt_num(image_size.header_height()));
+        let _ = writeln!(body, "<g transform=\"translate(0 {})\"{class_attr}>", fmt_num(size.header_height()));
         writer.layer(&mut body, &self.background);
         let mut occupied: Vec<Rect> = Vec::new();
         for flight in &self.flights {
             let concurrent = self.flights.iter().filter(|other| other.overlaps(flight));
             let in_flight: Vec<VisibleMessage> = concurrent.map(|other| other.message).collect();
             let sprite = MessageSprite::new(&flight.message, &in_flight, layout, &occupied, self.kinds);
-            writer.flight(&mut body, flight, &sprite, &mut occupied);
+            writer.write_flight(&mut body, flight, &sprite, &mut occupied);
         }
         writer.layer(&mut body, &self.tallies);
         for (slot, layer) in self.nodes.iter().enumerate() {
@@ -176,13 +158,14 @@ impl Animation {
         }
         writer.layer(&mut body, &self.side_column);
         let _ = writeln!(body, "{}\n</g>", render_legend(end, layout));
-        writer.write_clock(&mut body, image_size);
+        writer.write_clock(&mut body, size);
         body
     }
 }
 
 impl AnimationWriter {
-    fn flight(
+    /// Animates a message along its track, and then its loss marker. `occupied` holds the labels placed so far.
+    fn write_flight(
         &mut self,
         body: &mut String,
         flight: &AnimatedMessage,
@@ -191,10 +174,7 @@ impl AnimationWriter {
     ) {
         let message = &flight.message;
         let to = self.clock.to;
-        let latest_end = match message.delivery {
-            Delivery::Arrives => message.arrives_at,
-            _ => to,
-        };
+        let latest_end = if message.delivery == Delivery::Arrives { message.arrives_at } else { to };
         let until = flight.until.unwrap_or(to).min(latest_end).min(to);
         let lost_at = match message.delivery {
             Delivery::Lost(..) => {
@@ -216,12 +196,9 @@ impl AnimationWriter {
                 css.push_str(&if segments == 1 { "}".to_owned() } else { format!(" translateY({}px)}}", fmt_num(y)) });
             }
             let slide = self.add_keyframes(&css);
-            let moving = format!(
-                "{}<g class=\"m\" {slide} transform=\"{}\">{}</g>",
-                sprite.remaining_path,
-                sprite.track.svg_transform(progress(moves_until)),
-                sprite.upright(&sprite.glyph)
-            );
+            let (transform, glyph) = (sprite.track.svg_transform(progress(moves_until)), sprite.upright(&sprite.glyph));
+            let moving =
+                format!("{}<g class=\"m\" {slide} transform=\"{transform}\">{glyph}</g>", sprite.remaining_path);
             self.write_during(body, &[(flight.from, moves_until)], &moving, &attrs);
         }
         if until > lost_at || message.delivery == Delivery::Stalled && until > flight.from && moves_until == flight.from
@@ -234,11 +211,8 @@ impl AnimationWriter {
                 let excess = occupied.len().saturating_sub(6);
                 occupied.drain(..excess);
             }
-            let stopped = format!(
-                "<g transform=\"{}\">{}</g>",
-                sprite.track.svg_transform(progress(until)),
-                sprite.upright(&format!("{}{label}", sprite.lost_glyph))
-            );
+            let glyph = sprite.upright(&format!("{}{label}", sprite.lost_glyph));
+            let stopped = format!("<g transform=\"{}\">{glyph}</g>", sprite.track.svg_transform(progress(until)));
             self.write_during(body, &[(lost_at, until)], &stopped, &attrs);
         }
     }
@@ -259,20 +233,14 @@ impl AnimationWriter {
         for (index, (since, ring)) in history.iter().enumerate() {
             let until = history.get(index + 1).map_or(to, |(next, _)| *next);
             let steps_left = |at: Micros| ring.as_ref().map_or(0, |ring| ring_remaining(ring, at).0);
-            let _ = write!(
-                css,
-                "{}{{stroke-dasharray:{}}}{}{{stroke-dasharray:{}}}",
-                keyframe_after(&self.clock, *since, self.clock.from),
-                ring_dasharray(steps_left(*since)),
-                self.clock.percent(until),
-                ring_dasharray(steps_left(until))
-            );
+            for (selector, at) in [(keyframe_after(&self.clock, *since), *since), (self.clock.percent(until), until)] {
+                let _ = write!(css, "{selector}{{stroke-dasharray:{}}}", ring_dasharray(steps_left(at)));
+            }
         }
         let animation_attr = self.add_keyframes(&css);
         let last = history.last().and_then(|(_, ring)| *ring);
-        let markup = super::static_stage::timer_ring(last.as_ref(), to, layout, slot, &animation_attr)
-            .replace("class=\"ring\"", "class=\"ring m\"");
-        let _ = writeln!(body, "{markup}");
+        let markup = timer_ring(last.as_ref(), to, layout, slot, &animation_attr);
+        let _ = writeln!(body, "{}", markup.replace("class=\"ring\"", "class=\"ring m\""));
     }
 
     /// Animates the displayed time and the progress bar.
@@ -280,28 +248,24 @@ impl AnimationWriter {
         let (from, to) = (self.clock.from, self.clock.to);
         let mut layer = Layer::default();
         let bottom = image_size.header_height() + image_size.stage_height() + image_size.clock_height();
-        let y = bottom - 12.0;
         for tick in 0..=CLOCK_TICKS {
             let at = from + (to - from) * tick / CLOCK_TICKS;
-            let text = format!("{} ms", format_instant(at));
-            layer
-                .record(at, format!("<text class=\"bold\" x=\"20\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(&text)));
+            layer.record(at, render_text("bold", 20.0, bottom - 12.0, &format_ms(at)));
         }
         self.layer(body, &layer);
         let fill_attr =
             self.add_keyframes(&format!("0%{{transform:scaleX(0)}}{}{{transform:scaleX(1)}}", self.clock.percent(to)));
+        let (y, w) = (fmt_num(bottom - 3.0), fmt_num(image_size.width()));
         let _ = writeln!(
             body,
-            "<g transform=\"translate(0 {})\"><rect class=\"whole\" width=\"{w}\" height=\"3\"/><rect class=\"past m\" {fill_attr} width=\"{w}\" height=\"3\"/></g>",
-            fmt_num(bottom - 3.0),
-            w = fmt_num(image_size.width())
+            "<g transform=\"translate(0 {y})\"><rect class=\"whole\" width=\"{w}\" height=\"3\"/><rect class=\"past m\" {fill_attr} width=\"{w}\" height=\"3\"/></g>"
         );
     }
 }
 
 /// A keyframe offset just after `at`, so that a timer ring jumps on reset instead of being interpolated.
-fn keyframe_after(clock: &AnimationClock, at: Micros, from: Micros) -> String {
-    if at <= from {
+fn keyframe_after(clock: &AnimationClock, at: Micros) -> String {
+    if at <= clock.from {
         return clock.percent(at);
     }
     clock.percent(at + (clock.to - clock.from) / 20_000 + 1)

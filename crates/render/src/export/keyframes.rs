@@ -22,25 +22,19 @@ impl AnimationClock {
 
     /// The keyframe selector for `at`, such as `12.5%`.
     pub fn percent(&self, at: Micros) -> String {
-        format_percent(self.offset(at))
+        format_thousandths(self.offset(at), "%")
     }
 
     /// The loop's duration as a CSS time, such as `9.5s`.
     pub fn loop_duration(&self) -> String {
-        let total = self.play_ms + self.hold_ms;
-        let decimals = format!("{:03}", total % 1_000);
-        match decimals.trim_end_matches('0') {
-            "" => format!("{}s", total / 1_000),
-            decimals => format!("{}.{decimals}s", total / 1_000),
-        }
+        format_thousandths(self.play_ms + self.hold_ms, "s")
     }
 
     /// Keyframes that make an element visible only during `windows`. A window that reaches the end of the span lasts
     /// through the hold.
     pub fn visibility_keyframes(&self, windows: &[(Micros, Micros)]) -> String {
-        let mut css = String::new();
         let starts_visible = windows.first().is_some_and(|&(start, _)| start <= self.from);
-        let _ = write!(css, "0%{{visibility:{}}}", if starts_visible { "visible" } else { "hidden" });
+        let mut css = format!("0%{{visibility:{}}}", if starts_visible { "visible" } else { "hidden" });
         for &(start, end) in windows {
             if start > self.from {
                 let _ = write!(css, "{}{{visibility:visible}}", self.percent(start));
@@ -53,11 +47,12 @@ impl AnimationClock {
     }
 }
 
-fn format_percent(thousandths: u64) -> String {
+/// Formats `thousandths` as a decimal without trailing zeros, followed by `unit`.
+fn format_thousandths(thousandths: u64, unit: &str) -> String {
     let decimals = format!("{:03}", thousandths % 1_000);
     match decimals.trim_end_matches('0') {
-        "" => format!("{}%", thousandths / 1_000),
-        decimals => format!("{}.{decimals}%", thousandths / 1_000),
+        "" => format!("{}{unit}", thousandths / 1_000),
+        decimals => format!("{}.{decimals}{unit}", thousandths / 1_000),
     }
 }
 
@@ -124,8 +119,7 @@ impl AnimationWriter {
         format!("style=\"animation-name:{name}\"")
     }
 
-    /// Writes markup that is visible only during `windows`. Without animation, it is shown if it is visible in the
-    /// final frame.
+    /// Writes markup that is visible only during `windows`. Without animation, the final frame decides.
     pub fn write_during(&mut self, body: &mut String, windows: &[(Micros, Micros)], markup: &str, attrs: &str) {
         let always = windows.first().is_some_and(|&(from, until)| from <= self.clock.from && until >= self.clock.to);
         if always {

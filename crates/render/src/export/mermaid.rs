@@ -4,9 +4,9 @@ use super::error::ExportError;
 use super::sequence::{RowKind, SequenceDiagram};
 use super::span::TimeSpan;
 use super::svg_document::ExportContext;
+use crate::stage::labels::format_ms;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::Micros;
-use conclave_text::formatting::format_instant;
 use conclave_text::messages::captions::{omitted_heartbeats, participant, time_range};
 use conclave_text::t;
 use std::fmt::Write;
@@ -19,10 +19,8 @@ pub fn export_mermaid(recording: &Recording, span: TimeSpan, context: &ExportCon
     let diagram = SequenceDiagram::from_recording(recording, span, context)?;
     let title = format!("{}, {}", context.signature(), time_range(span.from, span.to));
     let names: Vec<String> = diagram.participants.iter().map(|process| participant(*process)).collect();
-    Ok(format_mermaid(
-        &diagram,
-        &MermaidOptions { title: &title, names: &names, format_time: &format_time_ms, link: &context.link },
-    ))
+    let options = MermaidOptions { title: &title, names: &names, format_time: &format_ms, link: &context.link };
+    Ok(format_mermaid(&diagram, &options))
 }
 
 /// The labels and the time format of a Mermaid diagram.
@@ -52,13 +50,8 @@ pub fn format_mermaid(diagram: &SequenceDiagram, options: &MermaidOptions) -> St
     for row in &diagram.rows {
         match &row.kind {
             RowKind::Note { process, text: note, .. } => {
-                let _ = writeln!(
-                    text,
-                    "    Note over {}: {}: {}",
-                    process.map_or_else(|| all.clone(), participant),
-                    time(row.at),
-                    escape_mermaid(note)
-                );
+                let over = process.map_or_else(|| all.clone(), participant);
+                let _ = writeln!(text, "    Note over {over}: {}: {}", time(row.at), escape_mermaid(note));
             }
             RowKind::Ended { message } => {
                 let arrow = &diagram.arrows[*message];
@@ -79,14 +72,9 @@ pub fn format_mermaid(diagram: &SequenceDiagram, options: &MermaidOptions) -> St
                 if arrow.ended.is_none() {
                     let (arrowhead, suffix) =
                         if arrow.lost { ("--x", "") } else { ("-)", t!("picture-still-in-flight")) };
-                    let _ = writeln!(
-                        text,
-                        "    {}{arrowhead}{}: {} [{}{suffix}]",
-                        participant(arrow.from),
-                        participant(arrow.to),
-                        escape_mermaid(&arrow.label),
-                        time(row.at)
-                    );
+                    let (from, to) = (participant(arrow.from), participant(arrow.to));
+                    let label = escape_mermaid(&arrow.label);
+                    let _ = writeln!(text, "    {from}{arrowhead}{to}: {label} [{}{suffix}]", time(row.at));
                 }
             }
         }
@@ -100,10 +88,6 @@ pub fn format_mermaid(diagram: &SequenceDiagram, options: &MermaidOptions) -> St
         let _ = writeln!(text, "    %% {}", options.link.replace(['{', '}'], ""));
     }
     text
-}
-
-fn format_time_ms(at: Micros) -> String {
-    format!("{} ms", format_instant(at))
 }
 
 /// Replaces characters that are special in Mermaid or HTML with numeric entity codes.

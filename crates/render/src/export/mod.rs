@@ -1,5 +1,4 @@
-//! Exports a run as a standalone, script-free file: an SVG snapshot, animation or diagram, Mermaid source, or a text
-//! transcript.
+//! Exports a run as a standalone, script-free file: an SVG image, Mermaid source or a text transcript.
 //!
 //! The same recording produces the same bytes on every platform.
 

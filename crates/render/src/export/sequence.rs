@@ -7,13 +7,14 @@ use super::svg_document::{ExportContext, render_document};
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::event::{Event, EventId, EventKind};
+use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
 use conclave_engine::sim::network::message::{ABSENT, Purpose};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
 use conclave_text::event_text::{Topic, describe_event, loss_id, message_kind};
 use conclave_text::formatting::format_instant;
-use conclave_text::messages::captions::{alt_text, message_label, participant, time_range};
+use conclave_text::headline::headline;
+use conclave_text::messages::captions::{message_label, participant, time_range};
 use conclave_text::t;
 use std::collections::BTreeMap;
 
@@ -64,27 +65,18 @@ impl SequenceDiagram {
     ///
     /// # Errors
     /// Fails if `replay_span` fails or the diagram would have too many rows.
-    pub fn from_recording(
-        recording: &Recording,
-        span: TimeSpan,
-        context: &ExportContext,
-    ) -> Result<SequenceDiagram, ExportError> {
+    pub fn from_recording(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<Self, ExportError> {
         let end = replay_span(recording, span, |_| {})?;
         let mut diagram = SequenceDiagram::default();
         let mut in_flight = BTreeMap::new();
         for event in end.history().events().filter(|event| event.at >= span.from && event.at <= span.to) {
             diagram.add_event(event, end.as_ref(), context, &mut in_flight);
         }
-        if diagram.rows.len() > MAX_ROWS {
-            return Err(ExportError::SpanTooLong {
-                items: t!("picture-limit-rows"),
-                count: diagram.rows.len(),
-                limit: MAX_ROWS,
-            });
+        let count = diagram.rows.len();
+        if count > MAX_ROWS {
+            return Err(ExportError::SpanTooLong { items: t!("picture-limit-rows"), count, limit: MAX_ROWS });
         }
-        let summary = conclave_text::headline::headline(&context.words, end.as_ref());
-        diagram.description =
-            alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
+        diagram.description = context.alt_text(&headline(&context.words, end.as_ref()));
         diagram.participants = diagram.find_participants(end.as_ref());
         Ok(diagram)
     }
@@ -94,11 +86,9 @@ impl SequenceDiagram {
         let topology = sim.kernel().topology;
         let all = topology.nodes().chain((1..=topology.servers).map(ProcessId::Server)).chain([ProcessId::Store]);
         let is_involved = |process: &ProcessId| {
+            let mut kinds = self.rows.iter().map(|row| &row.kind);
             self.arrows.iter().any(|arrow| arrow.from == *process || arrow.to == *process)
-                || self
-                    .rows
-                    .iter()
-                    .any(|row| matches!(&row.kind, RowKind::Note { process: Some(at), .. } if at == process))
+                || kinds.any(|kind| matches!(kind, RowKind::Note { process: Some(at), .. } if at == process))
         };
         all.filter(|process| process.is_node() || is_involved(process)).collect()
     }
@@ -112,22 +102,18 @@ impl SequenceDiagram {
     ) {
         let line = describe_event(&context.words, sim, event);
         let at = event.at;
+        let new_arrow = |message: &MessageRef, sent, lost| {
+            let label = arrow_label(context, sim, message, lost);
+            Arrow { from: message.from, to: message.to, label, sent, ended: None, lost: lost.is_some() }
+        };
         match event.kind {
-            EventKind::Sent { message, loss: lost, .. } => {
+            EventKind::Sent { message, loss, .. } => {
                 if is_heartbeat(sim, &message) {
                     self.omitted_heartbeats += 1;
                     return;
                 }
                 let index = self.arrows.len();
-                let label = arrow_label(context, sim, &message, lost.map(loss_id));
-                self.arrows.push(Arrow {
-                    from: message.from,
-                    to: message.to,
-                    label,
-                    sent: Some(at),
-                    ended: None,
-                    lost: lost.is_some(),
-                });
+                self.arrows.push(new_arrow(&message, Some(at), loss.map(loss_id)));
                 self.rows.push(SequenceRow { at, kind: RowKind::Sent { message: index } });
                 in_flight.insert(event.id, index);
             }
@@ -141,22 +127,14 @@ impl SequenceDiagram {
                 };
                 let existing = event.cause.and_then(|cause| in_flight.get(&cause)).copied();
                 let index = existing.unwrap_or_else(|| {
-                    let label = arrow_label(context, sim, &message, lost);
-                    self.arrows.push(Arrow {
-                        from: message.from,
-                        to: message.to,
-                        label,
-                        sent: None,
-                        ended: None,
-                        lost: lost.is_some(),
-                    });
+                    self.arrows.push(new_arrow(&message, None, lost));
                     self.arrows.len() - 1
                 });
                 // A duplicated message ends only once in the diagram.
                 if self.arrows[index].ended.is_some() {
                     return;
                 }
-                if let (Some(_), false) = (lost, self.arrows[index].lost) {
+                if lost.is_some() && !self.arrows[index].lost {
                     self.arrows[index].label = arrow_label(context, sim, &message, lost);
                 }
                 self.arrows[index].ended = Some(at);
@@ -194,17 +172,12 @@ fn is_caused_by_action(event: &Event, sim: &dyn Simulation) -> bool {
     cause.is_some_and(|cause| matches!(cause.kind, EventKind::Action { .. }))
 }
 
-fn is_heartbeat(sim: &dyn Simulation, message: &conclave_engine::sim::event::MessageRef) -> bool {
+fn is_heartbeat(sim: &dyn Simulation, message: &MessageRef) -> bool {
     message_kind(sim, message.kind).is_some_and(|kind| kind.has_purpose(Purpose::Heartbeat))
 }
 
 /// The label of a message arrow, such as `RequestVote (term 8)`.
-fn arrow_label(
-    context: &ExportContext,
-    sim: &dyn Simulation,
-    message: &conclave_engine::sim::event::MessageRef,
-    lost: Option<&str>,
-) -> String {
+fn arrow_label(context: &ExportContext, sim: &dyn Simulation, message: &MessageRef, lost: Option<&str>) -> String {
     let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
     let term_word = context.words.term_word();
     let index = kind.fields.iter().position(|field| context.words.name("field", field) == term_word);
@@ -219,9 +192,7 @@ fn arrow_label(
 pub fn export_sequence(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     let diagram = SequenceDiagram::from_recording(recording, span, context)?;
     let names = diagram.participants.iter().map(|process| participant(*process)).collect();
-    let (size, body) = render_sequence(
-        &diagram,
-        &SequenceOptions { left_margin: 76.0, names, format_time: &format_instant, unit: " ms" },
-    );
+    let options = SequenceOptions { left_margin: 76.0, names, format_time: &format_instant, unit: " ms" };
+    let (size, body) = render_sequence(&diagram, &options);
     Ok(render_document(context, size, &time_range(span.from, span.to), &diagram.description, "", &body))
 }

@@ -2,9 +2,10 @@
 
 use super::sequence::{RowKind, SequenceDiagram};
 use super::svg_document::FOOTER_HEIGHT_PX;
-use crate::stage::geometry::{Point, fmt_num};
+use crate::stage::geometry::{Point, Track, fmt_num};
 use crate::stage::labels::{escape_xml, term_class, wrap_text};
 use crate::stage::links::render_arrowhead;
+use crate::stage::store_ledger::render_text;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::time::Micros;
@@ -40,26 +41,18 @@ pub fn render_sequence(diagram: &SequenceDiagram, options: &SequenceOptions) -> 
     for (process, name) in diagram.participants.iter().zip(&options.names) {
         let x = lifeline_x(diagram, left, *process);
         let half_width = (4.5 * name.chars().count() as f64 + 8.0).max(32.0);
+        let [x, end, box_x, box_width] = [x, bottom, x - half_width, 2.0 * half_width].map(fmt_num);
         let _ = writeln!(
             body,
-            "<path class=\"life\" d=\"M{0} 52V{1}\"/><rect class=\"head\" x=\"{2}\" y=\"20\" width=\"{4}\" height=\"32\" rx=\"6\"/><text class=\"bold mid\" x=\"{0}\" y=\"41\">{3}</text>",
-            fmt_num(x),
-            fmt_num(bottom),
-            fmt_num(x - half_width),
-            escape_xml(name),
-            fmt_num(2.0 * half_width)
+            "<path class=\"life\" d=\"M{x} 52V{end}\"/><rect class=\"head\" x=\"{box_x}\" y=\"20\" width=\"{box_width}\" height=\"32\" rx=\"6\"/><text class=\"bold mid\" x=\"{x}\" y=\"41\">{}</text>",
+            escape_xml(name)
         );
     }
     for (index, row) in diagram.rows.iter().enumerate() {
-        let y = ys[index];
         if index == 0 || (options.format_time)(diagram.rows[index - 1].at) != (options.format_time)(row.at) {
-            let _ = writeln!(
-                body,
-                "<text class=\"quiet end\" x=\"{}\" y=\"{}\">{}</text>",
-                fmt_num(left - 18.0),
-                fmt_num(y + 4.0),
-                (options.format_time)(row.at) + if index == 0 { options.unit } else { "" }
-            );
+            let time = (options.format_time)(row.at) + if index == 0 { options.unit } else { "" };
+            let (x, y) = (fmt_num(left - 18.0), fmt_num(ys[index] + 4.0));
+            let _ = writeln!(body, "<text class=\"quiet end\" x=\"{x}\" y=\"{y}\">{time}</text>");
         }
     }
     for index in 0..diagram.arrows.len() {
@@ -117,18 +110,11 @@ fn render_arrow(diagram: &SequenceDiagram, index: usize, ys: &[f64], (left, widt
         (None, false) => Point::new(x2, bottom - 4.0),
     };
     let tip = if arrow.lost { start.lerp(end, 0.72) } else { end };
-    let track = crate::stage::geometry::Track::new(start, 0.0, end, 0.0, 0.0);
-    let mut svg = format!(
-        "<path class=\"arrow{}\" d=\"M{} {}L{} {}\"/>",
-        if arrow.lost { " lost" } else { "" },
-        fmt_num(start.x),
-        fmt_num(start.y),
-        fmt_num(tip.x),
-        fmt_num(tip.y)
-    );
+    let track = Track::new(start, 0.0, end, 0.0, 0.0);
+    let lost_class = if arrow.lost { " lost" } else { "" };
+    let mut svg = format!("<path class=\"arrow{lost_class}\" d=\"M{start}L{tip}\"/>");
     if arrow.lost {
-        let _ =
-            write!(svg, "<path class=\"bx\" d=\"M{} {}l8 8m0-8l-8 8\"/>", fmt_num(tip.x - 4.0), fmt_num(tip.y - 4.0));
+        let _ = write!(svg, "<path class=\"bx\" d=\"M{}l8 8m0-8l-8 8\"/>", tip.offset(-4.0, -4.0));
     } else if ends.is_some() {
         svg.push_str(&render_arrowhead(end, track.degrees, "arrow-head"));
     }
@@ -140,15 +126,8 @@ fn render_arrow(diagram: &SequenceDiagram, index: usize, ys: &[f64], (left, widt
     // Shift the label inward if it would cross the right edge or the time labels.
     let label_width = 6.0 * arrow.label.chars().count() as f64;
     let x = if is_left_aligned { x.min(width - 8.0 - label_width) } else { x.max(left - 10.0 + label_width) };
-    let _ = writeln!(
-        svg,
-        "<text class=\"quiet halo{}\" x=\"{}\" y=\"{}\">{}</text>",
-        if is_left_aligned { "" } else { " end" },
-        fmt_num(x),
-        fmt_num(y - 3.0),
-        escape_xml(&arrow.label)
-    );
-    svg
+    let class = if is_left_aligned { "quiet halo" } else { "quiet halo end" };
+    svg + &render_text(class, x, y - 3.0, &arrow.label) + "\n"
 }
 
 const NOTE_LINE_CHARS: usize = 34;
@@ -163,22 +142,12 @@ fn render_note((x, y): (f64, f64), text: &str, leader_term: Option<Term>, (left,
         Some(term) => (format!("<g class=\"{}\">", term_class(Some(term))), "note lead"),
         None => ("<g>".to_owned(), "note"),
     };
-    let mut svg = format!(
-        "{group}<rect class=\"{class}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"4\"/></g>",
-        fmt_num(x - w / 2.0),
-        fmt_num(y - h / 2.0),
-        fmt_num(w),
-        fmt_num(h)
-    );
+    let top = y - h / 2.0;
+    let [box_x, box_y, w, h] = [x - w / 2.0, top, w, h].map(fmt_num);
+    let rect = format!("<rect class=\"{class}\" x=\"{box_x}\" y=\"{box_y}\" width=\"{w}\" height=\"{h}\" rx=\"4\"/>");
+    let mut svg = format!("{group}{rect}</g>");
     for (index, line) in lines.iter().enumerate() {
-        let _ = write!(
-            svg,
-            "<text class=\"quiet mid\" x=\"{}\" y=\"{}\">{}</text>",
-            fmt_num(x),
-            fmt_num(y - h / 2.0 + 15.0 + 16.0 * index as f64),
-            escape_xml(line)
-        );
+        svg.push_str(&render_text("quiet mid", x, top + 15.0 + 16.0 * index as f64, line));
     }
-    svg.push('\n');
-    svg
+    svg + "\n"
 }

@@ -1,8 +1,8 @@
 //! Draws the right column of an exported image: the ledger or the recent events, and the legend.
 
 use crate::stage::features::StageFeatures;
-use crate::stage::geometry::{Rect, fmt_num};
-use crate::stage::labels::{escape_xml, wrap_text};
+use crate::stage::geometry::{Point, Rect, fmt_num};
+use crate::stage::labels::wrap_text;
 use crate::stage::layout::Layout;
 use crate::stage::legend::legend_entries;
 use crate::stage::store_ledger::{render_ledger, render_text};
@@ -40,13 +40,8 @@ fn render_recent_events(words: &Words, sim: &dyn Simulation, rect: Rect) -> Stri
         first += 1;
     }
     let mut svg = render_text("bold", rect.x, rect.y + 14.0, t!("picture-recent-events"));
-    let _ = write!(
-        svg,
-        "<path class=\"rule strong\" d=\"M{} {}H{}\"/>",
-        fmt_num(rect.x),
-        fmt_num(rect.y + 24.0),
-        fmt_num(rect.right())
-    );
+    let [left, rule_y, right] = [rect.x, rect.y + 24.0, rect.right()].map(fmt_num);
+    let _ = write!(svg, "<path class=\"rule strong\" d=\"M{left} {rule_y}H{right}\"/>");
     let mut y = rect.y + 44.0;
     for (at, text) in &rows[first..] {
         svg.push_str(&render_text("quiet end", rect.x + 40.0, y, at));
@@ -63,14 +58,8 @@ pub fn render_legend(sim: &dyn Simulation, layout: &Layout) -> String {
     let Some(rect) = layout.legend else { return String::new() };
     let mut svg = render_text("small bold", rect.x, rect.y + 12.0, t!("picture-legend"));
     for (index, (icon, label)) in legend_entries(StageFeatures::from_sim(sim)).into_iter().enumerate() {
-        let (x, y) = (rect.x + 116.0 * (index % 2) as f64, rect.y + 17.0 + 24.0 * (index / 2) as f64);
-        let _ = write!(
-            svg,
-            "<g transform=\"translate({} {})\">{icon}<text class=\"quiet\" x=\"37\" y=\"19\">{}</text></g>",
-            fmt_num(x),
-            fmt_num(y),
-            escape_xml(label)
-        );
+        let at = Point::new(rect.x + 116.0 * (index % 2) as f64, rect.y + 17.0 + 24.0 * (index / 2) as f64);
+        let _ = write!(svg, "<g transform=\"translate({at})\">{icon}{}</g>", render_text("quiet", 37.0, 19.0, label));
     }
     svg
 }

@@ -8,17 +8,18 @@ use super::static_stage::{
 };
 use super::svg_document::{ExportContext, render_document};
 use crate::stage::geometry::{Rect, fmt_num};
-use crate::stage::labels::{escape_xml, wrap_text};
+use crate::stage::labels::wrap_text;
 use crate::stage::message_sprite::{MessageSprite, is_blocked_by_partition};
 use crate::stage::motion::{VisibleMessage, collect_visible_messages};
 use crate::stage::partition_line::layout_partition;
 use crate::stage::scene::Scene;
+use crate::stage::store_ledger::render_text;
 use crate::stage::svg_defs::SVG_DEFS;
 use crate::stage::tally_view::tally_rects;
 use crate::stage::znode_queue::render_countdown;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_text::headline::{Headline, Severity, headline};
-use conclave_text::messages::captions::{alt_text, timestamp};
+use conclave_text::messages::captions::timestamp;
 use std::fmt::Write;
 
 pub const HEADER_HEIGHT_PX: f64 = 76.0;
@@ -27,30 +28,20 @@ pub const HEADER_HEIGHT_PX: f64 = 76.0;
 pub fn export_snapshot(sim: &dyn Simulation, context: &ExportContext) -> String {
     let summary = headline(&context.words, sim);
     let image_size = context.image_size;
-    let body = format!(
-        "<defs>{SVG_DEFS}</defs>\n{}\n{}",
-        render_headline(&summary, image_size),
-        render_stage(sim, context, image_size.header_height())
-    );
-    let description = alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
+    let stage = render_stage(sim, context, image_size.header_height());
+    let body = format!("<defs>{SVG_DEFS}</defs>\n{}\n{stage}", render_headline(&summary, image_size));
+    let description = context.alt_text(&summary);
     let zoom_css = small_screen_css(&export_layout(sim, context), image_size);
-    let size =
-        (image_size.width(), image_size.header_height() + image_size.stage_height() + image_size.footer_height());
-    render_document(context, size, &timestamp(sim.now()), &description, &zoom_css, &body)
+    let height = image_size.header_height() + image_size.stage_height() + image_size.footer_height();
+    render_document(context, (image_size.width(), height), &timestamp(sim.now()), &description, &zoom_css, &body)
 }
 
 /// Renders the current state without the headline or alt text, which would give away the answer to an exercise.
 pub fn export_snapshot_without_headline(sim: &dyn Simulation, context: &ExportContext) -> String {
     let body = format!("<defs>{SVG_DEFS}</defs>\n{}", render_stage(sim, context, 0.0));
     let image_size = context.image_size;
-    render_document(
-        context,
-        (image_size.width(), image_size.stage_height() + image_size.footer_height()),
-        &timestamp(sim.now()),
-        "",
-        "",
-        &body,
-    )
+    let size = (image_size.width(), image_size.stage_height() + image_size.footer_height());
+    render_document(context, size, &timestamp(sim.now()), "", "", &body)
 }
 
 /// Draws the stage, offset downward by `top`.
@@ -80,12 +71,8 @@ fn render_stage(sim: &dyn Simulation, context: &ExportContext, top: f64) -> Stri
     for (slot, node) in scene.nodes.iter().enumerate() {
         let ring_svg =
             if has_ring(node) { timer_ring(scene.rings[slot].as_ref(), now, &layout, slot, "") } else { String::new() };
-        let _ = writeln!(
-            body,
-            "<g class=\"node\" transform=\"{}\">{ring_svg}{}</g>",
-            node_transform(&layout, slot),
-            render_node(node, &layout, slot)
-        );
+        let (transform, node_svg) = (node_transform(&layout, slot), render_node(node, &layout, slot));
+        let _ = writeln!(body, "<g class=\"node\" transform=\"{transform}\">{ring_svg}{node_svg}</g>");
     }
     let _ = write!(body, "{}\n{}\n</g>", render_side_column(&context.words, sim, &layout), render_legend(sim, &layout));
     body
@@ -102,17 +89,17 @@ pub fn render_headline(summary: &Headline, image_size: ImageSize) -> String {
     if is_alert {
         let _ = write!(svg, "<rect class=\"alarm-bar\" width=\"{}\" height=\"4\"/>", fmt_num(image_size.width()));
     }
-    let class = if is_alert { " alarm-words" } else { "" };
+    let class = if is_alert { "title alarm-words" } else { "title" };
     let (title_chars, explanation_chars, max_lines) = image_size.headline_limits();
     let titles = wrap_text(&summary.title, title_chars, 2);
     let mut y = 32.0;
     for line in &titles {
-        let _ = write!(svg, "<text class=\"title{class}\" x=\"20\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(line));
+        svg.push_str(&render_text(class, 20.0, y, line));
         y += 24.0;
     }
     y -= 2.0;
     for line in &wrap_text(&summary.details, explanation_chars, max_lines - titles.len()) {
-        let _ = write!(svg, "<text class=\"why\" x=\"20\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(line));
+        svg.push_str(&render_text("why", 20.0, y, line));
         y += 18.0;
     }
     svg

@@ -16,7 +16,7 @@ use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::END_OF_TIME;
 use conclave_text::headline::headline;
-use conclave_text::messages::captions::{alt_text, time_range};
+use conclave_text::messages::captions::time_range;
 use std::fmt::Write;
 
 /// The base font size of an exported diagram.
@@ -44,15 +44,8 @@ pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportC
     let height = MARKERS_AND_AXIS_PX + LANE_HEIGHT_PX * lanes.len() as f64;
     let window = TimeWindow { from: span.from as f64, length: (span.to - span.from) as f64 };
     let label_width = lane_label_width(&lanes, REM_PX);
-    let layout = TimelineLayout {
-        width: STAGE_WIDTH_PX - 2.0 * MARGIN_PX,
-        height,
-        rem: REM_PX,
-        window,
-        lanes,
-        label_width,
-        slim: false,
-    };
+    let width = STAGE_WIDTH_PX - 2.0 * MARGIN_PX;
+    let layout = TimelineLayout { width, height, rem: REM_PX, window, lanes, label_width, slim: false };
     let scene = TimelineScene {
         words: &context.words,
         sim,
@@ -65,15 +58,10 @@ pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportC
         selected: None,
     };
     let summary = headline(&context.words, sim);
-    let description = alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
-    let mut body = format!(
-        "{}\n<svg x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\">\n",
-        render_desktop_headline(&summary),
-        fmt_num(MARGIN_PX),
-        fmt_num(HEADER_HEIGHT_PX),
-        fmt_num(layout.width),
-        fmt_num(height)
-    );
+    let description = context.alt_text(&summary);
+    let [x, y, w, h] = [MARGIN_PX, HEADER_HEIGHT_PX, layout.width, height].map(fmt_num);
+    let mut body = render_desktop_headline(&summary);
+    let _ = writeln!(body, "\n<svg x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\">");
     write_shapes(&mut body, &draw_timeline(&scene, false));
     body.push_str("</svg>");
     let size = (STAGE_WIDTH_PX, HEADER_HEIGHT_PX + height + FOOTER_HEIGHT_PX);
@@ -89,8 +77,7 @@ pub fn write_shapes(body: &mut String, list: &DisplayList) {
     }
 }
 
-/// The `class` attribute that sets the term color on the parent group, and the element's own class, such as
-/// `fill-ink-2`.
+/// The parent group's `class` attribute, which sets the term color, and the element's own class, such as `fill-ink`.
 fn color_classes(color: Color, prefix: &str) -> (String, String) {
     match color {
         Color::Term(0) => (" class=\"rn\"".into(), format!("{prefix}-wax")),
@@ -129,12 +116,10 @@ fn write_text(body: &mut String, text: &Text) {
     };
     let bold = if text.bold { " bold" } else { "" };
     let (term_class, class) = color_classes(text.color, "fill");
+    let [size, x, y] = [text.size, text.at.0, text.at.1].map(fmt_num);
     let _ = writeln!(
         body,
-        "<g{term_class}><text class=\"{class}{anchor}{bold}\" font-size=\"{}\" x=\"{}\" y=\"{}\">{}</text></g>",
-        fmt_num(text.size),
-        fmt_num(text.at.0),
-        fmt_num(text.at.1),
+        "<g{term_class}><text class=\"{class}{anchor}{bold}\" font-size=\"{size}\" x=\"{x}\" y=\"{y}\">{}</text></g>",
         escape_xml(&text.text)
     );
 }

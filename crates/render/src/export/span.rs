@@ -59,8 +59,7 @@ pub fn replay_until(recording: &Recording, position: SeekTarget) -> Result<Playe
     if player.seek_bounded(position) { Ok(player) } else { Err(ReplayError::TooFar) }
 }
 
-/// Replays `span` and returns the simulation at its end. Calls `observe` at the start, after every event and at the
-/// end.
+/// Replays `span` and returns the final state. Calls `observe` at the start, after every event and at the end.
 ///
 /// # Errors
 /// Fails if the scenario is invalid, the span is empty, or it has too many events.

@@ -31,19 +31,18 @@ pub const STAGE_HEIGHT_PX: f64 = 456.0;
 
 pub fn export_layout(sim: &dyn Simulation, context: &ExportContext) -> Layout {
     let topology = sim.kernel().topology;
-    let (nodes, servers, cards) = (topology.nodes, topology.servers, StageFeatures::from_sim(sim).cards);
-    let &ExportContext { image_size, logs, .. } = context;
-    let is_desktop = image_size == ImageSize::Desktop;
-    let base = StageConfig { width: image_size.width(), height: image_size.stage_height(), ..StageConfig::default() };
+    let is_desktop = context.image_size == ImageSize::Desktop;
     Layout::new(StageConfig {
-        nodes,
-        servers,
-        cards,
+        width: context.image_size.width(),
+        height: context.image_size.stage_height(),
+        nodes: topology.nodes,
+        servers: topology.servers,
+        cards: StageFeatures::from_sim(sim).cards,
         expanded: is_desktop,
         store: is_desktop,
         legend: is_desktop,
-        logs,
-        ..base
+        logs: context.logs,
+        ..StageConfig::default()
     })
 }
 
@@ -59,19 +58,15 @@ pub fn small_screen_css(layout: &Layout, image_size: ImageSize) -> String {
         Rect { x: spot.center.x - radius, y: spot.center.y - radius, w: 2.0 * radius, h: 2.0 * radius }
     };
     let rects = || layout.spots.iter().map(node_bounds).chain(layout.service_box).chain(layout.queue_area);
-    let (left, top) = (
-        rects().map(|rect| rect.x).fold(STAGE_WIDTH_PX, f64::min),
-        rects().map(|rect| rect.y).fold(STAGE_HEIGHT_PX, f64::min),
-    );
-    let (right, bottom) =
-        (rects().map(|rect| rect.right()).fold(0.0, f64::max), rects().map(|rect| rect.y + rect.h).fold(0.0, f64::max));
+    let left = rects().map(|rect| rect.x).fold(STAGE_WIDTH_PX, f64::min);
+    let top = rects().map(|rect| rect.y).fold(STAGE_HEIGHT_PX, f64::min);
+    let right = rects().map(Rect::right).fold(0.0, f64::max);
+    let bottom = rects().map(Rect::bottom).fold(0.0, f64::max);
     let (width, height) = ((right - left).max(1.0), (bottom - top).max(1.0));
     let available = header_height + STAGE_HEIGHT_PX - TITLE_HEIGHT_PX;
     let scale = (STAGE_WIDTH_PX / width).min(available / height).clamp(1.0, 2.0);
-    let (x, y) = (
-        STAGE_WIDTH_PX / 2.0 - scale * (left + right) / 2.0,
-        TITLE_HEIGHT_PX + available / 2.0 - scale * (top + bottom) / 2.0,
-    );
+    let x = STAGE_WIDTH_PX / 2.0 - scale * (left + right) / 2.0;
+    let y = TITLE_HEIGHT_PX + available / 2.0 - scale * (top + bottom) / 2.0;
     // The side column and the legend are the siblings that follow the nodes.
     format!(
         "@media (max-width:600px){{.node~:not(.node),.why,.small,.quiet{{display:none}}.title,.bold{{font-size:32px}}\
@@ -87,14 +82,8 @@ pub fn small_screen_css(layout: &Layout, image_size: ImageSize) -> String {
 pub fn render_background(scene: &Scene, layout: &Layout) -> String {
     let mut svg = render_regions_for_nodes(scene.nodes.iter(), layout);
     if let Some(rect) = layout.service_box {
-        let _ = write!(
-            svg,
-            "<rect class=\"ensemble\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"8\"/>",
-            fmt_num(rect.x),
-            fmt_num(rect.y),
-            fmt_num(rect.w),
-            fmt_num(rect.h)
-        );
+        let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(fmt_num);
+        let _ = write!(svg, "<rect class=\"ensemble\" x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"8\"/>");
     }
     svg.push_str(&render_links(&scene.links, layout, !scene.partition.groups.is_empty()));
     let waits =
@@ -121,10 +110,7 @@ pub fn render_vote_counts(scene: &Scene, layout: &Layout) -> String {
 
 /// The SVG transform that moves a node to its position.
 pub fn node_transform(layout: &Layout, slot: usize) -> String {
-    layout
-        .spots
-        .get(slot)
-        .map_or_else(String::new, |spot| format!("translate({} {})", fmt_num(spot.center.x), fmt_num(spot.center.y)))
+    layout.spots.get(slot).map_or_else(String::new, |spot| format!("translate({})", spot.center))
 }
 
 /// Draws a node and its details, centered on the origin and without the timer ring.
@@ -136,11 +122,8 @@ pub fn render_node(node: &NodeModel, layout: &Layout, slot: usize) -> String {
 /// Draws a stage without messages or timers: the background first, then one element per node.
 pub fn render_static_stage(scene: &Scene, layout: &Layout) -> Vec<String> {
     let render_placed = |(slot, node)| {
-        format!(
-            "<g class=\"node\" transform=\"{}\">{}</g>",
-            node_transform(layout, slot),
-            render_node(node, layout, slot)
-        )
+        let transform = node_transform(layout, slot);
+        format!("<g class=\"node\" transform=\"{transform}\">{}</g>", render_node(node, layout, slot))
     };
     let nodes = scene.nodes.iter().enumerate().map(render_placed);
     [render_background(scene, layout)].into_iter().chain(nodes).collect()
@@ -151,22 +134,16 @@ pub fn has_ring(node: &NodeModel) -> bool {
 }
 
 /// Draws a timer ring on its gray track. `attrs` is added to the ring's element.
-pub fn timer_ring(
-    timer_ring: Option<&TimerProgress>,
-    now: Micros,
-    layout: &Layout,
-    slot: usize,
-    attrs: &str,
-) -> String {
+pub fn timer_ring(timer: Option<&TimerProgress>, now: Micros, layout: &Layout, slot: usize, attrs: &str) -> String {
     let Some(spot) = layout.spots.get(slot) else { return String::new() };
     let radius = fmt_num(spot.radius + 8.0);
-    let (steps, is_low) = timer_ring.map_or((0, false), |ring| ring_remaining(ring, now));
+    let (steps, is_low) = timer.map_or((0, false), |ring| ring_remaining(ring, now));
     let class = if is_low && attrs.is_empty() { "ring low" } else { "ring" };
-    let dash = if steps == 0 && attrs.is_empty() { String::new() } else { ring_dasharray(steps) };
     let track = format!("<circle class=\"ring-t\" r=\"{radius}\" fill=\"none\"/>");
-    if dash.is_empty() {
+    if steps == 0 && attrs.is_empty() {
         return track;
     }
+    let dash = ring_dasharray(steps);
     format!(
         "{track}<circle class=\"{class}\" r=\"{radius}\" pathLength=\"100\" transform=\"rotate(-90)\" stroke-dasharray=\"{dash}\" {attrs}/>"
     )
@@ -178,11 +155,8 @@ pub fn render_message(message: &VisibleMessage, sprite: &MessageSprite, now: Mic
     let glyph_progress = sprite.clamp_to_bubble_range(progress);
     let is_lost = message.has_been_lost(now);
     let is_stopped = is_lost || message.delivery == Delivery::Stalled;
-    let label = if is_stopped && !is_blocked && sprite.label.is_some() {
-        sprite.render_label("lost-words")
-    } else {
-        String::new()
-    };
+    let has_label = is_stopped && !is_blocked && sprite.label.is_some();
+    let label = if has_label { sprite.render_label("lost-words") } else { String::new() };
     let glyph = if is_lost { sprite.lost_glyph } else { sprite.glyph.as_str() };
     format!(
         "<g class=\"msg {}{}\" transform=\"{}\">{}<path class=\"trail\" d=\"{}\"/><g transform=\"{}\">{}</g></g>",
@@ -209,7 +183,8 @@ fn strip_interactive(markup: &str) -> String {
     patterns.iter().fold(markup.to_owned(), |text, (start, end)| remove_between(&text, start, end))
 }
 
-fn remove_between(text: &str, start: &str, end: &str) -> String {
+/// Removes every range from `start` through the next `end`, or through the end of the text if there is none.
+pub(super) fn remove_between(text: &str, start: &str, end: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = rest.find(start) {

@@ -1,6 +1,7 @@
 //! Builds the style sheet of an exported SVG from the web app's CSS. It keeps only the rules that the image uses and
 //! inlines custom properties, which many SVG tools do not support.
 
+use super::static_stage::remove_between;
 use crate::theme::Theme;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -101,6 +102,9 @@ const SVG_PROPERTIES: [&str; 17] = [
 /// The classes that define the term color properties, which `:root` does not.
 const TERM_CLASSES: [&str; 7] = ["r1", "r2", "r3", "r4", "r5", "r6", "rn"];
 
+/// CSS custom properties by name, without the leading `--`.
+type Properties = BTreeMap<String, String>;
+
 /// Builds the minimal style sheet for `markup`.
 pub fn build_stylesheet(markup: &str, sheets: &Stylesheets, theme: Theme) -> String {
     let used_classes = classes_in(markup);
@@ -130,18 +134,15 @@ pub fn build_stylesheet(markup: &str, sheets: &Stylesheets, theme: Theme) -> Str
             let term_properties = term_class.and_then(|term_class| term_colors.get(term_class));
             let selector_list =
                 applicable.iter().map(|selector| scope_to_term(selector, term_class)).collect::<Vec<_>>().join(",");
-            let resolve_all = |properties: &BTreeMap<String, String>| -> Vec<(String, String)> {
-                declarations
-                    .iter()
-                    .map(|(key, value)| (key.clone(), resolve_vars(value, properties, term_properties)))
-                    .collect()
+            let resolve_all = |theme: &Properties| -> Vec<(String, String)> {
+                let resolve = |value: &str| resolve_vars(value, theme, term_properties);
+                declarations.iter().map(|(key, value)| (key.clone(), resolve(value))).collect()
             };
             let base_values = resolve_all(base_theme);
             write_rule(&mut css, &selector_list, &base_values);
             if let Some(properties) = dark_theme {
-                let dark_values = resolve_all(properties);
-                let overrides: Vec<_> =
-                    dark_values.into_iter().filter(|declaration| !base_values.contains(declaration)).collect();
+                let mut overrides = resolve_all(properties);
+                overrides.retain(|declaration| !base_values.contains(declaration));
                 if !overrides.is_empty() {
                     write_rule(&mut dark_css, &selector_list, &overrides);
                 }
@@ -166,7 +167,7 @@ fn classes_in(markup: &str) -> BTreeSet<&str> {
 }
 
 /// The custom properties of the light theme and of the dark theme.
-fn theme_properties(tokens: &str) -> (BTreeMap<String, String>, BTreeMap<String, String>) {
+fn theme_properties(tokens: &str) -> (Properties, Properties) {
     let mut light = BTreeMap::new();
     let mut dark = BTreeMap::new();
     for (selector, body) in parse_rules(tokens) {
@@ -177,7 +178,7 @@ fn theme_properties(tokens: &str) -> (BTreeMap<String, String>, BTreeMap<String,
         };
         target.extend(custom_properties(&body));
     }
-    let dark = light.iter().map(|(key, value)| (key.clone(), value.clone())).chain(dark).collect();
+    let dark = light.clone().into_iter().chain(dark).collect();
     (light, dark)
 }
 
@@ -189,7 +190,7 @@ fn custom_properties(body: &str) -> impl Iterator<Item = (String, String)> {
 }
 
 /// The values of `--rc` and `--rw` for each term class.
-fn term_color_properties(stage: &str) -> BTreeMap<String, BTreeMap<String, String>> {
+fn term_color_properties(stage: &str) -> BTreeMap<String, Properties> {
     let is_term_class = |selector: &str| TERM_CLASSES.contains(&selector.trim_start_matches('.'));
     let rules = parse_rules(stage).into_iter().filter(|(selector, _)| is_term_class(selector));
     rules.map(|(selector, body)| (selector[1..].to_owned(), custom_properties(&body).collect())).collect()
@@ -197,13 +198,7 @@ fn term_color_properties(stage: &str) -> BTreeMap<String, BTreeMap<String, Strin
 
 /// Parses CSS into (selector, body) pairs, skipping comments and at-rules.
 fn parse_rules(css: &str) -> Vec<(String, String)> {
-    let mut stripped = String::with_capacity(css.len());
-    let mut rest = css;
-    while let Some(start) = rest.find("/*") {
-        stripped.push_str(&rest[..start]);
-        rest = rest[start..].find("*/").map_or("", |end| &rest[start + end + 2..]);
-    }
-    stripped.push_str(rest);
+    let stripped = remove_between(css, "/*", "*/");
     let mut rules = Vec::new();
     let mut rest = stripped.as_str();
     while let Some(open) = rest.find('{') {
@@ -265,19 +260,14 @@ fn svg_declarations(body: &str) -> Vec<(String, String)> {
 }
 
 /// Replaces `var(--name)` references with their values.
-fn resolve_vars(
-    value: &str,
-    properties: &BTreeMap<String, String>,
-    term_properties: Option<&BTreeMap<String, String>>,
-) -> String {
+fn resolve_vars(value: &str, properties: &Properties, term_properties: Option<&Properties>) -> String {
     let mut text = value.to_owned();
     // Variables nest: `--rc` refers to a term color, which refers to a literal color.
     for _ in 0..4 {
         let Some(start) = text.find("var(--") else { break };
         let Some(length) = text[start..].find(')') else { break };
         let name = &text[start + 6..start + length];
-        let replacement =
-            term_properties.and_then(|term_properties| term_properties.get(name)).or_else(|| properties.get(name));
+        let replacement = term_properties.and_then(|term| term.get(name)).or_else(|| properties.get(name));
         let replacement = replacement.map_or("currentColor", String::as_str).to_owned();
         text.replace_range(start..=start + length, &replacement);
     }
@@ -291,7 +281,7 @@ mod tests {
     const TOKENS: &str = "/* a */:root{--ink:#111;--reign-1:#00f;--font:serif}
 :root[data-theme=\"dark\"]{--ink:#eee;--reign-1:#99f}@media print{:root{--ink:red}}";
     const STAGE: &str = ".r1{--rc:var(--reign-1)}.stage svg text{fill:var(--ink)}.seal{fill:var(--rc)}
-.slip .paper{stroke:var(--rc);cursor:pointer}.node:hover .seal{fill:red}.unworn{fill:var(--ink)}";
+.slip .paper{stroke:var(--rc);cursor:pointer}.node:hover .seal{fill:red}.unused{fill:var(--ink)}";
 
     #[test]
     fn keeps_only_used_rules_and_inlines_colors() {
@@ -302,7 +292,7 @@ mod tests {
         assert!(css.contains(".r1 .slip .paper,.r1.slip .paper{stroke:#00f}"), "{css}");
         assert!(css.contains(".stage text{fill:#111}") && css.contains("@media (prefers-color-scheme:dark)"), "{css}");
         assert!(css.contains("{fill:#99f}") && css.contains("font-family:serif"), "{css}");
-        assert!(!css.contains("var(") && !css.contains("unworn") && !css.contains("hover") && !css.contains("cursor"));
+        assert!(!css.contains("var(") && !css.contains("unused") && !css.contains("hover") && !css.contains("cursor"));
         let dark = build_stylesheet(markup, &sheets, Theme::Dark);
         assert!(dark.contains("fill:#99f") && !dark.contains("@media") && !dark.contains("#111"), "{dark}");
     }

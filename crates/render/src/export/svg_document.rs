@@ -4,8 +4,10 @@ use super::image_size::ImageSize;
 use super::stylesheet::{Stylesheets, build_stylesheet};
 use crate::stage::geometry::fmt_num;
 use crate::stage::labels::{escape_xml, wrap_text};
+use crate::stage::store_ledger::render_text;
 use crate::theme::Theme;
 use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_text::headline::Headline;
 use conclave_text::lookup::Words;
 use conclave_text::messages::captions;
 use conclave_text::t;
@@ -52,6 +54,11 @@ impl<'a> ExportContext<'a> {
     pub fn signature(&self) -> String {
         captions::signature(self.protocol, &self.disabled_rules, self.seed)
     }
+
+    /// The alt text of an image whose final state has this headline.
+    pub(super) fn alt_text(&self, summary: &Headline) -> String {
+        captions::alt_text(&self.words, self.protocol, self.nodes, &summary.title, &summary.details)
+    }
 }
 
 /// Accepts only HTTP(S) URLs and in-app routes that have no characters that could break out of an attribute.
@@ -84,14 +91,8 @@ pub fn render_document(
     body: &str,
 ) -> String {
     let ExportContext { link, sheets, theme, .. } = context;
-    render_document_with(
-        &DocumentInfo { signature: context.signature(), link, sheets, theme: *theme },
-        size,
-        time_label,
-        description,
-        style,
-        body,
-    )
+    let info = DocumentInfo { signature: context.signature(), link, sheets, theme: *theme };
+    render_document_with(&info, size, time_label, description, style, body)
 }
 
 /// Like `render_document`, for callers that have no `ExportContext`.
@@ -104,64 +105,48 @@ pub fn render_document_with(
     body: &str,
 ) -> String {
     let (width, height) = size;
-    let footer = render_footer(info, width, height, time_label);
-    let background = format!("<rect class=\"ground\" width=\"{}\" height=\"{}\"/>", fmt_num(width), fmt_num(height));
-    let markup = format!("{background}\n{body}\n{footer}");
+    let title = format!("{}, {time_label}", info.signature);
+    let footer = render_footer(info, width, height, &title);
+    let (w, h) = (fmt_num(width), fmt_num(height));
+    let markup = format!("<rect class=\"ground\" width=\"{w}\" height=\"{h}\"/>\n{body}\n{footer}");
     let css = build_stylesheet(&markup, info.sheets, info.theme);
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\">\n<title>{}</title>\n<desc>{} {}</desc>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n",
-        escape_xml(&format!("{}, {time_label}", info.signature)),
+        escape_xml(&title),
         escape_xml(description),
         escape_xml(info.link),
-        w = fmt_num(width),
-        h = fmt_num(height),
     )
 }
 
 /// Draws the footer on up to three lines, for phone-sized images.
-fn render_narrow_footer(info: &DocumentInfo, width: f64, height: f64, time_label: &str) -> String {
+fn render_narrow_footer(info: &DocumentInfo, width: f64, height: f64, title: &str) -> String {
     let top = height - ImageSize::Phone.footer_height();
     let mut svg = format!("<path class=\"rule\" d=\"M0 {}H{}\"/>", fmt_num(top), fmt_num(width));
     let mut y = top + 18.0;
-    for line in wrap_text(&format!("{}, {time_label}", info.signature), 47, 2) {
-        let _ = write!(svg, "<text class=\"quiet\" x=\"16\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(&line));
+    for line in wrap_text(title, 47, 2) {
+        svg.push_str(&render_text("quiet", 16.0, y, &line));
         y += 18.0;
     }
     if !info.link.is_empty() {
-        let (link, link_text) = (escape_xml(info.link), escape_xml(t!("picture-open-link")));
-        let _ = write!(
-            svg,
-            "<a href=\"{link}\"><text class=\"quiet\" x=\"16\" y=\"{}\">{link_text}</text></a>",
-            fmt_num(y)
-        );
+        let text = render_text("quiet", 16.0, y, t!("picture-open-link"));
+        let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(info.link));
     }
     svg
 }
 
-fn render_footer(info: &DocumentInfo, width: f64, height: f64, time_label: &str) -> String {
+fn render_footer(info: &DocumentInfo, width: f64, height: f64, title: &str) -> String {
     const MAX_LINK_CHARS: usize = 64;
     if width <= ImageSize::Phone.width() {
-        return render_narrow_footer(info, width, height, time_label);
+        return render_narrow_footer(info, width, height, title);
     }
     let y = height - 12.0;
-    let mut svg = format!(
-        "<path class=\"rule\" d=\"M0 {0}H{1}\"/><text class=\"quiet\" x=\"16\" y=\"{2}\">{3}</text>",
-        fmt_num(height - FOOTER_HEIGHT_PX),
-        fmt_num(width),
-        fmt_num(y),
-        escape_xml(&format!("{}, {time_label}", info.signature))
-    );
+    let mut svg = format!("<path class=\"rule\" d=\"M0 {}H{}\"/>", fmt_num(height - FOOTER_HEIGHT_PX), fmt_num(width));
+    svg.push_str(&render_text("quiet", 16.0, y, title));
     if !info.link.is_empty() {
         // Show the URL itself if it is short enough to type from a printout.
         let link_text = if info.link.len() <= MAX_LINK_CHARS { info.link } else { t!("picture-open-link") };
-        let _ = write!(
-            svg,
-            "<a href=\"{}\"><text class=\"quiet end\" x=\"{}\" y=\"{}\">{}</text></a>",
-            escape_xml(info.link),
-            fmt_num(width - 16.0),
-            fmt_num(y),
-            escape_xml(link_text)
-        );
+        let text = render_text("quiet end", width - 16.0, y, link_text);
+        let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(info.link));
     }
     svg
 }

@@ -22,7 +22,7 @@ pub fn export_transcript(
     let end = replay_span(recording, span, |_| {})?;
     let mut text = format!("{}, {}\n", context.signature(), time_range(span.from, span.to));
     if !context.link.is_empty() {
-        text += &format!("{}\n", context.link);
+        let _ = writeln!(text, "{}", context.link);
     }
     text.push('\n');
     let mut routine_count = 0;

@@ -1,7 +1,7 @@
 //! 2D geometry and number formatting for the stage.
 
 use std::f64::consts::PI;
-use std::fmt::Write;
+use std::fmt::{self, Write};
 
 /// Cosine and sine of an angle in degrees. Uses only basic arithmetic, so that the SVG output is byte-identical
 /// regardless of the platform's math library.
@@ -30,8 +30,7 @@ pub fn cos_sin(degrees: f64) -> (f64, f64) {
     }
 }
 
-/// The angle of the vector (`x`, `y`) in degrees, clockwise from the positive x axis. Platform-independent, like
-/// `cos_sin`.
+/// The angle of (`x`, `y`) in degrees, clockwise from the positive x axis. Platform-independent, like `cos_sin`.
 pub fn atan2_degrees(x: f64, y: f64) -> f64 {
     let (major, minor) = (x.abs().max(y.abs()), x.abs().min(y.abs()));
     if major == 0.0 {
@@ -86,6 +85,13 @@ impl Point {
     }
 }
 
+/// Formats the point as `x y`, for SVG path data and transforms.
+impl fmt::Display for Point {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", fmt_num(self.x), fmt_num(self.y))
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Rect {
     pub x: f64,
@@ -125,8 +131,7 @@ impl Rect {
     }
 
     pub fn intersects_circle(self, center: Point, radius: f64) -> bool {
-        // `f64::clamp` would link in float formatting for its panic message.
-        let nearest = Point::new(center.x.max(self.x).min(self.right()), center.y.max(self.y).min(self.bottom()));
+        let nearest = Point::new(clamp(center.x, self.x, self.right()), clamp(center.y, self.y, self.bottom()));
         nearest.distance(center) < radius
     }
 
@@ -164,10 +169,9 @@ pub fn seal_path(center: Point, radius: f64, scallops: u32) -> String {
     let step = 360.0 / f64::from(scallops);
     let corner = |index: u32| center.on_ellipse(radius, radius, step * f64::from(index) - 90.0 + step / 2.0);
     let scallop = fmt_num(2.0 * radius * cos_sin(180.0 / f64::from(scallops)).1 * 0.56);
-    let mut path = format!("M{} {}", fmt_num(corner(0).x), fmt_num(corner(0).y));
+    let mut path = format!("M{}", corner(0));
     for index in 1..=scallops {
-        let next = corner(index % scallops);
-        let _ = write!(path, "A{scallop} {scallop} 0 0 1 {} {}", fmt_num(next.x), fmt_num(next.y));
+        let _ = write!(path, "A{scallop} {scallop} 0 0 1 {}", corner(index % scallops));
     }
     path.push('Z');
     path
@@ -193,13 +197,8 @@ impl Track {
         let (side_x, side_y) = (-along_y * lateral, along_x * lateral);
         let length = (distance - from_radius - to_radius).max(1.0);
         let start = from.offset(along_x * from_radius + side_x, along_y * from_radius + side_y);
-        Track {
-            start,
-            end: start.offset(along_x * length, along_y * length),
-            length,
-            degrees: atan2_degrees(along_x, along_y),
-            bend: 0.0,
-        }
+        let end = start.offset(along_x * length, along_y * length);
+        Track { start, end, length, degrees: atan2_degrees(along_x, along_y), bend: 0.0 }
     }
 
     /// The point at `fraction` of the track in track coordinates, where the x axis runs from `start` to `end`.
@@ -220,30 +219,20 @@ impl Track {
         if self.bend == 0.0 {
             return format!("M0 0H{}", fmt_num(at.x));
         }
-        format!(
-            "M0 0Q{} {} {} {}",
-            fmt_num(at.x / 2.0),
-            fmt_num(2.0 * self.bend * fraction),
-            fmt_num(at.x),
-            fmt_num(at.y)
-        )
+        format!("M0 0Q{} {at}", Point::new(at.x / 2.0, 2.0 * self.bend * fraction))
     }
 
     /// The SVG transform that moves a glyph to `fraction` of the track.
     pub fn svg_transform(&self, fraction: f64) -> String {
         let at = self.local_point(fraction);
-        if self.bend == 0.0 {
-            format!("translate({})", fmt_num(at.x))
-        } else {
-            format!("translate({} {})", fmt_num(at.x), fmt_num(at.y))
-        }
+        if self.bend == 0.0 { format!("translate({})", fmt_num(at.x)) } else { format!("translate({at})") }
     }
 }
 
 /// SVG path data for a Catmull-Rom spline through `points`.
 pub fn smooth_path(points: &[Point]) -> String {
     let Some(first) = points.first() else { return String::new() };
-    let mut path = format!("M{} {}", fmt_num(first.x), fmt_num(first.y));
+    let mut path = format!("M{first}");
     let at = |index: isize| points[index.clamp(0, points.len() as isize - 1) as usize];
     for index in 0..points.len() as isize - 1 {
         let (before, current, next, after) = (at(index - 1), at(index), at(index + 1), at(index + 2));
@@ -251,7 +240,7 @@ pub fn smooth_path(points: &[Point]) -> String {
         let control_2 = next.offset((current.x - after.x) / 6.0, (current.y - after.y) / 6.0);
         for point in [control_1, control_2, next] {
             let command = if point == control_1 { "C" } else { " " };
-            let _ = write!(path, "{command}{} {}", fmt_num(point.x), fmt_num(point.y));
+            let _ = write!(path, "{command}{point}");
         }
     }
     path

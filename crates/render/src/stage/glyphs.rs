@@ -1,7 +1,7 @@
 //! Icons for messages and fencing tokens. The shape shows the message kind, and the color shows the term.
 
 use super::geometry::{Point, Rect, fmt_num, seal_path};
-use super::labels::{escape_xml, format_term, process_name, term_class};
+use super::labels::{escape_xml, format_term, term_class};
 use super::vote_slip::render_slip;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
@@ -13,7 +13,7 @@ pub fn render_glyph(shape: Shape, term: Option<Term>, from: ProcessId, to: Proce
     match shape {
         Shape::Reject if from == ProcessId::Store => render_fenced_write(),
         Shape::Request => render_slip(slip_rect, "?", term, "outlined"),
-        Shape::Grant => render_slip(slip_rect, &process_name(to), term, "full"),
+        Shape::Grant => render_slip(slip_rect, &to.to_string(), term, "full"),
         Shape::Reject => render_slip(slip_rect, "✕", term, "outlined"),
         Shape::Heartbeat => "<circle class=\"beat\" r=\"6.5\"/>".to_owned(),
         Shape::Reply => "<circle class=\"reply\" r=\"5.5\"/>".to_owned(),
@@ -50,19 +50,17 @@ pub fn seal_overflow_text(term: Option<Term>) -> Option<String> {
 pub fn render_seal(at: Point, radius: f64, term: Option<Term>) -> String {
     let scallops = if radius > 20.0 { 16 } else { 10 };
     let text = if seal_overflow_text(term).is_some() { String::new() } else { format_term(term) };
-    let font_size = radius
-        * match text.chars().count() {
-            0..=2 => 1.1,
-            3 => 0.9,
-            _ => 0.7,
-        };
+    let font_scale = match text.chars().count() {
+        0..=2 => 1.1,
+        3 => 0.9,
+        _ => 0.7,
+    };
+    let font_size = radius * font_scale;
+    let [x, y, size] = [at.x, at.y + font_size * 0.36, font_size].map(fmt_num);
     format!(
-        "<g class=\"{}\"><path class=\"seal\" d=\"{}\"/><text class=\"seal-number\" x=\"{}\" y=\"{}\" style=\"font-size:{}px\">{}</text></g>",
+        "<g class=\"{}\"><path class=\"seal\" d=\"{}\"/><text class=\"seal-number\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{}</text></g>",
         term_class(term),
         seal_path(at, radius, scallops),
-        fmt_num(at.x),
-        fmt_num(at.y + font_size * 0.36),
-        fmt_num(font_size),
         escape_xml(&text)
     )
 }

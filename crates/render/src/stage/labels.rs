@@ -8,7 +8,7 @@ use conclave_engine::sim::event::LossReason;
 use conclave_engine::sim::inspection::DisplayValue;
 use conclave_engine::sim::time::Micros;
 use conclave_text::catalog::{self, Message};
-use conclave_text::formatting::format_percent;
+use conclave_text::formatting::{format_instant, format_percent};
 use conclave_text::lookup::fallback_name;
 use conclave_text::t;
 
@@ -36,12 +36,8 @@ pub fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-pub fn process_name(process: ProcessId) -> String {
-    process.to_string()
-}
-
 pub fn format_processes(processes: &[ProcessId]) -> String {
-    processes.iter().map(|process| process_name(*process)).collect::<Vec<_>>().join(", ")
+    processes.iter().map(ProcessId::to_string).collect::<Vec<_>>().join(", ")
 }
 
 /// Shortens a name to `max_chars` by dropping its start, since long names tend to differ at the end.
@@ -66,14 +62,14 @@ pub fn stage_label(group: &str, id: &str) -> String {
 
 /// Formats a time in whole milliseconds, such as `1,520 ms`.
 pub fn format_ms(at: Micros) -> String {
-    conclave_text::formatting::format_instant(at) + " ms"
+    format_instant(at) + " ms"
 }
 
 pub fn format_value(value: &DisplayValue) -> String {
     match value {
         DisplayValue::Number(number) => number.to_string(),
         DisplayValue::Numbers(numbers) => numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(", "),
-        DisplayValue::Process(process) => process_name(*process),
+        DisplayValue::Process(process) => process.to_string(),
         DisplayValue::Processes(processes) => format_processes(processes),
         DisplayValue::Term(term) => term.to_string(),
         DisplayValue::Bool(flag) => if *flag { t!("stage-yes") } else { t!("stage-no") }.to_owned(),
@@ -125,25 +121,22 @@ pub fn node_caption(node: &NodeModel) -> Option<String> {
     if let Some(token) = node.token {
         parts.push(t!("stage-node-token", token));
     }
-    if node.isolated && node.status != Status::Down {
+    if node.isolated && is_alive {
         parts.push(t!("stage-node-isolated").to_owned());
     }
     if let (Some(followers), Status::Up) = (&node.followers, node.status) {
         parts.push(match followers.as_slice() {
             [] => t!("stage-node-no-followers").to_owned(),
-            [one] => t!("stage-node-one-follower", node = process_name(*one)),
+            [one] => t!("stage-node-one-follower", node = one),
             some => t!("stage-node-followers", nodes = format_processes(some)),
         });
     }
-    if node.wiped && node.status != Status::Down {
+    if node.wiped && is_alive {
         parts.push(t!("stage-node-disk-wiped").to_owned());
     }
     if node.drift_ppm != 0 {
-        parts.push(t!(
-            "stage-node-clock-drift",
-            sign = if node.drift_ppm < 0 { "-" } else { "+" },
-            drift = format_percent(node.drift_ppm.unsigned_abs())
-        ));
+        let sign = if node.drift_ppm < 0 { "-" } else { "+" };
+        parts.push(t!("stage-node-clock-drift", sign, drift = format_percent(node.drift_ppm.unsigned_abs())));
     }
     parts.truncate(2);
     (!parts.is_empty()).then(|| parts.join(", "))
@@ -187,11 +180,10 @@ pub fn wrap_text(text: &str, max_chars: usize, max_lines: usize) -> Vec<String> 
 /// Describes a node for screen readers: "N4, candidate, term 8, voted for itself, 2 of 3 votes".
 pub fn describe_node(node: &NodeModel, remaining: Option<Micros>) -> String {
     let Some(process) = node.process else { return String::new() };
-    let mut parts = vec![process_name(process)];
+    let mut parts = vec![process.to_string()];
     match node.status {
-        Status::Down => {
-            parts.push(if node.wiped { t!("stage-spoken-crashed-wiped") } else { t!("stage-node-crashed") }.to_owned())
-        }
+        Status::Down if node.wiped => parts.push(t!("stage-spoken-crashed-wiped").to_owned()),
+        Status::Down => parts.push(t!("stage-node-crashed").to_owned()),
         Status::Paused => parts.extend([t!("stage-spoken-paused").to_owned(), role_label(node).to_owned()]),
         Status::Up => parts.push(role_label(node).to_owned()),
     }
@@ -203,7 +195,7 @@ pub fn describe_node(node: &NodeModel, remaining: Option<Micros>) -> String {
         parts.push(if slip.candidate == process {
             t!("stage-spoken-voted-for-itself").to_owned()
         } else {
-            t!("stage-spoken-voted-for", node = process_name(slip.candidate))
+            t!("stage-spoken-voted-for", node = slip.candidate)
         });
     }
     match (&node.joint_tally, node.tally, node.role_state.role) {
@@ -237,7 +229,7 @@ pub fn loss_label(reason: LossReason, to: ProcessId) -> String {
         LossReason::LinkCut => t!("stage-undelivered-link-down").to_owned(),
         LossReason::Random => t!("stage-undelivered-packet-loss").to_owned(),
         LossReason::Dropped => t!("stage-undelivered-dropped").to_owned(),
-        LossReason::ReceiverDown => t!("stage-undelivered-receiver-down", node = process_name(to)),
+        LossReason::ReceiverDown => t!("stage-undelivered-receiver-down", node = to),
         LossReason::ConnectionReset => t!("stage-undelivered-connection-lost").to_owned(),
     }
 }

@@ -28,6 +28,11 @@ pub struct LeaderCountdown {
 /// A process with its status and its inspected state.
 pub type ProcessState<'a> = (ProcessId, Status, &'a Inspection);
 
+/// The value of the inspector row with this id.
+pub(super) fn row_value<'a>(inspection: &'a Inspection, id: &str) -> Option<&'a DisplayValue> {
+    inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value)
+}
+
 /// The start and end of the leader's timeout, as tracked by the running nodes and by `service_leader`. Only a process
 /// that has seen the `newest` record can take over, so the earliest of their deadlines counts. If none has seen it, the
 /// latest deadline is used.
@@ -36,24 +41,20 @@ pub fn leader_deadline(
     newest: &Inspection,
     service_leader: Option<ProcessId>,
 ) -> Option<(Micros, Micros)> {
-    let version =
-        |inspection: &Inspection| inspection.rows.iter().find(|row| row.id == "version").map(|row| row.value.clone());
+    let is_current = |inspection: &Inspection| row_value(inspection, "version") == row_value(newest, "version");
     let deadlines = || {
         let up = processes.iter().filter(|(process, status, _)| {
             *status == Status::Up && (process.is_node() || service_leader == Some(*process))
         });
-        up.filter_map(|(_, _, inspection)| Some((inspection.leader_expiry?, version(inspection) == version(newest))))
+        up.filter_map(|(_, _, inspection)| Some((inspection.leader_expiry?, is_current(inspection))))
     };
-    let earliest_informed = deadlines()
-        .filter(|(_, is_current)| *is_current)
-        .map(|(interval, _)| interval)
-        .min_by_key(|(_, expires_at)| *expires_at);
-    earliest_informed.or_else(|| deadlines().map(|(interval, _)| interval).max_by_key(|(_, expires_at)| *expires_at))
+    let earliest_informed = deadlines().filter(|&(_, is_current)| is_current).min_by_key(|&((_, end), _)| end);
+    earliest_informed.or_else(|| deadlines().max_by_key(|&((_, end), _)| end)).map(|(interval, _)| interval)
 }
 
 /// The lease holder or appointed leader that a service has on record, its term, and whether it holds a lease.
 pub fn recorded_leader(inspection: &Inspection) -> Option<(ProcessId, Option<Term>, bool)> {
-    let row = |id: &str| inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value);
+    let row = |id| row_value(inspection, id);
     let number = |id| if let Some(DisplayValue::Number(number)) = row(id) { Some(Term::new(*number)) } else { None };
     match (row("holder"), row("leader")) {
         (Some(DisplayValue::Process(holder)), _) => Some((*holder, number("transitions"), true)),
@@ -70,9 +71,7 @@ pub fn predict_successor(
     newest: &Inspection,
     leader: ProcessId,
 ) -> Option<ProcessId> {
-    let Some(DisplayValue::Processes(in_sync)) =
-        newest.rows.iter().find(|row| row.id == "in_sync").map(|row| &row.value)
-    else {
+    let Some(DisplayValue::Processes(in_sync)) = row_value(newest, "in_sync") else {
         return None;
     };
     let kernel = sim.kernel();
@@ -93,19 +92,15 @@ impl LeaderCountdown {
         self.renewed_at + now.saturating_sub(self.renewed_at) * STEPS / total * total / STEPS
     }
 
-    /// Draws the bar at `at`, with its label to the right. The bar is narrower than `width` if the two would exceed
-    /// `available`.
+    /// Draws the bar at `at`, with its label to the right. The bar shrinks from `width` so that both fit `available`.
     pub fn render(&self, at: Point, (width, available): (f64, f64), font_size: f64, now: Micros) -> String {
         let (total, remaining) =
             (self.expires_at.saturating_sub(self.renewed_at).max(1), self.expires_at.saturating_sub(now));
         let fraction = remaining.min(total) as f64 / total as f64;
         let height = 0.75 * font_size;
         let bar = |width: f64| {
-            let [x, y, width, height] = [at.x, at.y - height / 2.0, width, height].map(fmt_num);
-            format!(
-                "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{}\"/>",
-                fmt_num(font_size / 4.0)
-            )
+            let [x, y, w, h, radius] = [at.x, at.y - height / 2.0, width, height, font_size / 4.0].map(fmt_num);
+            format!("<rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"{radius}\"/>")
         };
         let (prefix, time) = match remaining {
             0 if self.is_lease => (t!("stage-lease-expired", node = self.leader), String::new()),
@@ -119,12 +114,10 @@ impl LeaderCountdown {
         if remaining > 0 {
             let _ = write!(svg, "<g class=\"cell\">{}</g>", bar(width * fraction));
         }
+        let [x, y, size] = [at.x + width + 0.8 * font_size, at.y + 0.35 * font_size, font_size].map(fmt_num);
         let _ = write!(
             svg,
-            "</g><text class=\"record\" x=\"{}\" y=\"{}\" style=\"font-size:{}px\">{prefix}<tspan class=\"record name\">{time}</tspan>{suffix}</text>",
-            fmt_num(at.x + width + 0.8 * font_size),
-            fmt_num(at.y + 0.35 * font_size),
-            fmt_num(font_size),
+            "</g><text class=\"record\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{prefix}<tspan class=\"record name\">{time}</tspan>{suffix}</text>"
         );
         svg
     }
@@ -169,10 +162,8 @@ mod tests {
 
     #[test]
     fn leader_does_not_change_before_countdown_expires() {
-        for (protocol, seed) in ["lease", "zookeeper", "appointed"]
-            .into_iter()
-            .flat_map(|protocol| (1..=3).map(move |seed| (protocol, seed)))
-        {
+        let protocols = ["lease", "zookeeper", "appointed"];
+        for (protocol, seed) in protocols.into_iter().flat_map(|protocol| (1..=3).map(move |seed| (protocol, seed))) {
             let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id(protocol).expect("a known protocol")) };
             let mut sim = scenario.open().expect("opens");
             sim.run_until(20 * SECOND);
@@ -213,11 +204,8 @@ mod tests {
             sim.run_until(sim.now() + seed * SECOND / 4);
             sim.inject(Initiator::User, &Fault::Restart(Target::Process(first)));
             sim.run_until(sim.now() + seed * SECOND / 8);
-            let Some(LeaderCountdown { leader, successor: Some(next), .. }) =
-                Scene::from_sim(sim.as_ref()).service.countdown
-            else {
-                continue;
-            };
+            let countdown = Scene::from_sim(sim.as_ref()).service.countdown;
+            let Some(LeaderCountdown { leader, successor: Some(next), .. }) = countdown else { continue };
             predictions += 1;
             sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
             while Scene::from_sim(sim.as_ref()).service.countdown.is_none_or(|countdown| countdown.leader == leader) {

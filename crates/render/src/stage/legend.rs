@@ -41,10 +41,8 @@ pub fn legend_entries(features: StageFeatures) -> Vec<(String, &'static str)> {
         (render_badge(&NodeModel { membership, ..NodeModel::default() }, at), label)
     };
     let learner = features.learners.then(|| {
-        membership_entry(
-            Membership::Learner,
-            if features.observers { t!("stage-role-observer") } else { t!("stage-role-learner") },
-        )
+        let label = if features.observers { t!("stage-role-observer") } else { t!("stage-role-learner") };
+        membership_entry(Membership::Learner, label)
     });
     let non_member = features.non_members.then(|| membership_entry(Membership::NonMember, t!("stage-role-non-member")));
     let non_voters: Vec<_> = learner.into_iter().chain(non_member).collect();

@@ -1,10 +1,9 @@
 //! Draws the network links between processes, with their faults and click targets.
 
-use super::geometry::{Point, Track, fmt_num};
-use super::labels::process_name;
+use super::geometry::{Point, Track};
 use super::layout::Layout;
 use super::model::LinkModel;
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_text::messages::stage;
 use conclave_text::t;
 use std::fmt::Write;
@@ -15,7 +14,6 @@ pub const BARRIER_FRACTION: f64 = 0.2;
 /// Draws all links. In the ring layout, links that cross a partition have no barriers, because the partition line shows
 /// the cut.
 pub fn render_links(links: &[LinkModel], layout: &Layout, is_partitioned: bool) -> String {
-    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
     let mut svg = String::new();
     for link in links {
         let crosses_partition = is_partitioned && link.cut_a_to_b && link.cut_b_to_a;
@@ -27,8 +25,7 @@ pub fn render_links(links: &[LinkModel], layout: &Layout, is_partitioned: bool) 
         if is_irrelevant {
             continue;
         }
-        let spot = |process: ProcessId| layout.spots.get(topology.slot(process));
-        let (Some(from), Some(to)) = (spot(link.a), spot(link.b)) else { continue };
+        let (Some(from), Some(to)) = (layout.spot(link.a), layout.spot(link.b)) else { continue };
         let straight = Track::new(from.center, from.outer_radius(), to.center, to.outer_radius(), 0.0);
         let _ = write!(
             svg,
@@ -60,7 +57,7 @@ fn link_class(link: &LinkModel) -> &'static str {
 
 /// ARIA attributes for a link. Healthy links are hidden from screen readers, since nine nodes have 36 of them.
 fn aria_attrs(link: &LinkModel) -> String {
-    let (a, b) = (process_name(link.a), process_name(link.b));
+    let (a, b) = (link.a.to_string(), link.b.to_string());
     let text = match (link.cut_a_to_b, link.cut_b_to_a) {
         (true, true) => t!("stage-link-cut", a, b),
         (true, false) => stage::link_cut_one_way(&a, &b, [&a, &b]),
@@ -73,7 +70,7 @@ fn aria_attrs(link: &LinkModel) -> String {
 }
 
 fn line_path(start: Point, end: Point) -> String {
-    format!("M{} {}L{} {}", fmt_num(start.x), fmt_num(start.y), fmt_num(end.x), fmt_num(end.y))
+    format!("M{start}L{end}")
 }
 
 fn render_link_line(link: &LinkModel, a: Point, b: Point, straight: &Track, radius_a: f64, radius_b: f64) -> String {
@@ -117,40 +114,17 @@ fn barrier_path(at: Point, degrees: f64) -> String {
 pub fn render_arrowhead(tip: Point, degrees: f64, class: &str) -> String {
     let back = tip.on_ellipse(9.0, 9.0, degrees + 180.0);
     let (left, right) = (back.on_ellipse(4.0, 4.0, degrees - 90.0), back.on_ellipse(4.0, 4.0, degrees + 90.0));
-    format!(
-        "<path class=\"{class}\" d=\"M{} {}L{} {}L{} {}z\"/>",
-        fmt_num(tip.x),
-        fmt_num(tip.y),
-        fmt_num(left.x),
-        fmt_num(left.y),
-        fmt_num(right.x),
-        fmt_num(right.y)
-    )
+    format!("<path class=\"{class}\" d=\"M{tip}L{left}L{right}z\"/>")
 }
 
 /// Draws a thin arrow from each waiting process to the process that it waits for.
 pub fn render_wait_arrows(waits: &[(ProcessId, ProcessId)], layout: &Layout) -> String {
-    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
     let mut svg = String::new();
     for &(from, to) in waits {
-        let (Some(from_spot), Some(to_spot)) =
-            (layout.spots.get(topology.slot(from)), layout.spots.get(topology.slot(to)))
-        else {
-            continue;
-        };
-        let track = Track::new(
-            from_spot.center,
-            from_spot.outer_radius() + 2.0,
-            to_spot.center,
-            to_spot.outer_radius() + 2.0,
-            0.0,
-        );
-        let _ = write!(
-            svg,
-            "<path class=\"waits\" d=\"{}\"/>{}",
-            line_path(track.start, track.end),
-            render_arrowhead(track.end, track.degrees, "waits-head")
-        );
+        let (Some(from), Some(to)) = (layout.spot(from), layout.spot(to)) else { continue };
+        let track = Track::new(from.center, from.outer_radius() + 2.0, to.center, to.outer_radius() + 2.0, 0.0);
+        let head = render_arrowhead(track.end, track.degrees, "waits-head");
+        let _ = write!(svg, "<path class=\"waits\" d=\"{}\"/>{head}", line_path(track.start, track.end));
     }
     svg
 }
@@ -161,14 +135,8 @@ mod tests {
 
     #[test]
     fn only_faulty_links_have_an_aria_label() {
-        let healthy = LinkModel {
-            a: ProcessId::Node(1),
-            b: ProcessId::Node(2),
-            cut_a_to_b: false,
-            cut_b_to_a: false,
-            slow: false,
-            lossy: false,
-        };
+        let (a, b) = (ProcessId::Node(1), ProcessId::Node(2));
+        let healthy = LinkModel { a, b, cut_a_to_b: false, cut_b_to_a: false, slow: false, lossy: false };
         assert_eq!(aria_attrs(&healthy), " aria-hidden=\"true\"");
         let one_way = LinkModel { cut_b_to_a: true, ..healthy };
         assert_eq!(aria_attrs(&one_way), " role=\"img\" aria-label=\"Link between N1 and N2, N2 cannot reach N1\"");

@@ -57,12 +57,8 @@ pub fn build_log_table(sim: &dyn Simulation) -> Option<LogTable> {
             missing: (first_index..=last_index).filter(is_missing).count() as u64,
         }
     };
-    Some(LogTable {
-        first_index,
-        columns: last_index + 1 - first_index,
-        commit_index,
-        rows: logs.iter().map(row).collect(),
-    })
+    let rows = logs.iter().map(row).collect();
+    Some(LogTable { first_index, columns: last_index + 1 - first_index, commit_index, rows })
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect, Track, cross_product};
 use super::layout::{Layout, NodeSpot, RING_MARGIN_PX, side_column_width};
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::MessageId;
 
 /// Finds a track for a message, offset from the center line. Duplicates (`copy` > 0) are offset further. If a node is
@@ -31,9 +31,8 @@ pub fn route_message(id: MessageId, copy: u8, layout: &Layout) -> Track {
         (1..20).map(|step| track.point_at(f64::from(step) / 20.0)).all(|at| {
             let is_inside = at.x.min(at.y).min(right - at.x).min(layout.config.height - at.y) > 8.0;
             let in_headline = layout.headline.is_some_and(|rect| rect.intersects_circle(at, 2.0));
-            is_inside
-                && !in_headline
-                && !others.iter().any(|other| at.distance(other.center) < other.radius + clearance)
+            let hits_node = |other: &&NodeSpot| at.distance(other.center) < other.radius + clearance;
+            is_inside && !in_headline && !others.iter().any(hits_node)
         })
     };
     let endpoints = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to)));
@@ -64,8 +63,7 @@ fn store_anchors(layout: &Layout) -> Vec<(Point, f64)> {
 
 /// The position of a process, or `None` for the store.
 pub fn find_spot(process: ProcessId, layout: &Layout) -> Option<&NodeSpot> {
-    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
-    if process == ProcessId::Store { None } else { layout.spots.get(topology.slot(process)) }
+    if process == ProcessId::Store { None } else { layout.spot(process) }
 }
 
 #[cfg(test)]
@@ -84,9 +82,8 @@ mod tests {
         let row = Layout::new(config);
         let ring = Layout::new(StageConfig { servers: 0, ..config });
         for (from, to) in [(1, 5), (5, 1), (2, 4), (1, 2)] {
-            let id = MessageId { from: ProcessId::Node(from), to: ProcessId::Node(to), nth: 0 };
             for layout in [&row, &ring] {
-                let track = route_message(id, 0, layout);
+                let track = route_message(message_id(from, to), 0, layout);
                 let hits_node = |step: u32| {
                     let at = track.point_at(f64::from(step) / 20.0);
                     layout.spots.iter().any(|spot| at.distance(spot.center) < spot.radius)
@@ -116,10 +113,8 @@ mod tests {
     fn store_tracks_pass_between_nodes() {
         let store_config =
             |width, height, nodes| StageConfig { width, height, nodes, store: true, ..StageConfig::default() };
-        for (config, node) in
-            [store_config(640.0, 304.0, 5), store_config(360.0, 351.0, 3), store_config(360.0, 351.0, 5)]
-                .into_iter()
-                .flat_map(|config| (1..=config.nodes).map(move |node| (config, node)))
+        let configs = [store_config(640.0, 304.0, 5), store_config(360.0, 351.0, 3), store_config(360.0, 351.0, 5)];
+        for (config, node) in configs.into_iter().flat_map(|config| (1..=config.nodes).map(move |node| (config, node)))
         {
             let layout = Layout::new(config);
             let request = MessageId { to: ProcessId::Store, ..message_id(node, 1) };

@@ -54,16 +54,10 @@ impl MessageSprite {
         };
         let arrives = matches!(message.delivery, Delivery::Arrives);
         let occupied = [occupied, &loss_marker_rects(message, in_flight, layout)].concat();
-        let label_anchor = track.point_at(stop);
         let bubble = bubble_text(message, in_flight, layout, kinds);
         let bubble_range = bubble.and_then(|text| bubble_range(&track, text, message.id, layout));
-        let placement = place_label(
-            layout,
-            &occupied,
-            label_anchor.x,
-            label_anchor.y,
-            8.0 + 6.6 * label_text.chars().count() as f64,
-        );
+        let label_width = 8.0 + 6.6 * label_text.chars().count() as f64;
+        let placement = place_label(layout, &occupied, track.point_at(stop), label_width);
         // With many nodes, the remaining path only adds clutter.
         let remaining_path = if arrives && !layout.config.is_dense() {
             let degrees = atan2_degrees(track.length, -4.0 * track.bend);
@@ -73,12 +67,7 @@ impl MessageSprite {
             String::new()
         };
         MessageSprite {
-            transform: format!(
-                "translate({} {}) rotate({})",
-                fmt_num(track.start.x),
-                fmt_num(track.start.y),
-                fmt_num(track.degrees)
-            ),
+            transform: format!("translate({}) rotate({})", track.start, fmt_num(track.degrees)),
             track,
             remaining_path,
             glyph: bubble.map_or_else(
@@ -106,12 +95,9 @@ impl MessageSprite {
 
     pub fn render_label(&self, class: &str) -> String {
         let (x, y, anchor) = self.label_offset;
-        format!(
-            "<text class=\"ml {class}\" x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\">{}</text>",
-            fmt_num(x),
-            fmt_num(y),
-            escape_xml(&self.label_text)
-        )
+        let text = escape_xml(&self.label_text);
+        let (x, y) = (fmt_num(x), fmt_num(y));
+        format!("<text class=\"ml {class}\" x=\"{x}\" y=\"{y}\" text-anchor=\"{anchor}\">{text}</text>")
     }
 
     /// Draws the glyph, the loss marker, the label and a click target for the web app. CSS selects which are visible.
@@ -130,8 +116,7 @@ pub fn is_blocked_by_partition(message: &VisibleMessage, is_partitioned: bool) -
     is_partitioned && matches!(message.delivery, Delivery::Lost(LossReason::LinkCut, _) | Delivery::Stalled)
 }
 
-/// The message's track and the fraction at which its label goes: halfway, or the last unobscured point before it is
-/// lost.
+/// The message's track and the fraction at which its label goes: halfway, or the last visible point before its loss.
 fn track_and_stop(message: &VisibleMessage, layout: &Layout) -> (Track, f64) {
     let track = route_message(message.id, message.copy, layout);
     let mut progress = match message.delivery {
@@ -175,23 +160,17 @@ fn is_obscured(layout: &Layout, at: Point) -> bool {
     })
 }
 
-/// Finds the first free position for a label: above, below, right or left of (`x`, `y`).
-fn place_label(
-    layout: &Layout,
-    occupied: &[Rect],
-    x: f64,
-    y: f64,
-    width: f64,
-) -> Option<(Rect, f64, f64, &'static str)> {
+/// Finds the first free position for a label: above, below, right or left of `at`.
+fn place_label(layout: &Layout, occupied: &[Rect], at: Point, width: f64) -> Option<(Rect, f64, f64, &'static str)> {
+    let Point { x, y } = at;
     let candidates = [
         (Rect::new(x - width / 2.0, y - 30.0, width, 18.0), 0.0, -16.0, "middle"),
         (Rect::new(x - width / 2.0, y + 12.0, width, 18.0), 0.0, 26.0, "middle"),
         (Rect::new(x + 13.0, y - 9.0, width, 18.0), 15.0, 4.5, "start"),
         (Rect::new(x - 13.0 - width, y - 9.0, width, 18.0), -15.0, 4.5, "end"),
     ];
-    candidates
-        .into_iter()
-        .find(|(rect, ..)| layout.is_free(*rect, None) && !occupied.iter().any(|other| other.intersects(*rect)))
+    let is_free = |rect: Rect| layout.is_free(rect, None) && !occupied.iter().any(|other| other.intersects(rect));
+    candidates.into_iter().find(|&(rect, ..)| is_free(rect))
 }
 
 #[cfg(test)]
@@ -204,13 +183,8 @@ mod tests {
 
     #[test]
     fn label_avoids_loss_markers_of_other_messages() {
-        let layout = Layout::new(StageConfig {
-            width: 936.0,
-            height: 506.0,
-            nodes: 5,
-            headline: true,
-            ..StageConfig::default()
-        });
+        let config = StageConfig { width: 936.0, height: 506.0, nodes: 5, headline: true, ..StageConfig::default() };
+        let layout = Layout::new(config);
         let message_from = |from: u8, delivery: Delivery| VisibleMessage {
             id: MessageId { from: ProcessId::Node(from), to: ProcessId::Node(1), nth: 0 },
             copy: 0,
@@ -233,10 +207,8 @@ mod tests {
             MessageSprite::new(&in_flight[0], &in_flight, &layout, &[], &[]).label.expect("space for the label");
         for from in 3..=5 {
             let (track, progress) = track_and_stop(&message_from(from, lost), &layout);
-            assert!(
-                !label.intersects_circle(track.point_at(progress), 10.0),
-                "label covers the loss marker of N{from}"
-            );
+            let marker = track.point_at(progress);
+            assert!(!label.intersects_circle(marker, 10.0), "label covers the loss marker of N{from}");
         }
     }
 }

@@ -155,16 +155,8 @@ mod tests {
 
     fn message_with(delivery: Delivery) -> VisibleMessage {
         let id = MessageId { from: ProcessId::Node(1), to: ProcessId::Node(2), nth: 1 };
-        VisibleMessage {
-            id,
-            copy: 0,
-            kind: 0,
-            shape: Shape::Request,
-            term: None,
-            sent_at: 1_000,
-            arrives_at: 3_000,
-            delivery,
-        }
+        let (sent_at, arrives_at) = (1_000, 3_000);
+        VisibleMessage { id, copy: 0, kind: 0, shape: Shape::Request, term: None, sent_at, arrives_at, delivery }
     }
 
     #[test]

@@ -9,69 +9,49 @@ use std::fmt::Write;
 
 /// Draws the badge at a node's upper left: its role, or its status if it is down or paused.
 pub fn render_badge(node: &NodeModel, at: Point) -> String {
-    let is_leader = node.role_state.role == Role::Leader;
-    let (x, y) = (at.x, at.y);
+    let (x, y) = (fmt_num(at.x), fmt_num(at.y));
     let shape = match (node.status, node.role_state.role) {
         (Status::Down, _) if node.wiped => format!(
-            "<circle class=\"bd\" cx=\"{0}\" cy=\"{1}\" r=\"10\"/><path class=\"bx\" d=\"M{2} {3}l7 7m0-7l-7 7\"/>",
-            fmt_num(x),
-            fmt_num(y),
-            fmt_num(x - 3.5),
-            fmt_num(y - 3.5)
+            "<circle class=\"bd\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/><path class=\"bx\" d=\"M{}l7 7m0-7l-7 7\"/>",
+            at.offset(-3.5, -3.5)
         ),
         (Status::Down, _) => format!(
-            "<rect class=\"bd\" x=\"{}\" y=\"{}\" width=\"19\" height=\"19\" rx=\"3\"/><path class=\"bx\" d=\"M{} {}l8 8m0-8l-8 8\"/>",
-            fmt_num(x - 9.5),
-            fmt_num(y - 9.5),
-            fmt_num(x - 4.0),
-            fmt_num(y - 4.0)
+            "<rect class=\"bd\" x=\"{}\" y=\"{}\" width=\"19\" height=\"19\" rx=\"3\"/><path class=\"bx\" d=\"M{}l8 8m0-8l-8 8\"/>",
+            fmt_num(at.x - 9.5),
+            fmt_num(at.y - 9.5),
+            at.offset(-4.0, -4.0)
         ),
         (Status::Paused, _) => format!(
-            "<circle class=\"bd ink\" cx=\"{}\" cy=\"{}\" r=\"10\"/><path class=\"bars\" d=\"M{} {1}m0-4.2v8.4M{} {1}m0-4.2v8.4\"/>",
-            fmt_num(x),
-            fmt_num(y),
-            fmt_num(x - 2.8),
-            fmt_num(x + 2.8)
+            "<circle class=\"bd ink\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/><path class=\"bars\" d=\"M{} {y}m0-4.2v8.4M{} {y}m0-4.2v8.4\"/>",
+            fmt_num(at.x - 2.8),
+            fmt_num(at.x + 2.8)
         ),
         (Status::Up, Role::Leader) => format!(
-            "<path class=\"bd seal-badge\" d=\"{}\"/><text class=\"bdt wax\" x=\"{}\" y=\"{}\">L</text>",
+            "<path class=\"bd seal-badge\" d=\"{}\"/><text class=\"bdt wax\" x=\"{x}\" y=\"{}\">L</text>",
             seal_path(at, 11.5, 10),
-            fmt_num(x),
-            fmt_num(y + 4.4)
+            fmt_num(at.y + 4.4)
         ),
         (Status::Up, Role::Candidate) => format!(
-            "<path class=\"bd fill\" d=\"M{} {}l13.5 13.5l-13.5 13.5l-13.5-13.5z\"/><text class=\"bdt on\" x=\"{0}\" y=\"{}\">C</text>",
-            fmt_num(x),
-            fmt_num(y - 13.5),
-            fmt_num(y + 4.3)
+            "<path class=\"bd fill\" d=\"M{x} {}l13.5 13.5l-13.5 13.5l-13.5-13.5z\"/><text class=\"bdt on\" x=\"{x}\" y=\"{}\">C</text>",
+            fmt_num(at.y - 13.5),
+            fmt_num(at.y + 4.3)
         ),
         // A learner gets an open book, and a non-member a dashed circle.
         (Status::Up, Role::Follower) if node.membership == Membership::Learner => format!(
-            "<circle class=\"bd\" cx=\"{0}\" cy=\"{1}\" r=\"10\"/><path class=\"mark-line\" d=\"M{0} {2}c-2-1.5-4-1.6-6-1.2v7.6c2-.4 4-.3 6 1.2c2-1.5 4-1.6 6-1.2v-7.6c-2-.4-4-.3-6 1.2v7.6\"/>",
-            fmt_num(x),
-            fmt_num(y),
-            fmt_num(y - 3.2)
+            "<circle class=\"bd\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/><path class=\"mark-line\" d=\"M{x} {}c-2-1.5-4-1.6-6-1.2v7.6c2-.4 4-.3 6 1.2c2-1.5 4-1.6 6-1.2v-7.6c-2-.4-4-.3-6 1.2v7.6\"/>",
+            fmt_num(at.y - 3.2)
         ),
         (Status::Up, Role::Follower) if node.membership == Membership::NonMember => format!(
-            "<circle class=\"bd\" cx=\"{0}\" cy=\"{1}\" r=\"10\" style=\"stroke-dasharray:3 2.2\"/><path class=\"mark-line\" d=\"M{2} {1}h8\"/>",
-            fmt_num(x),
-            fmt_num(y),
-            fmt_num(x - 4.0)
+            "<circle class=\"bd\" cx=\"{x}\" cy=\"{y}\" r=\"10\" style=\"stroke-dasharray:3 2.2\"/><path class=\"mark-line\" d=\"M{} {y}h8\"/>",
+            fmt_num(at.x - 4.0)
         ),
         (Status::Up, Role::Follower) => format!(
-            "<circle class=\"bd\" cx=\"{}\" cy=\"{}\" r=\"10\"/><text class=\"bdt\" x=\"{0}\" y=\"{}\">F</text>",
-            fmt_num(x),
-            fmt_num(y),
-            fmt_num(y + 4.3)
+            "<circle class=\"bd\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/><text class=\"bdt\" x=\"{x}\" y=\"{}\">F</text>",
+            fmt_num(at.y + 4.3)
         ),
     };
-    let mut svg = format!(
-        "<g class=\"badge {}{}\">{shape}",
-        term_class(node.role_state.term),
-        if is_leader { " leads" } else { "" }
-    );
-    svg.push_str("</g>");
-    svg
+    let leads = if node.role_state.role == Role::Leader { " leads" } else { "" };
+    format!("<g class=\"badge {}{leads}\">{shape}</g>", term_class(node.role_state.term))
 }
 
 /// Draws icons for isolation, a wiped disk and clock drift on the timer ring, below the badge.

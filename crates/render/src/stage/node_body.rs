@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, clamp, fmt_num, seal_path};
 use super::glyphs::render_glyph;
-use super::labels::{escape_xml, node_subtitle, process_name, term_class, truncate_start};
+use super::labels::{escape_xml, node_subtitle, term_class, truncate_start};
 use super::layout::NodeSpot;
 use super::model::{Membership, NodeModel};
 use super::node_badge::{render_badge, render_fault_marks};
@@ -55,21 +55,13 @@ pub fn render_node_body(node: &NodeModel, spot: &NodeSpot) -> String {
     };
     let (label, font_size) = fit_name(node, process, radius);
     let name_y = if subtitle.is_empty() { font_size * 0.36 } else { radius * 0.02 };
-    let _ = write!(
-        svg,
-        "<text class=\"nm{text_class}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
-        fmt_num(name_y),
-        fmt_num(font_size),
-        escape_xml(&label)
-    );
+    let mut write_line = |class: &str, y: f64, size: f64, text: &str| {
+        let (y, size, text) = (fmt_num(y), fmt_num(size), escape_xml(text));
+        let _ = write!(svg, "<text class=\"{class}{text_class}\" y=\"{y}\" style=\"font-size:{size}px\">{text}</text>");
+    };
+    write_line("nm", name_y, font_size, &label);
     if !subtitle.is_empty() {
-        let _ = write!(
-            svg,
-            "<text class=\"sub{text_class}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
-            fmt_num(subtitle_y(radius)),
-            fmt_num(subtitle_size),
-            escape_xml(&subtitle)
-        );
+        write_line("sub", subtitle_y(radius), subtitle_size, &subtitle);
     }
     svg.push_str("</g>");
     if radius >= 18.0 {
@@ -84,13 +76,9 @@ pub fn render_node_body(node: &NodeModel, spot: &NodeSpot) -> String {
     // Show the fencing token with the same glyph as the node's writes.
     if node.token.is_some() && node.status != Status::Down {
         let rim = radius.max(20.0);
-        let _ = write!(
-            svg,
-            "<g class=\"carries\" transform=\"translate({} {})scale(.8)\">{}</g>",
-            fmt_num(rim * 0.74),
-            fmt_num(rim * -0.72),
-            render_glyph(Shape::Write, node.token, process, ProcessId::Store)
-        );
+        let at = Point::new(rim * 0.74, rim * -0.72);
+        let glyph = render_glyph(Shape::Write, node.token, process, ProcessId::Store);
+        let _ = write!(svg, "<g class=\"carries\" transform=\"translate({at})scale(.8)\">{glyph}</g>");
     }
     svg
 }
@@ -100,8 +88,7 @@ fn subtitle_y(radius: f64) -> f64 {
     (radius * 0.43).max(14.0)
 }
 
-/// The subtitle and its font size. Falls back to the value alone, and then to nothing, if the text would be too small
-/// to read.
+/// The subtitle and its font size. If the text would be illegible, falls back to the value alone, then to nothing.
 fn fit_subtitle(node: &NodeModel, radius: f64) -> (String, f64) {
     let available = (radius * radius - subtitle_y(radius) * subtitle_y(radius)).max(0.0).sqrt() * 2.0 - 6.0;
     for is_short in [radius < 33.0, true] {
@@ -117,7 +104,7 @@ fn fit_subtitle(node: &NodeModel, radius: f64) -> (String, f64) {
 /// The node's name and its font size. Long names of observed members are shrunk and truncated.
 fn fit_name(node: &NodeModel, process: ProcessId, radius: f64) -> (String, f64) {
     let default_size = clamp(radius * 0.49, 12.0, 34.0);
-    let Some(member) = &node.observed else { return (process_name(process), default_size) };
+    let Some(member) = &node.observed else { return (process.to_string(), default_size) };
     let available = 1.72 * radius / 0.56;
     let chars = member.name.chars().count();
     let font_size = clamp(available / chars.max(1) as f64, 12.0, default_size);
@@ -130,17 +117,13 @@ mod tests {
     use crate::stage::layout::{Layout, StageConfig};
     use conclave_engine::sim::cluster::term_and_role::Term;
 
+    fn spot(width: f64, height: f64, logs: bool) -> NodeSpot {
+        let base = StageConfig { nodes: 5, store: true, headline: true, ..StageConfig::default() };
+        Layout::new(StageConfig { width, height, logs, ..base }).spots[1]
+    }
+
     fn default_spot() -> NodeSpot {
-        let config = StageConfig {
-            width: 936.0,
-            height: 498.0,
-            nodes: 5,
-            store: true,
-            headline: true,
-            logs: true,
-            ..StageConfig::default()
-        };
-        Layout::new(config).spots[1]
+        spot(936.0, 498.0, true)
     }
 
     fn node_model(role: Role, status: Status) -> NodeModel {
@@ -167,15 +150,7 @@ mod tests {
         let mut node = node_model(Role::Leader, Status::Up);
         assert!(!render_node_body(&node, &default_spot()).contains("carries"));
         node.token = Some(Term::new(8));
-        let compact = Layout::new(StageConfig {
-            width: 375.0,
-            height: 330.0,
-            nodes: 5,
-            store: true,
-            headline: true,
-            ..StageConfig::default()
-        });
-        for spot in [default_spot(), compact.spots[1]] {
+        for spot in [default_spot(), spot(375.0, 330.0, false)] {
             let body = render_node_body(&node, &spot);
             assert!(body.contains("carries") && body.contains("class=\"page\""), "{body}");
         }

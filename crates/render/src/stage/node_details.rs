@@ -1,7 +1,7 @@
 //! Draws the details next to a node: its vote slip, its caption, and its log strip or state card.
 
 use super::geometry::{Point, Rect, fmt_num};
-use super::labels::{escape_xml, format_value, node_caption, process_name, stage_label, term_class};
+use super::labels::{escape_xml, format_value, node_caption, stage_label, term_class};
 use super::layout::{NodeSpot, Side};
 use super::model::{NodeModel, ObservedMember};
 use super::placement::{CAPTION_HEIGHT_PX, CARD_HEIGHT_PX, STRIP_HEIGHT_PX};
@@ -19,7 +19,7 @@ pub fn render_details(node: &NodeModel, spot: &NodeSpot) -> String {
         let class = if slip.binding { "full" } else { "outlined" };
         let rect = relative_to(spot.slip, spot.center);
         svg.push_str(&match &node.observed {
-            None => render_slip(rect, &process_name(slip.candidate), Some(slip.term), class),
+            None => render_slip(rect, &slip.candidate.to_string(), Some(slip.term), class),
             Some(ObservedMember { vote, .. }) => {
                 let width = 7.4 * vote.chars().count() as f64 + 12.0;
                 render_slip(Rect { w: rect.w.max(width), ..rect }, vote, Some(slip.term), class)
@@ -45,12 +45,10 @@ pub fn render_details(node: &NodeModel, spot: &NodeSpot) -> String {
         };
         // Shrink the font to fit a long caption.
         let size = (rect.w / (0.51 * text.chars().count() as f64)).min(13.0);
+        let [x, y, size] = [x, rect.y + 12.0, size].map(fmt_num);
         let _ = write!(
             svg,
-            "<text class=\"cap\" x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" style=\"font-size:{}px\">{}</text>",
-            fmt_num(x),
-            fmt_num(rect.y + 12.0),
-            fmt_num(size),
+            "<text class=\"cap\" x=\"{x}\" y=\"{y}\" text-anchor=\"{anchor}\" style=\"font-size:{size}px\">{}</text>",
             escape_xml(text)
         );
     }
@@ -90,12 +88,8 @@ fn render_log_strip(node: &NodeModel, rect: Rect, top: f64, side: Side) -> Strin
     };
     let mut svg = String::new();
     if !overflow.is_empty() {
-        let _ = write!(
-            svg,
-            "<text class=\"more\" x=\"{}\" y=\"{}\">{overflow}</text>",
-            fmt_num(start + overflow_width - 5.0),
-            fmt_num(top + 11.5)
-        );
+        let (x, y) = (fmt_num(start + overflow_width - 5.0), fmt_num(top + 11.5));
+        let _ = write!(svg, "<text class=\"more\" x=\"{x}\" y=\"{y}\">{overflow}</text>");
     }
     for (index, cell) in cells.iter().enumerate() {
         let x = start + overflow_width + width * index as f64;
@@ -112,14 +106,10 @@ fn render_cell(cell: &LogCell, rect: Rect) -> String {
     } else {
         String::new()
     };
+    let [x, y, w, text_x, text_y] = [rect.x, rect.y, rect.w, rect.center().x, rect.y + 11.5].map(fmt_num);
     format!(
-        "<g class=\"{class} {}\"><rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"15\" rx=\"2\"/><text x=\"{}\" y=\"{}\"{fit_attrs}>{text}</text></g>",
-        term_class(Some(cell.term)),
-        fmt_num(rect.x),
-        fmt_num(rect.y),
-        fmt_num(rect.w),
-        fmt_num(rect.center().x),
-        fmt_num(rect.y + 11.5),
+        "<g class=\"{class} {}\"><rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"15\" rx=\"2\"/><text x=\"{text_x}\" y=\"{text_y}\"{fit_attrs}>{text}</text></g>",
+        term_class(Some(cell.term))
     )
 }
 
@@ -127,15 +117,10 @@ fn render_cell(cell: &LogCell, rect: Rect) -> String {
 fn render_card(node: &NodeModel, rect: Rect, top: f64) -> String {
     let width = rect.w.min(132.0);
     let x = rect.center().x - width / 2.0;
-    let mut svg = format!(
-        "<rect class=\"card\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"3\"/>",
-        fmt_num(x),
-        fmt_num(top),
-        fmt_num(width),
-        fmt_num(CARD_HEIGHT_PX)
-    );
+    let [left, y, w, h] = [x, top, width, CARD_HEIGHT_PX].map(fmt_num);
+    let mut svg = format!("<rect class=\"card\" x=\"{left}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"3\"/>");
     for (index, row) in node.card.iter().take(2).enumerate() {
-        let y = top + 12.5 + 15.0 * index as f64;
+        let y = fmt_num(top + 12.5 + 15.0 * index as f64);
         let class = match row.value {
             DisplayValue::Term(term) => term_class(Some(term)),
             _ => "plain",
@@ -149,7 +134,6 @@ fn render_card(node: &NodeModel, rect: Rect, top: f64) -> String {
             escape_xml(&stage_label("row", row.id)),
             fmt_num(x + width - 6.0),
             escape_xml(&value),
-            y = fmt_num(y),
         );
     }
     svg

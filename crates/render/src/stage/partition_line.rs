@@ -77,11 +77,8 @@ pub fn layout_partition(partition: &PartitionModel, layout: &Layout) -> Partitio
 
 fn label_candidates(end: Point, size: (f64, f64)) -> Vec<Point> {
     let half_width = size.0 / 2.0;
-    let steps = [0.0, 18.0, -18.0, 36.0, -36.0, 60.0, -60.0];
-    steps
-        .iter()
-        .flat_map(|&dy| [0.0, 0.6, -0.6, 1.0, -1.0].map(|fraction| end.offset(fraction * half_width, dy)))
-        .collect()
+    let row = |dy: f64| [0.0, 0.6, -0.6, 1.0, -1.0].map(|fraction| end.offset(fraction * half_width, dy));
+    [0.0, 18.0, -18.0, 36.0, -36.0, 60.0, -60.0].into_iter().flat_map(row).collect()
 }
 
 fn fallback_label_positions(layout: &Layout) -> Vec<Point> {
@@ -106,8 +103,7 @@ fn largest_group(groups: &[usize]) -> usize {
     groups.iter().copied().max_by_key(|&group| (size(group), std::cmp::Reverse(group))).unwrap_or(0)
 }
 
-/// The first and last node index of a group whose nodes are adjacent on the ring. The last index may wrap past the node
-/// count.
+/// The first and last node index of a group that is contiguous on the ring. The last may exceed the node count.
 fn contiguous_arc(groups: &[usize], group: usize) -> Option<(usize, usize)> {
     let count = groups.len();
     let is_in = |index: usize| groups[index % count] == group;
@@ -155,10 +151,7 @@ fn loop_around_nodes(layout: &Layout, members: &[usize]) -> String {
         let spot = &layout.spots[index];
         let (distance, radius) = (layout.center.distance(spot.center), spot.outer_radius() + 5.0);
         let (x, y) = ((spot.center.x - layout.center.x) / distance, (spot.center.y - layout.center.y) / distance);
-        let point_text = |distance: f64, lateral: f64| {
-            let at = layout.center.offset(x * distance - y * lateral, y * distance + x * lateral);
-            format!("{} {}", fmt_num(at.x), fmt_num(at.y))
-        };
+        let point = |along: f64, lateral: f64| layout.center.offset(x * along - y * lateral, y * along + x * lateral);
         let loop_start = distance - (radius * radius - CORRIDOR_HALF_WIDTH_PX * CORRIDOR_HALF_WIDTH_PX).max(0.0).sqrt();
         // Corridors to adjacent nodes diverge at this distance from the center.
         let fork = (1.5 * CORRIDOR_HALF_WIDTH_PX * cos / sin).min(loop_start);
@@ -166,10 +159,10 @@ fn loop_around_nodes(layout: &Layout, members: &[usize]) -> String {
             path,
             "{}{}L{}A{r} {r} 0 1 1 {}L{}",
             if path.is_empty() { "M" } else { "L" },
-            point_text(fork, -CORRIDOR_HALF_WIDTH_PX),
-            point_text(loop_start, -CORRIDOR_HALF_WIDTH_PX),
-            point_text(loop_start, CORRIDOR_HALF_WIDTH_PX),
-            point_text(fork, CORRIDOR_HALF_WIDTH_PX),
+            point(fork, -CORRIDOR_HALF_WIDTH_PX),
+            point(loop_start, -CORRIDOR_HALF_WIDTH_PX),
+            point(loop_start, CORRIDOR_HALF_WIDTH_PX),
+            point(fork, CORRIDOR_HALF_WIDTH_PX),
             r = fmt_num(radius)
         );
     }
@@ -195,14 +188,8 @@ mod tests {
     use crate::stage::layout::StageConfig;
 
     fn layout(nodes: u8) -> Layout {
-        Layout::new(StageConfig {
-            width: 936.0,
-            height: 488.0,
-            nodes,
-            store: true,
-            headline: true,
-            ..StageConfig::default()
-        })
+        let (width, height) = (936.0, 488.0);
+        Layout::new(StageConfig { width, height, nodes, store: true, headline: true, ..StageConfig::default() })
     }
 
     fn partition_of(groups: &[&[u8]]) -> PartitionModel {

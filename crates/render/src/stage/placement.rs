@@ -1,7 +1,7 @@
 //! Finds free space for the details blocks next to nodes and for labels next to lines.
 
 use super::geometry::{Point, Rect};
-use super::layout::{Layout, NodeSpot, Side, StageConfig, side_column_width};
+use super::layout::{Layout, NodeSpot, Side, StageConfig};
 
 pub const CAPTION_HEIGHT_PX: f64 = 16.0;
 pub const STRIP_HEIGHT_PX: f64 = 15.0;
@@ -110,7 +110,7 @@ pub fn place_label(layout: &Layout, size: (f64, f64), preferred: &[Point]) -> Re
     let rect_at = |&at: &Point| clamp_to_stage(layout, Rect::from_center(at, size.0, size.1));
     let is_free = |rect: &Rect| layout.is_free(*rect, None);
     let nearest_free = || {
-        let right = layout.config.width - side_column_width(&layout.config) - size.0;
+        let right = layout.config.area_width() - size.0;
         let grid = (0..40 * 40).map(|index| {
             let (column, row) = (f64::from(index % 40) / 40.0, f64::from(index / 40) / 40.0);
             Rect::new(right * column, layout.config.height * row, size.0, size.1)
@@ -131,7 +131,7 @@ fn clamp_to_stage(layout: &Layout, rect: Rect) -> Rect {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::layout::BADGE_RADIUS_PX;
+    use crate::stage::layout::{BADGE_RADIUS_PX, side_column_width};
 
     const STAGE_SIZES: [(f64, f64); 6] =
         [(936.0, 488.0), (936.0, 498.0), (1052.0, 470.0), (1396.0, 560.0), (724.0, 474.0), (1100.0, 640.0)];
@@ -147,10 +147,8 @@ mod tests {
         let areas: Vec<Rect> = areas.into_iter().flatten().collect();
         for (index, area) in areas.iter().enumerate() {
             assert!(bounds.contains(*area), "{case}: area {area:?} leaves the stage");
-            assert!(
-                !areas[..index].iter().any(|other| other.intersects(*area)),
-                "{case}: {area:?} overlaps another area"
-            );
+            let overlaps = areas[..index].iter().any(|other| other.intersects(*area));
+            assert!(!overlaps, "{case}: {area:?} overlaps another area");
         }
         for (index, spot) in layout.spots.iter().enumerate() {
             let disc = Rect::from_center(spot.center, 2.0 * spot.outer_radius(), 2.0 * spot.outer_radius());
@@ -184,13 +182,8 @@ mod tests {
         for (width, height) in STAGE_SIZES {
             for nodes in 3..=9 {
                 for [projector, cards, store, logs] in (0..16).map(|bits| [1, 2, 4, 8].map(|bit| bits & bit > 0)) {
-                    let layout = Layout::new(StageConfig {
-                        projector,
-                        cards,
-                        store,
-                        logs,
-                        ..stage_config(width, height, nodes)
-                    });
+                    let base = stage_config(width, height, nodes);
+                    let layout = Layout::new(StageConfig { projector, cards, store, logs, ..base });
                     let options = format!("projector {projector}, cards {cards}, store {store}, logs {logs}");
                     let case = format!("{width} x {height}, {nodes} nodes, {options}");
                     assert_no_overlap(&layout, &case);
@@ -207,11 +200,8 @@ mod tests {
                         if nodes > 6 {
                             single_block.spots.iter_mut().for_each(|spot| spot.block = None);
                         }
-                        assert!(
-                            single_block.is_free(block, Some(index)),
-                            "{case}: block of node {} overlaps",
-                            index + 1
-                        );
+                        let is_free = single_block.is_free(block, Some(index));
+                        assert!(is_free, "{case}: block of node {} overlaps", index + 1);
                         let right_edge = width - side_column_width(&layout.config);
                         assert!(block.right() < right_edge, "{case}: block of node {} overlaps the store", index + 1);
                     }
@@ -261,11 +251,8 @@ mod tests {
                 assert!(!block.intersects(service_box));
             }
             for spot in &layout.spots[usize::from(nodes)..] {
-                assert!(service_box.contains(Rect::from_center(
-                    spot.center,
-                    2.0 * spot.outer_radius(),
-                    2.0 * spot.outer_radius()
-                )));
+                let diameter = 2.0 * spot.outer_radius();
+                assert!(service_box.contains(Rect::from_center(spot.center, diameter, diameter)));
                 assert!(!layout.queue_area.expect("a queue").intersects_circle(spot.center, spot.radius));
             }
             assert!(service_box.contains(layout.queue_area.expect("a queue")));
@@ -278,10 +265,8 @@ mod tests {
         assert_eq!(layout.clone().with_offsets(&[]), layout);
         let dragged_out = layout.clone().with_offsets(&[Point::default(), Point::new(9_000.0, -9_000.0)]);
         let spot = dragged_out.spots[1];
-        assert!(
-            spot.center.x + spot.outer_radius() < dragged_out.store.expect("a store").x
-                && spot.center.y > spot.outer_radius()
-        );
+        assert!(spot.center.x + spot.outer_radius() < dragged_out.store.expect("a store").x);
+        assert!(spot.center.y > spot.outer_radius());
         assert_eq!(dragged_out.spots[2].center, layout.spots[2].center, "other nodes do not move");
         let dragged_down = layout.clone().with_offsets(&[Point::default(), Point::new(0.0, 30.0)]);
         let (before, after) = (layout.spots[1], dragged_down.spots[1]);

@@ -7,7 +7,7 @@ use super::znode_queue::{ServiceModel, service_model};
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::faults::Fault;
+use conclave_engine::sim::faults::{Fault, LinkConfig};
 use conclave_engine::sim::fencing::store::Job;
 use conclave_engine::sim::inspection::{Inspection, TimerProgress};
 use conclave_engine::sim::simulation::Simulation;
@@ -27,18 +27,14 @@ pub struct Scene {
 impl Scene {
     pub fn from_sim(sim: &dyn Simulation) -> Scene {
         let inspections: Vec<Inspection> = all_processes(sim).map(|process| sim.inspect(process)).collect();
-        let nodes = all_processes(sim)
-            .zip(&inspections)
-            .map(|(process, inspection)| node_model(sim, process, inspection))
-            .collect();
         let kernel = sim.kernel();
         let states: Vec<_> = all_processes(sim)
             .zip(&inspections)
             .map(|(process, inspection)| (process, kernel.statuses[kernel.topology.slot(process)], inspection))
             .collect();
         Scene {
+            nodes: states.iter().map(|&(process, _, inspection)| node_model(sim, process, inspection)).collect(),
             service: service_model(sim, &states),
-            nodes,
             rings: inspections.iter().map(|inspection| inspection.timer_progress).collect(),
             links: link_models(sim),
             partition: partition_model(sim),
@@ -83,7 +79,7 @@ pub fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspect
         timer: inspection.timer_progress.and_then(|ring| sim.timer_names().get(usize::from(ring.timer)).copied()),
         token: kernel.workers.get(slot).and_then(|worker| worker.token).filter(|_| is_writing(sim, slot)),
         tally: inspection.quorum.as_ref().map(|tally| (super::tally::granted_votes(tally), tally.needed)),
-        joint_tally: notes::installed().and_then(|asides| (asides.joint_tally)(inspection)),
+        joint_tally: notes::installed().and_then(|notes| (notes.joint_tally)(inspection)),
         membership: Membership::from_members(kernel.members, process),
         observed: None,
     }
@@ -104,8 +100,7 @@ fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
     others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
 }
 
-/// The followers of one of several leaders. `None` if all voters follow it, or if it is the only leader, which the
-/// headline covers.
+/// The followers of one of several leaders. `None` if all voters follow it. The headline covers a sole leader.
 fn partial_followers(sim: &dyn Simulation, process: ProcessId) -> Option<Vec<ProcessId>> {
     let kernel = sim.kernel();
     let slot = kernel.topology.slot(process);
@@ -136,11 +131,8 @@ pub fn link_models(sim: &dyn Simulation) -> Vec<LinkModel> {
     for (index, &a) in processes.iter().enumerate() {
         for &b in &processes[index + 1..] {
             let (a_to_b, b_to_a) = (kernel.network.link(a, b), kernel.network.link(b, a));
-            let is_slow = |network: conclave_engine::sim::faults::LinkConfig| {
-                network.latency.is_some_and(|(_, max)| max > max_latency)
-            };
-            let is_lossy =
-                |network: conclave_engine::sim::faults::LinkConfig| network.loss.is_some_and(|loss| loss > 0);
+            let is_slow = |link: LinkConfig| link.latency.is_some_and(|(_, max)| max > max_latency);
+            let is_lossy = |link: LinkConfig| link.loss.is_some_and(|loss| loss > 0);
             links.push(LinkModel {
                 a,
                 b,
@@ -171,7 +163,7 @@ mod tests {
     use crate::stage::tally::SeatState;
     use conclave_engine::scenarios::algorithm_registry::Algorithm;
     use conclave_engine::scenarios::scenario::Scenario;
-    use conclave_engine::sim::faults::{Initiator, LinkConfig, Target};
+    use conclave_engine::sim::faults::{Initiator, Target};
     use conclave_engine::sim::time::{MILLISECOND, SECOND};
 
     fn cluster_with_leader() -> (Box<dyn Simulation>, ProcessId) {
@@ -231,22 +223,15 @@ mod tests {
     #[test]
     fn distinguishes_one_way_cuts_slow_links_and_isolation() {
         let (mut sim, _) = cluster_with_leader();
-        let (one, two, three) = (
-            Target::Process(ProcessId::Node(1)),
-            Target::Process(ProcessId::Node(2)),
-            Target::Process(ProcessId::Node(3)),
-        );
+        let [one, two, three] = [1, 2, 3].map(|number| Target::Process(ProcessId::Node(number)));
         sim.inject(Initiator::User, &Fault::CutLink { from: two, to: one, both: false });
         let network = LinkConfig { latency: Some((SECOND, SECOND)), loss: None };
         sim.inject(Initiator::User, &Fault::ConfigureLink { from: one, to: three, both: true, config: network });
         sim.inject(Initiator::User, &Fault::Isolate(Target::Process(ProcessId::Node(5))));
         let scene = Scene::from_sim(sim.as_ref());
         let link = |a, b| {
-            *scene
-                .links
-                .iter()
-                .find(|link| link.a == ProcessId::Node(a) && link.b == ProcessId::Node(b))
-                .expect("a link")
+            let ends = (ProcessId::Node(a), ProcessId::Node(b));
+            *scene.links.iter().find(|link| (link.a, link.b) == ends).expect("a link")
         };
         assert!(!link(1, 2).cut_a_to_b && link(1, 2).cut_b_to_a);
         assert!(link(1, 3).slow && !link(1, 4).slow);

@@ -4,7 +4,7 @@ use super::geometry::{Point, Rect, fmt_num};
 use super::glyphs::render_seal;
 use super::labels::escape_xml;
 use super::layout::Layout;
-use super::leader_countdown::LeaderCountdown;
+use super::leader_countdown::{LeaderCountdown, row_value};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::inspection::{DisplayValue, Inspection};
@@ -20,7 +20,7 @@ pub type ServiceRecord = [(&'static str, String); 2];
 
 /// Returns `None` for a ZooKeeper server, which shows its znode queue instead.
 pub fn service_record(inspection: &Inspection) -> Option<ServiceRecord> {
-    let row = |id: &str| inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value);
+    let row = |id| row_value(inspection, id);
     let number = |id| if let Some(DisplayValue::Number(number)) = row(id) { Some(*number) } else { None };
     let process = |id| if let Some(DisplayValue::Process(process)) = row(id) { Some(*process) } else { None };
     if let Some(transitions) = number("transitions") {
@@ -32,10 +32,8 @@ pub fn service_record(inspection: &Inspection) -> Option<ServiceRecord> {
 
 fn render_text(class: &str, x: f64, y: f64, font_size: f64, text: &str) -> String {
     let [x, y, size] = [x, y, font_size].map(fmt_num);
-    format!(
-        "<text class=\"record{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{}</text>",
-        escape_xml(text)
-    )
+    let text = escape_xml(text);
+    format!("<text class=\"record{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{text}</text>")
 }
 
 /// Draws the two columns on either side of the server, scaled to fit the service box.

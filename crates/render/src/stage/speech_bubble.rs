@@ -2,7 +2,7 @@
 
 use super::geometry::{Rect, Track, cos_sin, fmt_num};
 use super::labels::{escape_xml, stage_message};
-use super::layout::{Layout, side_column_width};
+use super::layout::Layout;
 use super::message_routing::{find_spot, route_message};
 use super::motion::{Delivery, VisibleMessage};
 use conclave_engine::sim::cluster::process_id::ProcessId;
@@ -10,8 +10,7 @@ use conclave_engine::sim::faults::MessageId;
 use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
 use conclave_engine::sim::network::message::{MessageKind, Shape};
 
-/// The text of a message's bubble, if it gets one. Of the messages of one kind, only the earliest with enough space
-/// does.
+/// The text of a message's bubble, if it gets one. Only the earliest message of each kind with enough space does.
 pub fn bubble_text(
     message: &VisibleMessage,
     in_flight: &[VisibleMessage],
@@ -41,7 +40,7 @@ fn bubble_scale(layout: &Layout) -> f64 {
     match (layout.config.has_margins(), layout.config.projector) {
         (true, true) => 1.4,
         (true, false) => 1.0,
-        _ if layout.config.width - side_column_width(&layout.config) < 480.0 => 0.72,
+        _ if layout.config.area_width() < 480.0 => 0.72,
         _ => 0.8,
     }
 }
@@ -79,18 +78,15 @@ pub fn render_bubble(text: &str, message: &VisibleMessage, layout: &Layout) -> S
     let width = bubble_width(text);
     let scale = bubble_scale(layout);
     let class = match message.shape {
-        Shape::Request => "asks",
         Shape::Reject if message.id.from == ProcessId::Store => "refused",
-        Shape::Reject => "asks",
+        Shape::Request | Shape::Reject => "asks",
         _ => "tells",
     };
     let corner_radius =
         if matches!(message.shape, Shape::Heartbeat | Shape::Entries | Shape::Command) { 16 } else { 3 };
+    let [scale, x, w] = [scale, -width / 2.0, width].map(fmt_num);
     format!(
-        "<g class=\"speech {class}\" transform=\"scale({})\"><rect x=\"{}\" y=\"-16\" width=\"{}\" height=\"32\" rx=\"{corner_radius}\"/><text y=\"6\">{}</text></g>",
-        fmt_num(scale),
-        fmt_num(-width / 2.0),
-        fmt_num(width),
+        "<g class=\"speech {class}\" transform=\"scale({scale})\"><rect x=\"{x}\" y=\"-16\" width=\"{w}\" height=\"32\" rx=\"{corner_radius}\"/><text y=\"6\">{}</text></g>",
         escape_xml(text)
     )
 }

@@ -18,8 +18,7 @@ pub fn render_ledger(store: &Store, rect: Rect) -> String {
     const MAX_ROWS: usize = 5;
     const ROW_HEIGHT_PX: f64 = 27.0;
     let (x, right) = (rect.x, rect.right());
-    let mut svg =
-        format!("<g transform=\"translate({} {})\">{}</g>", fmt_num(x), fmt_num(rect.y - 1.0), job_icon(store.job));
+    let mut svg = format!("<g transform=\"translate({})\">{}</g>", Point::new(x, rect.y - 1.0), job_icon(store.job));
     svg.push_str(&render_text("bold", x + 25.0, rect.y + 14.0, panel_title(store.job)));
     if let Some(highest) = store.highest_token {
         // A long title leaves space only for the seal.
@@ -40,29 +39,17 @@ pub fn render_ledger(store: &Store, rect: Rect) -> String {
     for (row, &status) in rows.iter().zip(&statuses).skip(rows.len().saturating_sub(MAX_ROWS)) {
         let middle = y + ROW_HEIGHT_PX / 2.0;
         if matches!(row.outcome, WriteOutcome::Rejected | WriteOutcome::Stale | WriteOutcome::Overwrote) {
+            let [left, top, w, h] = [x, y + 0.5, right - x, ROW_HEIGHT_PX - 1.0].map(fmt_num);
             let _ = write!(
                 svg,
-                "<rect class=\"refused-row\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"/><rect class=\"alarm-bar\" x=\"{0}\" y=\"{1}\" width=\"3.5\" height=\"{3}\"/>",
-                fmt_num(x),
-                fmt_num(y + 0.5),
-                fmt_num(right - x),
-                fmt_num(ROW_HEIGHT_PX - 1.0)
+                "<rect class=\"refused-row\" x=\"{left}\" y=\"{top}\" width=\"{w}\" height=\"{h}\"/><rect class=\"alarm-bar\" x=\"{left}\" y=\"{top}\" width=\"3.5\" height=\"{h}\"/>"
             );
         }
-        let _ = write!(
-            svg,
-            "<g transform=\"translate({} {})\">{}</g>",
-            fmt_num(x + 20.0),
-            fmt_num(middle),
-            render_work_item(store.job, row, status)
-        );
+        let item = render_work_item(store.job, row, status);
+        let _ = write!(svg, "<g transform=\"translate({})\">{item}</g>", Point::new(x + 20.0, middle));
         svg.push_str(&render_seal(Point::new(x + 50.0, middle), 9.0, row.token));
-        svg.push_str(&render_text(
-            "small",
-            x + 64.0,
-            middle + 4.5,
-            &format!("{} {}", row.writer, describe_write(store.job, row)),
-        ));
+        let description = format!("{} {}", row.writer, describe_write(store.job, row));
+        svg.push_str(&render_text("small", x + 64.0, middle + 4.5, &description));
         svg.push_str(&render_outcome(Point::new(right - 14.0, middle), row.outcome));
         y += ROW_HEIGHT_PX;
         let _ = write!(svg, "<path class=\"rule\" d=\"M{} {}H{}\"/>", fmt_num(x), fmt_num(y), fmt_num(right));
@@ -74,15 +61,13 @@ pub fn render_ledger(store: &Store, rect: Rect) -> String {
     svg
 }
 
-/// Draws a check mark for an accepted write, a cross for a rejected one, and "!" for one that should have been
-/// rejected.
+/// Draws a check mark for an accepted write, a cross for a rejected one, and "!" for a corrupting one.
 fn render_outcome(at: Point, outcome: WriteOutcome) -> String {
-    let (x, y) = (at.x, at.y);
     match outcome {
         WriteOutcome::Rejected => {
-            format!("<path class=\"cross\" d=\"M{} {}l9 9m0-9l-9 9\"/>", fmt_num(x - 4.5), fmt_num(y - 4.5))
+            format!("<path class=\"cross\" d=\"M{}l9 9m0-9l-9 9\"/>", at.offset(-4.5, -4.5))
         }
-        WriteOutcome::Stale | WriteOutcome::Overwrote => render_text("bold alarm-words mid", x, y + 5.0, "!"),
-        _ => format!("<path class=\"tick\" d=\"M{} {}l4 4 8-9\"/>", fmt_num(x - 6.0), fmt_num(y + 0.5)),
+        WriteOutcome::Stale | WriteOutcome::Overwrote => render_text("bold alarm-words mid", at.x, at.y + 5.0, "!"),
+        _ => format!("<path class=\"tick\" d=\"M{}l4 4 8-9\"/>", at.offset(-6.0, 0.5)),
     }
 }

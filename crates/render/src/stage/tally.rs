@@ -5,6 +5,8 @@ use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
 use conclave_engine::sim::inspection::{Inspection, QuorumCount, ReceivedVote, VoterStatus};
+use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_text::headline::is_isolated_candidate;
 
@@ -74,8 +76,7 @@ pub fn granted_votes(votes: &QuorumCount) -> u8 {
     votes.voters.iter().filter(|(_, seat)| *seat == VoterStatus::Counted).count() as u8
 }
 
-/// Selects the newest candidate's tally, or the newest leader's if there is no election, along with those of its
-/// rivals.
+/// Selects the tally of the newest candidate, or of the newest leader if there is no election, and of its rivals.
 pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Option<Tallies> {
     let kernel = sim.kernel();
     let mut tallies: Vec<Tally> = Vec::new();
@@ -118,27 +119,22 @@ pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Optio
 
 fn build_tally(sim: &dyn Simulation, owner: ProcessId, inspection: &Inspection, votes: &QuorumCount) -> Tally {
     let kernel = sim.kernel();
-    let mut seats: Vec<(ProcessId, SeatState)> = votes
-        .voters
-        .iter()
-        .map(|&(process, seat)| {
-            let is_down = kernel.statuses[kernel.topology.slot(process)] == Status::Down;
-            let state = match seat {
-                VoterStatus::Counted => SeatState::Granted,
-                VoterStatus::Rejected => SeatState::Rejected,
-                VoterStatus::Pending if is_grant_in_flight(sim, process, owner) => SeatState::InFlight,
-                VoterStatus::Pending if is_down => SeatState::Down,
-                VoterStatus::Pending => SeatState::Pending,
-            };
-            (process, state)
-        })
-        .collect();
-    let rank = |process: ProcessId, state: SeatState| match state {
+    let status = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)];
+    let seat = |&(process, vote): &(ProcessId, VoterStatus)| match vote {
+        VoterStatus::Counted => (process, SeatState::Granted),
+        VoterStatus::Rejected => (process, SeatState::Rejected),
+        VoterStatus::Pending if is_grant_in_flight(sim, process, owner) => (process, SeatState::InFlight),
+        VoterStatus::Pending if status(process) == Status::Down => (process, SeatState::Down),
+        VoterStatus::Pending => (process, SeatState::Pending),
+    };
+    let mut seats: Vec<_> = votes.voters.iter().map(seat).collect();
+    insertion_sort_by_key(&mut seats, |&(process, state)| match state {
         SeatState::Granted => (0, process != owner, process),
         SeatState::InFlight => (1, true, process),
         _ => (2, true, process),
-    };
-    insertion_sort_by_key(&mut seats, |&(process, state)| rank(process, state));
+    });
+    let others = votes.voters.iter().map(|(process, _)| *process).filter(|&other| other != owner);
+    let reachable = others.filter(|&other| status(other) == Status::Up && !kernel.network.is_cut(owner, other));
     Tally {
         owner,
         term: inspection.role_state.term,
@@ -148,23 +144,15 @@ fn build_tally(sim: &dyn Simulation, owner: ProcessId, inspection: &Inspection, 
         seats,
         joint_voters: inspection.joint_voters().map(|joint_voters| joint_voters.map(<[ProcessId]>::to_vec)),
         is_leader: inspection.role_state.role == Role::Leader,
-        lacks_quorum: {
-            let is_reachable = |other: &ProcessId| {
-                kernel.statuses[kernel.topology.slot(*other)] == Status::Up && !kernel.network.is_cut(owner, *other)
-            };
-            let others = votes.voters.iter().map(|(process, _)| *process).filter(|other| *other != owner);
-            1 + others.filter(is_reachable).count() < usize::from(votes.needed)
-        },
+        lacks_quorum: 1 + reachable.count() < usize::from(votes.needed),
     }
 }
 
 /// Whether a granted vote is in flight, or queued in the receiver's inbox.
 fn is_grant_in_flight(sim: &dyn Simulation, from: ProcessId, to: ProcessId) -> bool {
-    use conclave_engine::sim::network::in_flight::FlightState::{InFlight, InInbox};
     sim.kernel().flights.iter().any(|flight| {
-        matches!(flight.state, InFlight | InInbox)
-            && flight.shape == conclave_engine::sim::network::message::Shape::Grant
-            && flight.message.from == from
-            && flight.message.to == to
+        matches!(flight.state, FlightState::InFlight | FlightState::InInbox)
+            && flight.shape == Shape::Grant
+            && (flight.message.from, flight.message.to) == (from, to)
     })
 }

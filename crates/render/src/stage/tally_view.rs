@@ -1,10 +1,10 @@
 //! Places and draws vote tallies: a row of seats, one per voter, next to the node that counts the votes.
 
 use super::geometry::{Point, Rect, fmt_num};
-use super::labels::{escape_xml, process_name, stage_label, term_class};
+use super::labels::{escape_xml, stage_label, term_class};
 use super::layout::{Layout, NodeSpot, left_margin};
 use super::tally::{SeatState, Tallies, Tally, count_granted};
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_text::messages::stage;
 use conclave_text::t;
 use std::fmt::Write;
@@ -78,29 +78,24 @@ pub fn place_tallies<'a>(
     layout: &Layout,
     (partition_label, partition_bounds): &Obstacles,
 ) -> Vec<PlacedTally<'a>> {
-    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
     // Show a leader's tally only during joint consensus, or if some node cannot reach a quorum.
     let is_relevant = |tally: &Tally| {
         !tally.is_leader || tally.joint_voters.is_some() || tallies.items.iter().any(|other| other.lacks_quorum)
     };
     let mut placed: Vec<PlacedTally<'a>> = Vec::new();
     for tally in tallies.items.iter().filter(|tally| is_relevant(tally)) {
-        let Some(spot) = layout.spots.get(topology.slot(tally.owner)) else { continue };
+        let Some(spot) = layout.spot(tally.owner) else { continue };
         let (rows, seat_radius) = (seat_rows(tally), seat_radius_for(tally, layout));
         let height = row_height(seat_radius) * rows.len() as f64;
         let overlaps = |rect: &Rect| {
-            placed
-                .iter()
-                .map(|other| &other.rect)
-                .chain(partition_label)
-                .chain(partition_bounds)
-                .any(|other| other.intersects(*rect))
+            let mut taken = placed.iter().map(|other| &other.rect).chain(partition_label).chain(partition_bounds);
+            taken.any(|other| other.intersects(*rect))
         };
         let try_variant = |&(near, has_seats, label_index): &Variant| {
             let labels_at = |index: usize| {
                 let row_label = |row: &SeatRow| match near || rows.len() == 1 {
                     true => row.labels[index].clone(),
-                    false => t!("stage-tally-of-node", node = process_name(tally.owner), tally = row.labels[index]),
+                    false => t!("stage-tally-of-node", node = tally.owner, tally = row.labels[index]),
                 };
                 rows.iter().map(row_label).collect::<Vec<String>>()
             };
@@ -116,11 +111,8 @@ pub fn place_tallies<'a>(
                     .any(|other| own.intersects_circle(other.center, other.outer_radius() + NODE_GAP_PX + 4.0))
             };
             let is_blocked = |rect: &Rect| overlaps(rect) || is_near_other_node(rect);
-            Some((
-                has_seats,
-                labels,
-                find_free_rect(layout, spot, (width, height), near, tallies.items.len() > 2, is_blocked)?,
-            ))
+            let rect = find_free_rect(layout, spot, (width, height), near, tallies.items.len() > 2, is_blocked)?;
+            Some((has_seats, labels, rect))
         };
         let variants: &[Variant] = if rows.len() > 1 { &JOINT_VARIANTS } else { &SINGLE_VARIANTS };
         if let Some((has_seats, labels, rect)) = variants.iter().find_map(try_variant) {
@@ -197,10 +189,9 @@ fn find_free_rect(
         let x = (at.x - width / 2.0).min(layout.config.width - width - 6.0).max(margin);
         Rect::new(x, at.y - height / 2.0, width, height)
     };
-    let near_center = |step: i32| layout.center.offset(0.0, f64::from(step) * (height + 6.0));
     let fallback = |step: i32| match near {
         true => beside(side).offset(0.0, f64::from(step) * height / 4.0),
-        false => near_center(step),
+        false => layout.center.offset(0.0, f64::from(step) * (height + 6.0)),
     };
     // With many tallies, keep the center free so that messages stay readable.
     let max_candidates = if has_many_tallies && !near { 5 } else { 10 };
@@ -222,21 +213,14 @@ fn render_tally(placed: &PlacedTally<'_>) -> String {
                 let x = rect.x + pitch * (column as f64 + 0.5);
                 svg.push_str(&render_seat(Point::new(x, y), seat_radius, *process, *state));
             }
-            let _ = write!(
-                svg,
-                "<path class=\"bracket\" d=\"M{} {}v5h{}v-5\"/>",
-                fmt_num(rect.x),
-                fmt_num(y + seat_radius + 1.5),
-                fmt_num(pitch * f64::from(row.needed) - 3.0)
-            );
+            let [x, top, width] = [rect.x, y + seat_radius + 1.5, pitch * f64::from(row.needed) - 3.0].map(fmt_num);
+            let _ = write!(svg, "<path class=\"bracket\" d=\"M{x} {top}v5h{width}v-5\"/>");
         }
         if let Some(text) = placed.labels.get(index) {
+            let [x, y, size] = [label_x + 6.0, y + 0.4 * seat_radius, 1.3 * seat_radius].map(fmt_num);
             let _ = write!(
                 svg,
-                "<text class=\"tally-says\" x=\"{}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
-                fmt_num(label_x + 6.0),
-                fmt_num(y + 0.4 * seat_radius),
-                fmt_num(1.3 * seat_radius),
+                "<text class=\"tally-says\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{}</text>",
                 escape_xml(text)
             );
         }
@@ -261,16 +245,10 @@ fn render_seat(at: Point, radius: f64, process: ProcessId, state: SeatState) -> 
     );
     if state == SeatState::Rejected {
         let arm = radius * 0.7;
-        let _ = write!(
-            svg,
-            "<path class=\"strike\" d=\"M{} {}l{d} {d}\"/>",
-            fmt_num(at.x - arm),
-            fmt_num(at.y - arm),
-            d = fmt_num(2.0 * arm)
-        );
+        let (start, length) = (at.offset(-arm, -arm), fmt_num(2.0 * arm));
+        let _ = write!(svg, "<path class=\"strike\" d=\"M{start}l{length} {length}\"/>");
     }
-    svg.push_str("</g>");
-    svg
+    svg + "</g>"
 }
 
 #[cfg(test)]
@@ -311,14 +289,8 @@ mod tests {
         let layout = Layout::new(StageConfig { width: 936.0, height: 456.0, nodes: 5, ..StageConfig::default() });
         let render = |lacks_quorum| {
             let leader_tally = |owner, lacks_quorum| Tally { is_leader: true, lacks_quorum, ..empty_tally(owner, 5) };
-            render_tallies(
-                &Tallies {
-                    items: vec![leader_tally(3, false), leader_tally(1, lacks_quorum)],
-                    vote_tables: Vec::new(),
-                },
-                &layout,
-                &Obstacles::default(),
-            )
+            let items = vec![leader_tally(3, false), leader_tally(1, lacks_quorum)];
+            render_tallies(&Tallies { items, vote_tables: Vec::new() }, &layout, &Obstacles::default())
         };
         assert_eq!(render(false), "");
         let svg = render(true);
@@ -327,13 +299,8 @@ mod tests {
 
     #[test]
     fn joint_consensus_draws_two_rows_with_shared_voters_in_both() {
-        let layout = Layout::new(StageConfig {
-            width: 1_280.0,
-            height: 600.0,
-            nodes: 5,
-            headline: true,
-            ..StageConfig::default()
-        });
+        let config = StageConfig { width: 1_280.0, height: 600.0, nodes: 5, headline: true, ..StageConfig::default() };
+        let layout = Layout::new(config);
         let nodes = |numbers: [u8; 3]| numbers.map(ProcessId::Node).to_vec();
         let mut joint = Tally { joint_voters: Some([nodes([1, 2, 3]), nodes([3, 4, 5])]), ..empty_tally(3, 5) };
         for (process, state) in &mut joint.seats {

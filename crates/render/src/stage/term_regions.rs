@@ -42,14 +42,9 @@ pub fn render_term_regions(leader_terms: &[Term], terms: &[Option<Term>], layout
             others.iter().all(|other| distance_to_polygon(&hull, other.center) > radius + other.outer_radius());
         let outlines = if is_contiguous { vec![hull] } else { members.iter().map(|spot| vec![spot.center]).collect() };
         for outline in outlines {
-            let points: Vec<String> = outline.iter().map(|at| format!("{} {}", fmt_num(at.x), fmt_num(at.y))).collect();
-            let _ = write!(
-                svg,
-                "<path class=\"country {}\" d=\"M{}Z\" stroke-width=\"{}\"/>",
-                term_class(Some(term)),
-                points.join("L"),
-                fmt_num(2.0 * radius)
-            );
+            let path = outline.iter().map(Point::to_string).collect::<Vec<_>>().join("L");
+            let (class, width) = (term_class(Some(term)), fmt_num(2.0 * radius));
+            let _ = write!(svg, "<path class=\"country {class}\" d=\"M{path}Z\" stroke-width=\"{width}\"/>");
         }
     }
     svg

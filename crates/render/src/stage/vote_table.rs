@@ -1,8 +1,8 @@
 //! Draws the table of votes that a Zab server has received during an election.
 
 use super::geometry::{Rect, fmt_num};
-use super::labels::{escape_xml, process_name};
-use super::layout::{Layout, side_column_width};
+use super::layout::Layout;
+use super::store_ledger::render_text;
 use super::tally::Tallies;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::inspection::ReceivedVote;
@@ -21,16 +21,12 @@ const MARGIN_HEADLINE_HEIGHT_PX: f64 = 240.0;
 /// The right edge of each vote field, measured from the table's left edge. The check mark follows the last.
 const COLUMN_ENDS_PX: [f64; 4] = [46.0, 75.0, 104.0, 132.0];
 
-/// Draws the table of the selected server if it is LOOKING, or else of the server whose tally is shown, or else the
-/// first table.
+/// Draws the selected server's table if it has one, or else that of the server whose tally is shown, or the first.
 pub fn render_vote_table(tallies: &Tallies, layout: &Layout, selected: Option<ProcessId>) -> String {
     let table_of = |process: Option<ProcessId>| tallies.vote_tables.iter().find(|(owner, _)| Some(*owner) == process);
     let tally_owner = tallies.items.first().map(|tally| tally.owner);
-    let Some((owner, table)) =
-        table_of(selected).or_else(|| table_of(tally_owner)).or_else(|| tallies.vote_tables.first())
-    else {
-        return String::new();
-    };
+    let chosen = table_of(selected).or_else(|| table_of(tally_owner)).or_else(|| tallies.vote_tables.first());
+    let Some((owner, table)) = chosen else { return String::new() };
     // Reserve a row for every node so that the table does not move as it fills.
     let rows = usize::from(layout.config.nodes);
     // The legend needs one more row, and is omitted if only the table fits.
@@ -41,29 +37,15 @@ pub fn render_vote_table(tallies: &Tallies, layout: &Layout, selected: Option<Pr
 }
 
 fn render_table(owner: ProcessId, table: &[ReceivedVote], rect: Rect, with_legend: bool) -> String {
-    let mut svg = format!(
-        "<g class=\"votes\"><text class=\"votes-of\" x=\"{}\" y=\"{}\">{}</text>",
-        fmt_num(rect.x),
-        fmt_num(rect.y + 12.0),
-        escape_xml(&t!("stage-votes-received", node = process_name(owner)))
-    );
+    let title = render_text("votes-of", rect.x, rect.y + 12.0, &t!("stage-votes-received", node = owner));
+    let mut svg = format!("<g class=\"votes\">{title}");
     for (row, vote) in table.iter().enumerate() {
         let y = rect.y + ROW_HEIGHT_PX * (row + 1) as f64 + 14.0;
         let class = if vote.in_quorum { "counts" } else { "other" };
-        let _ = write!(
-            svg,
-            "<g class=\"{class}\"><text x=\"{}\" y=\"{}\">{}</text>",
-            fmt_num(rect.x),
-            fmt_num(y),
-            process_name(vote.from)
-        );
+        let (left, baseline) = (fmt_num(rect.x), fmt_num(y));
+        let _ = write!(svg, "<g class=\"{class}\"><text x=\"{left}\" y=\"{baseline}\">{}</text>", vote.from);
         for ((letter, number), column) in vote.parts.iter().zip(COLUMN_ENDS_PX) {
-            let _ = write!(
-                svg,
-                "<text class=\"part-of-vote\" x=\"{}\" y=\"{}\">{letter} {number}</text>",
-                fmt_num(rect.x + column),
-                fmt_num(y)
-            );
+            svg.push_str(&render_text("part-of-vote", rect.x + column, y, &format!("{letter} {number}")));
         }
         if vote.in_quorum {
             let _ = write!(svg, "<path d=\"M{} {}l3 3.5l5 -8\"/>", fmt_num(rect.x + 137.0), fmt_num(y - 4.0));
@@ -74,8 +56,7 @@ fn render_table(owner: ProcessId, table: &[ReceivedVote], rect: Rect, with_legen
         let (x, y) = (fmt_num(rect.x), fmt_num(rect.y + ROW_HEIGHT_PX * (table.len() + 1) as f64 + 14.0));
         let _ = write!(svg, "<text class=\"votes-key\" x=\"{x}\" y=\"{y}\">{}</text>", t!("stage-votes-key"));
     }
-    svg.push_str("</g>");
-    svg
+    svg + "</g>"
 }
 
 /// Finds the first free position: on the left below the headline, or else right of the ring.
@@ -85,7 +66,7 @@ fn place_table(layout: &Layout, rows: usize) -> Option<Rect> {
     }
     let height = ROW_HEIGHT_PX * (rows + 1) as f64 + 4.0;
     // Stay out of the side column, where the web app puts panels that the layout does not know about.
-    let right = layout.config.width - side_column_width(&layout.config) - WIDTH_PX - 8.0;
+    let right = layout.config.area_width() - WIDTH_PX - 8.0;
     let column_at = |x: f64| (0..64).map(move |step| Rect::new(x, 24.0 + 8.0 * f64::from(step), WIDTH_PX, height));
     // A warning can be taller than the space that the layout reserves for the headline.
     let min_height = if layout.config.has_margins() { MARGIN_HEADLINE_HEIGHT_PX } else { WARNING_HEIGHT_PX };
@@ -100,18 +81,14 @@ fn place_table(layout: &Layout, rows: usize) -> Option<Rect> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::layout::StageConfig;
+    use crate::stage::layout::{StageConfig, side_column_width};
 
     fn layout(width: f64, height: f64, nodes: u8) -> Layout {
         Layout::new(StageConfig { width, height, nodes, store: true, headline: true, ..StageConfig::default() })
     }
 
-    fn vote(from: u8, leader: u64, counts: bool) -> ReceivedVote {
-        ReceivedVote {
-            from: ProcessId::Node(from),
-            parts: [('e', 4), ('z', 12), ('s', leader), ('r', 2)],
-            in_quorum: counts,
-        }
+    fn vote(from: u8, leader: u64, in_quorum: bool) -> ReceivedVote {
+        ReceivedVote { from: ProcessId::Node(from), parts: [('e', 4), ('z', 12), ('s', leader), ('r', 2)], in_quorum }
     }
 
     #[test]

@@ -88,10 +88,8 @@ pub fn render_work_item(job: Job, row: &LedgerEntry, status: WorkStatus) -> Stri
         (Job::Database, WorkStatus::Overwritten(_)) => "<path class=\"work lost\" d=\"M-15 5L15-5\"/>",
         _ => "",
     };
-    format!(
-        "{shape}<text class=\"work-number{inverse}\" x=\"{x}\" y=\"4\"{fit_attrs}>{}</text>{strike}",
-        escape_xml(&label)
-    )
+    let label = escape_xml(&label);
+    format!("{shape}<text class=\"work-number{inverse}\" x=\"{x}\" y=\"4\"{fit_attrs}>{label}</text>{strike}")
 }
 
 fn ticket_shape(status: WorkStatus) -> &'static str {
@@ -127,8 +125,7 @@ fn job_run_shape(status: WorkStatus) -> (&'static str, f64) {
     }
 }
 
-/// A log cell linked to its neighbors, and the x offset of its number. A second record at the same offset is drawn on a
-/// branch.
+/// A linked log cell and the x offset of its number. A second record at the same log offset is drawn on a branch.
 fn log_cell_shape(status: WorkStatus) -> (&'static str, f64) {
     match status {
         WorkStatus::Skipped => ("<rect class=\"work dashed\" x=\"-12\" y=\"-8.5\" width=\"27\" height=\"17\"/>", 1.5),
@@ -150,15 +147,14 @@ mod tests {
     use conclave_engine::sim::fencing::store::Conflict;
 
     fn row(writer: u8, number: u64, at: u64, finishes: bool) -> LedgerEntry {
-        let (outcome, victim) = (WriteOutcome::Accepted, None);
         LedgerEntry {
             at,
             writer: ProcessId::Node(writer),
             token: None,
             number,
             finishes,
-            outcome,
-            conflict: victim,
+            outcome: WriteOutcome::Accepted,
+            conflict: None,
             newer_token: None,
             event: 0,
         }

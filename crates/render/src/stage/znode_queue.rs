@@ -1,10 +1,11 @@
-//! Draws the contents of the service box. For ZooKeeper, that is the queue of sequential znodes with an arrow for each
-//! watch.
+//! Draws the contents of the service box: for ZooKeeper, the queue of sequential znodes with an arrow per watch.
 
 use super::geometry::{Point, Rect, clamp, fmt_num};
-use super::labels::{escape_xml, process_name, term_class};
+use super::labels::{escape_xml, term_class};
 use super::layout::Layout;
-use super::leader_countdown::{LeaderCountdown, ProcessState, leader_deadline, predict_successor, recorded_leader};
+use super::leader_countdown::{
+    LeaderCountdown, ProcessState, leader_deadline, predict_successor, recorded_leader, row_value,
+};
 use super::links::render_arrowhead;
 use super::service_record::{self, ServiceRecord, render_record, service_record};
 use conclave_engine::sim::checks::leadership_metrics::Status;
@@ -47,9 +48,9 @@ pub struct ServiceModel {
 /// Builds the model from `processes`, which holds the service's servers and its clients.
 pub fn service_model(sim: &dyn Simulation, processes: &[ProcessState<'_>]) -> ServiceModel {
     let servers: Vec<&ProcessState<'_>> = processes.iter().filter(|(process, ..)| !process.is_node()).collect();
-    let zxid = |inspection: &Inspection| {
-        let row = inspection.rows.iter().find(|row| row.id == "zxid");
-        row.map_or(0, |row| if let DisplayValue::Number(zxid) = row.value { zxid } else { 0 })
+    let zxid = |inspection: &Inspection| match row_value(inspection, "zxid") {
+        Some(DisplayValue::Number(zxid)) => *zxid,
+        _ => 0,
     };
     let is_up = |status: &Status| *status != Status::Down;
     // Break ties in favor of a live server, because a crashed server's disk lacks its in-memory state.
@@ -76,14 +77,8 @@ pub fn service_model(sim: &dyn Simulation, processes: &[ProcessState<'_>]) -> Se
     let timer = inspection.timer_progress.filter(|_| record.is_some()).map(|ring| (ring.set_at, ring.due_at));
     let countdown = on_record.or(first).filter(|_| service_leader.is_some()).and_then(|(leader, term, is_lease)| {
         let (renewed_at, expires_at) = timer.or_else(|| leader_deadline(processes, inspection, service_leader))?;
-        Some(LeaderCountdown {
-            leader,
-            term,
-            renewed_at,
-            expires_at,
-            is_lease,
-            successor: predict_successor(sim, processes, inspection, leader),
-        })
+        let successor = predict_successor(sim, processes, inspection, leader);
+        Some(LeaderCountdown { leader, term, renewed_at, expires_at, is_lease, successor })
     });
     ServiceModel {
         znodes,
@@ -119,8 +114,8 @@ impl ServiceModel {
         let arrows = self.watch_arrows();
         let describe_znode = |(index, znode): (usize, &Znode)| {
             let watched = arrows.iter().find(|(from, _)| *from == index).and_then(|(_, to)| self.znodes.get(*to));
-            let watches = watched.map(|to| t!("stage-znode-watch", node = process_name(to.owner))).unwrap_or_default();
-            t!("stage-znode-owner", node = process_name(znode.owner), number = znode.number, watch = watches)
+            let watches = watched.map(|to| t!("stage-znode-watch", node = to.owner)).unwrap_or_default();
+            t!("stage-znode-owner", node = znode.owner, number = znode.number, watch = watches)
         };
         let list: Vec<String> = self.znodes.iter().enumerate().map(describe_znode).collect();
         t!("stage-znodes-list", znodes = list.join("; "))
@@ -157,11 +152,8 @@ pub fn render_countdown(service: &ServiceModel, layout: &Layout, now: Micros) ->
 pub fn render_service(service: &ServiceModel, layout: &Layout) -> String {
     let Some(rect) = layout.queue_area else {
         let notice = if service.is_unavailable { service_record::render_unavailable(layout) } else { String::new() };
-        return service
-            .record
-            .as_ref()
-            .map(|record| render_record(record, service.recorded_leader, layout) + &notice)
-            .unwrap_or_default();
+        let Some(record) = &service.record else { return String::new() };
+        return render_record(record, service.recorded_leader, layout) + &notice;
     };
     if service.znodes.is_empty() {
         let (x, y) = (fmt_num(rect.center().x), fmt_num(rect.center().y + 4.0));
@@ -175,26 +167,21 @@ pub fn render_service(service: &ServiceModel, layout: &Layout) -> String {
     for (index, (znode, &x)) in service.znodes.iter().zip(&centers).enumerate() {
         let line = |class: &str, y_fraction: f64, font_size: f64, text: &str| {
             let [x, y, font_size] = [x, top + y_fraction * height, font_size].map(fmt_num);
-            format!(
-                "<text class=\"{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{font_size}px\">{}</text>",
-                escape_xml(text)
-            )
+            let text = escape_xml(text);
+            format!("<text class=\"{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{font_size}px\">{text}</text>")
         };
         let token = if has_token {
             line("zn-of", 0.83, 0.68 * font_size, &t!("stage-node-token", token = znode.term.number))
         } else {
             String::new()
         };
+        let [left, y, w, h] = [x - half_width, top, 2.0 * half_width, height].map(fmt_num);
         let _ = write!(
             svg,
-            "<g class=\"zn {} {}\"><rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"4\"/>{}{token}</g>",
+            "<g class=\"zn {} {}\"><rect x=\"{left}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"4\"/>{}{token}</g>",
             term_class(Some(znode.term)),
             if index == 0 { "first" } else { "" },
-            fmt_num(x - half_width),
-            fmt_num(top),
-            fmt_num(2.0 * half_width),
-            fmt_num(height),
-            line("zn-name", if has_token { 0.47 } else { 0.7 }, font_size, &process_name(znode.owner)),
+            line("zn-name", if has_token { 0.47 } else { 0.7 }, font_size, &znode.owner.to_string())
         );
     }
     for (from, to) in service.watch_arrows() {
@@ -220,29 +207,16 @@ fn znode_positions(count: usize, layout: &Layout, rect: Rect) -> (Vec<f64>, f64)
 fn render_watch_arrow(from: f64, to: f64, half_width: f64, (top, height): (f64, f64), is_adjacent: bool) -> String {
     let middle = top + height / 2.0;
     if is_adjacent {
-        let (start, end) = (from - half_width, to + half_width + 1.0);
-        return format!(
-            "<path class=\"watch\" d=\"M{} {m}H{}\"/>{}",
-            fmt_num(start),
-            fmt_num(end + 8.0),
-            render_arrowhead(Point::new(end, middle), 180.0, "watch-head"),
-            m = fmt_num(middle),
-        );
+        let (start, end) = (Point::new(from - half_width, middle), Point::new(to + half_width + 1.0, middle));
+        let head = render_arrowhead(end, 180.0, "watch-head");
+        return format!("<path class=\"watch\" d=\"M{start}H{}\"/>{head}", fmt_num(end.x + 8.0));
     }
     // Longer arcs rise higher, so that arrows to the same znode stay apart.
     let rise = (6.0 + (from - to).abs() / 40.0).min(15.0);
     let tip = to + half_width.min(18.0) * if from > to { 0.6 } else { -0.6 };
-    format!(
-        "<path class=\"watch\" d=\"M{} {t}C{} {r} {} {r} {} {e}\"/>{}",
-        fmt_num(from),
-        fmt_num(from),
-        fmt_num(tip),
-        fmt_num(tip),
-        render_arrowhead(Point::new(tip, top), 90.0, "watch-head"),
-        t = fmt_num(top),
-        e = fmt_num(top - 8.0),
-        r = fmt_num(top - rise * 1.33),
-    )
+    let head = render_arrowhead(Point::new(tip, top), 90.0, "watch-head");
+    let [from, tip, top, peak, end] = [from, tip, top, top - rise * 1.33, top - 8.0].map(fmt_num);
+    format!("<path class=\"watch\" d=\"M{from} {top}C{from} {peak} {tip} {peak} {tip} {end}\"/>{head}")
 }
 
 #[cfg(test)]
@@ -263,6 +237,10 @@ mod tests {
         let mut sim = scenario.open_with_history(1_000).expect("opens");
         sim.run_until(5 * SECOND);
         sim
+    }
+
+    fn stage_config(width: f64, height: f64) -> StageConfig {
+        StageConfig { width, height, nodes: 5, servers: 3, headline: true, ..StageConfig::default() }
     }
 
     fn model_of(sim: &dyn Simulation) -> ServiceModel {
@@ -296,15 +274,7 @@ mod tests {
         let arrows = service.watch_arrows();
         assert_eq!(arrows.len(), service.znodes.len() - 1);
         assert!(arrows.iter().all(|&(_, to)| to == 0));
-        let layout = Layout::new(StageConfig {
-            width: 936.0,
-            height: 488.0,
-            nodes: 5,
-            servers: 3,
-            store: true,
-            headline: true,
-            ..StageConfig::default()
-        });
+        let layout = Layout::new(StageConfig { store: true, ..stage_config(936.0, 488.0) });
         let svg = render_service(&service, &layout);
         assert_eq!(svg.matches("class=\"watch\"").count(), arrows.len());
         assert!(svg.contains(">token "));
@@ -314,27 +284,12 @@ mod tests {
     fn status_text_and_button_do_not_overlap_servers() {
         for width in (320..=1300).step_by(20) {
             for expanded in [false, true] {
-                let (width, height) = (f64::from(width), 320.0);
-                let config = StageConfig {
-                    width,
-                    height,
-                    nodes: 5,
-                    servers: 3,
-                    expanded,
-                    headline: true,
-                    ..StageConfig::default()
-                };
-                let layout = Layout::new(config);
+                let layout = Layout::new(StageConfig { expanded, ..stage_config(f64::from(width), 320.0) });
                 let (status, button) = layout.service_header_rects().expect("a box with a queue");
                 for server in &layout.spots[5..] {
-                    assert!(
-                        !status.intersects_circle(server.center, server.radius),
-                        "{width} {expanded}: status{status:?}"
-                    );
-                    assert!(
-                        !button.intersects_circle(server.center, server.radius),
-                        "{width} {expanded}: button {button:?}"
-                    );
+                    let covers = |rect: Rect| rect.intersects_circle(server.center, server.radius);
+                    assert!(!covers(status), "{width} {expanded}: status {status:?}");
+                    assert!(!covers(button), "{width} {expanded}: button {button:?}");
                 }
                 assert!(status.w >= 60.0, "{width} {expanded}: {status:?}");
             }

@@ -1,5 +1,4 @@
-//! Chooses the timeline's default zoom: wide enough for the last two elections, as long as individual messages stay
-//! legible.
+//! Chooses the timeline's default zoom: wide enough for the last two elections, as long as messages stay legible.
 
 use super::messages::MAX_ARROWS;
 use conclave_engine::playback::milestones::{Milestone, MilestoneKind};
@@ -32,16 +31,12 @@ impl AutoZoom {
         // Leave headroom for the messages in the part of the window after the playhead.
         let first_legible = sent_count.checked_sub(MAX_ARROWS * 3 / 4).map_or(0, |index| sent[index].sent_at);
         let max_legible = if first_legible == 0 { Micros::MAX } else { now.saturating_sub(first_legible) };
-        AutoZoom {
-            election_span: now.saturating_sub(second_last.map_or(0, |milestone| milestone.at)),
-            min_length,
-            max_legible,
-        }
+        let election_span = now.saturating_sub(second_last.map_or(0, |milestone| milestone.at));
+        AutoZoom { election_span, min_length, max_legible }
     }
 
     /// The window length in microseconds, where `anchor` is the fraction of the window before the playhead. Keeps the
-    /// `current` length (0 if there is none yet) while it is adequate, because a constantly changing scale is hard to
-    /// read.
+    /// `current` length (0 if there is none yet) while it is adequate, because frequent rescaling is hard to follow.
     pub fn window_length(self, current: f64, anchor: f64) -> f64 {
         let min_length = self.min_length as f64;
         let max_length = (self.max_legible as f64 / anchor).max(min_length);

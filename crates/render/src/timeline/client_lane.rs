@@ -4,6 +4,7 @@ use super::client_lane_registry::ClientLaneRenderer;
 use super::display_list::{Anchor, Color, DisplayList, PathBuilder, Text};
 use super::draw::TimelineScene;
 use super::hit_test::Hit;
+use super::lane_source::LaneSource;
 use conclave_engine::sim::checks::client_history::{ClientRequest, RequestOutcome};
 use conclave_engine::sim::request::{RequestId, ShortText};
 use conclave_text::client_reads::{describe_stale_read, read_value};
@@ -55,8 +56,7 @@ fn draw(scene: &TimelineScene<'_>, y: f64, list: &mut DisplayList) {
     let stale = scene.index.stale_reads();
     let row_height = layout.lane_height() * 0.9 / rows as f64;
     let (height, size) = (row_height * 0.78, 0.7 * layout.rem);
-    let (mut writes, mut reads, mut unresolved, mut rejected, mut stale_bars) =
-        <(PathBuilder, PathBuilder, PathBuilder, PathBuilder, PathBuilder)>::default();
+    let [mut writes, mut reads, mut unresolved, mut rejected, mut stale_bars] = <[PathBuilder; 5]>::default();
     let mut labels = Vec::new();
     for (index, bar) in bars.iter().enumerate() {
         let middle = y + (bar.row as f64 + 0.5 - rows as f64 / 2.0) * row_height;
@@ -73,10 +73,8 @@ fn draw(scene: &TimelineScene<'_>, y: f64, list: &mut DisplayList) {
         let text = request_label(bar.request);
         let label_end = bar.until + 0.25 * layout.rem + text.chars().count() as f64 * 0.56 * size;
         if row_height >= size && label_end < next {
-            let (at, color) = (
-                (bar.until + 0.25 * layout.rem, middle + 0.36 * size),
-                if is_stale { Color::Alarm } else { Color::Secondary },
-            );
+            let at = (bar.until + 0.25 * layout.rem, middle + 0.36 * size);
+            let color = if is_stale { Color::Alarm } else { Color::Secondary };
             labels.push(Text { text, at, anchor: Anchor::Start, size, bold: is_stale, color });
         }
     }
@@ -90,12 +88,10 @@ fn draw(scene: &TimelineScene<'_>, y: f64, list: &mut DisplayList) {
 
 /// The value that a request wrote or read.
 fn request_label(request: &ClientRequest) -> String {
-    match request.is_read {
-        true => {
-            read_value(request).map_or_else(|| t!("timeline-read").into(), |value| t!("timeline-read-value", value))
-        }
-        false => ShortText::from_u64(request.value).to_string(),
+    if !request.is_read {
+        return ShortText::from_u64(request.value).to_string();
     }
+    read_value(request).map_or_else(|| t!("timeline-read").into(), |value| t!("timeline-read-value", value))
 }
 
 fn hit_test(scene: &TimelineScene<'_>, x: f64) -> Option<Hit> {

@@ -32,20 +32,13 @@ pub struct TimelineScene<'a> {
     pub selected: Option<ProcessId>,
 }
 
-impl TimelineScene<'_> {
-    /// The x coordinate of the latest simulated time.
-    pub(super) fn known_x(&self) -> f64 {
-        self.layout.x(self.latest as f64).max(self.layout.gutter()).min(self.layout.width)
-    }
-}
-
 impl LaneSource for TimelineScene<'_> {
     fn layout(&self) -> &TimelineLayout {
         self.layout
     }
 
     fn known_x(&self) -> f64 {
-        TimelineScene::known_x(self)
+        self.layout.x(self.latest as f64).max(self.layout.gutter()).min(self.layout.width)
     }
 
     fn lanes(&self) -> &Lanes {
@@ -62,13 +55,8 @@ impl LaneSource for TimelineScene<'_> {
 
     /// The leader, the selected node and all non-node lanes have priority.
     fn has_label_priority(&self, row: usize) -> bool {
-        let kernel = self.sim.kernel();
-        match self.layout.lanes[row] {
-            Lane::Node(node) => {
-                self.selected == Some(ProcessId::Node(node)) || kernel.role_states[row].role == Role::Leader
-            }
-            _ => true,
-        }
+        let Lane::Node(node) = self.layout.lanes[row] else { return true };
+        self.selected == Some(ProcessId::Node(node)) || self.sim.kernel().role_states[row].role == Role::Leader
     }
 
     fn bar_labels(&self, row: usize, span: &Span) -> [String; 2] {

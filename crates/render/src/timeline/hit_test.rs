@@ -8,7 +8,7 @@ use super::messages;
 use conclave_engine::playback::timeline::messages::Segment;
 use conclave_engine::sim::event::EventId;
 use conclave_engine::sim::faults::MessageId;
-use conclave_text::event_text::describe_event;
+use conclave_text::event_text::{describe_event, message_kind};
 use conclave_text::lookup::sentence_case;
 use conclave_text::t;
 
@@ -29,9 +29,8 @@ pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
     if y < layout.top() {
         let markers = visible_markers(scene);
         let nearest = markers.iter().min_by_key(|marker| ((marker.x - x).abs() * 10.0) as u64);
-        return nearest
-            .filter(|marker| (marker.x - x).abs() < 9.0)
-            .map(|marker| Hit { event: marker.milestone.event, message: None });
+        let marker = nearest.filter(|marker| (marker.x - x).abs() < 9.0)?;
+        return Some(Hit { event: marker.milestone.event, message: None });
     }
     let row = ((y - layout.top()) / layout.lane_height()) as usize;
     if let Some(renderer) = client_lane_renderer().filter(|_| layout.lanes.get(row) == Some(&Lane::Clients)) {
@@ -54,15 +53,13 @@ pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
 
 /// Describes the target in one sentence.
 pub fn describe_hit(scene: &TimelineScene<'_>, hit: &Hit) -> String {
-    if let Some(text) =
-        client_lane_renderer().filter(|_| hit.message.is_none()).and_then(|renderer| (renderer.describe)(scene, hit))
-    {
-        return text;
-    }
-    if hit.message.is_none()
-        && let Some(milestone) = scene.milestones.iter().find(|milestone| milestone.event == hit.event)
-    {
-        return marker_label(scene, milestone) + ".";
+    if hit.message.is_none() {
+        if let Some(text) = client_lane_renderer().and_then(|renderer| (renderer.describe)(scene, hit)) {
+            return text;
+        }
+        if let Some(milestone) = scene.milestones.iter().find(|milestone| milestone.event == hit.event) {
+            return marker_label(scene, milestone) + ".";
+        }
     }
     if let Some(event) = scene.sim.history().event(hit.event) {
         return describe_event(scene.words, scene.sim, event).text;
@@ -70,7 +67,7 @@ pub fn describe_hit(scene: &TimelineScene<'_>, hit: &Hit) -> String {
     // The event has left the history or has not been replayed yet, so fall back to the less detailed index.
     let segments = scene.index.messages.list();
     let index = segments.partition_point(|segment| segment.sent_event < hit.event);
-    let kind = segments.get(index).and_then(|segment| conclave_text::event_text::message_kind(scene.sim, segment.kind));
+    let kind = segments.get(index).and_then(|segment| message_kind(scene.sim, segment.kind));
     let name = kind.map_or_else(|| "message".into(), |kind| scene.words.name("message", kind.id));
     match hit.message {
         Some(id) => {
@@ -85,11 +82,8 @@ fn distance_to_arrow(scene: &TimelineScene<'_>, segment: &Segment, (x, y): (f64,
     let (tail, tip) = messages::arrow_endpoints(scene, segment)?;
     let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
     let length_squared = dx * dx + dy * dy;
-    let fraction = if length_squared > 0.0 {
-        (((x - tail.0) * dx + (y - tail.1) * dy) / length_squared).clamp(0.0, 1.0)
-    } else {
-        0.0
-    };
+    let projection = (x - tail.0) * dx + (y - tail.1) * dy;
+    let fraction = if length_squared > 0.0 { (projection / length_squared).clamp(0.0, 1.0) } else { 0.0 };
     let (ax, ay) = (tail.0 + dx * fraction - x, tail.1 + dy * fraction - y);
     Some((ax * ax + ay * ay).sqrt())
 }

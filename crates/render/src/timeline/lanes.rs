@@ -41,6 +41,11 @@ impl LanePaths {
     }
 }
 
+/// The left and right x coordinates of a span.
+type XRange = (f64, f64);
+/// The center y and the height of a bar.
+type Extent = (f64, f64);
+
 /// The height of a leader's bar.
 pub(super) fn bar_height(layout: &TimelineLayout) -> f64 {
     let lane_height = layout.lane_height();
@@ -108,7 +113,7 @@ fn add_node_lane(source: &dyn LaneSource, row: usize, paths: &mut LanePaths) {
         let x1 = end.min(known_x).min(layout.width);
         if x1 > x0 {
             let until = spans.get(index + 1).map_or(until, |next| next.at);
-            add_span(source, (row, span), (x0, x1), bar_extent(source, (row, span, until), y), paths);
+            add_span(source, row, span, (x0, x1), bar_extent(source, (row, span, until), y), paths);
         }
     }
 }
@@ -119,7 +124,7 @@ fn is_leader(span: &Span) -> bool {
 
 /// The center y and the height of a leader's bar. In the slim timeline, two concurrent leaders split the height, with
 /// the earlier one on top.
-fn bar_extent(source: &dyn LaneSource, (row, span, until): (usize, &Span, Micros), y: f64) -> (f64, f64) {
+fn bar_extent(source: &dyn LaneSource, (row, span, until): (usize, &Span, Micros), y: f64) -> Extent {
     let layout = source.layout();
     let height = bar_height(layout);
     let is_other = |other: &usize| layout.slim && *other != row && matches!(layout.lanes[*other], Lane::Node(_));
@@ -132,38 +137,31 @@ fn bar_extent(source: &dyn LaneSource, (row, span, until): (usize, &Span, Micros
     }
 }
 
-fn add_span(
-    source: &dyn LaneSource,
-    (row, span): (usize, &Span),
-    (x0, x1): (f64, f64),
-    (y, height): (f64, f64),
-    paths: &mut LanePaths,
-) {
-    let layout = source.layout();
+fn add_span(source: &dyn LaneSource, row: usize, span: &Span, xs: XRange, extent: Extent, paths: &mut LanePaths) {
+    let (layout, (x0, x1), (y, height)) = (source.layout(), xs, extent);
     let color = Color::for_term(span.term.map(|term| term.number));
     match span.state {
-        LaneState::Up if !layout.slim => paths.up.line((x0, y), (x1, y)),
-        LaneState::Down if !layout.slim => paths.down.line((x0, y), (x1, y)),
-        LaneState::Up | LaneState::Down => {}
-        LaneState::Candidate if layout.slim => {}
+        // The slim timeline shows only leaders.
+        _ if layout.slim && !is_leader(span) => {}
+        LaneState::Up => paths.up.line((x0, y), (x1, y)),
+        LaneState::Down => paths.down.line((x0, y), (x1, y)),
         LaneState::Candidate => path_for_color(&mut paths.candidate, color).line((x0, y), (x1.max(x0 + 2.0), y)),
         LaneState::Leader => {
-            add_leader_bar(color, (x0, x1), (y, height), paths);
-            add_bar_label(source, (row, span), (x0, x1), (y, height), paths);
+            add_leader_bar(color, xs, extent, paths);
+            add_bar_label(source, row, span, xs, extent, paths);
+        }
+        LaneState::Paused if span.role == Role::Leader => {
+            add_leader_bar(color, xs, extent, paths);
+            add_hatching(xs, extent, &mut paths.hatches);
         }
         LaneState::Paused => {
-            if span.role == Role::Leader {
-                add_leader_bar(color, (x0, x1), (y, height), paths);
-                add_hatching((x0, x1), (y, height), &mut paths.hatches);
-            } else if !layout.slim {
-                paths.paused.rect(x0, y - height / 3.0, (x1 - x0).max(1.5), height * 2.0 / 3.0);
-                add_hatching((x0, x1), (y, height * 2.0 / 3.0), &mut paths.paused);
-            }
+            paths.paused.rect(x0, y - height / 3.0, (x1 - x0).max(1.5), height * 2.0 / 3.0);
+            add_hatching(xs, (y, height * 2.0 / 3.0), &mut paths.paused);
         }
     }
 }
 
-fn add_leader_bar(color: Color, (x0, x1): (f64, f64), (y, height): (f64, f64), paths: &mut LanePaths) {
+fn add_leader_bar(color: Color, (x0, x1): XRange, (y, height): Extent, paths: &mut LanePaths) {
     path_for_color(&mut paths.leader, color).rect(x0, y - height / 2.0, (x1 - x0).max(1.5), height);
     if color.is_repeat() {
         // Keep the dashes at the edges, clear of the label.
@@ -174,7 +172,7 @@ fn add_leader_bar(color: Color, (x0, x1): (f64, f64), (y, height): (f64, f64), p
 }
 
 /// Adds diagonal hatching, limited to about 160 lines.
-fn add_hatching((x0, x1): (f64, f64), (y, height): (f64, f64), path: &mut PathBuilder) {
+fn add_hatching((x0, x1): XRange, (y, height): Extent, path: &mut PathBuilder) {
     let spacing = 6.0_f64.max((x1 - x0) / 160.0);
     let mut x = x0;
     while x + height / 2.0 <= x1 {
@@ -184,14 +182,8 @@ fn add_hatching((x0, x1): (f64, f64), (y, height): (f64, f64), path: &mut PathBu
 }
 
 /// Labels a leader's bar with "leader, term 7" if that fits, or else "term 7".
-fn add_bar_label(
-    source: &dyn LaneSource,
-    (row, span): (usize, &Span),
-    (x0, x1): (f64, f64),
-    (y, height): (f64, f64),
-    paths: &mut LanePaths,
-) {
-    let layout = source.layout();
+fn add_bar_label(source: &dyn LaneSource, row: usize, span: &Span, xs: XRange, extent: Extent, paths: &mut LanePaths) {
+    let (layout, (x0, x1), (y, height)) = (source.layout(), xs, extent);
     let size = 0.75 * layout.rem;
     if layout.slim && !layout.is_band() || height < 0.9 * size {
         return;

@@ -53,15 +53,13 @@ fn is_alarm(kind: MilestoneKind) -> bool {
     matches!(kind, Rejection | Corruption | WriteLost | Violation(_))
 }
 
-/// Whether a milestone gets a marker. Scripted client requests and elections are too frequent, and the lanes already
-/// show them.
+/// Whether a milestone gets a marker. Scripted client requests and elections are frequent and shown in the lanes.
 fn has_marker(scene: &TimelineScene<'_>, milestone: &Milestone) -> bool {
     match milestone.kind {
-        MilestoneKind::Action(index) => scene
-            .index
-            .actions
-            .get(index as usize)
-            .is_none_or(|action| action.initiator == Initiator::User || !action.fault.is_client_request()),
+        MilestoneKind::Action(index) => {
+            let action = scene.index.actions.get(index as usize);
+            action.is_none_or(|action| action.initiator == Initiator::User || !action.fault.is_client_request())
+        }
         MilestoneKind::Leader | MilestoneKind::Pause => true,
         kind => is_alarm(kind),
     }
@@ -80,13 +78,8 @@ pub(super) fn draw_markers(scene: &TimelineScene<'_>, list: &mut DisplayList) {
         let path = if is_alarm { &mut alarm } else { &mut normal };
         let small = marker.milestone.kind == MilestoneKind::Leader || layout.slim && !layout.is_band();
         let (half, tip) = if small { (0.18 * r, 0.75 * r) } else { (0.27 * r, 0.95 * r) };
-        path.polygon(&[
-            (x - half, 0.2 * r),
-            (x + half, 0.2 * r),
-            (x + half, tip - 0.25 * r),
-            (x, tip),
-            (x - half, tip - 0.25 * r),
-        ]);
+        let (top, shoulder) = (0.2 * r, tip - 0.25 * r);
+        path.polygon(&[(x - half, top), (x + half, top), (x + half, shoulder), (x, tip), (x - half, shoulder)]);
         if layout.slim && !layout.is_band() {
             continue;
         }
@@ -110,18 +103,16 @@ pub(super) fn draw_markers(scene: &TimelineScene<'_>, list: &mut DisplayList) {
 
 pub fn marker_label(scene: &TimelineScene<'_>, milestone: &Milestone) -> String {
     match milestone.kind {
-        MilestoneKind::Action(index) => match scene.index.actions.get(index as usize) {
-            Some(action) => {
-                let description =
-                    describe_fault(scene.words, scene.sim, &action.fault, action.target.map(Target::Process));
-                if action.initiator == Initiator::User {
-                    t!("timeline-marker-your-action", action = description)
-                } else {
-                    sentence_case(&description)
-                }
+        MilestoneKind::Action(index) => {
+            let Some(action) = scene.index.actions.get(index as usize) else {
+                return t!("timeline-marker-action").into();
+            };
+            let description = describe_fault(scene.words, scene.sim, &action.fault, action.target.map(Target::Process));
+            match action.initiator {
+                Initiator::User => t!("timeline-marker-your-action", action = description),
+                Initiator::Script => sentence_case(&description),
             }
-            None => t!("timeline-marker-action").into(),
-        },
+        }
         MilestoneKind::Leader => t!("timeline-marker-elected", node = milestone.process),
         MilestoneKind::Election => t!("timeline-marker-candidate", node = milestone.process),
         MilestoneKind::SteppedDown => t!("timeline-marker-steps-down", node = milestone.process),

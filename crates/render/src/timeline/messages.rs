@@ -2,10 +2,11 @@
 
 use super::display_list::{Anchor, Color, DisplayList, Paint, PathBuilder, Text};
 use super::draw::TimelineScene;
+use super::lane_source::LaneSource;
 use super::lanes::{bar_height, path_for_color};
-use super::layout::{Lane, TimelineLayout};
+use super::layout::Lane;
 use conclave_engine::playback::timeline::messages::{DeliveryState, NO_TERM, Segment};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::LossReason;
 use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, is_store_rejection};
@@ -31,7 +32,6 @@ pub(super) fn draw_arrows(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     let (from, until) = scene.layout.time_range();
     for segment in scene.index.messages.within(from, until) {
         let Some((tail, tip)) = arrow_endpoints(scene, segment) else { continue };
-        let is_rejection = segment.shape == Shape::Reject;
         let (line, head) = if segment.is_routine() {
             (&mut routine.0, &mut routine.1)
         } else {
@@ -46,7 +46,7 @@ pub(super) fn draw_arrows(scene: &TimelineScene<'_>, list: &mut DisplayList) {
             DeliveryState::Lost(_) => add_cross(tip, 3.2, &mut crosses),
             DeliveryState::InFlight => {}
         }
-        if is_rejection {
+        if segment.shape == Shape::Reject {
             add_cross(((tail.0 + tip.0) / 2.0, (tail.1 + tip.1) / 2.0), 3.2, &mut rejections);
         }
     }
@@ -69,10 +69,8 @@ pub(super) fn arrow_endpoints(scene: &TimelineScene<'_>, segment: &Segment) -> O
     }
     let tail = (layout.x(segment.sent_at as f64), layout.y(from));
     let mut tip = (layout.x(segment.end_at as f64), layout.y(to));
-    let mut fraction = 1.0_f64;
-    if matches!(segment.state, DeliveryState::Lost(reason) if reason != LossReason::ReceiverDown) {
-        fraction = LOSS_FRACTION;
-    }
+    let is_lost_en_route = matches!(segment.state, DeliveryState::Lost(reason) if reason != LossReason::ReceiverDown);
+    let mut fraction = if is_lost_en_route { LOSS_FRACTION } else { 1.0 };
     let dx = tip.0 - tail.0;
     if dx > 0.0 && tail.0 + dx * fraction > scene.known_x() {
         fraction = ((scene.known_x() - tail.0) / dx).clamp(0.0, 1.0);
@@ -119,13 +117,12 @@ pub(super) fn draw_histogram(scene: &TimelineScene<'_>, list: &mut DisplayList) 
     let per_column = (3.0 * layout.micros_per_px() / bucket).ceil().max(1.0);
     let column_span = per_column * bucket;
     let (mut routine, mut notable) = (PathBuilder::default(), PathBuilder::default());
-    let rows: Vec<(usize, Vec<usize>)> =
-        layout.lanes.iter().enumerate().map(|(row, lane)| (row, lane_slots(topology, *lane))).collect();
     let first = (layout.window.from.max(0.0) / column_span).floor();
     let columns = (layout.window.length / column_span).ceil() as usize + 1;
     let mut cells: Vec<(usize, f64, f64, [u32; 2])> = Vec::new();
     let mut max_count = 4;
-    for (row, slots) in &rows {
+    for (row, &lane) in layout.lanes.iter().enumerate() {
+        let slots = lane_slots(topology, lane);
         for column in 0..columns {
             let from = (first + column as f64) * column_span;
             let (x0, x1) = (layout.x(from).max(layout.gutter()), layout.x(from + column_span).min(scene.known_x()));
@@ -133,15 +130,25 @@ pub(super) fn draw_histogram(scene: &TimelineScene<'_>, list: &mut DisplayList) 
                 continue;
             }
             let mut counts = [0_u32; 2];
-            for &slot in slots {
+            for &slot in &slots {
                 let [routine_sent, other_sent] =
                     scene.index.traffic.sent(slot, from as u64, (from + column_span) as u64);
                 counts = [counts[0] + routine_sent, counts[1] + other_sent];
             }
             max_count = max_count.max(counts[0]).max(counts[1]);
-            cells.push((*row, x0, x1, counts));
+            cells.push((row, x0, x1, counts));
         }
     }
+    let mut add_columns = |columns: Option<(usize, f64, f64, [f64; 2])>| {
+        let Some((row, x0, x1, [routine_height, notable_height])) = columns else { return };
+        let base = layout.y(row) + layout.lane_height() * 0.46;
+        if routine_height > 0.0 {
+            routine.rect(x0, base - routine_height, x1 - x0, routine_height);
+        }
+        if notable_height > 0.0 {
+            notable.rect(x0, base - notable_height, (x1 - x0 - 0.5).max(1.0), notable_height);
+        }
+    };
     // Merge adjacent columns of equal height, so that steady traffic is a single rectangle and draws quickly.
     let mut pending: Option<(usize, f64, f64, [f64; 2])> = None;
     for (row, x0, x1, counts) in cells {
@@ -154,34 +161,15 @@ pub(super) fn draw_histogram(scene: &TimelineScene<'_>, list: &mut DisplayList) 
             {
                 *until = x1
             }
-            _ => {
-                add_columns(layout, pending.replace((row, x0, x1, heights)), &mut routine, &mut notable);
-            }
+            _ => add_columns(pending.replace((row, x0, x1, heights))),
         }
     }
-    add_columns(layout, pending, &mut routine, &mut notable);
+    add_columns(pending);
     list.path(Color::Muted, Paint::Fill, 45, routine);
     list.path(Color::Primary, Paint::Fill, 75, notable);
 }
 
-/// Adds the rectangles for a run of equal columns: one for routine messages and one for the rest.
-fn add_columns(
-    layout: &TimelineLayout,
-    columns: Option<(usize, f64, f64, [f64; 2])>,
-    routine: &mut PathBuilder,
-    notable: &mut PathBuilder,
-) {
-    let Some((row, x0, x1, [routine_height, notable_height])) = columns else { return };
-    let base = layout.y(row) + layout.lane_height() * 0.46;
-    if routine_height > 0.0 {
-        routine.rect(x0, base - routine_height, x1 - x0, routine_height);
-    }
-    if notable_height > 0.0 {
-        notable.rect(x0, base - notable_height, (x1 - x0 - 0.5).max(1.0), notable_height);
-    }
-}
-
-fn lane_slots(topology: conclave_engine::sim::cluster::process_id::Topology, lane: Lane) -> Vec<usize> {
+fn lane_slots(topology: Topology, lane: Lane) -> Vec<usize> {
     match lane {
         Lane::Node(node) => vec![topology.slot(ProcessId::Node(node))],
         Lane::Service => (1..=topology.servers).map(|server| topology.slot(ProcessId::Server(server))).collect(),

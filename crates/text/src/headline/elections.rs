@@ -1,7 +1,8 @@
 //! Headlines for an election in progress: vote counts and split votes.
 
-use super::{ClusterView, Headline, append_sentence, granted_votes, is_isolated_candidate, normal_headline, notes};
+use super::{ClusterView, Headline, append_sentence, is_isolated_candidate, normal_headline, notes};
 use crate::formatting::format_nodes;
+use crate::inspector::granted_votes;
 use crate::t;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
@@ -14,19 +15,17 @@ impl ClusterView<'_> {
     pub(super) fn election(&self) -> Option<Headline> {
         let mut candidates = self.live_nodes_with_role(Role::Candidate);
         candidates.retain(|&node| !is_isolated_candidate(self.sim, node));
-        let newest_term = candidates.iter().map(|&node| self.inspection(node).role_state.term).max()?;
-        let leader =
-            self.live_nodes_with_role(Role::Leader).first().map(|&leader| self.inspection(leader).role_state.term);
+        let newest_term = candidates.iter().map(|&node| self.term(node)).max()?;
+        let leader = self.live_nodes_with_role(Role::Leader).first().map(|&leader| self.term(leader));
         let has_newer_leader = leader.is_some_and(|leader| leader >= newest_term);
         let all_paused = candidates.iter().all(|&node| self.status(node) == Status::Paused);
         if has_newer_leader || all_paused {
             return None;
         }
-        let contenders: Vec<ProcessId> =
-            candidates.into_iter().filter(|&node| self.inspection(node).role_state.term == newest_term).collect();
+        candidates.retain(|&node| self.term(node) == newest_term);
         self.no_quorum()
-            .or_else(|| self.split_vote(newest_term, &contenders))
-            .or_else(|| self.vote_progress(newest_term, &contenders))
+            .or_else(|| self.split_vote(newest_term, &candidates))
+            .or_else(|| self.vote_progress(newest_term, &candidates))
     }
 
     /// The headline for a split vote, in which no candidate can still win enough votes.
@@ -42,17 +41,15 @@ impl ClusterView<'_> {
             if possible.count() >= usize::from(tally.needed) {
                 return None;
             }
-            counts.push((granted_votes(self.inspection(node)), tally.needed));
+            counts.push((granted_votes(tally), tally.needed));
         }
         let is_tied = counts.iter().all(|count| count.0 == counts[0].0);
         let summary = match is_tied {
             true => t!("headline-split-vote-tied", nodes = format_nodes(contenders), count = counts[0].0),
             false => {
-                let shares = contenders
-                    .iter()
-                    .zip(&counts)
-                    .map(|(node, count)| t!("headline-split-vote-share", node, count = count.0));
-                shares.collect::<Vec<_>>().join(", ")
+                let share =
+                    |(node, &(count, _)): (&ProcessId, &(usize, u8))| t!("headline-split-vote-share", node, count);
+                contenders.iter().zip(&counts).map(share).collect::<Vec<_>>().join(", ")
             }
         };
         let details = t!("headline-split-vote-details", counts = summary, needed = counts[0].1);
@@ -64,19 +61,16 @@ impl ClusterView<'_> {
             VoterStatus::Counted => true,
             VoterStatus::Rejected => false,
             VoterStatus::Pending => {
-                let binding_vote =
-                    self.inspection(voter).vote.filter(|cast_vote| cast_vote.binding && cast_vote.term >= term);
+                let cast = self.inspection(voter).vote.filter(|cast| cast.binding && cast.term >= term);
                 self.status(voter) != Status::Down
-                    && binding_vote.is_none_or(|cast_vote| cast_vote.candidate == candidate && cast_vote.term == term)
+                    && cast.is_none_or(|cast| cast.candidate == candidate && cast.term == term)
             }
         }
     }
 
     fn vote_progress(&self, term: Option<Term>, contenders: &[ProcessId]) -> Option<Headline> {
-        let front_runner = contenders
-            .iter()
-            .copied()
-            .max_by_key(|&node| (granted_votes(self.inspection(node)), std::cmp::Reverse(node)))?;
+        let votes = |node: ProcessId| self.inspection(node).quorum.as_ref().map_or(0, granted_votes);
+        let front_runner = contenders.iter().copied().max_by_key(|&node| (votes(node), std::cmp::Reverse(node)))?;
         let inspection = self.inspection(front_runner);
         let title = match &inspection.quorum {
             Some(tally) if tally.label_id == "pre_votes" => t!("headline-pre-vote", node = front_runner),
@@ -88,12 +82,10 @@ impl ClusterView<'_> {
             _ => t!("headline-election-in-term", in_term = self.in_term(term)),
         };
         let Some(tally) = &inspection.quorum else {
-            return Some(normal_headline(
-                &title,
-                &t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len()),
-            ));
+            let details = t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len());
+            return Some(normal_headline(&title, &details));
         };
-        let unit = self.words.name("bench", tally.label_id);
+        let (count, needed, unit) = (granted_votes(tally), tally.needed, self.words.name("bench", tally.label_id));
         // A Zab server counts votes for its preferred leader, which may be another server.
         let choice = match inspection.rows.iter().find(|row| row.id == "vote" && tally.label_id == "same_votes") {
             Some(InspectorRow { value: DisplayValue::Process(leader), .. }) => Some(*leader),
@@ -101,21 +93,14 @@ impl ClusterView<'_> {
         };
         let for_leader = choice.map_or_else(String::new, |leader| t!("headline-vote-count-for", leader));
         let settling = inspection.caption.iter().any(|(id, _)| *id == "settling");
-        let joint = notes::installed().and_then(|extras| (extras.joint_tally)(inspection));
+        let joint = notes::installed().and_then(|notes| (notes.joint_tally)(inspection));
         let mut details = match (joint, choice) {
             (Some(joint), _) => t!("headline-joint-vote-count", node = front_runner, counts = joint),
             (None, Some(leader)) if settling => t!("headline-awaiting-better-vote", node = front_runner, leader),
             _ if tally.label_id == "synced" => {
-                t!("headline-sync-count", node = front_runner, count = granted_votes(inspection), needed = tally.needed)
+                t!("headline-sync-count", node = front_runner, count, needed)
             }
-            _ => t!(
-                "headline-vote-count",
-                node = front_runner,
-                count = granted_votes(inspection),
-                needed = tally.needed,
-                unit = unit,
-                for_leader = for_leader
-            ),
+            _ => t!("headline-vote-count", node = front_runner, count, needed, unit, for_leader),
         };
         if let Some(voter) = self.grant_in_flight(front_runner) {
             append_sentence(&mut details, &t!("headline-reply-in-flight", node = voter));
@@ -124,10 +109,7 @@ impl ClusterView<'_> {
     }
 
     fn grant_in_flight(&self, to: ProcessId) -> Option<ProcessId> {
-        let flights = self.sim.kernel().flights.iter();
-        let mut grants = flights.filter(|flight| {
-            flight.state == FlightState::InFlight && flight.shape == Shape::Grant && flight.message.to == to
-        });
-        grants.next().map(|flight| flight.message.from)
+        let mut flights = self.sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+        flights.find(|flight| flight.shape == Shape::Grant && flight.message.to == to).map(|flight| flight.message.from)
     }
 }

@@ -13,7 +13,7 @@ use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::faults::Target;
-use conclave_engine::sim::inspection::{DisplayValue, Inspection, VoterStatus};
+use conclave_engine::sim::inspection::{DisplayValue, Inspection};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
 
@@ -47,13 +47,15 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         .or_else(|| cluster.election())
         .or_else(|| cluster.single_leader())
         .or_else(|| cluster.no_quorum())
-        .unwrap_or_else(|| cluster.no_leader())
-        .with_prefix(cluster.recent_rejection());
-    if let Some(extras) = notes::installed() {
+        .unwrap_or_else(|| cluster.no_leader());
+    if let Some(rejection) = cluster.recent_rejection() {
+        result.details = format!("{rejection} {}", result.details);
+    }
+    if let Some(notes) = notes::installed() {
         if result.severity < Severity::Corruption {
-            append_sentence(&mut result.details, &(extras.cluster_notes)(words, sim, &cluster.inspections));
+            append_sentence(&mut result.details, &(notes.cluster_notes)(words, sim, &cluster.inspections));
         }
-        append_sentence(&mut result.details, &(extras.disabled_rules)(words, sim));
+        append_sentence(&mut result.details, &(notes.disabled_rules)(words, sim));
     }
     if result.severity < Severity::Corruption && sim.kernel().store.stats.corrupted > 0 {
         append_sentence(&mut result.details, t!("headline-store-still-corrupted"));
@@ -71,16 +73,6 @@ pub(super) fn append_sentence(text: &mut String, sentence: &str) {
         text.push(' ');
     }
     text.push_str(sentence);
-}
-
-impl Headline {
-    /// Prepends a sentence to the details.
-    fn with_prefix(mut self, prefix: Option<String>) -> Headline {
-        if let Some(prefix) = prefix {
-            self.details = format!("{prefix} {}", self.details);
-        }
-        self
-    }
 }
 
 struct ClusterView<'a> {
@@ -130,8 +122,8 @@ impl<'a> ClusterView<'a> {
         self.nodes.iter().filter(|&&node| self.status(node) == Status::Up && voters.contains(node)).count()
     }
 
-    fn reachable_voters(&self, node: ProcessId) -> usize {
-        reachable_voters(self.sim, node)
+    fn term(&self, node: ProcessId) -> Option<Term> {
+        self.inspection(node).role_state.term
     }
 
     fn in_term(&self, term: Option<Term>) -> String {
@@ -165,7 +157,7 @@ impl<'a> ClusterView<'a> {
     }
 
     fn describe_quorums(&self, leaders: &[ProcessId]) -> String {
-        let terms: Vec<Option<Term>> = leaders.iter().map(|&node| self.inspection(node).role_state.term).collect();
+        let terms: Vec<Option<Term>> = leaders.iter().map(|&node| self.term(node)).collect();
         let term_word = self.words.term_word();
         let two = leaders.len() == 2;
         let mut text = match terms.first() {
@@ -178,11 +170,8 @@ impl<'a> ClusterView<'a> {
             append_sentence(&mut text, &t!("headline-no-quorum-required", two));
             return text;
         }
-        let with_quorum: Vec<ProcessId> = leaders
-            .iter()
-            .copied()
-            .filter(|&node| self.status(node) == Status::Up && self.reachable_voters(node) >= self.quorum())
-            .collect();
+        let has_quorum = |node| self.status(node) == Status::Up && reachable_voters(self.sim, node) >= self.quorum();
+        let with_quorum: Vec<ProcessId> = leaders.iter().copied().filter(|&node| has_quorum(node)).collect();
         let quorum_note = match with_quorum.as_slice() {
             [] if two => t!("headline-neither-has-quorum").into(),
             [] => t!("headline-none-has-quorum").into(),
@@ -190,8 +179,7 @@ impl<'a> ClusterView<'a> {
             _ => {
                 // Several leaders can reach a quorum, but the highest term wins as soon as its messages arrive.
                 let newest = self.sim.kernel().resolve(Target::Leader);
-                newest
-                    .map_or_else(String::new, |newest| t!("headline-highest-term-wins", node = newest, term_word, two))
+                newest.map_or_else(String::new, |node| t!("headline-highest-term-wins", node, term_word, two))
             }
         };
         append_sentence(&mut text, &quorum_note);
@@ -213,24 +201,17 @@ impl<'a> ClusterView<'a> {
             let is_voter = kernel.members.may_vote(node);
             node != leader && is_reachable && is_voter && self.inspection(node).role_state.leader == Some(leader)
         };
-        let followers = self
-            .queued_behind(leader)
-            .unwrap_or_else(|| self.nodes.iter().copied().filter(follows).collect::<Vec<ProcessId>>());
-        let reachable = self.reachable_voters(leader);
+        let followers =
+            self.queued_behind(leader).unwrap_or_else(|| self.nodes.iter().copied().filter(follows).collect());
+        let reachable = reachable_voters(self.sim, leader);
         // During joint consensus, a separate note explains both quorums.
         let has_single_config = self.sim.kernel().members.outgoing_voters.is_empty();
         if self.words.requires_majority() && has_single_config && reachable < self.quorum() {
             let outbound_count = count_connected(self.sim, leader, [true, false]);
             let inbound_count = count_connected(self.sim, leader, [false, true]);
             let (total, members, quorum) = (self.voter_count(), self.voter_noun(), self.quorum());
-            let details = t!(
-                "headline-leader-lacks-quorum",
-                inbound = outbound_count > inbound_count,
-                count = reachable,
-                total,
-                members,
-                quorum
-            );
+            let inbound = outbound_count > inbound_count;
+            let details = t!("headline-leader-lacks-quorum", inbound, count = reachable, total, members, quorum);
             let title = match (outbound_count, inbound_count) {
                 (1, _) => t!("headline-leader-unreachable", leader),
                 (_, 1) => t!("headline-leader-receives-nothing", leader),
@@ -248,19 +229,16 @@ impl<'a> ClusterView<'a> {
         // An isolated candidate with a higher term will depose the leader once it reconnects.
         let is_disruptive = |&node: &ProcessId| {
             let is_isolated = self.status(node) == Status::Up && is_isolated_candidate(self.sim, node);
-            is_isolated && self.inspection(node).role_state.term > role_state.term
+            is_isolated && self.term(node) > role_state.term
         };
         if let Some(node) = self.live_nodes_with_role(Role::Candidate).into_iter().find(is_disruptive) {
-            append_sentence(
-                &mut details,
-                &t!("headline-isolated-candidate", node, in_term = self.in_term(self.inspection(node).role_state.term)),
-            );
+            let in_term = self.in_term(self.term(node));
+            append_sentence(&mut details, &t!("headline-isolated-candidate", node, in_term));
         }
         Some(normal_headline(&default_title, &details))
     }
 
-    /// The clients queued behind the leader in a coordination service, according to the live server with the highest
-    /// zxid.
+    /// The clients queued behind the leader in a coordination service, according to its most up-to-date live server.
     fn queued_behind(&self, leader: ProcessId) -> Option<Vec<ProcessId>> {
         let kernel = self.sim.kernel();
         let servers = self.nodes.len()..kernel.topology.process_count();
@@ -268,12 +246,10 @@ impl<'a> ClusterView<'a> {
         let read_queue = |slot| {
             let inspection = self.sim.inspect(kernel.topology.process_at(slot));
             let row_value = |id| inspection.rows.iter().find(|row| row.id == id).map(|row| row.value.clone());
-            let (DisplayValue::Number(zxid), DisplayValue::Processes(queue)) =
-                (row_value("zxid")?, row_value("queue")?)
-            else {
-                return None;
-            };
-            Some((zxid, queue))
+            match (row_value("zxid")?, row_value("queue")?) {
+                (DisplayValue::Number(zxid), DisplayValue::Processes(queue)) => Some((zxid, queue)),
+                _ => None,
+            }
         };
         let (_, queue) = up.filter_map(read_queue).max_by_key(|(zxid, _)| *zxid)?;
         let position = queue.iter().position(|&client| client == leader).unwrap_or(queue.len());
@@ -286,12 +262,10 @@ impl<'a> ClusterView<'a> {
         }
         let (total, quorum, up) = (self.voter_count(), self.quorum(), self.running_voters());
         if up < quorum {
-            return Some(normal_headline(
-                t!("headline-no-quorum"),
-                &t!("headline-too-few-up", up, total, members = self.voter_noun(), quorum),
-            ));
+            let details = t!("headline-too-few-up", up, total, members = self.voter_noun(), quorum);
+            return Some(normal_headline(t!("headline-no-quorum"), &details));
         }
-        let best = self.nodes.iter().map(|&node| self.reachable_voters(node)).max().unwrap_or(0);
+        let best = self.nodes.iter().map(|&node| reachable_voters(self.sim, node)).max().unwrap_or(0);
         let details = || t!("headline-too-few-connected", count = best, total, quorum);
         (best < quorum).then(|| normal_headline(t!("headline-no-quorum"), &details()))
     }
@@ -349,8 +323,7 @@ impl<'a> ClusterView<'a> {
     }
 }
 
-/// Says which node times out next. Once there has been a leader, a heartbeat may still be in flight, so the sentence is
-/// conditional.
+/// Says which node times out next. After the first election this is conditional, as a heartbeat may be in flight.
 pub fn describe_next_timeout(words: &Words, sim: &dyn Simulation, node: ProcessId, remaining: Micros) -> String {
     let id = if sim.kernel().metrics.tenures.is_empty() { "waits" } else { "runs" };
     words.sentence("headline", id, |key| match key {
@@ -365,8 +338,7 @@ pub fn reachable_voters(sim: &dyn Simulation, node: ProcessId) -> usize {
     count_connected(sim, node, [true, true])
 }
 
-/// The number of running voters that `node` can send to (`outbound`), receive from (`inbound`), or both, including
-/// itself.
+/// The number of running voters, including `node`, that it can send to (`outbound`), receive from (`inbound`) or both.
 fn count_connected(sim: &dyn Simulation, node: ProcessId, [outbound, inbound]: [bool; 2]) -> usize {
     let kernel = sim.kernel();
     let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
@@ -410,13 +382,6 @@ fn violation_details(words: &Words, invariant: &InvariantStatus, violation: Viol
         "b" => process(1),
         _ => numbered_argument(violation.processes[0].unwrap_or(ProcessId::Store), &violation.numbers, key),
     }))
-}
-
-fn granted_votes(inspection: &Inspection) -> usize {
-    inspection
-        .quorum
-        .as_ref()
-        .map_or(0, |tally| tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count())
 }
 
 fn normal_headline(title: &str, details: &str) -> Headline {

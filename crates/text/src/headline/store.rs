@@ -1,7 +1,8 @@
 //! Headlines about the store: corruption, rejected writes and concurrent writers.
 
 use super::{ClusterView, Headline, Severity, append_sentence};
-use crate::{messages, store_writes, t};
+use crate::messages::store_writes::{compare_tokens, describe_corruption, describe_fencing};
+use crate::{store_writes, t};
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::fencing::store::{Job, WriteOutcome};
@@ -16,7 +17,7 @@ impl ClusterView<'_> {
     pub(super) fn corrupted_store(&self) -> Option<Headline> {
         let kernel = self.sim.kernel();
         let worst = store_writes::recent_corruption(kernel)?;
-        let details = messages::store_writes::describe_corruption(kernel.workload.job, &worst)?;
+        let details = describe_corruption(kernel.workload.job, &worst)?;
         Some(Headline { severity: Severity::Corruption, title: t!("headline-store-corrupted").into(), details })
     }
 
@@ -26,13 +27,7 @@ impl ClusterView<'_> {
         let row = kernel.store.ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected)?;
         let (Some(token), Some(newer)) = (row.token, row.newer_token) else { return None };
         let is_recent = row.at + RECENT_REJECTION_WINDOW >= kernel.now;
-        is_recent.then(|| {
-            t!(
-                "headline-store-rejected",
-                node = row.writer,
-                comparison = messages::store_writes::compare_tokens(token, newer)
-            )
-        })
+        is_recent.then(|| t!("headline-store-rejected", node = row.writer, comparison = compare_tokens(token, newer)))
     }
 
     /// Says whether several leaders are writing and how the store is fenced. Empty if there is no workload.
@@ -58,7 +53,7 @@ impl ClusterView<'_> {
             _ => t!("headline-several-writing"),
         };
         let mut text = writers_note.to_owned();
-        append_sentence(&mut text, messages::store_writes::describe_fencing(&kernel.store, kernel.has_fencing_tokens));
+        append_sentence(&mut text, describe_fencing(&kernel.store, kernel.has_fencing_tokens));
         text
     }
 }

@@ -81,8 +81,7 @@ pub fn controller_rows(leader: Option<ProcessId>, epoch: u64, in_sync: &[Process
     [(t!("stage-controller"), leader), (t!("stage-controller-isr"), replicas)]
 }
 
-/// The countdown until a silent leader is replaced, in two parts so that the time can be styled: `The lease expires in
-/// `, `5.9 s`.
+/// The countdown until a silent leader is replaced, as a prefix and a time (`5.9 s`) that can be styled separately.
 pub fn countdown(node: ProcessId, remaining: Micros, renews: bool) -> (String, String) {
     let time = match remaining / SECOND {
         0 => format!("{} ms", remaining.div_ceil(10 * MILLISECOND) * 10),

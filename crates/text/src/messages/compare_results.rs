@@ -36,12 +36,10 @@ pub fn compare_leaderless(left: &Side<'_>, right: &Side<'_>) -> String {
 pub fn compare_split_brain(left: &Side<'_>, right: &Side<'_>) -> String {
     let sentence = |side: &Side<'_>| match side.stats.two_leaders {
         0 => t!("compare-two-leaders-never", name = side.name),
-        time => t!(
-            "compare-two-leaders",
-            name = side.name,
-            time = format_duration(time),
-            ongoing = side.stats.has_multiple_leaders
-        ),
+        time => {
+            let ongoing = side.stats.has_multiple_leaders;
+            t!("compare-two-leaders", name = side.name, time = format_duration(time), ongoing)
+        }
     };
     [left, right].map(sentence).join(" ")
 }

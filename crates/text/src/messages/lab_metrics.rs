@@ -133,31 +133,18 @@ pub fn summary_sentence(name: &str, metric: Metric, summary: &Summary, limit: Mi
         }
     };
     let result = if name.is_empty() { sentence_case(&result) } else { t!("lab-summary-named", name, summary = result) };
-    match summary.censored {
-        0 => result,
-        count => {
-            result
-                + " "
-                + &t!("lab-summary-over-limit", count = format_number(count), runs, limit = format_duration(limit))
-        }
+    if summary.censored == 0 {
+        return result;
     }
+    let count = format_number(summary.censored);
+    result + " " + &t!("lab-summary-over-limit", count, runs, limit = format_duration(limit))
 }
 
 /// Compares the simulated distribution with one measured on a real cluster.
 pub fn distance_sentence(distance: &KsDistance) -> String {
-    let KsDistance { ppm: distance_ppm, at, is_ahead: above, critical_ppm, .. } = *distance;
-    let gap = t!(
-        "lab-summary-distance",
-        distance = format_share(distance_ppm),
-        at = format_duration(at),
-        simulation_ahead = above
-    );
-    gap + " "
-        + &t!(
-            "lab-summary-significance",
-            significant = distance_ppm > critical_ppm,
-            critical = format_share(critical_ppm)
-        )
+    let KsDistance { ppm, at, is_ahead: simulation_ahead, critical_ppm, .. } = *distance;
+    let gap = t!("lab-summary-distance", distance = format_share(ppm), at = format_duration(at), simulation_ahead);
+    gap + " " + &t!("lab-summary-significance", significant = ppm > critical_ppm, critical = format_share(critical_ppm))
 }
 
 /// The accessible name of one thumb of a slider.

@@ -66,17 +66,10 @@ pub fn cli_progress(rounds: u64, elapsed: u64) -> String {
     t!("search-cli-progress", rounds = format_number(rounds), time = format_duration(elapsed))
 }
 
-/// Reports a counterexample on the command line. `before` and `after` count the script entries before and after
-/// minimizing.
+/// Reports a counterexample on the command line. Minimizing cut its script from `before` to `after` entries.
 pub fn cli_found(round: u64, elapsed: u64, before: usize, after: usize, at: u64) -> String {
-    t!(
-        "search-cli-found",
-        round = format_number(round),
-        time = format_duration(elapsed),
-        before,
-        after,
-        ms = format_instant(at)
-    )
+    let (round, time) = (format_number(round), format_duration(elapsed));
+    t!("search-cli-found", round, time, before, after, ms = format_instant(at))
 }
 
 pub fn cli_not_found(rounds: u64, elapsed: u64) -> String {

@@ -127,16 +127,16 @@ pub fn overwritten_note(workload: Job, node: ProcessId) -> String {
 }
 
 /// Sums up the corruption: `3 seats sold twice`. Empty if there is none.
-pub fn summarize_corruption(workload: Job, damage: &WriteStats) -> String {
+pub fn summarize_corruption(workload: Job, stats: &WriteStats) -> String {
     let if_any = |count: u64, text: fn(u64) -> String| (count > 0).then(|| text(count));
     let parts = match workload {
         Job::None => Vec::new(),
-        Job::Database => vec![if_any(damage.lost_updates, |count| t!("ledger-total-seats", count))],
-        Job::Partition => vec![if_any(damage.diverged, |count| t!("ledger-total-offsets", count))],
+        Job::Database => vec![if_any(stats.lost_updates, |count| t!("ledger-total-seats", count))],
+        Job::Partition => vec![if_any(stats.diverged, |count| t!("ledger-total-offsets", count))],
         Job::Scheduler => vec![
-            if_any(damage.duplicate_runs, |count| t!("ledger-total-duplicate-jobs", count)),
-            if_any(damage.missed_runs, |count| t!("ledger-total-skipped-jobs", count)),
-            if_any(damage.unfinished_runs, |count| t!("ledger-total-unfinished-jobs", count)),
+            if_any(stats.duplicate_runs, |count| t!("ledger-total-duplicate-jobs", count)),
+            if_any(stats.missed_runs, |count| t!("ledger-total-skipped-jobs", count)),
+            if_any(stats.unfinished_runs, |count| t!("ledger-total-unfinished-jobs", count)),
         ],
     };
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")

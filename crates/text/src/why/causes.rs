@@ -69,7 +69,7 @@ impl<'a> Explainer<'a> {
 
     /// Explains a timeout: the event that set the timer, and why no heartbeat arrived in time.
     fn explain_timeout(&mut self, fired: &'a Event) {
-        let Some(setter) = fired.cause.and_then(|cause| self.event(cause)) else { return };
+        let Some(setter) = self.cause_of(fired) else { return };
         if is_timer(Some(setter)) {
             // A periodic timer needs no explanation.
             return;
@@ -80,15 +80,11 @@ impl<'a> Explainer<'a> {
         let mut lost: Option<&Event> = None;
         let mut more_lost = 0;
         for event in self.events_between(setter.id, fired.id) {
-            let went_down =
-                matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. }) && event.process == leader;
+            let went_down = is_outage(event) && event.process == leader;
             let stepped_down = event.process == leader
                 && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role != Role::Leader);
             if went_down || stepped_down {
-                match self.causing_action(event) {
-                    Some(action) => self.add_event(action.id),
-                    None => self.add_event(event.id),
-                }
+                self.add_event_or_action(event);
             } else if is_lost(event, leader, fired.process) {
                 more_lost += usize::from(lost.is_some());
                 lost = lost.or(Some(event));
@@ -110,20 +106,11 @@ impl<'a> Explainer<'a> {
     /// Adds the crash or pause of a process that was already down or paused at `end`.
     fn add_earlier_outage(&mut self, process: ProcessId, end: EventId) {
         let last = self.find_last_before(end, |event| {
-            event.process == process
-                && matches!(
-                    event.kind,
-                    EventKind::Crashed
-                        | EventKind::Paused { .. }
-                        | EventKind::Started { .. }
-                        | EventKind::Resumed { .. }
-                )
+            let is_recovery = matches!(event.kind, EventKind::Started { .. } | EventKind::Resumed { .. });
+            event.process == process && (is_outage(event) || is_recovery)
         });
-        if let Some(event) = last.filter(|event| matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. })) {
-            match self.causing_action(event) {
-                Some(action) => self.add_event(action.id),
-                None => self.add_event(event.id),
-            }
+        if let Some(event) = last.filter(|event| is_outage(event)) {
+            self.add_event_or_action(event);
         }
     }
 
@@ -138,9 +125,14 @@ impl<'a> Explainer<'a> {
         self.find_last_before(end, |event| followed_leader(event).is_some()).and_then(followed_leader)
     }
 
+    /// Adds the action that directly caused `event`, or else the event itself.
+    pub(super) fn add_event_or_action(&mut self, event: &Event) {
+        self.add_event(self.causing_action(event).map_or(event.id, |action| action.id));
+    }
+
     /// The action event that directly caused `event`, if any.
     pub(super) fn causing_action(&self, event: &Event) -> Option<&'a Event> {
-        event.cause.and_then(|cause| self.event(cause)).filter(|cause| matches!(cause.kind, EventKind::Action { .. }))
+        self.cause_of(event).filter(|cause| matches!(cause.kind, EventKind::Action { .. }))
     }
 
     pub(super) fn explain_message_loss(&mut self, event: &'a Event) {
@@ -163,9 +155,7 @@ impl<'a> Explainer<'a> {
             LossReason::ReceiverDown => return self.add_earlier_outage(to, lost.id),
             LossReason::Random => None,
         };
-        if let Some(action) = action {
-            self.add_event(action.id);
-        }
+        self.add_if_found(action);
     }
 
     /// The latest action before `end` that isolated either process, partitioned the network or cut any link.
@@ -212,16 +202,13 @@ impl<'a> Explainer<'a> {
         let Some(decisive) = message_of(deciding_event) else { return };
         let won_term = role_state.term.map(|won_term| won_term.number);
         let is_grant = |event: &&Event| {
-            matches!(event.kind, EventKind::Delivered { .. }) && event.process == deciding_event.process && {
-                let message = message_of(event).unwrap_or(decisive);
-                let is_other_reply = message.kind == decisive.kind && message.from != decisive.from;
-                let is_granted = self.message_field(&message, "granted").is_none_or(|granted| granted == 1);
-                let is_same_term = self.message_field(&message, "term").is_none_or(|term| Some(term) == won_term);
-                is_other_reply
-                    && is_granted
-                    && is_same_term
-                    && event.reason.is_none_or(|reason| reason.0.starts_with("needs"))
-            }
+            let EventKind::Delivered { message } = event.kind else { return false };
+            let is_other_reply = message.kind == decisive.kind && message.from != decisive.from;
+            event.process == deciding_event.process
+                && is_other_reply
+                && self.message_field(&message, "granted").is_none_or(|granted| granted == 1)
+                && self.message_field(&message, "term").is_none_or(|term| Some(term) == won_term)
+                && event.reason.is_none_or(|reason| reason.0.starts_with("needs"))
         };
         let mut voters: Vec<(ProcessId, EventId)> = Vec::new();
         for event in self.events_between(since, deciding_event.id).filter(is_grant) {
@@ -242,14 +229,19 @@ impl<'a> Explainer<'a> {
     }
 }
 
+pub(super) fn is_outage(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. })
+}
+
 fn loss_of(event: &Event) -> Option<LossReason> {
     match event.kind {
-        EventKind::Lost { reason: loss, .. } => Some(loss),
-        EventKind::Sent { loss: lost, .. } => lost,
+        EventKind::Lost { reason, .. } => Some(reason),
+        EventKind::Sent { loss, .. } => loss,
         _ => None,
     }
 }
 
-fn is_lost(event: &Event, from: ProcessId, to: ProcessId) -> bool {
+/// Whether the event is the loss of a message from `from` to `to`.
+pub(super) fn is_lost(event: &Event, from: ProcessId, to: ProcessId) -> bool {
     loss_of(event).is_some() && message_of(event).is_some_and(|message| message.from == from && message.to == to)
 }

@@ -1,13 +1,13 @@
 //! Explains why an entry is not committed: which nodes have it, why the others don't, and what else a commit requires.
 
-use super::explainer::{Explainer, message_of};
+use super::causes::is_lost;
+use super::explainer::Explainer;
 use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, format_nodes, format_number};
 use crate::t;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::event::{Event, EventKind};
 use conclave_engine::sim::network::in_flight::FlightState;
 use conclave_engine::sim::network::message::Purpose;
 
@@ -18,28 +18,18 @@ impl<'a> Explainer<'a> {
             return self.add_note(t!("why-entry-gone", node = process, index = format_number(index)));
         };
         if is_committed {
-            return self.add_note_with_rule(
-                t!("why-entry-committed", node = process, index = format_number(index)),
-                self.rule_for(RuleTopic::Committing),
-            );
+            let text = t!("why-entry-committed", node = process, index = format_number(index));
+            return self.add_note_citing(RuleTopic::Committing, text);
         }
         let has_entry = |node: &ProcessId| self.entry(*node, index).is_some_and(|(other_term, _)| other_term == term);
         let members = self.sim.kernel().members;
         let voters = self.nodes().filter(|&node| members.may_vote(node));
         let (holders, others): (Vec<ProcessId>, Vec<ProcessId>) = voters.partition(has_entry);
-        let quorum = members.quorum();
-        self.add_note_with_rule(
-            t!(
-                "why-entry-replicas",
-                index = format_number(index),
-                term = self.words.term(term),
-                nodes = format_nodes(&holders),
-                count = holders.len(),
-                total = members.voters.len(),
-                quorum
-            ),
-            self.rule_for(RuleTopic::Committing),
-        );
+        let (count, total, quorum) = (holders.len(), members.voters.len(), members.quorum());
+        let (nodes, term_name) = (format_nodes(&holders), self.words.term(term));
+        let text =
+            t!("why-entry-replicas", index = format_number(index), term = term_name, nodes, count, total, quorum);
+        self.add_note_citing(RuleTopic::Committing, text);
         if let Some(informed_node) = self.node_aware_of_commit(process, index) {
             self.add_note(t!("why-commit-not-propagated", other = informed_node, node = process));
         } else if members.is_majority(holders.iter().copied().collect()) {
@@ -68,15 +58,9 @@ impl<'a> Explainer<'a> {
         if !self.is_leader(process) {
             return self.add_note(t!("why-follower-learns-commit", node = process));
         }
-        let leader_term = self.role_state(process).term;
-        if leader_term.is_some_and(|leader_term| leader_term > term) {
-            let leader_term = leader_term.map_or_else(String::new, |leader_term| self.words.term(leader_term));
-            return self.add_note(t!(
-                "why-entry-from-earlier-term",
-                term_word = self.words.term_word(),
-                node = process,
-                leader_term = leader_term
-            ));
+        if let Some(leader_term) = self.role_state(process).term.filter(|&leader_term| leader_term > term) {
+            let (term_word, leader_term) = (self.words.term_word(), self.words.term(leader_term));
+            return self.add_note(t!("why-entry-from-earlier-term", term_word, node = process, leader_term));
         }
         self.add_note(t!("why-too-few-acks", node = process));
     }
@@ -84,30 +68,23 @@ impl<'a> Explainer<'a> {
     /// Explains why `other` lacks an entry, based on the last message that `from` sent it.
     fn explain_missing_entry(&mut self, other: ProcessId, from: ProcessId) {
         if self.status(other) == Status::Down {
-            self.add_note(t!("why-node-down", node = other));
-            return;
+            return self.add_note(t!("why-node-down", node = other));
         }
         let flights = self.sim.kernel().flights.iter();
         let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight).find(|flight| {
-            flight.message.from == from
-                && flight.message.to == other
-                && self.has_purpose(&flight.message, Purpose::Replication)
+            let message = &flight.message;
+            message.from == from && message.to == other && self.has_purpose(message, Purpose::Replication)
         });
         if let Some(flight) = in_flight {
             let remaining = format_duration(flight.arrives_at.saturating_sub(self.sim.now()));
             return self.add_event_with_remark(flight.sent_event, t!("why-arrives-in", duration = remaining));
         }
-        let lost = self.find_last(|event: &Event| {
-            matches!(event.kind, EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. })
-                && message_of(event).is_some_and(|message| message.from == from && message.to == other)
-        });
+        let lost = self.find_last(|event| is_lost(event, from, other));
         let is_cut = self.sim.kernel().network.is_cut(from, other);
         match lost.filter(|_| is_cut) {
             Some(lost) => {
                 self.add_event(lost.id);
-                if let Some(cut) = self.last_partition(from, other, lost.id) {
-                    self.add_event(cut.id);
-                }
+                self.add_if_found(self.last_partition(from, other, lost.id));
             }
             None if is_cut => self.add_note(t!("why-link-cut", from, to = other)),
             None if self.status(other) == Status::Paused => self.add_note(t!("why-node-paused", node = other)),

@@ -8,6 +8,7 @@ use crate::t;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::config::settings::Value;
 use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
 use conclave_engine::sim::fencing::store::FencingMode;
 use conclave_engine::sim::history::Action;
@@ -16,8 +17,7 @@ use conclave_engine::sim::rule::Rule;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
 
-/// One step of an explanation. A step with an event links to that event; a step without one describes the current
-/// state.
+/// One step of an explanation. It either links to an event or describes the current state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
     pub event: Option<EventId>,
@@ -50,12 +50,12 @@ impl<'a> Explainer<'a> {
 
     /// Adds a sentence about the current state.
     pub fn add_note(&mut self, text: impl Into<String>) {
-        self.add_note_with_rule(text, None);
+        self.steps.push(Step { event: None, at: None, text: text.into(), rule: None });
     }
 
-    /// Adds a sentence about the current state and cites the rule behind it.
-    pub fn add_note_with_rule(&mut self, text: impl Into<String>, rule: Option<Rule>) {
-        let rule = self.cite(rule);
+    /// Adds a sentence about the current state and cites the protocol's rule on `topic`.
+    pub fn add_note_citing(&mut self, topic: RuleTopic, text: impl Into<String>) {
+        let rule = self.cite(self.rule_for(topic));
         self.steps.push(Step { event: None, at: None, text: text.into(), rule });
     }
 
@@ -72,6 +72,13 @@ impl<'a> Explainer<'a> {
     /// Adds an event followed by a remark.
     pub fn add_event_with_remark(&mut self, id: EventId, remark: String) {
         self.push_event(id, remark, None);
+    }
+
+    /// Adds the event if there is one.
+    pub fn add_if_found(&mut self, event: Option<&Event>) {
+        if let Some(event) = event {
+            self.add_event(event.id);
+        }
     }
 
     fn push_event(&mut self, id: EventId, remark: String, rule: Option<Rule>) {
@@ -127,9 +134,13 @@ impl<'a> Explainer<'a> {
         self.sim.history().event(id)
     }
 
+    pub fn cause_of(&self, event: &Event) -> Option<&'a Event> {
+        self.event(event.cause?)
+    }
+
     /// The event that triggered the simulation step containing `event`.
     pub fn trigger_of(&self, event: &'a Event) -> Option<&'a Event> {
-        if event.starts_step { Some(event) } else { event.cause.and_then(|cause| self.event(cause)) }
+        if event.starts_step { Some(event) } else { self.cause_of(event) }
     }
 
     /// The latest matching event before `end`.
@@ -196,8 +207,7 @@ impl<'a> Explainer<'a> {
             match event.kind {
                 EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => {
                     // A candidacy triggered by another timeout counts as a new one.
-                    let is_retry = start.is_some_and(|later: &Event| is_timer(self.trigger_of(later)));
-                    if is_retry {
+                    if start.is_some_and(|later| is_timer(self.trigger_of(later))) {
                         break;
                     }
                     start = Some(event);
@@ -232,7 +242,7 @@ impl<'a> Explainer<'a> {
     pub fn bool_setting(&self, process: ProcessId, id: &str) -> Option<bool> {
         let field = self.sim.setting_fields().iter().find(|field| field.id == id)?;
         match self.sim.setting(process, field.key) {
-            conclave_engine::sim::config::settings::Value::Bool(on) => Some(on),
+            Value::Bool(on) => Some(on),
             _ => None,
         }
     }

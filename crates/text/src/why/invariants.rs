@@ -5,7 +5,6 @@ use crate::formatting::format_number;
 use crate::headline::describe_violation;
 use crate::t;
 use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict, Violation};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::EventKind;
 
@@ -55,12 +54,8 @@ impl Explainer<'_> {
             Some(event) => self.trace_causes(Some(event.id)),
             None => self.note_truncated_history(),
         }
-        let nodes: Vec<ProcessId> =
-            violation.processes.iter().flatten().copied().filter(|process| process.is_node()).collect();
-        for node in nodes {
-            if let Some(win) = self.last_role_change(node, violation.event + 1, Role::Leader) {
-                self.add_event(win.id);
-            }
+        for node in violation.processes.into_iter().flatten().filter(|process| process.is_node()) {
+            self.add_if_found(self.last_role_change(node, violation.event + 1, Role::Leader));
         }
     }
 }

@@ -1,14 +1,17 @@
 //! Explains why a node is or is not the leader, and why a cluster has no leader or several.
 
+use super::causes::is_outage;
 use super::explainer::{Explainer, message_of};
 use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, format_nodes, spell_count};
 use crate::headline::{describe_next_timeout, headline, reachable_voters};
+use crate::inspector::granted_votes;
 use crate::t;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::{Event, EventId, EventKind};
+use conclave_engine::sim::faults::Fault;
 use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
 use conclave_engine::sim::inspection::{QuorumCount, VoterStatus};
 use conclave_engine::sim::network::in_flight::FlightState;
@@ -34,14 +37,8 @@ impl<'a> Explainer<'a> {
 
     /// Adds the node's last crash or pause, or the action that caused it.
     fn add_outage(&mut self, node: ProcessId) {
-        let outage = self.find_last(|event| {
-            event.process == node && matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. })
-        });
-        match outage {
-            Some(outage) => match self.causing_action(outage) {
-                Some(action) => self.add_event(action.id),
-                None => self.add_event(outage.id),
-            },
+        match self.find_last(|event| event.process == node && is_outage(event)) {
+            Some(outage) => self.add_event_or_action(outage),
             None => self.add_note(t!("why-history-no-crash", node)),
         }
     }
@@ -52,17 +49,12 @@ impl<'a> Explainer<'a> {
         match role_state.leader.filter(|&leader| leader != node) {
             Some(leader) => {
                 let in_term = self.words.in_term(role_state.term);
-                self.add_note_with_rule(
-                    t!("why-follows-leader", node, leader, in_term = in_term),
-                    self.rule_for(RuleTopic::StartingElection),
-                );
+                self.add_note_citing(RuleTopic::StartingElection, t!("why-follows-leader", node, leader, in_term));
                 let last_delivery = self.find_last(|event| {
                     event.process == node
                         && matches!(event.kind, EventKind::Delivered { message } if message.from == leader)
                 });
-                if let Some(last_delivery) = last_delivery {
-                    self.add_event(last_delivery.id);
-                }
+                self.add_if_found(last_delivery);
                 if let Some(&predecessor) = inspection.waits_for.first() {
                     self.add_note(t!("why-waits-for-predecessor", node = predecessor));
                 }
@@ -72,7 +64,7 @@ impl<'a> Explainer<'a> {
                     Some(predecessor) => t!("why-node-waits-for", node, other = predecessor),
                     None => t!("why-no-known-leader", node),
                 };
-                self.add_note_with_rule(text, self.rule_for(RuleTopic::StartingElection));
+                self.add_note_citing(RuleTopic::StartingElection, text);
             }
         }
         if let Some(deadline) = inspection.timer_progress.filter(|deadline| deadline.due_at >= self.sim.now()) {
@@ -97,16 +89,13 @@ impl<'a> Explainer<'a> {
         let since = self.trigger_of(candidacy).map_or(candidacy.id, |trigger| trigger.id);
         match &inspection.quorum {
             Some(tally) => {
-                let granted = tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count();
-                let unit = self.words.name("bench", tally.label_id);
-                self.add_note_with_rule(
-                    t!("why-vote-count", node, count = granted, needed = tally.needed, unit = unit),
-                    self.rule_for(RuleTopic::Winning),
-                );
+                let (count, needed, unit) =
+                    (granted_votes(tally), tally.needed, self.words.name("bench", tally.label_id));
+                self.add_note_citing(RuleTopic::Winning, t!("why-vote-count", node, count, needed, unit));
                 self.explain_missing_votes(node, tally, since);
             }
             None => {
-                self.add_note_with_rule(t!("why-election-in-progress", node), self.rule_for(RuleTopic::Winning));
+                self.add_note_citing(RuleTopic::Winning, t!("why-election-in-progress", node));
                 if let Some(&awaited) = inspection.waits_for.first() {
                     self.add_note(t!("why-candidate-waits-for", node = awaited));
                 }
@@ -116,10 +105,10 @@ impl<'a> Explainer<'a> {
     }
 
     fn explain_missing_votes(&mut self, node: ProcessId, tally: &QuorumCount, since: EventId) {
-        for &(voter, vote) in &tally.voters {
-            if voter == node && vote != VoterStatus::Counted {
+        for &(voter, _) in tally.voters.iter().filter(|(_, vote)| *vote != VoterStatus::Counted) {
+            if voter == node {
                 self.add_note(t!("why-own-vote-not-persisted"));
-            } else if voter != node && vote != VoterStatus::Counted {
+            } else {
                 self.explain_missing_vote(node, voter, since);
             }
         }
@@ -128,18 +117,11 @@ impl<'a> Explainer<'a> {
     /// Explains a missing vote from the last request or reply between the candidate and the voter.
     fn explain_missing_vote(&mut self, node: ProcessId, voter: ProcessId, since: EventId) {
         let flights = self.sim.kernel().flights.iter();
-        let mut in_flight = flights.filter(|flight| flight.state == FlightState::InFlight && flight.sent_event > since);
-        let between = |from, to| {
-            move |flight: &&conclave_engine::sim::network::in_flight::Flight| {
-                flight.message.from == from && flight.message.to == to
-            }
-        };
+        let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight && flight.sent_event > since);
+        let between =
+            |from, to| in_flight.clone().find(|flight| flight.message.from == from && flight.message.to == to);
         let now = self.sim.now();
-        if let Some(flight) = in_flight.clone().find(between(voter, node)) {
-            let remark = t!("why-arrives-in", duration = format_duration(flight.arrives_at.saturating_sub(now)));
-            return self.add_event_with_remark(flight.sent_event, remark);
-        }
-        if let Some(flight) = in_flight.find(between(node, voter)) {
+        if let Some(flight) = between(voter, node).or_else(|| between(node, voter)) {
             let remark = t!("why-arrives-in", duration = format_duration(flight.arrives_at.saturating_sub(now)));
             return self.add_event_with_remark(flight.sent_event, remark);
         }
@@ -149,9 +131,7 @@ impl<'a> Explainer<'a> {
             })
         };
         let last = self.events_between(since, EventId::MAX).filter(is_exchanged).last();
-        let Some(last) = last else {
-            return self.add_note(t!("why-no-reply", node = voter));
-        };
+        let Some(last) = last else { return self.add_note(t!("why-no-reply", node = voter)) };
         let is_lost = matches!(last.kind, EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. });
         if self.status(voter) == Status::Down {
             self.add_note(t!("why-node-down", node = voter));
@@ -189,7 +169,7 @@ impl<'a> Explainer<'a> {
                 || self.leadership_start(other).is_some_and(|later| later.id > win.id)
         });
         if let Some(new_leader) = new_leader {
-            self.explain_stale_leader(node, new_leader, win);
+            self.explain_stale_leader(node, new_leader);
         }
         if self.status(node) == Status::Paused {
             self.add_note(t!("why-paused-unaware", node));
@@ -201,11 +181,8 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    fn explain_stale_leader(&mut self, node: ProcessId, new_leader: ProcessId, win: &'a Event) {
-        self.add_note_with_rule(
-            t!("why-unaware-of-new-leader", node, leader = new_leader),
-            self.rule_for(RuleTopic::StayingLeader),
-        );
+    fn explain_stale_leader(&mut self, node: ProcessId, new_leader: ProcessId) {
+        self.add_note_citing(RuleTopic::StayingLeader, t!("why-unaware-of-new-leader", node, leader = new_leader));
         if let Some(later) = self.leadership_start(new_leader) {
             self.add_election_win(later);
         }
@@ -220,11 +197,8 @@ impl<'a> Explainer<'a> {
             Some(true) => self.add_note(t!("why-check-quorum-on")),
             None => {}
         }
-        let cut = self
-            .last_partition(node, new_leader, EventId::MAX)
-            .filter(|cut| cut.id > win.id || !self.can_send(new_leader, node));
-        if let Some(cut) = cut.filter(|_| !self.can_send(new_leader, node)) {
-            self.add_event(cut.id);
+        if !self.can_send(new_leader, node) {
+            self.add_if_found(self.last_partition(node, new_leader, EventId::MAX));
         }
     }
 
@@ -237,13 +211,8 @@ impl<'a> Explainer<'a> {
         if leaders.len() < 2 {
             return self.add_note(t!("why-at-most-one-leader"));
         }
-        let summary = headline(self.words, self.sim);
-        self.add_note(t!(
-            "why-multiple-leaders",
-            count = spell_count(leaders.len()),
-            nodes = format_nodes(&leaders),
-            details = summary.details
-        ));
+        let (count, details) = (spell_count(leaders.len()), headline(self.words, self.sim).details);
+        self.add_note(t!("why-multiple-leaders", count, nodes = format_nodes(&leaders), details));
         let mut by_age: Vec<(EventId, ProcessId)> =
             leaders.iter().filter_map(|&leader| Some((self.leadership_start(leader)?.id, leader))).collect();
         insertion_sort_by_key(&mut by_age, |&(event, _)| event);
@@ -251,7 +220,7 @@ impl<'a> Explainer<'a> {
             return self.note_truncated_history();
         };
         if let Some(win) = self.leadership_start(oldest) {
-            self.explain_stale_leader(oldest, newest, win);
+            self.explain_stale_leader(oldest, newest);
             if self.status(oldest) == Status::Paused {
                 self.add_outage(oldest);
             }
@@ -267,38 +236,25 @@ impl<'a> Explainer<'a> {
         let voters = kernel.members.voters;
         let total = voters.len();
         let up = self.nodes().filter(|&node| self.status(node) == Status::Up && voters.contains(node)).count();
-        let best = self
-            .nodes()
-            .filter(|&node| self.status(node) == Status::Up)
-            .map(|node| reachable_voters(self.sim, node))
-            .max();
+        let running = self.nodes().filter(|&node| self.status(node) == Status::Up);
+        let best = running.map(|node| reachable_voters(self.sim, node)).max();
         let quorum = kernel.members.quorum();
         let needs_majority = self.words.requires_majority() && kernel.topology.servers == 0;
         if needs_majority && up < quorum {
             let members =
                 if total == usize::from(kernel.topology.nodes) { t!("headline-nodes") } else { t!("headline-voters") };
-            self.add_note_with_rule(
-                t!("why-too-few-up", up, total, members = members, quorum),
-                self.rule_for(RuleTopic::Winning),
-            );
+            self.add_note_citing(RuleTopic::Winning, t!("why-too-few-up", up, total, members, quorum));
             let unavailable: Vec<ProcessId> =
                 self.nodes().filter(|&node| self.status(node) != Status::Up && voters.contains(node)).collect();
             unavailable.into_iter().for_each(|node| self.add_outage(node));
             return;
         }
         if needs_majority && let Some(best) = best.filter(|&best| best < quorum) {
-            self.add_note_with_rule(
-                t!("why-too-few-connected", count = best, total, quorum),
-                self.rule_for(RuleTopic::Winning),
-            );
+            self.add_note_citing(RuleTopic::Winning, t!("why-too-few-connected", count = best, total, quorum));
             let cut = self.find_last_action(EventId::MAX, |action| {
-                use conclave_engine::sim::faults::Fault;
                 matches!(action.fault, Fault::Isolate(_) | Fault::Partition(_) | Fault::CutLink { .. })
             });
-            if let Some(cut) = cut {
-                self.add_event(cut.id);
-            }
-            return;
+            return self.add_if_found(cut);
         }
         self.nodes().for_each(|node| self.explain_ineligibility(node));
         if let Some(front_runner) = self.front_runner() {
@@ -311,13 +267,9 @@ impl<'a> Explainer<'a> {
 
     /// The running candidate with the highest term and the most votes.
     fn front_runner(&self) -> Option<ProcessId> {
-        let running = self
-            .nodes()
-            .filter(|&node| self.status(node) == Status::Up && self.role_state(node).role == Role::Candidate);
-        running.max_by_key(|&node| {
-            let tally = self.sim.inspect(node).quorum;
-            let granted =
-                tally.map_or(0, |tally| tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count());
+        let running = self.nodes().filter(|&node| self.status(node) == Status::Up);
+        running.filter(|&node| self.role_state(node).role == Role::Candidate).max_by_key(|&node| {
+            let granted = self.sim.inspect(node).quorum.as_ref().map_or(0, granted_votes);
             (self.role_state(node).term, granted, std::cmp::Reverse(node))
         })
     }
@@ -327,11 +279,10 @@ impl<'a> Explainer<'a> {
         let up = self.nodes().filter(|&node| self.status(node) == Status::Up);
         let deadlines =
             up.filter_map(|node| self.sim.inspect(node).timer_progress.map(|deadline| (deadline.due_at, node)));
-        let first = deadlines.filter(|&(due, _)| due >= now).min();
-        match first {
-            Some((due, node)) => self.add_note_with_rule(
+        match deadlines.filter(|&(due, _)| due >= now).min() {
+            Some((due, node)) => self.add_note_citing(
+                RuleTopic::StartingElection,
                 t!("why-no-candidate-yet", next = describe_next_timeout(self.words, self.sim, node, due - now)),
-                self.rule_for(RuleTopic::StartingElection),
             ),
             None => self.add_note(t!("why-no-candidate-or-timer")),
         }
@@ -356,15 +307,11 @@ impl<'a> Explainer<'a> {
                 && event.process == node
                 && matches!(event.kind, EventKind::Crashed | EventKind::RoleChanged(_))
         });
-        if let Some(ending) = ending {
-            let action = self.causing_action(ending).filter(|_| ending.kind == EventKind::Crashed);
-            match action {
-                Some(action) => self.add_event(action.id),
-                None => {
-                    self.add_event(ending.id);
-                    self.trace_causes(ending.cause);
-                }
-            }
+        let Some(ending) = ending else { return };
+        if let Some(action) = self.causing_action(ending).filter(|_| ending.kind == EventKind::Crashed) {
+            return self.add_event(action.id);
         }
+        self.add_event(ending.id);
+        self.trace_causes(ending.cause);
     }
 }

@@ -1,5 +1,4 @@
-//! The questions that a user can ask about a run, a node, an event or an invariant, and the entry point that answers
-//! them.
+//! The questions that a user can ask about a run, a node, an event or an invariant, and `explain`, which answers them.
 
 use super::explainer::{Explainer, Explanation};
 use crate::event_text::describe_event;
@@ -12,6 +11,7 @@ use conclave_engine::sim::checks::linearizability::check_linearizability;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::{Event, EventId, EventKind};
+use conclave_engine::sim::fencing::leader_writes::is_store_rejection;
 use conclave_engine::sim::simulation::Simulation;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -120,9 +120,7 @@ fn event_question_text(words: &Words, sim: &dyn Simulation, event: &Event) -> St
         EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => {
             t!("why-question-started-election", node = event.process)
         }
-        EventKind::Sent { message, .. } | EventKind::Delivered { message }
-            if conclave_engine::sim::fencing::leader_writes::is_store_rejection(message.kind) =>
-        {
+        EventKind::Sent { message, .. } | EventKind::Delivered { message } if is_store_rejection(message.kind) => {
             t!("why-question-write-rejected", node = message.to)
         }
         EventKind::Sent { message, .. } | EventKind::Delivered { message } if explainer.is_rejection(&message) => {
@@ -145,10 +143,8 @@ fn is_stale_leader(sim: &dyn Simulation, node: ProcessId) -> bool {
 /// The most relevant question about the current state of a run.
 pub fn run_question(sim: &dyn Simulation) -> Question {
     let kernel = sim.kernel();
-    if let Some(violated) =
-        sim.invariants().iter().position(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))
-    {
-        return Question::Invariant(violated);
+    if let Some(index) = sim.invariants().iter().position(|status| matches!(status.verdict, Verdict::Violated(_))) {
+        return Question::Invariant(index);
     }
     if store_writes::recent_corruption(kernel).is_some() {
         return Question::Corruption;
@@ -165,8 +161,7 @@ pub fn run_question(sim: &dyn Simulation) -> Question {
     }
 }
 
-/// The question behind the headline. With a single leader and no other problem, a lost write or stale read takes
-/// priority.
+/// The question behind the headline. With one leader and no other problem, a lost write or stale read comes first.
 fn headline_question(sim: &dyn Simulation) -> Question {
     let general = run_question(sim);
     let clients = &sim.kernel().clients;
@@ -191,11 +186,8 @@ pub fn node_questions(words: &Words, sim: &dyn Simulation, node: ProcessId) -> V
     }
     let slot = kernel.topology.slot(node);
     let explainer = Explainer::new(words, sim);
-    let mut questions = Vec::new();
-    questions.push(match explainer.is_leader(node) {
-        true => Question::Leader(node),
-        false => Question::NotLeader(node),
-    });
+    let mut questions =
+        vec![if explainer.is_leader(node) { Question::Leader(node) } else { Question::NotLeader(node) }];
     let inspection = sim.inspect(node);
     let uncommitted = inspection.log.iter().rposition(|cell| !cell.settled && cell.prefix == ' ');
     let commits_by_quorum =

@@ -1,13 +1,14 @@
-//! Explains why a node or the store rejected a request: the request, the rule, and the earlier event that made the rule
-//! apply.
+//! Explains why a node or the store rejected a request: the request, the rule, and the event that made it apply.
 
 use super::explainer::{Explainer, message_of};
+use crate::event_text::message_kind;
 use crate::formatting::format_number;
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
+use conclave_engine::sim::faults::Fault;
 use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, is_store_rejection};
 use conclave_engine::sim::network::message::Purpose;
 
@@ -35,7 +36,7 @@ impl<'a> Explainer<'a> {
             }
             return true;
         }
-        if matches!(event.kind, EventKind::Delivered { .. }) && self.is_rejected_request(event) {
+        if self.is_rejected_request(event) {
             self.explain_rejection(event);
             return true;
         }
@@ -59,7 +60,7 @@ impl<'a> Explainer<'a> {
     pub(super) fn explain_rejection(&mut self, request: &'a Event) {
         // If the reply had to wait for a disk write, the request is the cause of that write.
         let request = match request.kind {
-            EventKind::Persisted { .. } => request.cause.and_then(|cause| self.event(cause)).unwrap_or(request),
+            EventKind::Persisted { .. } => self.cause_of(request).unwrap_or(request),
             _ => request,
         };
         let remark = message_of(request).map(|message| self.describe_fields(&message)).unwrap_or_default();
@@ -67,19 +68,16 @@ impl<'a> Explainer<'a> {
         if let Some(earlier) = self.rejection_cause(request) {
             self.add_event(earlier);
         }
-        self.trace_causes(request.cause.and_then(|sent| self.event(sent)).and_then(|sent| sent.cause));
+        self.trace_causes(self.cause_of(request).and_then(|sent| sent.cause));
     }
 
     /// Lists the fields of a request in a sentence. Empty if it has none.
     fn describe_fields(&self, message: &MessageRef) -> String {
-        let Some(kind) = crate::event_text::message_kind(self.sim, message.kind) else { return String::new() };
+        let Some(kind) = message_kind(self.sim, message.kind) else { return String::new() };
         let fields = kind.fields.iter().filter(|field| **field != "force");
-        let values: Vec<String> = fields
-            .filter_map(|field| {
-                let number = self.message_field(message, field)?;
-                Some(format!("{} {}", self.words.name("field", field), format_number(number)))
-            })
-            .collect();
+        let values = fields.filter_map(|field| Some((field, format_number(self.message_field(message, field)?))));
+        let values: Vec<_> =
+            values.map(|(field, value)| format!("{} {value}", self.words.name("field", field))).collect();
         if values.is_empty() { String::new() } else { t!("why-message-fields", fields = values.join(", ")) }
     }
 
@@ -127,13 +125,9 @@ impl<'a> Explainer<'a> {
         found.map(|event| event.id)
     }
 
-    /// Explains why the store rejected a write: which leader had sent it a newer token, and why the writer kept
-    /// writing.
+    /// Explains why the store rejected a write: which leader had sent a newer token, and why the writer kept writing.
     fn explain_fenced_write(&mut self, event: &'a Event, rejection: &MessageRef) {
-        let sent = match event.kind {
-            EventKind::Sent { .. } => Some(event),
-            _ => event.cause.and_then(|cause| self.event(cause)),
-        };
+        let sent = if matches!(event.kind, EventKind::Sent { .. }) { Some(event) } else { self.cause_of(event) };
         let Some(sent) = sent else { return self.note_truncated_history() };
         let (writer, highest_token) = (rejection.to, rejection.values[1]);
         if event.id != sent.id {
@@ -142,8 +136,7 @@ impl<'a> Explainer<'a> {
         self.add_event(sent.id);
         let Some(write) = self.trigger_of(sent) else { return self.note_truncated_history() };
         self.add_event(write.id);
-        let first_seen = self.first_with_token(highest_token, write.id);
-        if let Some(first_seen) = first_seen {
+        if let Some(first_seen) = self.first_with_token(highest_token, write.id) {
             self.add_event_with_remark(first_seen.id, t!("why-store-saw-token", token = format_number(highest_token)));
             if let Some(new_leader) = message_of(first_seen).map(|message| message.from) {
                 self.add_tenure_start(new_leader, first_seen.id);
@@ -151,38 +144,23 @@ impl<'a> Explainer<'a> {
         }
         self.add_tenure_start(writer, write.id);
         if let Some(win) = self.last_role_change(writer, write.id, Role::Leader) {
-            let changed = self
-                .events_between(win.id, write.id)
-                .any(|event| event.process == writer && matches!(event.kind, EventKind::RoleChanged(_)));
-            if !changed {
+            let own_events = self.events_between(win.id, write.id).filter(|event| event.process == writer);
+            let own_events: Vec<&Event> = own_events.collect();
+            if !own_events.iter().any(|event| matches!(event.kind, EventKind::RoleChanged(_))) {
                 self.add_note(t!("why-writer-unaware", node = writer));
-                let pause = self
-                    .events_between(win.id, write.id)
-                    .filter(|event| event.process == writer && matches!(event.kind, EventKind::Paused { .. }))
-                    .last();
-                if let Some(pause) = pause {
-                    self.add_event(pause.id);
-                }
+                self.add_if_found(own_events.into_iter().rfind(|event| matches!(event.kind, EventKind::Paused { .. })));
             }
         }
-        if let Some(cut) =
-            self.last_partition(writer, writer, write.id).filter(|cut| self.is_still_cut(cut.id, write.id))
-        {
-            self.add_event(cut.id);
-        }
+        let cut = self.last_partition(writer, writer, write.id);
+        self.add_if_found(cut.filter(|cut| self.is_still_cut(cut.id, write.id)));
     }
 
     fn is_still_cut(&self, cut: EventId, until: EventId) -> bool {
-        use conclave_engine::sim::faults::Fault;
-        !self
-            .events_between(cut, until)
-            .any(|event| self.action(event).is_some_and(|action| action.fault == Fault::Heal))
+        self.events_between(cut, until).filter_map(|event| self.action(event)).all(|action| action.fault != Fault::Heal)
     }
 
     fn add_tenure_start(&mut self, process: ProcessId, end: EventId) {
-        if let Some(win) = self.last_role_change(process, end, Role::Leader) {
-            self.add_event(win.id);
-        }
+        self.add_if_found(self.last_role_change(process, end, Role::Leader));
     }
 
     /// The first delivery to the store that carried this token.

@@ -1,5 +1,4 @@
-//! Explains the result of a read. For a stale read, shows the operation it contradicts and why the node was out of
-//! date.
+//! Explains the result of a read. For a stale read, shows the operation it contradicts and why the node lagged.
 
 use super::explainer::Explainer;
 use crate::client_reads::describe_stale_read;
@@ -19,10 +18,7 @@ impl<'a> Explainer<'a> {
         if let Some((_, event)) = contradicted {
             self.add_event(event);
         }
-        let win = self.last_role_change(response.process, response.id, Role::Leader);
-        let cut = self.last_partition(response.process, response.process, response.id);
-        for event in [cut, win].into_iter().flatten() {
-            self.add_event(event.id);
-        }
+        self.add_if_found(self.last_partition(response.process, response.process, response.id));
+        self.add_if_found(self.last_role_change(response.process, response.id, Role::Leader));
     }
 }

@@ -7,6 +7,7 @@ pub mod row;
 
 use super::geometry::{Point, Rect};
 use super::placement::place_blocks;
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use ring::{angle, arrange_ring, preferred_radii};
 
 /// The size of the stage and what it must show.
@@ -61,6 +62,11 @@ impl StageConfig {
     pub fn is_dense(&self) -> bool {
         self.nodes > 9
     }
+
+    /// The width of the stage without the side column.
+    pub(super) fn area_width(&self) -> f64 {
+        self.width - side_column_width(self)
+    }
 }
 
 /// The side of a node on which its caption and log strip are drawn.
@@ -106,7 +112,7 @@ impl NodeSpot {
 }
 
 /// The computed positions of everything on the stage.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Default)]
 pub struct Layout {
     pub config: StageConfig,
     /// Indexed by slot: nodes first, then servers.
@@ -145,8 +151,7 @@ const HEADLINE_COLUMN_PX: f64 = 230.0;
 const SMALL_SIDE_COLUMN_PX: f64 = 206.0;
 
 impl Layout {
-    /// Computes the layout, falling back to the compact one if it does not fit. Presentation mode enlarges nodes by up
-    /// to 15%.
+    /// Computes the layout, or the compact one if it does not fit. Presentation mode enlarges nodes by up to 15%.
     pub fn new(config: StageConfig) -> Layout {
         let scales: &[f64] = if config.projector { &[1.15, 1.07, 1.0] } else { &[1.0] };
         for &scale in scales {
@@ -162,9 +167,7 @@ impl Layout {
     /// Computes a layout that reserves nothing on the right, for a stage whose panels are outside it.
     pub fn without_side_column(config: StageConfig) -> Layout {
         let widened = |extra_width: f64| StageConfig { width: config.width + extra_width, ..config };
-        let extra_width = [MARGIN_PX, SIDE_COLUMN_PX]
-            .into_iter()
-            .find(|&extra_width| side_column_width(&widened(extra_width)) == extra_width);
+        let extra_width = [MARGIN_PX, SIDE_COLUMN_PX].into_iter().find(|&px| side_column_width(&widened(px)) == px);
         let mut layout = Layout::new(widened(extra_width.unwrap_or(0.0)));
         // These stages have no tallies, so every voter shows its own vote slip.
         layout.spots.iter_mut().for_each(|spot| spot.slip = NodeSpot::new(spot.center, spot.radius).slip);
@@ -183,7 +186,7 @@ impl Layout {
         if !has_headline(&config) {
             return with_inset(0.0, 0.0);
         }
-        let mut best = with_inset(0.0, headline_height(config.width - side_column_width(&config) - 32.0) + 12.0);
+        let mut best = with_inset(0.0, headline_height(config.area_width() - 32.0) + 12.0);
         for column in [0.0, 230.0, 290.0, 200.0] {
             let other = with_inset(column, 0.0);
             if other.score() > best.score() {
@@ -198,7 +201,7 @@ impl Layout {
         if offsets.is_empty() {
             return self;
         }
-        let right = self.config.width - side_column_width(&self.config);
+        let right = self.config.area_width();
         let bottom = self.service_box.map_or(self.config.height, |rect| rect.y);
         let nodes = usize::from(self.config.nodes);
         for (spot, offset) in self.spots.iter_mut().take(nodes).zip(offsets) {
@@ -228,18 +231,16 @@ impl Layout {
     fn score(&self) -> f64 {
         let nodes = &self.spots[..usize::from(self.config.nodes.max(1))];
         let (size, is_large) = match self.service_box {
-            Some(rect) => (
-                nodes[0].radius,
-                !nodes.iter().any(|spot| rect.intersects_circle(spot.center, spot.outer_radius() + 4.0)),
-            ),
+            Some(rect) => {
+                let touches_box = |spot: &NodeSpot| rect.intersects_circle(spot.center, spot.outer_radius() + 4.0);
+                (nodes[0].radius, !nodes.iter().any(touches_box))
+            }
             None => {
                 let is_large = self.config.is_dense() || nodes[0].radius > 0.7 * preferred_radii(&self.config).0;
                 (self.radius_x.min(self.radius_y), is_large)
             }
         };
-        let is_inside = nodes
-            .iter()
-            .all(|spot| spot.center.x + spot.outer_radius() < self.config.width - side_column_width(&self.config));
+        let is_inside = nodes.iter().all(|spot| spot.center.x + spot.outer_radius() < self.config.area_width());
         let width = self.headline.map_or(0.0, |rect| rect.w);
         match is_large && is_inside && (width > 0.0 || !has_headline(&self.config)) {
             true if width > 0.0 && width < 200.0 => 0.8 * size,
@@ -262,11 +263,8 @@ impl Layout {
             Some(store) => Point::new(store.x - 8.0, store.y + store.h.min(260.0) / 2.0),
             None => Point::new(config.width - 14.0, 14.0),
         };
-        layout.legend = (config.legend
-            && side_width > 0.0
-            && !config.is_compact()
-            && config.height >= min_height_for_legend(&config))
-        .then(|| {
+        let has_room = side_width > 0.0 && !config.is_compact() && config.height >= min_height_for_legend(&config);
+        layout.legend = (config.legend && has_room).then(|| {
             // The left margin has space below the headline.
             let x = if config.has_margins() { 24.0 } else { config.width - 246.0 };
             Rect::new(x, config.height - 128.0, 230.0, 116.0)
@@ -276,11 +274,14 @@ impl Layout {
         layout
     }
 
-    /// Whether `rect` is on the stage and overlaps nothing in the layout, apart from the details block of node
-    /// `ignore_block`.
+    /// The position of a node or server.
+    pub(super) fn spot(&self, process: ProcessId) -> Option<&NodeSpot> {
+        self.spots.get(Topology { nodes: self.config.nodes, servers: self.config.servers }.slot(process))
+    }
+
+    /// Whether `rect` is on the stage and overlaps nothing, apart from the details block of node `ignore_block`.
     pub fn is_free(&self, rect: Rect, ignore_block: Option<usize>) -> bool {
-        let bounds =
-            Rect::new(2.0, 2.0, self.config.width - side_column_width(&self.config) - 4.0, self.config.height - 4.0);
+        let bounds = Rect::new(2.0, 2.0, self.config.area_width() - 4.0, self.config.height - 4.0);
         let fixed = [self.headline, self.store, self.legend, self.service_box];
         bounds.contains(rect)
             && !fixed.iter().flatten().chain(&self.tally_rects).any(|other| other.intersects(rect))
@@ -371,7 +372,7 @@ fn headline_rect(layout: &Layout, inset: Point) -> Option<Rect> {
     }
     let rect_with_width = |width: u16| Rect::new(20.0, 16.0, f64::from(width), headline_height(f64::from(width)));
     if inset.y > 0.0 {
-        return Some(rect_with_width((layout.config.width - side_column_width(&layout.config)) as u16 - 32));
+        return Some(rect_with_width(layout.config.area_width() as u16 - 32));
     }
     let is_free = |rect: &Rect| layout.is_free(Rect { w: rect.w + 10.0, h: rect.h + 4.0, ..*rect }, None);
     (150..=272).rev().map(rect_with_width).find(is_free)

@@ -23,11 +23,8 @@ pub(super) fn preferred_radii(config: &StageConfig) -> (f64, f64) {
     let height = if config.is_short() { 1.2 * config.height } else { config.height };
     let scale = (height.min(config.width * width_factor) / 560.0).max(min_scale);
     // Shrink the nodes if there are many, or if each has a details block.
-    let shrink = match config.has_margins() || config.is_compact() {
-        true => 1.0,
-        false if config.shows_node_state() || config.nodes > 6 => 0.85,
-        false => 1.0,
-    };
+    let is_crowded = config.shows_node_state() || config.nodes > 6;
+    let shrink = if is_crowded && !config.has_margins() && !config.is_compact() { 0.85 } else { 1.0 };
     (node_radius * scale * shrink, 190.0 * scale)
 }
 
@@ -62,11 +59,8 @@ pub(super) fn arrange_ring(config: StageConfig, area_width: f64, scale: f64, ins
         false if config.is_compact() => 1.6,
         false => 1.12,
     };
-    let max_radius_x = if config.is_compact() || config.has_margins() || config.is_short() {
-        f64::MAX
-    } else {
-        preferred_radius.max(radius_y)
-    };
+    let may_stretch = config.is_compact() || config.has_margins() || config.is_short();
+    let max_radius_x = if may_stretch { f64::MAX } else { preferred_radius.max(radius_y) };
     let radius_x = max_fitting_x.min(radius_y * max_aspect).min(max_radius_x).max(40.0);
 
     let slack = config.height - pad_top - pad_bottom - radius_y * (1.0 + bottom);
@@ -83,18 +77,5 @@ pub(super) fn arrange_ring(config: StageConfig, area_width: f64, scale: f64, ins
         (1..usize::from(nodes)).map(|index| position(index).distance(position(index - 1))).fold(f64::MAX, f64::min);
     let radius = if config.is_dense() { radius } else { radius.min((spacing - 52.0) / 2.0).max(14.0) };
     let spots: Vec<NodeSpot> = (0..usize::from(nodes)).map(|index| NodeSpot::new(position(index), radius)).collect();
-    Layout {
-        config,
-        spots,
-        center,
-        radius_x,
-        radius_y,
-        headline: None,
-        store: None,
-        store_anchor: Point::default(),
-        legend: None,
-        service_box: None,
-        queue_area: None,
-        tally_rects: Vec::new(),
-    }
+    Layout { config, spots, center, radius_x, radius_y, ..Layout::default() }
 }

@@ -67,11 +67,9 @@ fn arrange_row(config: StageConfig, area_width: f64, inset: Point) -> Layout {
         (true, true, true) => (52.0, 18.0),
     };
     let first_server_x = center_x - server_pitch * (f64::from(config.servers) - 1.0) / 2.0;
+    let server_y = service_box.y + header_height / 2.0;
     let server = |index: u8| {
-        NodeSpot::new(
-            Point::new(first_server_x + server_pitch * f64::from(index), service_box.y + header_height / 2.0),
-            server_radius,
-        )
+        NodeSpot::new(Point::new(first_server_x + server_pitch * f64::from(index), server_y), server_radius)
     };
     let queue_area = (config.servers > 2)
         .then(|| Rect::new(service_box.x + 8.0, service_box.y + header_height, width - 16.0, body_height - 4.0));
@@ -80,13 +78,8 @@ fn arrange_row(config: StageConfig, area_width: f64, inset: Point) -> Layout {
         spots: (0..config.nodes.max(1)).map(client).chain((0..config.servers).map(server)).collect(),
         center: Point::new(center_x, (row_y + service_box.y) / 2.0),
         radius_x: width / 2.0,
-        radius_y: 0.0,
-        headline: None,
-        store: None,
-        store_anchor: Point::default(),
-        legend: None,
         service_box: Some(service_box),
         queue_area,
-        tally_rects: Vec::new(),
+        ..Layout::default()
     }
 }
