@@ -12,18 +12,24 @@ const MAX_LINES: usize = 6;
 #[component]
 pub fn AlertBar() -> impl IntoView {
     let messages = Alerts::from_context().page;
+    // Every update gets new keys and therefore new paragraphs, so that a repeated error is announced again.
+    let next_key = StoredValue::new(0_usize);
     let lines = move || {
         let mut lines = messages.get();
         if lines.len() > MAX_LINES {
             let count = lines.drain(MAX_LINES..).count();
             lines.push(t!("files-more-errors", count));
         }
-        lines.into_iter().map(|line| view! { <p>{line}</p> }).collect_view()
+        let first_key = next_key.get_value();
+        next_key.set_value(first_key + lines.len());
+        (first_key..).zip(lines).collect::<Vec<_>>()
     };
     view! {
         <div class="complaints" role="alert">
             <Show when=move || !messages.with(Vec::is_empty)>
-                <div class="complaints-lines">{lines}</div>
+                <div class="complaints-lines">
+                    <For each=lines key=|(key, _)| *key children=|(_, line)| view! { <p>{line}</p> }/>
+                </div>
                 <button
                     class="btn icon quiet"
                     data-act="CloseComplaints"

@@ -1,11 +1,10 @@
 //! Seeks and rewinds by restoring a checkpoint and replaying from it.
 
-use super::checkpoints::{Checkpoint, Checkpoints};
+use super::checkpoints::Checkpoint;
 use super::player::Player;
-use super::scheduler::{NextStep, Scheduler};
+use super::scheduler::NextStep;
 use crate::sim::changes::Changes;
 use crate::sim::event::EventId;
-use crate::sim::history::DEFAULT_CAPACITY;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{END_OF_TIME, Micros};
 
@@ -25,20 +24,6 @@ impl Player {
         }
         self.play_to(to, |_| false);
         Changes::all()
-    }
-
-    /// Replays to the current moment with the protocol's current code, which a loaded chunk may have replaced.
-    pub fn reload_protocol(&mut self) {
-        let Ok(mut simulation) = self.recording.scenario.open_with_history(DEFAULT_CAPACITY) else { return };
-        let (current, step_origin) = (self.moment(), self.step_origin);
-        self.scheduler = Scheduler::new(&self.recording);
-        self.checkpoints = Checkpoints::new(Checkpoint::capture(simulation.as_mut(), &self.scheduler));
-        self.simulation = simulation;
-        if current.steps > 0 {
-            self.play_to(current.at, |player| player.scheduler.steps == current.steps);
-        }
-        self.simulation.advance_to(current.at);
-        self.step_origin = step_origin;
     }
 
     /// Restores the exact state before the last step.

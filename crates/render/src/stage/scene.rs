@@ -79,7 +79,7 @@ pub fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspect
         timer: inspection.timer_progress.and_then(|ring| sim.timer_names().get(usize::from(ring.timer)).copied()),
         token: kernel.workers.get(slot).and_then(|worker| worker.token).filter(|_| is_writing(sim, slot)),
         tally: inspection.quorum.as_ref().map(|tally| (super::tally::granted_votes(tally), tally.needed)),
-        joint_tally: notes::installed().and_then(|notes| (notes.joint_tally)(inspection)),
+        joint_tally: notes::joint_tally(inspection),
         membership: Membership::from_members(kernel.members, process),
         observed: None,
     }

@@ -93,7 +93,7 @@ impl ClusterView<'_> {
         };
         let for_leader = choice.map_or_else(String::new, |leader| t!("headline-vote-count-for", leader));
         let settling = inspection.caption.iter().any(|(id, _)| *id == "settling");
-        let joint = notes::installed().and_then(|notes| (notes.joint_tally)(inspection));
+        let joint = notes::joint_tally(inspection);
         let mut details = match (joint, choice) {
             (Some(joint), _) => t!("headline-joint-vote-count", node = front_runner, counts = joint),
             (None, Some(leader)) if settling => t!("headline-awaiting-better-vote", node = front_runner, leader),

@@ -51,12 +51,10 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     if let Some(rejection) = cluster.recent_rejection() {
         result.details = format!("{rejection} {}", result.details);
     }
-    if let Some(notes) = notes::installed() {
-        if result.severity < Severity::Corruption {
-            append_sentence(&mut result.details, &(notes.cluster_notes)(words, sim, &cluster.inspections));
-        }
-        append_sentence(&mut result.details, &(notes.disabled_rules)(words, sim));
+    if result.severity < Severity::Corruption {
+        append_sentence(&mut result.details, &notes::cluster_notes(words, sim, &cluster.inspections));
     }
+    append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
     if result.severity < Severity::Corruption && sim.kernel().store.stats.corrupted > 0 {
         append_sentence(&mut result.details, t!("headline-store-still-corrupted"));
     }

@@ -15,20 +15,6 @@ use conclave_engine::sim::request::Response;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{Micros, SECOND};
 
-/// The note generators.
-pub struct HeadlineNotes {
-    /// Describes the rules that are or were disabled. Empty if none ever was.
-    pub disabled_rules: fn(&Words, &dyn Simulation) -> String,
-    /// A node's vote counts in the old and new configurations. `None` outside joint consensus.
-    pub joint_tally: fn(&Inspection) -> Option<String>,
-    /// Describes membership, snapshot installation, and a stale or recent read. Empty if there is nothing to report.
-    pub cluster_notes: fn(&Words, &dyn Simulation, &[Inspection]) -> String,
-}
-
-pub fn installed() -> Option<&'static HeadlineNotes> {
-    Some(&HeadlineNotes { disabled_rules, joint_tally, cluster_notes })
-}
-
 /// How long the result of a read stays in the headline.
 const RECENT_READ_WINDOW: Micros = SECOND;
 
