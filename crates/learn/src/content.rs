@@ -28,7 +28,7 @@ pub fn parse_json(text: &str) -> Result<Json, ContentError> {
 /// # Errors
 /// The text is malformed, or a field is missing or invalid.
 pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError> {
-    deserialize_json(&parse_json(text)?)
+    deserialize_content(&parse_json(text)?).map_err(ContentError::InvalidFields)
 }
 
 /// Parses the list stored under the top-level key `name`.
@@ -38,11 +38,7 @@ pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError>
 pub fn parse_list<T: DeserializeOwned>(text: &str, name: &str) -> Result<Vec<T>, ContentError> {
     let json = parse_json(text)?;
     let list = json.member(name).ok_or_else(|| ContentError::MissingList(name.into()))?;
-    deserialize_json(&list.json)
-}
-
-fn deserialize_json<T: DeserializeOwned>(json: &Json) -> Result<T, ContentError> {
-    deserialize_content(json).map_err(ContentError::InvalidFields)
+    deserialize_content(&list.json).map_err(ContentError::InvalidFields)
 }
 
 #[derive(Deserialize)]

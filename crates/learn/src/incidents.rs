@@ -18,8 +18,7 @@ pub struct Incident {
     pub run: usize,
     #[serde(rename = "mended")]
     pub fixed_run: Option<usize>,
-    #[serde(default)]
-    #[serde(rename = "look")]
+    #[serde(default, rename = "look")]
     pub checks: Vec<String>,
     #[serde(rename = "change")]
     pub remedies: Vec<Remedy>,
@@ -27,8 +26,7 @@ pub struct Incident {
     #[serde(default)]
     pub lab: String,
     /// The `conclave-cli log` command line for this system's logs, or empty if they are not supported.
-    #[serde(default)]
-    #[serde(rename = "log")]
+    #[serde(default, rename = "log")]
     pub log_command: String,
 }
 

@@ -31,8 +31,7 @@ pub struct InterviewCard {
     #[serde(deserialize_with = "qa_pairs")]
     pub follow_ups: Vec<(String, String)>,
     /// Follow-up questions reported from real interviews. `parse_card` moves them into `follow_ups`.
-    #[serde(default, deserialize_with = "qa_pairs")]
-    #[serde(rename = "asked")]
+    #[serde(default, deserialize_with = "qa_pairs", rename = "asked")]
     extra_follow_ups: Vec<(String, String)>,
     pub sources: String,
     /// Id of a lesson that disables the relevant rule, or empty.
@@ -60,12 +59,10 @@ pub struct Prompt {
     pub text: String,
     pub seconds: u64,
     /// Points that the interviewer listens for.
-    #[serde(default)]
-    #[serde(rename = "listen")]
+    #[serde(default, rename = "listen")]
     pub rubric: Vec<String>,
     /// Id of an interview card that covers the topic in depth, or empty.
-    #[serde(default)]
-    #[serde(rename = "see")]
+    #[serde(default, rename = "see")]
     pub card_id: String,
 }
 
@@ -83,8 +80,7 @@ pub struct TradeOffRow {
     #[serde(rename = "fail_over")]
     pub failover: Measurement,
     pub messages: Measurement,
-    /// How many runs had a stale leader damage the store after a partition. `pause_damage` counts the same after a
-    /// pause.
+    /// How many runs had a stale leader damage the store after a partition. `pause_damage` is the same for a pause.
     #[serde(rename = "cut_off")]
     pub partition_damage: Measurement,
     #[serde(rename = "paused")]
@@ -96,7 +92,6 @@ pub struct TradeOffRow {
 #[serde(from = "(String, String)")]
 pub struct Measurement {
     pub text: String,
-    #[serde(rename = "run")]
     pub url: String,
 }
 
@@ -107,8 +102,7 @@ pub struct InterviewIndex {
     pub mocks: Vec<MockInterview>,
     #[serde(deserialize_with = "facts")]
     pub facts: Vec<(String, Vec<String>)>,
-    #[serde(default)]
-    #[serde(rename = "reading")]
+    #[serde(default, rename = "reading")]
     pub further_reading: Vec<String>,
 }
 

@@ -50,8 +50,7 @@ pub struct RealSystem {
     pub incident: String,
     #[serde(rename = "stories")]
     pub case_studies: Vec<CaseStudy>,
-    #[serde(default)]
-    #[serde(rename = "simplified")]
+    #[serde(default, rename = "simplified")]
     pub simplifications: Vec<String>,
     #[serde(rename = "as_read")]
     pub based_on: String,

@@ -102,18 +102,17 @@ fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
         || kernel.flights.iter().any(is_stale_write)
 }
 
-/// Guides the user through the fencing demonstration: a stale leader corrupts the store, then fencing rejects its
-/// writes.
+/// Guides the fencing demonstration: a stale leader corrupts the store, then fencing rejects its writes.
 pub fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> {
     let kernel = sim.kernel();
     let store = &kernel.store;
     let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
-    let (fencing, damage) = (store.config.fencing, store.stats);
+    let (fencing, stats) = (store.config.fencing, store.stats);
     let is_unfenced = !has_tokens || fencing != FencingMode::On;
-    if is_unfenced && damage.corrupted > 0 {
+    if is_unfenced && stats.corrupted > 0 {
         return Some(Suggestion::EnableFencing);
     }
-    if has_tokens && fencing != FencingMode::Off && damage.rejected > 0 {
+    if has_tokens && fencing != FencingMode::Off && stats.rejected > 0 {
         return None;
     }
     let is_paused = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Paused;

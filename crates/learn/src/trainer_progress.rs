@@ -1,5 +1,4 @@
-//! A learner's progress in the trainer, with spaced repetition of missed items. Times are in seconds from any fixed
-//! epoch.
+//! A learner's progress in the trainer, with spaced repetition of missed items. Times are in seconds from any epoch.
 
 use crate::content::{ContentError, parse_content};
 use conclave_formats::syntax::json_compact::to_json_line;
@@ -8,8 +7,7 @@ use std::collections::BTreeMap;
 
 const MINUTE_S: u64 = 60;
 const DAY_S: u64 = 86_400;
-/// Delay before each review of a missed item. A correct answer advances to the next delay, and after the last one the
-/// item is learned.
+/// Delay before each review of a missed item. Each correct answer advances one step, until the item is learned.
 const REVIEW_INTERVALS_S: [u64; 4] = [10 * MINUTE_S, DAY_S, 3 * DAY_S, 7 * DAY_S];
 /// The `kind` field that identifies a progress file.
 const FILE_KIND: &str = "conclave-trainer";
@@ -19,8 +17,7 @@ pub struct ItemProgress {
     pub correct: u64,
     pub missed: u64,
     pub last_seen_s: u64,
-    /// Index into `REVIEW_INTERVALS_S` and time of the next review. `None` if the item was never missed or has been
-    /// learned.
+    /// Index into `REVIEW_INTERVALS_S` and time of the next review. `None` if the item is learned or was never missed.
     due: Option<(usize, u64)>,
 }
 
@@ -107,15 +104,8 @@ impl TrainerProgress {
         }
         let entry = |(id, stored): (String, StoredItem)| {
             let StoredItem { right: correct, missed, last_s, step, due_s } = stored;
-            (
-                id,
-                ItemProgress {
-                    correct,
-                    missed,
-                    last_seen_s: last_s,
-                    due: step.map(|step| step.min(REVIEW_INTERVALS_S.len() - 1)).zip(due_s),
-                },
-            )
+            let due = step.map(|step| step.min(REVIEW_INTERVALS_S.len() - 1)).zip(due_s);
+            (id, ItemProgress { correct, missed, last_seen_s: last_s, due })
         };
         Ok(TrainerProgress { entries: file.entries.into_iter().map(entry).collect() })
     }
@@ -168,8 +158,7 @@ mod tests {
         remote.record_answer("a", true, 20);
         remote.merge(TrainerProgress::parse(&local.to_json()).expect("exported progress parses"));
         assert_eq!((remote.totals("a"), remote.totals("b")), ((1, 1, 0), (1, 0, 0)));
-        assert!(
-            TrainerProgress::parse("{}").is_err() && TrainerProgress::parse("{\"kind\":\"x\",\"entries\":{}}").is_err()
-        );
+        assert!(TrainerProgress::parse("{}").is_err());
+        assert!(TrainerProgress::parse("{\"kind\":\"x\",\"entries\":{}}").is_err());
     }
 }

@@ -23,19 +23,14 @@ pub enum Document {
 /// # Errors
 /// Returns every error in the document, and at least one.
 pub fn validate(text: &str) -> Result<(Document, Vec<DocumentError>), Vec<DocumentError>> {
-    parse_document_with(text, |json| {
-        match DocumentKind::detect(json) {
-            Some(DocumentKind::Exercise) => return exercise_from_json(json).map(|_| (Document::Exercise, Vec::new())),
-            Some(DocumentKind::Experiment) => {
-                return experiment_from_json(json).map(|_| (Document::Experiment, Vec::new()));
-            }
-            Some(DocumentKind::Scenes) => {
-                return scenes_from_json(json).map(|scenes| (Document::Scenes(Box::new(scenes)), Vec::new()));
-            }
-            Some(DocumentKind::Scenario) | None => {}
+    parse_document_with(text, |json| match DocumentKind::detect(json) {
+        Some(DocumentKind::Exercise) => exercise_from_json(json).map(|_| (Document::Exercise, Vec::new())),
+        Some(DocumentKind::Experiment) => experiment_from_json(json).map(|_| (Document::Experiment, Vec::new())),
+        Some(DocumentKind::Scenes) => Ok((Document::Scenes(Box::new(scenes_from_json(json)?)), Vec::new())),
+        Some(DocumentKind::Scenario) | None => {
+            let recording = scenario_from_json(json)?;
+            let warnings = collect_warnings(&recording, json);
+            Ok((Document::Scenario(Box::new(recording)), warnings))
         }
-        let recording = scenario_from_json(json)?;
-        let warnings = collect_warnings(&recording, json);
-        Ok((Document::Scenario(Box::new(recording)), warnings))
     })
 }

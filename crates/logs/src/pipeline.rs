@@ -28,8 +28,7 @@ pub enum LogError {
     NoLeadership(&'static str),
 }
 
-/// Decodes, splits, parses and merges the log files of one cluster. `now` supplies the year for timestamps that lack
-/// one.
+/// Decodes, splits, parses and merges the log files of one cluster. `now` supplies the year if timestamps lack it.
 ///
 /// # Errors
 /// Fails if the format is unknown, or if the files have no timestamps or no leadership events.
@@ -67,10 +66,7 @@ pub fn parse_logs_with_progress(
 
     // 4. Analyze.
     let log = merge_logs(parsed);
-    match log.events.is_empty() {
-        true => Err(LogError::NoLeadership(system.id)),
-        false => Ok(log),
-    }
+    if log.events.is_empty() { Err(LogError::NoLeadership(system.id)) } else { Ok(log) }
 }
 
 /// Finishes the analysis and writes the trace that `ObservedRun::parse` reads.

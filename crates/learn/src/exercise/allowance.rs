@@ -57,10 +57,9 @@ pub fn allowance_names(algorithm: Algorithm) -> Vec<String> {
     let mut names: Vec<String> = ACTIONS.iter().map(|action| action.fault.id().to_owned()).collect();
     names.dedup();
     names.push(DISABLED_RULES_FIELD.to_owned());
-    let settings = setting_scopes(algorithm);
-    let settings =
-        settings.iter().flat_map(|(_, prefix, fields)| fields.iter().map(move |f| format!("{prefix}{}", f.id)));
-    names.extend(settings);
+    for (_, prefix, fields) in setting_scopes(algorithm) {
+        names.extend(fields.iter().map(|field| format!("{prefix}{}", field.id)));
+    }
     names
 }
 

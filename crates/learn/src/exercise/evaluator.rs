@@ -49,12 +49,8 @@ impl GoalEvaluator {
     /// The scenario is invalid.
     pub fn new(goal: &Goal, recording: Recording) -> Result<GoalEvaluator, ScenarioError> {
         let simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
-        let tracked = |criterion: &Criterion| TrackedCriterion {
-            criterion: criterion.clone(),
-            true_since: None,
-            was_true: false,
-        };
-        let goal = goal.0.iter().map(|alternatives| alternatives.iter().map(tracked).collect()).collect();
+        let track = |criterion| TrackedCriterion { criterion, true_since: None, was_true: false };
+        let goal = goal.0.iter().map(|alternatives| alternatives.iter().cloned().map(track).collect()).collect();
         let mut tracker = Tracker { goal, stats: RunStats::default() };
         tracker.update(simulation.as_ref());
         let scheduler = Scheduler::new(&recording);
@@ -87,11 +83,8 @@ impl GoalEvaluator {
     /// The state of each clause of the goal.
     pub fn states(&self) -> Vec<ClauseState> {
         let state = |tracked: &TrackedCriterion| self.state(tracked);
-        self.tracker
-            .goal
-            .iter()
-            .map(|alternatives| alternatives.iter().map(state).max().unwrap_or(ClauseState::Open))
-            .collect()
+        let clauses = self.tracker.goal.iter();
+        clauses.map(|alternatives| alternatives.iter().map(state).max().unwrap_or(ClauseState::Open)).collect()
     }
 
     fn state(&self, tracked: &TrackedCriterion) -> ClauseState {
@@ -112,8 +105,8 @@ impl GoalEvaluator {
             Criterion::FailoverUnder(_) => provisional(stats.failed_over()),
             Criterion::UnnecessaryLeaderChange => permanent(stats.unnecessary_changes > 0),
             Criterion::NoUnnecessaryLeaderChange => holds_unless(stats.unnecessary_changes > 0),
-            Criterion::Metric(figure) => {
-                provisional(figure.holds(self.simulation.as_ref(), self.recording.scenario.algorithm))
+            Criterion::Metric(metric) => {
+                provisional(metric.holds(self.simulation.as_ref(), self.recording.scenario.algorithm))
             }
         }
     }

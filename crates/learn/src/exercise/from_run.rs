@@ -33,12 +33,9 @@ fn script_faults_to_user_actions(run: &Recording) -> Recording {
     let mut run = run.clone();
     let Ok(mut player) = Player::new(run.clone()) else { return run };
     player.seek(last_action_time(&run) + SCRIPT_GRACE_PERIOD);
-    let scripted = player
-        .sim()
-        .history()
-        .actions
-        .iter()
-        .filter(|action| action.initiator == Initiator::Script && is_fault(&action.fault));
+    let history = player.sim().history();
+    let scripted =
+        history.actions.iter().filter(|action| action.initiator == Initiator::Script && is_fault(&action.fault));
     // Act one microsecond later, so that the event the script entry waited for has already happened.
     let actions = scripted.map(|action| UserAction { at: action.at + 1, after_steps: 0, fault: action.fault.clone() });
     run.actions.extend(actions);

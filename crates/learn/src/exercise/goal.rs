@@ -8,7 +8,7 @@ use conclave_formats::document::scenario::script::ConditionError;
 use conclave_formats::document::{
     ValueError, condition_to_string, duration_to_string, parse_condition, parse_duration,
 };
-use conclave_text::messages::exercise_goals;
+use conclave_text::messages::exercise_goals::{self, describe_condition};
 use conclave_text::t;
 use std::fmt;
 
@@ -110,14 +110,14 @@ impl Criterion {
 fn parse_phrase(name: &str) -> Option<Criterion> {
     let name = name.replace("failover", "fail over");
     match name.as_str() {
-        "unnecessary leader change" => return Some(Criterion::UnnecessaryLeaderChange),
-        "no unnecessary leader change" | "never unnecessary leader change" => {
-            return Some(Criterion::NoUnnecessaryLeaderChange);
+        "unnecessary leader change" | "deposed for nothing" | "somebody deposed for nothing" => {
+            return Some(Criterion::UnnecessaryLeaderChange);
         }
-        "deposed for nothing" | "somebody deposed for nothing" => return Some(Criterion::UnnecessaryLeaderChange),
-        "nobody deposed for nothing" | "nobody is deposed for nothing" | "never deposed for nothing" => {
-            return Some(Criterion::NoUnnecessaryLeaderChange);
-        }
+        "no unnecessary leader change"
+        | "never unnecessary leader change"
+        | "nobody deposed for nothing"
+        | "nobody is deposed for nothing"
+        | "never deposed for nothing" => return Some(Criterion::NoUnnecessaryLeaderChange),
         "lost write" | "lost writes" | "a lost write" => return Some(Criterion::LostWrites(1)),
         "stale read" | "stale reads" | "a stale read" => return Some(Criterion::StaleRead),
         _ => {}
@@ -173,14 +173,12 @@ impl Criterion {
     /// A localized description that can be embedded in a sentence.
     pub fn describe(&self) -> String {
         match self {
-            Criterion::Condition(condition, Timing::Once(0)) => exercise_goals::describe_condition(*condition),
-            Criterion::Condition(condition, Timing::Once(duration)) => {
-                exercise_goals::for_duration(&exercise_goals::describe_condition(*condition), *duration)
-            }
-            Criterion::Condition(condition, Timing::Never) => exercise_goals::describe_never(*condition),
-            Criterion::Condition(condition, Timing::AtEnd) => {
-                t!("goal-at-end", goal = exercise_goals::describe_condition(*condition))
-            }
+            Criterion::Condition(condition, timing) => match *timing {
+                Timing::Once(0) => describe_condition(*condition),
+                Timing::Once(duration) => exercise_goals::for_duration(&describe_condition(*condition), duration),
+                Timing::Never => exercise_goals::describe_never(*condition),
+                Timing::AtEnd => t!("goal-at-end", goal = describe_condition(*condition)),
+            },
             Criterion::LostWrites(count) => t!("goal-lost-writes", count = *count),
             Criterion::StaleRead => t!("goal-stale-read").into(),
             Criterion::SurvivesFaults(count) => t!("goal-recovers", faults = *count),
@@ -200,13 +198,14 @@ impl Criterion {
 impl fmt::Display for Criterion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Criterion::Condition(condition, Timing::Never) => write!(f, "never {}", condition_to_string(*condition)),
-            Criterion::Condition(condition, Timing::AtEnd) => {
-                write!(f, "{} at the end", condition_to_string(*condition))
-            }
-            Criterion::Condition(condition, Timing::Once(0)) => f.write_str(&condition_to_string(*condition)),
-            Criterion::Condition(condition, Timing::Once(duration)) => {
-                write!(f, "{} for {}", condition_to_string(*condition), duration_to_string(*duration))
+            Criterion::Condition(condition, timing) => {
+                let condition = condition_to_string(*condition);
+                match *timing {
+                    Timing::Never => write!(f, "never {condition}"),
+                    Timing::AtEnd => write!(f, "{condition} at the end"),
+                    Timing::Once(0) => f.write_str(&condition),
+                    Timing::Once(duration) => write!(f, "{condition} for {}", duration_to_string(duration)),
+                }
             }
             Criterion::LostWrites(1) => f.write_str("lost write"),
             Criterion::LostWrites(count) => write!(f, "{count} lost writes"),
@@ -260,9 +259,8 @@ mod tests {
 
     #[test]
     fn invalid_goals_are_rejected_with_suggestions() {
-        assert!(
-            Goal::parse("three leaders").expect_err("an unknown condition").to_string().contains("failover under 5s")
-        );
+        let error = Goal::parse("three leaders").expect_err("an unknown condition");
+        assert!(error.to_string().contains("failover under 5s"));
         assert!(Goal::parse("quiet for 1s").is_err() && Goal::parse("two leaders for long").is_err());
         assert!(Goal::parse("leader and followed or leaderless").is_err());
     }

@@ -9,6 +9,7 @@ use conclave_engine::playback::recording::{Recording, UserAction};
 use conclave_engine::scenarios::scenario::{Scenario, ScenarioError};
 use conclave_engine::scenarios::script::Entry;
 use conclave_engine::sim::faults::Fault;
+use conclave_engine::sim::faults::descriptions::ACTIONS;
 use conclave_engine::sim::time::{HOUR, Micros, SECOND};
 use conclave_text::lookup::Words;
 use conclave_text::messages::exercise_page::{not_allowed, over_limit};
@@ -122,19 +123,17 @@ impl Exercise {
             .filter(|&action| is_fault(action) || self.is_listed(&allowance_name(action, algorithm)));
         let names: Vec<String> =
             actions.map(|action| allowance_name(action, algorithm)).chain(diff.settings.iter().cloned()).collect();
-        let is_setting = |name: &String| {
-            !conclave_engine::sim::faults::descriptions::ACTIONS.iter().any(|action| action.fault.id() == name)
-        };
+        let is_setting = |name: &String| !ACTIONS.iter().any(|action| action.fault.id() == name);
         let words = Words::for_algorithm(algorithm.id());
         names.iter().find_map(|name| {
             let entry = self.allow.as_ref().map(|allow| allow.iter().find(|allowance| allowance.name == *name));
             let uses = names.iter().filter(|other| *other == name).count() as u32;
             match entry {
                 // A setting may be changed only if `allow` lists it.
-                None | Some(None) if is_setting(name) => Some(not_allowed(&words, name)),
+                None if is_setting(name) => Some(not_allowed(&words, name)),
                 Some(None) => Some(not_allowed(&words, name)),
-                Some(Some(Allowance { max: Some(max), .. })) if uses > *max => {
-                    Some(over_limit(&words, name, uses, *max))
+                Some(Some(&Allowance { max: Some(max), .. })) if uses > max => {
+                    Some(over_limit(&words, name, uses, max))
                 }
                 _ => None,
             }

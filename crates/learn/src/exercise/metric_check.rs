@@ -1,13 +1,13 @@
 //! Goals that compare a field of the run's summary with a value: `lost_writes >= 1`, `leaderless_us < 5s`.
 
 use super::goal::GoalError;
+use crate::facts::claim::compare;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_formats::document::{field_path, parse_duration};
 use conclave_formats::report::run_summary::RunSummary;
 use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_formats::syntax::parser::{self, Value};
-use std::cmp::Ordering;
 use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -53,17 +53,14 @@ impl MetricCheck {
             Ok(duration) if self.path.ends_with("_us") => duration.to_string(),
             _ => self.expected.clone(),
         };
-        let order = match (actual.parse::<u64>(), expected.parse::<u64>()) {
-            (Ok(actual), Ok(expected)) => actual.cmp(&expected),
-            _ => actual.cmp(&expected),
-        };
+        let order = compare(&actual, &expected);
         match self.operator {
-            ">=" => order != Ordering::Less,
-            "<=" => order != Ordering::Greater,
-            "!=" => order != Ordering::Equal,
-            ">" => order == Ordering::Greater,
-            "<" => order == Ordering::Less,
-            _ => order == Ordering::Equal,
+            ">=" => order.is_ge(),
+            "<=" => order.is_le(),
+            "!=" => order.is_ne(),
+            ">" => order.is_gt(),
+            "<" => order.is_lt(),
+            _ => order.is_eq(),
         }
     }
 

@@ -36,10 +36,8 @@ pub fn parse_exercise(source: &str) -> Result<Exercise, Vec<DocumentError>> {
 /// See `parse_exercise`.
 pub fn exercise_from_json(json: &Json) -> Result<Exercise, Vec<DocumentError>> {
     let mut errors = ErrorList::default();
-    match parse_root(&Located { json, path: String::new() }, &mut errors) {
-        Some(exercise) if errors.is_empty() => Ok(exercise),
-        _ => Err(errors.into_sorted()),
-    }
+    let exercise = parse_root(&Located { json, path: String::new() }, &mut errors);
+    exercise.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
 fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Exercise> {
@@ -47,8 +45,7 @@ fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Exercise
         return errors.report(document, message);
     }
     let fields: ExerciseDocument = document.deserialize(errors)?;
-    let hints =
-        document.with_child("hints", &fields.hints).and_then(|node| parse_strings(&node, errors)).unwrap_or_default();
+    let hints = document.with_child("hints", &fields.hints).and_then(|node| parse_strings(&node, errors));
     let Some(base) = document.with_child("base", &fields.base) else {
         return errors.report(&document.child_or_self("base"), t!("error-missing-base"));
     };
@@ -88,7 +85,7 @@ fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Exercise
         goal,
         par,
         until: fields.until.map_or(DEFAULT_DURATION, |DurationValue(until)| until),
-        hints,
+        hints: hints.unwrap_or_default(),
         solution,
     })
 }
@@ -158,20 +155,14 @@ fn criterion_text(name: &str, value: &Value) -> String {
 /// Accepts `crash`, `[crash, partition]`, or `{ "crash": 2 }` to limit the number of uses.
 fn parse_allow(node: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList) -> Vec<Allowance> {
     let mut allowances = Vec::new();
-    let mut add =
-        |node: &Located<'_>, name: &str, max: Option<u32>, errors: &mut ErrorList| match resolve_allowance_name(
-            name, algorithm,
-        ) {
-            Some(name) => allowances.push(Allowance { name, max }),
-            None => {
-                let known: Vec<String> =
-                    allowance_names(algorithm).iter().map(|name| aliases::standard_path(name)).collect();
-                errors.report::<()>(
-                    node,
-                    unknown_name_message(t!("grade-file-fault-or-setting"), name, known.iter().map(String::as_str)),
-                );
-            }
-        };
+    let mut add = |node: &Located<'_>, name: &str, max: Option<u32>, errors: &mut ErrorList| {
+        if let Some(name) = resolve_allowance_name(name, algorithm) {
+            return allowances.push(Allowance { name, max });
+        }
+        let known: Vec<String> = allowance_names(algorithm).iter().map(|name| aliases::standard_path(name)).collect();
+        let message = unknown_name_message(t!("grade-file-fault-or-setting"), name, known.iter().map(String::as_str));
+        errors.report::<()>(node, message);
+    };
     let nodes = match &node.json.value {
         Value::List(_) => expect_list(node, errors).unwrap_or_default(),
         _ => vec![node.clone()],
@@ -190,9 +181,8 @@ fn parse_allow(node: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList)
                 }
             }
             _ => {
-                for name in
-                    expect_str(node, errors).unwrap_or_default().split(',').filter(|name| !name.trim().is_empty())
-                {
+                let names = expect_str(node, errors).unwrap_or_default().split(',');
+                for name in names.filter(|name| !name.trim().is_empty()) {
                     add(node, name, None, errors);
                 }
             }

@@ -80,12 +80,8 @@ impl RunStats {
 
     fn process_actions(&mut self, simulation: &dyn Simulation, now: Micros, was_rejected: bool) {
         let actions = &simulation.history().actions;
-        for action in actions
-            .get(self.next_action..)
-            .unwrap_or_default()
-            .iter()
-            .filter(|action| !was_rejected && is_fault(&action.fault))
-        {
+        let new_actions = actions.get(self.next_action..).unwrap_or_default();
+        for action in new_actions.iter().filter(|action| !was_rejected && is_fault(&action.fault)) {
             let is_new = self.last_fault_at.is_none_or(|last_fault_at| now - last_fault_at >= MIN_FAULT_GAP);
             self.survived += u64::from(is_new && self.last_fault_at.is_some() && self.has_leader);
             self.last_fault_at = Some(now);
@@ -128,10 +124,8 @@ impl RunStats {
 
     /// The latest fault counts once `MIN_FAULT_GAP` has passed and a majority follows a leader.
     pub fn faults_survived(&self, now: Micros) -> u64 {
-        self.survived
-            + u64::from(
-                self.has_leader && self.last_fault_at.is_some_and(|last_fault_at| now - last_fault_at >= MIN_FAULT_GAP),
-            )
+        let has_settled = |fault_at: Micros| now - fault_at >= MIN_FAULT_GAP;
+        self.survived + u64::from(self.has_leader && self.last_fault_at.is_some_and(has_settled))
     }
 
     pub fn has_leader(&self) -> bool {

@@ -58,10 +58,9 @@ pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, S
         settings.push(DISABLED_RULES_FIELD.to_owned());
     }
     for (scope, _, fields) in setting_scopes(base.algorithm) {
-        let changed = fields
-            .iter()
-            .filter(|field| setting_value(base, scope, field.key) != setting_value(submission, scope, field.key));
-        settings.extend(changed.map(|field| setting_name(scope, field.key, base.algorithm)));
+        let is_changed = |&key: &u8| setting_value(base, scope, key) != setting_value(submission, scope, key);
+        let changed = fields.iter().map(|field| field.key).filter(is_changed);
+        settings.extend(changed.map(|key| setting_name(scope, key, base.algorithm)));
     }
     Ok(SetupDiff { settings, entries })
 }

@@ -47,7 +47,7 @@ pub fn parse_submission(text: &str) -> Result<Recording, SubmissionError> {
 /// # Errors
 /// No reading parses. Returns the first error.
 pub fn parse_first_candidate<T, E: From<SubmissionError>>(text: &str, parse: fn(&str) -> Result<T, E>) -> Result<T, E> {
-    let text = text.trim_matches(|c: char| is_invisible(c));
+    let text = text.trim_matches(is_invisible);
     if text.is_empty() {
         return Err(SubmissionError::Empty.into());
     }
@@ -61,8 +61,7 @@ pub fn parse_first_candidate<T, E: From<SubmissionError>>(text: &str, parse: fn(
     Err(first_error.unwrap_or_else(|| SubmissionError::NotALink.into()))
 }
 
-/// Plausible readings of the text: the URL with whitespace removed, the URL up to its first delimiter, and the text
-/// itself.
+/// Plausible readings: the URL without whitespace, the URL up to its first delimiter, and the whole text.
 fn candidates(text: &str) -> Vec<String> {
     if !looks_like_run(text) {
         return if RunSource::is_reference(text) && !text.contains('=') { vec![text.to_owned()] } else { Vec::new() };

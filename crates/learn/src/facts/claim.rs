@@ -1,14 +1,13 @@
 //! Claims: assertions about the state of a run, used as stop conditions and to check lesson text.
 
-use super::{Fact, lookup};
+use super::lookup;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_formats::syntax::parser::{Json, Value};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use std::cmp::Ordering;
 
-/// Compares a fact with a literal or another fact: `"N3.term": 2`, `"leader": "!= N1"`, `"N2.commit": "=
-/// leader.commit"`.
+/// Compares a fact with a literal or another fact: `"N3.term": 2`, `"leader": "!= N1"`, `"N2.term": "= N3.term"`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Claim {
     pub path: String,
@@ -106,31 +105,24 @@ impl Claim {
 
     /// Reports the expected and actual values to the lesson's author.
     pub fn describe_mismatch(&self, sim: &dyn Simulation) -> String {
-        let actual =
-            lookup(sim, &self.path).map_or_else(|| "no such value".to_owned(), |fact: Fact| fact.to_claim_text());
-        let symbol =
-            OPERATORS.iter().find(|(_, operator)| *operator == self.operator).map_or("=", |(symbol, _)| symbol);
-        let expected = match &self.expected {
-            Operand::Literal(text) | Operand::Path(text) => text,
-        };
+        let actual = lookup(sim, &self.path).map_or_else(|| "no such value".to_owned(), |fact| fact.to_claim_text());
+        let symbol = OPERATORS.iter().find(|(_, other)| *other == self.operator).map_or("=", |(symbol, _)| symbol);
+        let (Operand::Literal(expected) | Operand::Path(expected)) = &self.expected;
         format!("expected {} {symbol} {expected}, found {actual}", self.path)
     }
 }
 
 /// Splits text such as `> 4` into an operator and an operand. Text without an operator is tested for equality.
 fn parse_comparison(text: &str) -> (Operator, Operand) {
-    let Some((rest, operator)) =
-        OPERATORS.iter().find_map(|&(symbol, operator)| text.strip_prefix(symbol).map(|rest| (rest.trim(), operator)))
-    else {
-        return (Operator::Equal, Operand::Literal(text.to_owned()));
-    };
+    let split = OPERATORS.iter().find_map(|&(symbol, operator)| Some((text.strip_prefix(symbol)?.trim(), operator)));
+    let Some((rest, operator)) = split else { return (Operator::Equal, Operand::Literal(text.to_owned())) };
     let is_path = rest.contains('.') || matches!(rest, "leader" | "winner" | "target" | "quorum" | "nodes" | "reign");
     let expected = if is_path { Operand::Path(rest.to_owned()) } else { Operand::Literal(rest.to_owned()) };
     (operator, expected)
 }
 
 /// Compares numerically if both values are numbers, and as strings otherwise.
-fn compare(left: &str, right: &str) -> Ordering {
+pub fn compare(left: &str, right: &str) -> Ordering {
     match (left.parse::<u64>(), right.parse::<u64>()) {
         (Ok(left), Ok(right)) => left.cmp(&right),
         _ => left.cmp(right),

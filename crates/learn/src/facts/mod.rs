@@ -10,18 +10,18 @@ use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::checks::linearizability::check_linearizability;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::config::settings::{Field, Settings, Value};
-use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
+use conclave_engine::sim::event::{Event, EventKind};
 use conclave_engine::sim::faults::Target;
 use conclave_engine::sim::fencing::store::{LedgerEntry, WriteOutcome};
-use conclave_engine::sim::network::in_flight::MessageCounts;
+use conclave_engine::sim::network::in_flight::{FlightState, MessageCounts};
 use conclave_engine::sim::request::Response;
 use conclave_engine::sim::rule::Reason;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_text::client_reads::read_value;
 use conclave_text::event_text::message_kind;
-use conclave_text::formatting::{format_duration, format_nodes, format_number};
+use conclave_text::formatting::{format_duration, format_nodes, format_number, format_percent};
 use conclave_text::t;
 use process_facts::process_fact;
 pub use process_facts::{next_to_time_out, resolve_name};
@@ -60,7 +60,7 @@ impl Fact {
 pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
     let kernel = sim.kernel();
     let (head, rest) = path.split_once('.').unwrap_or((path, ""));
-    let measures = &kernel.metrics;
+    let metrics = &kernel.metrics;
     match (head, rest) {
         ("now", "") => number(sim.now() / MILLISECOND),
         ("nodes", "") => number(u64::from(kernel.topology.nodes)),
@@ -72,19 +72,22 @@ pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
         ("candidates", _) => count_or_list(rest, nodes_with_role(sim, Role::Candidate)),
         ("followers", _) => count_or_list(rest, followers(sim)),
         ("reign", "") => term(nodes(sim).filter_map(|node| sim.inspect(node).role_state.term).max()),
-        ("tenures", "") => number(measures.tenures.len() as u64),
+        ("tenures", "") => number(metrics.tenures.len() as u64),
         ("leaderless", "") => text(format_duration(floor_to_ms(leaderless_time(sim)))),
-        ("two_leaders", "") => text(format_duration(floor_to_ms(measures.multi_leader))),
-        ("two_leaders", "ms") => number(measures.multi_leader / MILLISECOND),
+        ("two_leaders", "") => text(format_duration(floor_to_ms(metrics.multi_leader))),
+        ("two_leaders", "ms") => number(metrics.multi_leader / MILLISECOND),
         ("acts", "") => number(sim.history().actions.len() as u64),
-        ("elections", "") => number(election_count(sim)),
+        ("elections", "") => count_events(sim, |kind| is_transition_to(kind, Role::Candidate)),
         ("answers", "stale") => number(check_linearizability(&kernel.clients).stale_reads.len() as u64),
         ("answers", "found") => Some(last_read_value(&kernel.clients).map_or(Fact::Empty, Fact::Text)),
-        ("answers", kind) => number(response_count(sim, kind)),
-        ("told", id) => number(note_count(sim, id)),
-        ("sent", kind) => message_count(sim, kind, |tally| tally.sent),
-        ("lost", kind) => message_count(sim, kind, |tally| tally.lost),
-        ("delivered", kind) => message_count(sim, kind, |tally| tally.delivered),
+        ("answers", id) => count_events(
+            sim,
+            |kind| matches!(kind, EventKind::ClientResponse { response, .. } if response_id(response) == id),
+        ),
+        ("told", id) => count_events(sim, |kind| matches!(kind, EventKind::Note(note) if note.id == id)),
+        ("sent", kind) => message_count(sim, kind, |counts| counts.sent),
+        ("lost", kind) => message_count(sim, kind, |counts| counts.lost),
+        ("delivered", kind) => message_count(sim, kind, |counts| counts.delivered),
         ("flying", kind) => number(in_flight_count(sim, kind)),
         ("step", key) => step_fact(sim, key),
         ("store", key) => store_fact(sim, key),
@@ -136,7 +139,7 @@ fn count_or_list(rest: &str, processes: impl Iterator<Item = ProcessId>) -> Opti
 }
 
 fn nodes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
-    sim.kernel().topology.nodes().collect::<Vec<_>>().into_iter()
+    sim.kernel().topology.nodes()
 }
 
 pub fn status(sim: &dyn Simulation, process: ProcessId) -> Status {
@@ -164,37 +167,25 @@ fn followers(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> {
     nodes(sim).filter(is_follower)
 }
 
-fn floor_to_ms(duration: Micros) -> Micros {
+pub fn floor_to_ms(duration: Micros) -> Micros {
     duration / MILLISECOND * MILLISECOND
 }
 
 /// Total time without a leader, including any period still in progress.
 fn leaderless_time(sim: &dyn Simulation) -> Micros {
-    let mut measures = sim.kernel().metrics.clone();
-    measures.advance(sim.now());
-    measures.leaderless
+    let mut metrics = sim.kernel().metrics.clone();
+    metrics.advance(sim.now());
+    metrics.leaderless
 }
 
-fn election_count(sim: &dyn Simulation) -> u64 {
-    let is_candidacy = |event_kind: &EventKind| matches!(event_kind, EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate);
-    sim.history().events().filter(|event| is_candidacy(&event.kind)).count() as u64
-}
-
-fn response_count(sim: &dyn Simulation, kind: &str) -> u64 {
-    let is_match = |event_kind: &EventKind| match event_kind {
-        EventKind::ClientResponse { response, .. } => kind == response_id(response),
-        _ => false,
-    };
-    sim.history().events().filter(|event| is_match(&event.kind)).count() as u64
+fn count_events(sim: &dyn Simulation, is_match: impl Fn(&EventKind) -> bool) -> Option<Fact> {
+    number(sim.history().events().filter(|event| is_match(&event.kind)).count() as u64)
 }
 
 /// The value returned by the most recent read.
 fn last_read_value(clients: &ClientHistory) -> Option<String> {
-    clients
-        .all()
-        .filter_map(|(_, request)| Some((request.completed?, read_value(request)?)))
-        .max()
-        .map(|(_, value)| value)
+    let reads = clients.all().filter_map(|(_, request)| Some((request.completed?, read_value(request)?)));
+    reads.max().map(|(_, value)| value)
 }
 
 /// The name of a response in claims.
@@ -207,24 +198,17 @@ pub fn response_id(response: &Response) -> &'static str {
     }
 }
 
-fn note_count(sim: &dyn Simulation, id: &str) -> u64 {
-    let is_match = |event_kind: &EventKind| matches!(event_kind, EventKind::Note(note) if note.id == id);
-    sim.history().events().filter(|event| is_match(&event.kind)).count() as u64
+pub fn is_transition_to(kind: &EventKind, role: Role) -> bool {
+    matches!(kind, EventKind::RoleChanged(role_state) if role_state.role == role)
 }
 
 /// Sums `counter` over message kinds. `kind` is one id, several joined by `+`, or `all`.
 fn message_count(sim: &dyn Simulation, kind: &str, counter: fn(&MessageCounts) -> u64) -> Option<Fact> {
-    let kinds = 0..sim.message_kinds().len() as u8;
+    let count_kind = |index: u8| counter(&sim.kernel().message_counts(index));
     if kind == "all" {
-        return number(kinds.map(|kind| counter(&sim.kernel().message_counts(kind))).sum());
+        return number((0..sim.message_kinds().len() as u8).map(count_kind).sum());
     }
-    let ids = kind.split('+');
-    let mut total = 0;
-    for id in ids {
-        let index = kind_index(sim, id)?;
-        total += counter(&sim.kernel().message_counts(index));
-    }
-    number(total)
+    number(kind.split('+').map(|id| kind_index(sim, id).map(count_kind)).sum::<Option<u64>>()?)
 }
 
 fn kind_index(sim: &dyn Simulation, id: &str) -> Option<u8> {
@@ -233,7 +217,6 @@ fn kind_index(sim: &dyn Simulation, id: &str) -> Option<u8> {
 
 /// Number of in-flight messages of this kind, or of any kind for `all`.
 fn in_flight_count(sim: &dyn Simulation, kind: &str) -> u64 {
-    use conclave_engine::sim::network::in_flight::FlightState;
     let index = kind_index(sim, kind);
     let flights = sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
     flights.filter(|flight| kind == "all" || Some(flight.message.kind) == index).count() as u64
@@ -244,70 +227,49 @@ fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let history = sim.history();
     let first = history.event(sim.kernel().step_event())?;
     let mut events = (first.id..history.end()).filter_map(|id| history.event(id));
-    let fact = match key {
-        "at" => process(Some(first.process)),
-        "delivered" => match first.kind {
-            EventKind::Delivered { message } => {
-                message_kind(sim, message.kind).map(|kind| Fact::Text(kind.id.into()))?
-            }
-            _ => Fact::Empty,
-        },
-        "from" => match first.kind {
-            EventKind::Delivered { message } => process(Some(message.from)),
-            _ => Fact::Empty,
-        },
-        "timer" => match first.kind {
-            EventKind::TimerFired { timer } => {
-                Fact::Text(sim.timer_names().get(usize::from(timer)).copied().unwrap_or("timer").into())
-            }
-            _ => Fact::Empty,
-        },
-        "rule" => first.rule.map_or(Fact::Empty, |rule| Fact::Text(rule.to_string())),
-        "reason" => first.reason.map_or(Fact::Empty, |Reason(id)| Fact::Text(id.into())),
-        "told" => events
-            .find_map(|event| match event.kind {
-                EventKind::Note(note) => Some(Fact::Text(note.id.into())),
-                _ => None,
-            })
-            .unwrap_or(Fact::Empty),
-        "answered" => events
-            .find_map(|event| match event.kind {
-                EventKind::ClientResponse { response, .. } => Some(Fact::Text(response_id(&response).into())),
-                _ => None,
-            })
-            .unwrap_or(Fact::Empty),
-        "number" => events
-            .find_map(|event| match event.kind {
-                EventKind::Note(note) => Some(Fact::Number(note.numbers[0])),
-                _ => None,
-            })
-            .unwrap_or(Fact::Empty),
-        _ => return None,
+    let note = |event: &Event| if let EventKind::Note(note) = event.kind { Some(note) } else { None };
+    let response = |event: &Event| match event.kind {
+        EventKind::ClientResponse { response, .. } => Some(response_id(&response)),
+        _ => None,
     };
-    Some(fact)
+    Some(match (key, first.kind) {
+        ("at", _) => process(Some(first.process)),
+        ("delivered", EventKind::Delivered { message }) => Fact::Text(message_kind(sim, message.kind)?.id.into()),
+        ("from", EventKind::Delivered { message }) => process(Some(message.from)),
+        ("timer", EventKind::TimerFired { timer }) => {
+            Fact::Text(sim.timer_names().get(usize::from(timer)).copied().unwrap_or("timer").into())
+        }
+        ("delivered" | "from" | "timer", _) => Fact::Empty,
+        ("rule", _) => first.rule.map_or(Fact::Empty, |rule| Fact::Text(rule.to_string())),
+        ("reason", _) => first.reason.map_or(Fact::Empty, |Reason(id)| Fact::Text(id.into())),
+        ("told", _) => events.find_map(note).map_or(Fact::Empty, |note| Fact::Text(note.id.into())),
+        ("number", _) => events.find_map(note).map_or(Fact::Empty, |note| Fact::Number(note.numbers[0])),
+        ("answered", _) => events.find_map(response).map_or(Fact::Empty, |id| Fact::Text(id.into())),
+        _ => return None,
+    })
 }
 
 fn store_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let store = &sim.kernel().store;
-    let damage = &store.stats;
+    let stats = &store.stats;
     let last = store.ledger.back();
     match key {
         "highest" => term(store.highest_token),
         "fencing" => setting(&store.config, "fencing"),
-        "accepted" => number(damage.accepted),
-        "refused" => number(damage.rejected),
-        "corrupted" => number(damage.corrupted),
-        "lost_updates" => number(damage.lost_updates),
-        "double_runs" => number(damage.duplicate_runs),
-        "missed_runs" => number(damage.missed_runs),
-        "half_runs" => number(damage.unfinished_runs),
-        "diverged" => number(damage.diverged),
+        "accepted" => number(stats.accepted),
+        "refused" => number(stats.rejected),
+        "corrupted" => number(stats.corrupted),
+        "lost_updates" => number(stats.lost_updates),
+        "double_runs" => number(stats.duplicate_runs),
+        "missed_runs" => number(stats.missed_runs),
+        "half_runs" => number(stats.unfinished_runs),
+        "diverged" => number(stats.diverged),
         "rows" => number(store.ledger.len() as u64),
         "last" => Some(last.map_or(Fact::Empty, |row| Fact::Text(outcome_id(row.outcome).into()))),
         "last.writer" => Some(process(last.map(|row| row.writer))),
         "last.number" => number(last.map_or(0, |row| row.number)),
         "last.token" => last.map_or(Some(Fact::Empty), |row| term(row.token)),
-        "last.victim" => Some(process(last.and_then(|row| row.conflict).map(|victim| victim.writer))),
+        "last.victim" => Some(process(last.and_then(|row| row.conflict).map(|conflict| conflict.writer))),
         _ => writer_fact(sim, key),
     }
 }
@@ -345,7 +307,6 @@ fn setting<S: Settings>(settings: &S, key: &str) -> Option<Fact> {
 
 /// Converts a setting to a fact. `suffix` selects `low` or `high` of a range, or `ms` for a duration as a number.
 fn value(value: Value, field: &Field, suffix: &str) -> Option<Fact> {
-    use conclave_engine::sim::config::settings::FieldKind;
     match (value, suffix) {
         (Value::Bool(on), "") => text(if on { t!("action-value-on") } else { t!("action-value-off") }.into()),
         (Value::Duration(time), "") => text(format_duration(time)),
@@ -357,7 +318,7 @@ fn value(value: Value, field: &Field, suffix: &str) -> Option<Fact> {
         (Value::Range(low, _), "low") => text(format_duration(low)),
         (Value::Range(_, high), "high") => text(format_duration(high)),
         (Value::Count(count), "") => number(count),
-        (Value::Probability(probability), "") => text(conclave_text::formatting::format_percent(probability)),
+        (Value::Probability(probability), "") => text(format_percent(probability)),
         (Value::Choice(choice), "") => match field.kind {
             FieldKind::Choice(choices) => choices.get(usize::from(choice)).map(|id| Fact::Text((*id).into())),
             _ => None,

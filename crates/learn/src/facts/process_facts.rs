@@ -1,8 +1,9 @@
 //! Facts about a single process, and the names (`N3`, `leader`) that refer to processes.
 
 use super::{Fact, floor_to_ms, list, nodes, number, process, status, status_ids, term, text};
+use conclave_engine::scenarios::target_names::parse_process;
 use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::Target;
 use conclave_engine::sim::inspection::{DisplayValue, Inspection, VoterStatus};
 use conclave_engine::sim::simulation::Simulation;
@@ -12,7 +13,6 @@ use conclave_text::formatting::format_duration;
 /// (of the second action). Returns `Some(None)` if no process has that role now.
 pub fn resolve_name(sim: &dyn Simulation, name: &str) -> Option<Option<ProcessId>> {
     let kernel = sim.kernel();
-    let topology: Topology = kernel.topology;
     let nth = |prefix: &str| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1);
     let resolved = match name {
         "leader" => kernel.resolve(Target::Leader),
@@ -24,16 +24,9 @@ pub fn resolve_name(sim: &dyn Simulation, name: &str) -> Option<Option<ProcessId
         "target" => sim.history().actions.iter().rev().find_map(|action| action.target),
         "highest" => nodes(sim).filter(|&node| status(sim, node) != Status::Down).max(),
         "impatient" => next_to_time_out(sim),
-        _ => {
-            if let Some(index) = nth("winner") {
-                kernel.metrics.tenures.get(index).map(|tenure| tenure.process)
-            } else if let Some(index) = nth("target") {
-                sim.history().actions.get(index).and_then(|action| action.target)
-            } else {
-                let process = conclave_engine::scenarios::target_names::parse_process(name)?;
-                Some(process).filter(|&process| topology.contains(process))
-            }
-        }
+        _ if let Some(index) = nth("winner") => kernel.metrics.tenures.get(index).map(|tenure| tenure.process),
+        _ if let Some(index) = nth("target") => sim.history().actions.get(index).and_then(|action| action.target),
+        _ => Some(parse_process(name)?).filter(|&process| kernel.topology.contains(process)),
     };
     Some(resolved)
 }
@@ -82,7 +75,7 @@ pub(super) fn process_fact(sim: &dyn Simulation, name: &str, key: &str) -> Optio
 }
 
 fn count_votes(inspection: &Inspection, state: VoterStatus) -> u64 {
-    inspection.quorum.as_ref().map_or(0, |tally| tally.voters.iter().filter(|(_, seat)| *seat == state).count() as u64)
+    inspection.quorum.as_ref().map_or(0, |tally| tally.voters.iter().filter(|(_, vote)| *vote == state).count() as u64)
 }
 
 /// A fact from the process's inspector rows. List values also support `.length` and `.last`, as in `log.last`.

@@ -31,10 +31,7 @@ pub fn render_caption(
         }
         fact.map(|fact| format_fact(key, &fact, words))
     });
-    match missing.into_inner() {
-        Some(key) => Err(MissingValueError { key }),
-        None => Ok(out),
-    }
+    missing.into_inner().map_or(Ok(out), |key| Err(MissingValueError { key }))
 }
 
 /// Formats a fact for display, replacing ids such as reasons and message kinds with their localized names.

@@ -21,8 +21,7 @@ pub struct LessonSummary {
     pub algorithm: String,
     pub minutes: u64,
     /// Ids of lessons to take first.
-    #[serde(default)]
-    #[serde(rename = "needs")]
+    #[serde(default, rename = "needs")]
     pub prerequisites: Vec<String>,
     /// The 1-based number of the step that the thumbnail shows.
     #[serde(rename = "key")]
@@ -48,12 +47,10 @@ pub struct TeacherNotes {
     pub mistakes: Vec<String>,
     #[serde(deserialize_with = "qa_pairs")]
     pub questions: Vec<(String, String)>,
-    #[serde(default)]
-    #[serde(rename = "left_out")]
+    #[serde(default, rename = "left_out")]
     pub omissions: Vec<String>,
     /// Suggested experiments to try after the lesson.
-    #[serde(default)]
-    #[serde(rename = "open_play")]
+    #[serde(default, rename = "open_play")]
     pub free_play: String,
     /// Citations for the lesson's content.
     #[serde(default)]

@@ -31,7 +31,6 @@ const STATE_CODES: [(char, NodeState); 5] = [
 pub struct Thumbnail {
     pub nodes: Vec<(NodeState, Option<Term>)>,
     /// Pairs of 1-based node numbers.
-    #[serde(rename = "cut")]
     pub cut_links: Vec<(u8, u8)>,
 }
 

@@ -2,7 +2,7 @@
 
 use super::caption::{capture_previous, render_caption};
 use crate::facts::claim::{Claim, claims};
-use crate::facts::resolve_name;
+use crate::facts::{Fact, resolve_name};
 use conclave_engine::playback::headless;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::playback::scheduler::Scheduler;
@@ -63,9 +63,6 @@ pub enum When {
     Next(Vec<Claim>),
 }
 
-/// The name of a process or UI element to highlight.
-pub type Highlight = String;
-
 /// One step of a walkthrough, as written in a content file.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Step {
@@ -75,9 +72,9 @@ pub struct Step {
     pub title: String,
     /// Caption template of at most 40 words.
     pub caption: String,
-    #[serde(default)]
-    #[serde(rename = "look")]
-    pub highlights: Vec<Highlight>,
+    /// Names of the processes and UI elements to highlight.
+    #[serde(default, rename = "look")]
+    pub highlights: Vec<String>,
     #[serde(default, deserialize_with = "claims")]
     pub claims: Vec<Claim>,
     /// The kind of prediction question to ask before the run continues.
@@ -168,13 +165,7 @@ fn run_to(sim: &mut dyn Simulation, scheduler: &mut Scheduler, recording: &Recor
     headless::run(sim, scheduler, &recording.actions, until, |_| true);
 }
 
-fn build_stop(
-    sim: &dyn Simulation,
-    done: u64,
-    step: &Step,
-    words: &Words,
-    previous: &[(String, crate::facts::Fact)],
-) -> Stop {
+fn build_stop(sim: &dyn Simulation, done: u64, step: &Step, words: &Words, previous: &[(String, Fact)]) -> Stop {
     let failing = step.claims.iter().filter(|claim| !claim.holds(sim));
     let mut errors: Vec<String> = failing.map(|claim| format!("claimed {}", claim.describe_mismatch(sim))).collect();
     let mut fill = |template: &str| match render_caption(template, sim, words, previous) {

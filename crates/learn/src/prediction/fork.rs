@@ -73,11 +73,10 @@ impl Fork {
     ) -> Question {
         let deciding_step = deciding_event.map(|event| self.step_start(event));
         let event = deciding_step.and_then(|id| self.sim.history().event(id));
-        let event_text =
-            event.map_or_else(String::new, |event| describe_event(&self.words, self.sim.as_ref(), event).text);
-        let causes = deciding_event.map_or_else(Vec::new, |event| {
-            why::explain(&self.words, self.sim.as_ref(), why::Question::Event(event)).steps
-        });
+        let (words, sim) = (&self.words, self.sim.as_ref());
+        let event_text = event.map_or_else(String::new, |event| describe_event(words, sim, event).text);
+        let causes =
+            deciding_event.map_or_else(Vec::new, |id| why::explain(words, sim, why::Question::Event(id)).steps);
         let rule = causes.first().and_then(|step| step.rule);
         let causes = causes.into_iter().take(MAX_CAUSES).map(|step| (step.event, step.text)).collect();
         Question { prompt, choices, correct, deciding_step, event_text, rule, causes, resolved_at: self.sim.now() }

@@ -1,14 +1,13 @@
 //! Selects the nodes to offer as choices, and writes the text shown for each before and after the answer.
 
 use super::fork::Fork;
-use crate::facts::status;
+use crate::facts::{floor_to_ms, is_transition_to, status};
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::inspection::DisplayValue;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::time::MILLISECOND;
 use conclave_text::catalog;
 use conclave_text::event_text::message_kind;
 use conclave_text::formatting::{format_duration, format_instant, format_number};
@@ -34,7 +33,7 @@ pub fn node_detail(fork: &Fork, node: ProcessId) -> String {
     }
     let mut parts = Vec::new();
     if let Some(timer) = inspection.timer_progress.filter(|timer| timer.due_at > sim.now()) {
-        let remaining = (timer.due_at - sim.now()) / MILLISECOND * MILLISECOND;
+        let remaining = floor_to_ms(timer.due_at - sim.now());
         parts.push(format_message("choice.node.timer", &[("span", format_duration(remaining))]));
     }
     // Use the log row, not the log strip, where a server that is LOOKING shows its vote instead.
@@ -64,10 +63,8 @@ pub fn pick_nodes(fork: &Fork, preferred: &[Option<ProcessId>], max: usize) -> V
 /// Explains why `node` did not win, based on the events since the fork point.
 pub fn explain_loss(fork: &Fork, node: ProcessId) -> String {
     let name = node.to_string();
-    let candidacy = fork.new_events().find(|event| {
-        event.process == node
-            && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate)
-    });
+    let candidacy =
+        fork.new_events().find(|event| event.process == node && is_transition_to(&event.kind, Role::Candidate));
     let refusal = fork.new_events().find_map(|event| match event.kind {
         EventKind::Delivered { message }
             if message.from == node && event.process != node && is_vote_request(fork, message.kind) =>
@@ -76,7 +73,7 @@ pub fn explain_loss(fork: &Fork, node: ProcessId) -> String {
         }
         _ => None,
     });
-    let is_down = fork.sim.kernel().statuses[fork.sim.kernel().topology.slot(node)] == Status::Down;
+    let is_down = status(fork.sim.as_ref(), node) == Status::Down;
     match (is_down, refusal, candidacy) {
         (true, _, None) => format_message("why.down", &[("who", name)]),
         (_, Some((voter, reason)), _) => format_message(

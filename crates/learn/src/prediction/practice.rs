@@ -114,8 +114,7 @@ pub fn regenerate(situations: &[Situation], id: &str, n: u64) -> Option<Practice
     (0..MAX_ATTEMPTS).find_map(|_| instantiate(situation, kind, 1 + u64::from(rng.next_u32()) % 1_000_000))
 }
 
-/// Generates question number `n`. If its id is in `recent`, substitutes a question that was never or least recently
-/// asked.
+/// Like `generate`, but if the question's id is in `recent`, substitutes the least recently asked question.
 ///
 /// # Errors
 /// See `generate`.

@@ -3,7 +3,7 @@
 use super::fork::Fork;
 use super::node_choices::{explain_loss, format_message, node_detail, pick_nodes};
 use super::{Choice, HORIZON, MAX_CHOICES, PredictionError, Question};
-use crate::facts::{next_to_time_out, nodes_with_role};
+use crate::facts::{floor_to_ms, is_transition_to, next_to_time_out, nodes_with_role};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::event::{EventId, EventKind};
@@ -11,11 +11,13 @@ use conclave_engine::sim::faults::Target;
 use conclave_engine::sim::fencing::store::WriteOutcome;
 use conclave_engine::sim::inspection::{QuorumCount, VoterStatus};
 use conclave_engine::sim::network::in_flight::FlightState;
-use conclave_engine::sim::request::{Response, ShortText};
+use conclave_engine::sim::request::{RequestId, Response, ShortText};
+use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
 use conclave_formats::document::parse_duration;
 use conclave_text::event_text::message_kind;
 use conclave_text::formatting::{format_duration, format_instant, format_nodes};
+use conclave_text::lookup::sentence_case;
 use conclave_text::t;
 
 pub(super) type QuestionResult = Result<Question, PredictionError>;
@@ -28,12 +30,7 @@ pub(super) fn choice(label: String, detail: String, feedback: String) -> Choice 
 }
 
 /// Asks which node takes on `role` next. The choices are a few nodes and "none".
-fn which_node(
-    mut fork: Fork,
-    kind: &str,
-    role: Role,
-    find_transition: impl Fn(&Fork) -> Option<(ProcessId, EventId, Micros)>,
-) -> QuestionResult {
+fn which_node(mut fork: Fork, kind: &str, role: Role) -> QuestionResult {
     let next_timeout = next_to_time_out(fork.sim.as_ref());
     let last_leader = fork.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
     let details: Vec<(ProcessId, String)> =
@@ -41,9 +38,9 @@ fn which_node(
     let from = fork.moment.events;
     fork.run_until(HORIZON, |sim| {
         let mut events = sim.history().events().rev().take_while(|event| event.id >= from && !event.starts_step);
-        events.any(|event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role))
+        events.any(|event| is_transition_to(&event.kind, role))
     });
-    let transition = find_transition(&fork);
+    let transition = first_transition(&fork, role);
     let nodes =
         pick_nodes(&fork, &[transition.map(|(process, ..)| process), next_timeout, last_leader], MAX_CHOICES - 1);
     let detail =
@@ -53,16 +50,14 @@ fn which_node(
         let id = if role == Role::Leader { "why.elected" } else { "why.first" };
         format_message(id, &[("who", process.to_string()), ("at", format_instant(at))])
     };
-    let mut choices: Vec<Choice> = nodes
-        .iter()
-        .map(|&node| {
-            let feedback = match transition {
-                Some((process, _, at)) if process == node => win_feedback(process, at),
-                _ => explain_loss(&fork, node),
-            };
-            choice(node.to_string(), detail(node), feedback)
-        })
-        .collect();
+    let node_choice = |&node: &ProcessId| {
+        let feedback = match transition {
+            Some((process, _, at)) if process == node => win_feedback(process, at),
+            _ => explain_loss(&fork, node),
+        };
+        choice(node.to_string(), detail(node), feedback)
+    };
+    let mut choices: Vec<Choice> = nodes.iter().map(node_choice).collect();
     let none_key = if role == Role::Leader { "why.no_leader" } else { "why.no_election" };
     let feedback = match transition {
         Some((process, _, at)) => win_feedback(process, at),
@@ -80,15 +75,13 @@ fn which_node(
 }
 
 fn first_transition(fork: &Fork, role: Role) -> Option<(ProcessId, EventId, Micros)> {
-    let mut events = fork.new_events();
-    let event =
-        events.find(|event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role))?;
+    let event = fork.new_events().find(|event| is_transition_to(&event.kind, role))?;
     Some((event.process, event.id, event.at))
 }
 
 /// Asks which node becomes leader next.
 pub fn winner(fork: Fork) -> QuestionResult {
-    which_node(fork, "winner", Role::Leader, |fork| first_transition(fork, Role::Leader))
+    which_node(fork, "winner", Role::Leader)
 }
 
 /// Asks which node starts an election first.
@@ -96,45 +89,32 @@ pub fn first(fork: Fork) -> QuestionResult {
     if nodes_with_role(fork.sim.as_ref(), Role::Candidate).next().is_some() {
         return Err(PredictionError::ElectionRunning);
     }
-    which_node(fork, "first", Role::Candidate, |fork| first_transition(fork, Role::Candidate))
+    which_node(fork, "first", Role::Candidate)
+}
+
+fn write_request_id(kind: &EventKind) -> Option<RequestId> {
+    if let EventKind::ClientRequest { id, is_read: false, .. } = *kind { Some(id) } else { None }
+}
+
+fn is_response_to(kind: &EventKind, request_id: RequestId) -> bool {
+    matches!(kind, EventKind::ClientResponse { id, .. } if *id == request_id)
 }
 
 /// Asks for the outcome of the pending write, or of the next write if none is pending.
 pub fn write(mut fork: Fork) -> QuestionResult {
-    let is_answered = |fork: &Fork, id: u32| {
-        fork.sim
-            .history()
-            .events()
-            .any(|event| matches!(event.kind, EventKind::ClientResponse { id: other, .. } if other == id))
-    };
-    let mut write_ids = fork.sim.history().events().rev().filter_map(|event| match event.kind {
-        EventKind::ClientRequest { id, is_read: false, .. } => Some(id),
-        _ => None,
-    });
-    let pending = write_ids.next().filter(|&id| !is_answered(&fork, id));
-    drop(write_ids);
-    let mut write_id = pending;
+    let history = fork.sim.history();
+    let last_write = history.events().rev().find_map(|event| write_request_id(&event.kind));
+    let mut write_id = last_write.filter(|&id| !history.events().any(|event| is_response_to(&event.kind, id)));
     fork.run_until(CLIENT_TIMEOUT, |sim| {
-        let step_events = sim.history().events().rev().take_while(|event| !event.starts_step);
-        let kinds: Vec<EventKind> = step_events.map(|event| event.kind).collect();
-        let first_kind = sim.history().event(sim.kernel().step_event()).map(|event| event.kind);
-        for kind in kinds.into_iter().chain(first_kind) {
-            if let (None, EventKind::ClientRequest { id, is_read: false, .. }) = (write_id, kind) {
-                write_id = Some(id);
-            }
-        }
-        let recent = sim.history().events().rev().take(64);
-        let mut answered_ids = recent.filter_map(|event| match event.kind {
-            EventKind::ClientResponse { id, .. } => Some(id),
-            _ => None,
-        });
-        write_id.is_some_and(|write_id| answered_ids.any(|id| id == write_id))
+        let history = sim.history();
+        let step_events = history.events().rev().take_while(|event| !event.starts_step);
+        let mut step_events = step_events.chain(history.event(sim.kernel().step_event()));
+        write_id = write_id.or_else(|| step_events.find_map(|event| write_request_id(&event.kind)));
+        write_id.is_some_and(|id| history.events().rev().take(64).any(|event| is_response_to(&event.kind, id)))
     });
     let Some(write_id) = write_id else { return Err(PredictionError::NoWrite) };
     let response = fork.sim.history().events().find_map(|event| match event.kind {
-        EventKind::ClientResponse { id, response } if id == write_id => {
-            Some((event.id, event.process, event.at, response))
-        }
+        EventKind::ClientResponse { id, response } if id == write_id => Some((event, response)),
         _ => None,
     });
     let value = fork.sim.history().events().find_map(|event| match event.kind {
@@ -142,22 +122,19 @@ pub fn write(mut fork: Fork) -> QuestionResult {
         _ => None,
     });
     let timeout_arg = || ("span", format_duration(CLIENT_TIMEOUT));
-    let (correct, feedback, deciding_event) = match response {
-        Some((event, process, at, Response::Rejected(reason))) => {
-            let reason = fork.words.name("reason", reason.0);
-            let values = [("who", process.to_string()), ("at", format_instant(at)), ("reason", reason)];
-            (1, format_message("why.client_refused", &values), Some(event))
+    let deciding_event = response.map(|(event, _)| event.id);
+    let (correct, feedback) = match response {
+        Some((event, response)) => {
+            let (correct, id, reason) = match response {
+                Response::Rejected(reason) => (1, "why.client_refused", Some(reason)),
+                Response::Unknown(reason) => (2, "why.unknown", Some(reason)),
+                _ => (0, "why.written", None),
+            };
+            let mut values = vec![("who", event.process.to_string()), ("at", format_instant(event.at))];
+            values.extend(reason.map(|reason| ("reason", fork.words.name("reason", reason.0))));
+            (correct, format_message(id, &values))
         }
-        Some((event, process, at, Response::Unknown(reason))) => {
-            let reason = fork.words.name("reason", reason.0);
-            let values = [("who", process.to_string()), ("at", format_instant(at)), ("reason", reason)];
-            (2, format_message("why.unknown", &values), Some(event))
-        }
-        Some((event, process, at, _)) => {
-            let values = [("who", process.to_string()), ("at", format_instant(at))];
-            (0, format_message("why.written", &values), Some(event))
-        }
-        None => (3, format_message("why.silence", &[timeout_arg()]), None),
+        None => (3, format_message("why.silence", &[timeout_arg()])),
     };
     let make_choice = |id: &str| {
         let key = format!("choice.write.{id}");
@@ -170,16 +147,12 @@ pub fn write(mut fork: Fork) -> QuestionResult {
 
 /// Asks how many votes the current candidate gets.
 pub fn votes(mut fork: Fork) -> QuestionResult {
-    let Some(candidate) = fork.sim.kernel().resolve(Target::Candidate) else {
-        return Err(PredictionError::NoCandidate);
-    };
+    let candidate = fork.sim.kernel().resolve(Target::Candidate).ok_or(PredictionError::NoCandidate)?;
     let inspection = fork.sim.inspect(candidate);
-    let Some(tally) = inspection.quorum.filter(|tally| tally.binding) else {
-        return Err(PredictionError::NoVotes);
-    };
+    let tally = inspection.quorum.filter(|tally| tally.binding).ok_or(PredictionError::NoVotes)?;
     let (term, needed) = (inspection.role_state.term, usize::from(tally.needed));
     let count_votes =
-        |tally: &QuorumCount| tally.voters.iter().filter(|(_, seat)| *seat == VoterStatus::Counted).count();
+        |tally: &QuorumCount| tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count();
     let mut max_votes = count_votes(&tally).max(1);
     let mut last_vote = None;
     fork.run_until(HORIZON, |sim| {
@@ -219,16 +192,16 @@ pub fn votes(mut fork: Fork) -> QuestionResult {
 /// Asks which in-flight message is delivered first.
 pub fn next(mut fork: Fork) -> QuestionResult {
     let mut flights: Vec<_> =
-        fork.sim.kernel().flights.iter().filter(|f| f.state == FlightState::InFlight).copied().collect();
+        fork.sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight).copied().collect();
     flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
     flights.truncate(MAX_CHOICES);
     if flights.len() < 2 {
         return Err(PredictionError::TooFewMessages);
     }
     let keys: Vec<(ProcessId, ProcessId, u32)> =
-        flights.iter().map(|f| (f.message.from, f.message.to, f.message.nth)).collect();
+        flights.iter().map(|flight| (flight.message.from, flight.message.to, flight.message.nth)).collect();
     let from = fork.moment.events;
-    let arrival = |sim: &dyn conclave_engine::sim::simulation::Simulation| {
+    let arrival = |sim: &dyn Simulation| {
         sim.history().events().rev().take_while(|event| event.id >= from).find_map(|event| match event.kind {
             EventKind::Delivered { message } => {
                 keys.iter().position(|&key| key == (message.from, message.to, message.nth)).map(|i| (i, event.id))
@@ -249,17 +222,11 @@ pub fn next(mut fork: Fork) -> QuestionResult {
     let feedback = format_message("why.delivered", &values);
     let mut order: Vec<usize> = (0..flights.len()).collect();
     order.sort_by_key(|&index| keys[index]);
-    let choices = order
-        .iter()
-        .map(|&index| {
-            let (message, from, to) = describe(index);
-            choice(
-                conclave_text::lookup::sentence_case(&message),
-                t!("predict-choice-message-route", from, to),
-                feedback.clone(),
-            )
-        })
-        .collect();
+    let message_choice = |&index: &usize| {
+        let (message, from, to) = describe(index);
+        choice(sentence_case(&message), t!("predict-choice-message-route", from, to), feedback.clone())
+    };
+    let choices = order.iter().map(message_choice).collect();
     let correct = order.iter().position(|&other| other == index).unwrap_or(0);
     Ok(fork.into_question(format_message("ask.next", &[]), choices, correct, Some(event)))
 }
@@ -273,35 +240,22 @@ pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
     let tenures = &fork.sim.kernel().metrics.tenures;
     let changes = tenures.iter().flat_map(|t| [Some((t.from, t.process)), t.until.map(|until| (until, t.process))]);
     let last_change = changes.flatten().filter(|&(at, _)| at > from).max();
-    let event = last_change.and_then(|(at, process)| {
-        let changes_leadership = |kind: &EventKind| matches!(kind, EventKind::RoleChanged(_) | EventKind::Crashed);
-        fork.new_events()
-            .rev()
-            .find(|event| event.at == at && event.process == process && changes_leadership(&event.kind))
+    let deciding_event = last_change.and_then(|(at, process)| {
+        let mut events = fork.new_events().rev().filter(|event| event.at == at && event.process == process);
+        Some(events.find(|event| matches!(event.kind, EventKind::RoleChanged(_) | EventKind::Crashed))?.id)
     });
-    let deciding_event = event.map(|event| event.id);
-    let feedback = t!(
-        "predict-why-leaders",
-        span = format_duration(after),
-        count = current_leaders.len(),
-        who = format_nodes(&current_leaders)
-    );
-    let choices: Vec<Choice> =
-        (0..MAX_CHOICES).map(|count| choice(count.to_string(), String::new(), feedback.clone())).collect();
-    let correct = current_leaders.len().min(MAX_CHOICES - 1);
-    Ok(fork.into_question(
-        format_message("ask.leaders", &[("span", format_duration(after))]),
-        choices,
-        correct,
-        deciding_event,
-    ))
+    let (span, count) = (format_duration(after), current_leaders.len());
+    let feedback = t!("predict-why-leaders", span, count, who = format_nodes(&current_leaders));
+    let choices = (0..MAX_CHOICES).map(|count| choice(count.to_string(), String::new(), feedback.clone())).collect();
+    let prompt = format_message("ask.leaders", &[("span", span)]);
+    Ok(fork.into_question(prompt, choices, count.min(MAX_CHOICES - 1), deciding_event))
 }
 
 /// Asks what the store does with the next write.
 pub fn store(mut fork: Fork) -> QuestionResult {
-    let write_count = |sim: &dyn conclave_engine::sim::simulation::Simulation| {
-        let damage = &sim.kernel().store.stats;
-        damage.accepted + damage.rejected
+    let write_count = |sim: &dyn Simulation| {
+        let stats = &sim.kernel().store.stats;
+        stats.accepted + stats.rejected
     };
     let before = write_count(fork.sim.as_ref());
     if !fork.run_until(HORIZON, |sim| write_count(sim) > before) {
@@ -336,18 +290,13 @@ pub fn how_long(mut fork: Fork) -> QuestionResult {
     let seed = fork.sim.kernel().seed;
     let before = fork.sim.kernel().metrics.tenures.len();
     fork.run_until(HORIZON, |sim| sim.kernel().metrics.tenures.len() > before);
-    let transition = first_transition(&fork, Role::Leader);
-    let Some((process, event, at)) = transition else { return Err(PredictionError::NoLeader) };
+    let (process, event, at) = first_transition(&fork, Role::Leader).ok_or(PredictionError::NoLeader)?;
     let elapsed = at - from;
-    let bucket = (0..BUCKET_BOUNDS.len() - 1)
-        .find(|&bucket| elapsed < BUCKET_BOUNDS[bucket + 1])
-        .unwrap_or(BUCKET_BOUNDS.len() - 2);
+    let bucket = BUCKET_BOUNDS[1..].partition_point(|&bound| bound <= elapsed).min(BUCKET_BOUNDS.len() - 2);
     // The seed varies the position of the correct answer among the four choices.
     let lowest = bucket.saturating_sub((seed % 4) as usize).min(BUCKET_BOUNDS.len() - 1 - MAX_CHOICES);
-    let feedback = format_message(
-        "why.how_long",
-        &[("who", process.to_string()), ("span", format_duration(elapsed / MILLISECOND * MILLISECOND))],
-    );
+    let span = format_duration(floor_to_ms(elapsed));
+    let feedback = format_message("why.how_long", &[("who", process.to_string()), ("span", span)]);
     let make_choice = |bucket: usize| {
         let values =
             [("low", format_duration(BUCKET_BOUNDS[bucket])), ("high", format_duration(BUCKET_BOUNDS[bucket + 1]))];

@@ -30,9 +30,8 @@ pub fn read(mut fork: Fork) -> QuestionResult {
         find_read(clients).and_then(|id| clients.request(id)).is_some_and(|request| request.completed.is_some())
     });
     let clients = &fork.sim.kernel().clients;
-    let Some((id, request)) = find_read(clients).and_then(|id| Some((id, *clients.request(id)?))) else {
-        return Err(PredictionError::NoRead);
-    };
+    let id = find_read(clients).ok_or(PredictionError::NoRead)?;
+    let request = *clients.request(id).ok_or(PredictionError::NoRead)?;
     let returned = read_value(&request);
     let values = candidate_values(clients, ShortText::from_u64(request.value), returned.as_deref());
     let at = request.completed.map_or_else(String::new, |(at, _)| format_instant(at));
@@ -46,12 +45,9 @@ pub fn read(mut fork: Fork) -> QuestionResult {
             (correct.unwrap_or(0), violation.map_or_else(fresh_feedback, |stale| describe_stale_read(clients, &stale)))
         }
         None if request.completed.is_some() => {
-            let reason =
-                failure_reason(&fork, id).map_or_else(String::new, |reason| fork.words.name("reason", reason.0));
-            (
-                values.len(),
-                format_message("why.client_refused", &[response_args.as_slice(), &[("reason", reason)]].concat()),
-            )
+            let reason = failure_reason(&fork, id).map(|reason| fork.words.name("reason", reason.0));
+            let args = [response_args.as_slice(), &[("reason", reason.unwrap_or_default())]].concat();
+            (values.len(), format_message("why.client_refused", &args))
         }
         None => (values.len() + 1, format_message("why.silence", &[("span", format_duration(CLIENT_TIMEOUT))])),
     };
@@ -88,10 +84,8 @@ fn candidate_values(clients: &ClientHistory, key: ShortText, returned: Option<&s
 
 fn failure_reason(fork: &Fork, request_id: RequestId) -> Option<Reason> {
     fork.sim.history().events().find_map(|event| match event.kind {
-        EventKind::ClientResponse { id, response: Response::Rejected(reason) | Response::Unknown(reason) }
-            if id == request_id =>
-        {
-            Some(reason)
+        EventKind::ClientResponse { id, response: Response::Rejected(reason) | Response::Unknown(reason) } => {
+            (id == request_id).then_some(reason)
         }
         _ => None,
     })

@@ -56,10 +56,8 @@ pub fn parse_scenes(source: &str) -> Result<Scenes, Vec<DocumentError>> {
 /// See `parse_scenes`.
 pub fn scenes_from_json(json: &Json) -> Result<Scenes, Vec<DocumentError>> {
     let mut errors = ErrorList::default();
-    match parse_root(&Located { json, path: String::new() }, &mut errors) {
-        Some(scenes) if errors.is_empty() => Ok(scenes),
-        _ => Err(errors.into_sorted()),
-    }
+    let scenes = parse_root(&Located { json, path: String::new() }, &mut errors);
+    scenes.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
 fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Scenes> {

@@ -39,9 +39,6 @@ impl Scene {
     pub fn heading(&self) -> (&str, &str) {
         let caption = self.caption.trim();
         let (first, rest) = caption.split_once('\n').unwrap_or((caption, ""));
-        match first.chars().count() <= MAX_HEADING_CHARS {
-            true => (first.trim(), rest.trim()),
-            false => ("", caption),
-        }
+        if first.chars().count() <= MAX_HEADING_CHARS { (first.trim(), rest.trim()) } else { ("", caption) }
     }
 }

@@ -25,8 +25,7 @@ pub fn resolve_no_leader_events(events: &mut [LogEvent]) {
     }
 }
 
-/// Fills in the leader of `LostLeader` events that name none: a peer that just disconnected, else the last known
-/// leader.
+/// Fills in the leader of `LostLeader` events that name none: a peer that just disconnected, or else the last leader.
 pub fn infer_lost_leaders(events: &mut [LogEvent]) {
     let mut seen: BTreeMap<MemberId, MemberId> = BTreeMap::new();
     let mut current_leader = None;
@@ -45,10 +44,8 @@ pub fn infer_lost_leaders(events: &mut [LogEvent]) {
                     _ => None,
                 });
                 let disconnected = near.min_by_key(|(distance, _)| *distance).map(|(_, peer)| peer);
-                let leader = disconnected
-                    .or_else(|| seen.get(&member).copied())
-                    .or(current_leader)
-                    .or_else(|| initial_leader(&events[index..]));
+                let last_known = seen.get(&member).copied().or(current_leader);
+                let leader = disconnected.or(last_known).or_else(|| initial_leader(&events[index..]));
                 events[index].kind = LogEventKind::LostLeader { leader, term };
             }
             _ => {}

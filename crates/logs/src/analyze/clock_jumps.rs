@@ -2,9 +2,9 @@
 
 use super::clock_skew::{EventRef, Transit, message_transits};
 use super::cluster_log::ClockOffset;
-use crate::parse::event::{LogEvent, LogEventKind};
+use crate::parse::event::{LogEvent, LogEventKind as Kind};
 use crate::parse::member_names::{MemberId, MemberNames};
-use crate::parse::source::LogSource;
+use crate::parse::source::{LogSource, Position};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
@@ -21,9 +21,8 @@ const MIN_OVERHANG: LogTime = 600 * SECOND;
 /// recognized by ending before the rest begins and having no higher term.
 pub fn correct_backward_jumps(sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
     let mut jumps = Vec::new();
-    for (index, source) in
-        sources.iter_mut().enumerate().filter(|(_, source)| source.backward_jumps.len() <= MAX_BACKWARD_JUMPS)
-    {
+    let has_few_jumps = |source: &LogSource| source.backward_jumps.len() <= MAX_BACKWARD_JUMPS;
+    for (index, source) in sources.iter_mut().enumerate().filter(|(_, source)| has_few_jumps(source)) {
         for (first_event, first_line) in source.backward_jumps.clone() {
             let (before, after) = source.lines.split_at(first_line);
             let (Some(first), Some(last)) = (before.iter().map(|line| line.0).min(), before.last()) else { continue };
@@ -36,9 +35,8 @@ pub fn correct_backward_jumps(sources: &mut [LogSource], events: &mut [LogEvent]
             if offset <= 0 || is_older {
                 continue;
             }
-            let member = source.writer;
             shift(source, index, events, (first_event, first_line), offset);
-            jumps.push(ClockOffset { member, offset });
+            jumps.push(ClockOffset { member: source.writer, offset });
         }
     }
     jumps
@@ -60,32 +58,26 @@ pub fn correct_forward_jumps(
         let jump = jump_from_messages(names, sources, index, &transits)
             .or_else(|| jump_from_overhang(names, sources, index, events));
         if let Some((position, offset)) = jump {
-            let source = &mut sources[index];
-            let member = source.writer;
-            shift(source, index, events, position, -offset);
-            jumps.push(ClockOffset { member, offset });
+            shift(&mut sources[index], index, events, position, -offset);
+            jumps.push(ClockOffset { member: sources[index].writer, offset });
             transits = message_transits(names, events);
         }
     }
     jumps
 }
 
-/// Adds `offset` to a source's times from `position` on, given as (event index, line index).
-fn shift(source: &mut LogSource, index: usize, events: &mut [LogEvent], position: (usize, usize), offset: LogTime) {
+/// Adds `offset` to a source's times from `position` on.
+fn shift(source: &mut LogSource, index: usize, events: &mut [LogEvent], position: Position, offset: LogTime) {
     source.lines[position.1..].iter_mut().for_each(|line| line.0 += offset);
     for event in events.iter_mut().skip(position.0).filter(|event| event.source == index) {
         event.at += offset;
-        if let LogEventKind::ClockAhead { offset: measured, .. } = &mut event.kind {
+        if let Kind::ClockAhead { offset: measured, .. } = &mut event.kind {
             *measured += offset;
         }
     }
 }
 
-fn first_line_time(source: &LogSource) -> Option<LogTime> {
-    source.lines.first().map(|line| line.0)
-}
-
-fn silence_length(source: &LogSource, silence: (usize, usize)) -> LogTime {
+fn silence_length(source: &LogSource, silence: Position) -> LogTime {
     source.lines[silence.1].0 - source.lines[silence.1 - 1].0
 }
 
@@ -95,19 +87,15 @@ fn jump_from_messages(
     sources: &[LogSource],
     index: usize,
     transits: &[Transit],
-) -> Option<((usize, usize), LogTime)> {
+) -> Option<(Position, LogTime)> {
     let source = &sources[index];
     let member = names.resolve(source.writer);
-    let index_in_source = |event_ref: &Option<EventRef>| {
-        event_ref.filter(|event_ref| event_ref.source == index).map(|event_ref| event_ref.index)
-    };
+    let index_in_source = |event: &Option<EventRef>| Some(event.filter(|event| event.source == index)?.index);
     // Per peer: (event index, the most that this clock can have been ahead until then).
     let mut upper_bounds: BTreeMap<MemberId, Vec<(usize, LogTime)>> = BTreeMap::new();
     for transit in transits.iter().filter(|transit| transit.to == member) {
-        upper_bounds
-            .entry(transit.from)
-            .or_default()
-            .extend(index_in_source(&transit.received).map(|position| (position + 1, transit.delay)));
+        let bound = index_in_source(&transit.received).map(|position| (position + 1, transit.delay));
+        upper_bounds.entry(transit.from).or_default().extend(bound);
     }
     let implied_jump = |transit: &Transit| {
         let (other, position, min_offset) = (transit.to, index_in_source(&transit.sent)?, -transit.delay);
@@ -115,11 +103,10 @@ fn jump_from_messages(
         // Without an earlier message, assume that logs that start together had synchronized clocks.
         let initial_bound = || {
             let others = sources.iter().filter(|source| names.resolve(source.writer) == other);
-            let start_gap = first_line_time(source)? - others.filter_map(first_line_time).min()?;
+            let start_gap = source.first_time()? - others.filter_map(LogSource::first_time).min()?;
             (start_gap.abs() < min_offset / 4).then_some((0, 0))
         };
-        let bound =
-            bounds.copied().min_by_key(|&(_, max_offset)| max_offset).filter(|&(_, max_offset)| max_offset < MIN_JUMP);
+        let bound = bounds.copied().min_by_key(|&(_, offset)| offset).filter(|&(_, offset)| offset < MIN_JUMP);
         let (after, before) = bound.or_else(initial_bound)?;
         (min_offset - before > MIN_JUMP).then_some((after, position, min_offset - before))
     };
@@ -139,29 +126,28 @@ fn jump_from_overhang(
     sources: &[LogSource],
     index: usize,
     events: &[LogEvent],
-) -> Option<((usize, usize), LogTime)> {
+) -> Option<(Position, LogTime)> {
     let source = &sources[index];
     let position = source.silences.iter().copied().max_by_key(|&silence| silence_length(source, silence))?;
-    if silence_length(source, position) < MIN_OVERHANG {
+    let silence = silence_length(source, position);
+    if silence < MIN_OVERHANG {
         return None;
     }
     let member = names.resolve(source.writer);
     let others = sources.iter().filter(|source| names.resolve(source.writer) != member);
-    let ends: Vec<LogTime> = others.filter_map(|source| Some(source.lines.last()?.0)).collect();
-    let offset = source.lines.last()?.0 - ends.iter().max()?;
+    let ends: Vec<LogTime> = others.filter_map(LogSource::last_time).collect();
+    let offset = source.last_time()? - ends.iter().max()?;
     let mut later = events.iter().skip(position.0).filter(|event| event.source == index).peekable();
-    let has_restarted = later.peek().is_none_or(|event| event.kind == LogEventKind::Started);
+    let has_restarted = later.peek().is_none_or(|event| event.kind == Kind::Started);
     let has_peer_activity = later.any(|event| {
         matches!(
             event.kind,
-            LogEventKind::BecameLeader { .. }
-                | LogEventKind::BecameFollower { .. }
-                | LogEventKind::BecameCandidate { .. }
-                | LogEventKind::LostLeader { .. }
+            Kind::BecameLeader { .. }
+                | Kind::BecameFollower { .. }
+                | Kind::BecameCandidate { .. }
+                | Kind::LostLeader { .. }
         )
     });
-    let has_overhang =
-        ends.len() > 1 && (MIN_OVERHANG..silence_length(source, position) + MIN_OVERHANG / 10).contains(&offset);
-    (has_overhang && has_peer_activity && !has_restarted)
-        .then_some((position, offset.min(silence_length(source, position))))
+    let has_overhang = ends.len() > 1 && (MIN_OVERHANG..silence + MIN_OVERHANG / 10).contains(&offset);
+    (has_overhang && has_peer_activity && !has_restarted).then_some((position, offset.min(silence)))
 }

@@ -13,6 +13,9 @@ const TOLERANCE: LogTime = SECOND / 4;
 /// The logs of one incident start and end within this time of each other.
 const SPAN_TOLERANCE: LogTime = 60 * SECOND;
 
+/// The minimum delay for each (sender, receiver) pair.
+type MinDelays = BTreeMap<(MemberId, MemberId), LogTime>;
+
 /// Shifts skewed logs to the median clock and returns the offsets that it corrected.
 pub fn correct_skew(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
     let min_delays = shortest_delays(names, events);
@@ -48,9 +51,7 @@ pub fn correct_skew(names: &MemberNames, sources: &mut [LogSource], events: &mut
 /// Detects time zones without messages: a log whose span matches at least two others except for a time zone offset is
 /// shifted to the zone of the majority, or of the first log.
 pub fn align_time_zones(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
-    let span = |source: &LogSource| Some((source.lines.first()?.0, source.lines.last()?.0));
-    let mut spans: Vec<(MemberId, Option<(LogTime, LogTime)>)> =
-        sources.iter().map(|source| (names.resolve(source.writer), span(source))).collect();
+    let mut spans: Vec<_> = sources.iter().map(|source| (names.resolve(source.writer), source.time_span())).collect();
     let mut corrections = Vec::new();
     for (index, source) in sources.iter_mut().enumerate() {
         let (own, Some((from, until))) = spans[index] else { continue };
@@ -77,10 +78,7 @@ pub fn align_time_zones(names: &MemberNames, sources: &mut [LogSource], events: 
 }
 
 /// Each reachable member's clock offset from `first`, following the most precise links.
-fn offsets_relative_to(
-    first: MemberId,
-    min_delays: &BTreeMap<(MemberId, MemberId), LogTime>,
-) -> BTreeMap<MemberId, LogTime> {
+fn offsets_relative_to(first: MemberId, min_delays: &MinDelays) -> BTreeMap<MemberId, LogTime> {
     let mut offsets = BTreeMap::from([(first, 0)]);
     let delay = |from: MemberId, to: MemberId| min_delays.get(&(from, to)).copied();
     loop {
@@ -144,9 +142,8 @@ pub fn message_transits(names: &MemberNames, events: &[LogEvent]) -> Vec<Transit
     transits
 }
 
-/// The minimum delay for each (sender, receiver) pair.
-fn shortest_delays(names: &MemberNames, events: &[LogEvent]) -> BTreeMap<(MemberId, MemberId), LogTime> {
-    let mut delays: BTreeMap<(MemberId, MemberId), LogTime> = BTreeMap::new();
+fn shortest_delays(names: &MemberNames, events: &[LogEvent]) -> MinDelays {
+    let mut delays = MinDelays::new();
     for Transit { from, to, delay, .. } in message_transits(names, events) {
         let shortest = delays.entry((from, to)).or_insert(delay);
         *shortest = delay.min(*shortest);
@@ -165,13 +162,11 @@ fn offsets_from_connections(
     events: &[LogEvent],
     offsets: &BTreeMap<MemberId, LogTime>,
 ) -> BTreeMap<MemberId, LogTime> {
-    let connections: BTreeSet<(MemberId, MemberId, LogTime)> = events
-        .iter()
-        .filter_map(|event| match event.kind {
-            LogEventKind::FoundPeer { peer } => Some((names.resolve(event.member), names.resolve(peer), event.at)),
-            _ => None,
-        })
-        .collect();
+    let connections = events.iter().filter_map(|event| match event.kind {
+        LogEventKind::FoundPeer { peer } => Some((names.resolve(event.member), names.resolve(peer), event.at)),
+        _ => None,
+    });
+    let connections: BTreeSet<_> = connections.collect();
     let mut connected = BTreeMap::new();
     for &(member, peer, at) in &connections {
         let mut peer_events = connections.range((peer, member, at - TOLERANCE)..=(peer, member, at + TOLERANCE));
@@ -200,8 +195,5 @@ fn proven_offset(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime
 /// The time zone offset that `delay` matches within 2 s, or 0. Timestamps without a zone cause such delays.
 fn time_zone_offset(delay: LogTime) -> LogTime {
     let rounded = (delay + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR) * QUARTER_HOUR;
-    match rounded > QUARTER_HOUR && (delay - rounded).abs() < 2 * SECOND {
-        true => rounded,
-        false => 0,
-    }
+    if rounded > QUARTER_HOUR && (delay - rounded).abs() < 2 * SECOND { rounded } else { 0 }
 }

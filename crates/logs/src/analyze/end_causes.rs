@@ -35,48 +35,25 @@ pub enum StopKind {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EndCause {
-    /// `requested_by` is the leader that logged the handover. `for_shutdown` means that a shutdown request triggered
-    /// it.
-    HandedOver {
-        to: MemberId,
-        requested_by: Option<MemberId>,
-        for_shutdown: bool,
-    },
-    Stopped {
-        back_at: Option<LogTime>,
-        stop_kind: StopKind,
-    },
+    /// `requested_by` is the leader that logged the handover. `for_shutdown` means that a shutdown triggered it.
+    HandedOver { to: MemberId, requested_by: Option<MemberId>, for_shutdown: bool },
+    /// The leader shut down, crashed or was paused.
+    Stopped { back_at: Option<LogTime>, stop_kind: StopKind },
     /// The leader stopped logging, and either resumed without a restart or never logged again.
-    Silent {
-        resumed_at: Option<LogTime>,
-    },
+    Silent { resumed_at: Option<LogTime> },
     /// `is_logged` is true if the leader logged the lost quorum itself.
-    LostQuorum {
-        missing: Vec<MemberId>,
-        is_logged: bool,
-    },
+    LostQuorum { missing: Vec<MemberId>, is_logged: bool },
     /// `is_logged` is true if the leader logged that it stepped down.
-    Isolated {
-        isolation: Isolation,
-        is_logged: bool,
-    },
-    /// Another member started an election in a higher term although the leader was healthy.
-    Deposed {
-        by: MemberId,
-        back_at: Option<LogTime>,
-        /// The candidate had timed out waiting for the leader.
-        missed_heartbeats: bool,
-    },
-    StoreFailed {
-        from: LogTime,
-    },
+    Isolated { isolation: Isolation, is_logged: bool },
+    /// `by` started an election against a healthy leader, after an election timeout if `missed_heartbeats` is true.
+    Deposed { by: MemberId, back_at: Option<LogTime>, missed_heartbeats: bool },
+    /// The service that stores the lock or lease stopped responding.
+    StoreFailed { from: LogTime },
     /// The leader logged a fatal error.
-    FatalError {
-        disk_full: bool,
-        back_at: Option<LogTime>,
-    },
+    FatalError { disk_full: bool, back_at: Option<LogTime> },
     /// Its peers or an operator removed the leader from the cluster.
     Left,
+    /// The logs show no cause.
     Unknown,
 }
 
@@ -84,18 +61,13 @@ pub enum EndCause {
 pub fn end_cause(log: &ClusterLog, outages: &[Outage], tenure: &Tenure, next: Option<&Tenure>) -> Option<EndCause> {
     let (leader, at) = (tenure.leader, tenure.until?);
     if let Some(next) = next.filter(|next| next.planned) {
-        let requested_by =
-            log.events_between(at - CAUSE_WINDOW, at + SLACK).iter().rev().find_map(|event| match event.kind {
-                LogEventKind::Handover { .. } if event.member == leader => Some(leader),
-                _ => None,
-            });
-        // A shutdown can trigger a handover, and a handover can trigger a brief shutdown. The first one is the cause.
         let recent = log.events_between(at - CAUSE_WINDOW, at + SLACK);
-        let first = recent
-            .iter()
-            .find(|event| matches!(event.kind, LogEventKind::ShutdownRequested | LogEventKind::Handover { .. }));
-        let for_shutdown =
-            first.is_some_and(|event| event.kind == LogEventKind::ShutdownRequested && event.member == leader);
+        let is_handover = |event: &LogEvent| matches!(event.kind, LogEventKind::Handover { .. });
+        let requested_by = recent.iter().any(|event| is_handover(event) && event.member == leader).then_some(leader);
+        // A shutdown can trigger a handover, and a handover can trigger a brief shutdown. The first one is the cause.
+        let is_shutdown = |event: &LogEvent| event.kind == LogEventKind::ShutdownRequested;
+        let first = recent.iter().find(|event| is_shutdown(event) || is_handover(event));
+        let for_shutdown = first.is_some_and(|event| is_shutdown(event) && event.member == leader);
         return Some(EndCause::HandedOver { to: next.leader, requested_by, for_shutdown });
     }
     let is_near = |event: &LogEvent| event.member == leader && (event.at - at).abs() < SLACK;
@@ -114,11 +86,8 @@ pub fn end_cause(log: &ClusterLog, outages: &[Outage], tenure: &Tenure, next: Op
     if let Some(disk_full) = fatal_errors.max() {
         return Some(EndCause::FatalError { disk_full, back_at: back_at() });
     }
-    let missing: Vec<MemberId> = outages
-        .iter()
-        .filter(|outage| outage.member != leader && outage.covers(at) && log.membership.is_voter(outage.member, at))
-        .map(|outage| outage.member)
-        .collect();
+    let down = outages.iter().filter(|outage| outage.covers(at)).map(|outage| outage.member);
+    let missing: Vec<MemberId> = down.filter(|&id| id != leader && log.membership.is_voter(id, at)).collect();
     let lacks_quorum = log.system.uses_quorum && log.lacks_quorum(missing.iter().copied(), at);
     let logged_reason = match tenure.end {
         Some(TenureEnd::SteppedDown(reason)) => Some(reason),
@@ -196,10 +165,8 @@ fn logged_steadily_until(log: &ClusterLog, leader: MemberId, at: LogTime) -> Opt
 
 /// Infers the cause from peers' events and later lines when the leader did not log the end of its tenure.
 fn infer_unlogged_cause(log: &ClusterLog, outages: &[Outage], leader: MemberId, at: LogTime) -> EndCause {
-    let outage = outages
-        .iter()
-        .find(|outage| outage.member == leader && (outage.covers(at) || (outage.from - at).abs() < SLACK));
-    match outage {
+    let is_current = |outage: &Outage| outage.covers(at) || (outage.from - at).abs() < SLACK;
+    match outages.iter().find(|outage| outage.member == leader && is_current(outage)) {
         Some(outage) => {
             let stop_kind = match outage {
                 Outage { shutdown_requested: true, .. } => StopKind::Requested,

@@ -35,7 +35,7 @@ pub fn detect_isolation(log: &ClusterLog, member: MemberId, since: LogTime) -> O
     };
     let kept_running = own_events().take_while(|event| end - event.at > CATCH_UP_TIME).any(is_solo_activity)
         && end - replaced_at > CATCH_UP_TIME;
-    let with = if kept_running { None } else { find_same_side_sentinel(log, member, since, replaced_at) };
+    let with = if kept_running { None } else { same_side_sentinel(log, member, since, replaced_at) };
     (kept_running || with.is_some()).then_some(Isolation { until, with })
 }
 
@@ -56,12 +56,7 @@ fn ends_isolation(event: &LogEvent) -> bool {
 }
 
 /// In systems with sentinels, finds one that lost other peers at the time, but not `member`.
-fn find_same_side_sentinel(
-    log: &ClusterLog,
-    member: MemberId,
-    since: LogTime,
-    replaced_at: LogTime,
-) -> Option<MemberId> {
+fn same_side_sentinel(log: &ClusterLog, member: MemberId, since: LogTime, replaced_at: LogTime) -> Option<MemberId> {
     if !log.system.has_sentinels {
         return None;
     }
@@ -73,8 +68,6 @@ fn find_same_side_sentinel(
     };
     let reporters: BTreeSet<MemberId> =
         meanwhile.iter().filter(|event| lost_member(event) == Some(member)).map(|event| event.member).collect();
-    let with = meanwhile
-        .iter()
-        .find(|event| lost_member(event).is_some() && event.member != member && !reporters.contains(&event.member));
-    with.map(|event| event.member).filter(|_| !reporters.is_empty())
+    let mut witnesses = meanwhile.iter().filter(|event| lost_member(event).is_some()).map(|event| event.member);
+    witnesses.find(|witness| *witness != member && !reporters.contains(witness)).filter(|_| !reporters.is_empty())
 }

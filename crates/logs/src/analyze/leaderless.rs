@@ -20,13 +20,11 @@ pub struct Gap {
 /// The leaderless gap after each tenure, within the same shard.
 pub fn find_gaps(log: &ClusterLog, tenures: &[Tenure]) -> Vec<Option<Gap>> {
     let mut latest = LogTime::MIN;
-    let latest_ends: Vec<LogTime> = tenures
-        .iter()
-        .map(|tenure| {
-            latest = latest.max(tenure.until.unwrap_or(LogTime::MAX));
-            latest
-        })
-        .collect();
+    let mut latest_ends = Vec::with_capacity(tenures.len());
+    for tenure in tenures {
+        latest = latest.max(tenure.until.unwrap_or(LogTime::MAX));
+        latest_ends.push(latest);
+    }
     let gap_after = |(index, tenure): (usize, &Tenure)| {
         let from = tenure.until?;
         let until = if log.system.is_sharded {
@@ -75,10 +73,8 @@ pub fn leaderless_time(log: &ClusterLog, tenures: &[Tenure]) -> LogTime {
             (covered, last) = (until, Some(tenure));
         }
     }
-    match last.is_some_and(|last| is_gap_observed(log, last, covered, log.last)) {
-        true => total + (log.last - covered).max(0),
-        false => total,
-    }
+    let is_last_gap_observed = last.is_some_and(|last| is_gap_observed(log, last, covered, log.last));
+    if is_last_gap_observed { total + (log.last - covered).max(0) } else { total }
 }
 
 fn leaderless_shard_time(tenures: &[Tenure]) -> LogTime {

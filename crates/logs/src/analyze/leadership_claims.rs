@@ -59,11 +59,7 @@ pub fn own_claims(log: &ClusterLog) -> Vec<Claim> {
                         continue;
                     }
                 }
-                if let Some(open_index) = open_index {
-                    let mut claim = open.remove(open_index);
-                    claim.end = Some((at, TenureEnd::Lost));
-                    closed.push(claim);
-                }
+                closed.extend(open_index.map(|index| Claim { end: Some((at, TenureEnd::Lost)), ..open.remove(index) }));
                 let mut claim = Claim::new(member, Some(at), at);
                 (claim.tenure.term, claim.tenure.leader_kind, claim.tenure.replaces) = (term, leader_kind, replaces);
                 open.push(claim);
@@ -98,12 +94,10 @@ pub fn own_claims(log: &ClusterLog) -> Vec<Claim> {
         };
         has_known_role.insert(member);
         if let Some(open_index) = open.iter().position(|claim| claim.tenure.leader == member) {
-            let mut claim = open.remove(open_index);
-            claim.end = Some((at, end));
+            let claim = Claim { end: Some((at, end)), ..open.remove(open_index) };
             // A prospective leader that never gathered a quorum did not serve.
-            if claim.tenure.leader_kind != LeaderKind::Prospective
-                && end != TenureEnd::SteppedDown(StepDownReason::NeverServed)
-            {
+            let is_prospective = claim.tenure.leader_kind == LeaderKind::Prospective;
+            if !is_prospective && end != TenureEnd::SteppedDown(StepDownReason::NeverServed) {
                 closed.push(claim);
             }
         }
@@ -178,7 +172,7 @@ pub fn add_peer_reports(log: &ClusterLog, claims: &mut Vec<Claim>) {
 
 /// For each member, the times at which it logged becoming leader (`None`) or giving up the role.
 fn own_ends(log: &ClusterLog) -> BTreeMap<MemberId, Vec<(LogTime, Option<TenureEnd>)>> {
-    let mut own: BTreeMap<MemberId, Vec<(LogTime, Option<TenureEnd>)>> = BTreeMap::new();
+    let mut own: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for event in &log.events {
         let end = match event.kind {
             LogEventKind::BecameLeader { .. } => None,
@@ -222,9 +216,8 @@ fn find_reported_claim(
 
 /// Starts the first configured master's tenure when a sentinel begins to monitor it.
 pub fn start_at_monitoring(log: &ClusterLog, claims: &mut [Claim]) {
-    let monitored_at =
-        log.events.iter().find(|event| event.kind == LogEventKind::MonitoringStarted).map(|event| event.at);
-    if let (Some(monitored_at), Some(first)) = (monitored_at, claims.first_mut())
+    let monitoring = log.events.iter().find(|event| event.kind == LogEventKind::MonitoringStarted);
+    if let (Some(monitored_at), Some(first)) = (monitoring.map(|event| event.at), claims.first_mut())
         && first.tenure.leader_kind == LeaderKind::Configured
         && first.tenure.from.is_some_and(|from| from < monitored_at && monitored_at < from + TRANSITION_WINDOW)
     {
@@ -247,22 +240,18 @@ pub fn infer_terms(log: &ClusterLog, claims: &mut [Claim]) {
         let (leader, from) = (claims[index].tenure.leader, claims[index].tenure.from);
         // The term may be logged together with the first leader activity.
         let first = claims[index].activity[0];
-        let mut own =
-            log.events_between(first, first).iter().filter(|event| event.member == leader).map(|event| event.kind);
-        if let (Some(LogEventKind::InTerm { term: Some(term) }), Some(LogEventKind::ActedAsLeader)) =
-            (own.next(), own.next())
+        let mut own = log.events_between(first, first).iter().filter(|event| event.member == leader);
+        if let Some(LogEventKind::InTerm { term: Some(term) }) = own.next().map(|event| event.kind)
+            && own.next().is_some_and(|event| event.kind == LogEventKind::ActedAsLeader)
         {
             claims[index].tenure.term = Some(term);
             continue;
         }
         let before = claims[..index].iter().rev().find_map(|claim| claim.tenure.term);
-        let (last, below) = match claims.get(index + 1) {
-            Some(next) if next.tenure.term.is_some() => {
-                (next.start().saturating_add(2 * TRANSITION_WINDOW), next.tenure.term)
-            }
-            Some(next) => (next.start(), None),
-            None => (LogTime::MAX, None),
-        };
+        let next = claims.get(index + 1);
+        let below = next.and_then(|next| next.tenure.term);
+        let margin = if below.is_some() { 2 * TRANSITION_WINDOW } else { 0 };
+        let last = next.map_or(LogTime::MAX, |next| next.start().saturating_add(margin));
         let voted = from.and_then(|from| {
             log.events_between(from - TRANSITION_WINDOW, from + SLACK).iter().rev().find_map(|event| match event.kind {
                 LogEventKind::Voted { candidate, term, pre_vote: false } if candidate == leader => term,

@@ -32,12 +32,9 @@ pub fn identify_by_own_lines(names: &mut MemberNames, sources: &[LogSource]) {
         let with_same_port: BTreeSet<MemberId> =
             addresses.iter().filter(|(_, other)| other == port).map(|(id, _)| names.resolve(*id)).collect();
         let port_sources = sources.iter().filter(|other| other.port.as_ref() == Some(port));
-        let unknown: BTreeSet<MemberId> = port_sources
-            .map(|other| names.resolve(other.owner))
-            .filter(|server| !with_same_port.contains(server))
-            .collect();
-        let unclaimed: Vec<MemberId> =
-            with_same_port.into_iter().filter(|address| !servers.contains(address)).collect();
+        let port_servers = port_sources.map(|other| names.resolve(other.owner));
+        let unknown: BTreeSet<MemberId> = port_servers.filter(|server| !with_same_port.contains(server)).collect();
+        let unclaimed: Vec<MemberId> = with_same_port.difference(&servers).copied().collect();
         if let ([address], 1) = (unclaimed.as_slice(), unknown.len())
             && unknown.contains(&names.resolve(source.owner))
         {
@@ -47,17 +44,14 @@ pub fn identify_by_own_lines(names: &mut MemberNames, sources: &[LogSource]) {
     // Consecutive runs of a program on one host are restarts of the same member.
     for (index, source) in sources.iter().enumerate() {
         let next = sources[index + 1..].iter().find(|next| {
-            let is_later = source.lines.last().map(|line| line.0) <= next.lines.first().map(|line| line.0);
+            let is_later = source.last_time() <= next.first_time();
             // Without a host, only the PID is known, which is not enough to match.
             let is_same_server = match (&next.port, &source.port) {
                 (Some(next), Some(port)) => next == port,
                 _ => source.process.as_ref().is_some_and(|(host, _)| !host.is_empty()),
             };
-            next.file == source.file
-                && next.process.is_some()
-                && host_and_program(next) == host_and_program(source)
-                && is_later
-                && is_same_server
+            let is_same_program = next.process.is_some() && host_and_program(next) == host_and_program(source);
+            next.file == source.file && is_same_program && is_later && is_same_server
         });
         let is_unnamed = |source: &LogSource| source.writers.is_empty() && names.origin(source.owner).is_none();
         if let Some(next) = next.filter(|next| is_unnamed(next) && is_unnamed(source)) {
@@ -68,13 +62,12 @@ pub fn identify_by_own_lines(names: &mut MemberNames, sources: &[LogSource]) {
 
 /// Finds distinct, overlapping logs that claim the same member. Returns both labels and the member.
 pub fn find_duplicate_members(names: &MemberNames, sources: &[LogSource]) -> Vec<(String, String, MemberId)> {
-    let span = |source: &LogSource| Some((source.lines.first()?.0, source.lines.last()?.0));
     let has_one_writer = |source: &&LogSource| !source.is_mixed && source.writers.len() == 1;
     let mut found = Vec::new();
     for (index, one) in sources.iter().enumerate().filter(|(_, source)| has_one_writer(source)) {
         let own = names.resolve(one.writer);
         let is_duplicate = |other: &&LogSource| {
-            let (Some(a), Some(b)) = (span(one), span(other)) else { return false };
+            let (Some(a), Some(b)) = (one.time_span(), other.time_span()) else { return false };
             let overlap = a.1.min(b.1) - a.0.max(b.0);
             names.resolve(other.writer) == own && other.label != one.label && a != b && overlap > SECOND
         };
@@ -106,14 +99,12 @@ pub fn identify_lost_peers(names: &mut MemberNames, sources: &[LogSource], event
             reporters.insert(names.resolve(event.member));
         }
     }
-    let logged_members: BTreeSet<MemberId> =
-        sources.iter().filter(|source| !source.lines.is_empty()).map(|source| names.resolve(source.writer)).collect();
-    for (peer, (at, reporters)) in
-        lost.into_iter().filter(|(peer, (_, reporters))| !logged_members.contains(peer) && reporters.len() > 1)
-    {
-        let silent = sources.iter().filter(|source| {
-            !source.lines.is_empty() && !source.is_interleaved() && !reporters.contains(&names.resolve(source.writer))
-        });
+    let logs = || sources.iter().filter(|source| !source.lines.is_empty());
+    let logged_members: BTreeSet<MemberId> = logs().map(|source| names.resolve(source.writer)).collect();
+    lost.retain(|peer, (_, reporters)| !logged_members.contains(peer) && reporters.len() > 1);
+    for (peer, (at, reporters)) in lost {
+        let silent =
+            logs().filter(|source| !source.is_interleaved() && !reporters.contains(&names.resolve(source.writer)));
         let silent: Vec<&LogSource> = silent.collect();
         if let [one] = silent[..]
             && one.writers.is_empty()
@@ -126,20 +117,17 @@ pub fn identify_lost_peers(names: &mut MemberNames, sources: &[LogSource], event
     }
 }
 
-/// Matches a member that logs becoming leader with the leader that peers announce at that time, unless that name
-/// already has a log.
+/// Matches a member that logs becoming leader with the leader that peers announce then, unless that name has a log.
 pub fn identify_leaders(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent], uses_lock: bool) {
     let writers = sources.iter().filter(|source| !source.lines.is_empty());
     let writers: BTreeSet<MemberId> =
         writers.flat_map(|source| source.writers.iter().chain([&source.owner])).map(|&id| names.resolve(id)).collect();
     let seen = events.iter().filter_map(|event| match event.kind {
-        LogEventKind::SawLeader { leader, .. } => {
-            Some((event.at, names.resolve(leader))).filter(|(_, id)| !writers.contains(id))
-        }
+        LogEventKind::SawLeader { leader, .. } => Some((event.at, names.resolve(leader))),
         _ => None,
     });
-    let seen: BTreeSet<(LogTime, MemberId)> =
-        seen.filter(|(_, id)| sources.iter().all(|source| source.label != names.name(*id))).collect();
+    let has_log = |id: MemberId| writers.contains(&id) || sources.iter().any(|source| source.label == names.name(id));
+    let seen: BTreeSet<(LogTime, MemberId)> = seen.filter(|&(_, id)| !has_log(id)).collect();
     let mut first_seen: BTreeMap<MemberId, LogTime> = BTreeMap::new();
     for &(at, id) in &seen {
         first_seen.entry(id).or_insert(at);
@@ -177,11 +165,9 @@ pub fn strip_compose_suffixes(sources: &mut [LogSource]) {
     for source in sources.iter() {
         labels.entry(source.file).or_default().insert(&source.label);
     }
-    let service_name_len = |label: &str| Some(label.strip_suffix('1')?.strip_suffix(['-', '_'])?.len());
-    let is_numbered =
-        |labels: &BTreeSet<&str>| labels.len() > 1 && labels.iter().all(|label| service_name_len(label).is_some());
-    let numbered: BTreeSet<usize> =
-        labels.into_iter().filter(|(_, labels)| is_numbered(labels)).map(|(file, _)| file).collect();
+    let has_suffix = |label: &&str| label.ends_with("-1") || label.ends_with("_1");
+    labels.retain(|_, labels| labels.len() > 1 && labels.iter().all(has_suffix));
+    let numbered: BTreeSet<usize> = labels.into_keys().collect();
     for source in sources.iter_mut().filter(|source| numbered.contains(&source.file)) {
         source.label.truncate(source.label.len() - 2);
     }
@@ -197,10 +183,8 @@ pub fn name_from_labels(names: &mut MemberNames, sources: &[LogSource]) {
     for source in sources.iter().filter(|source| !source.lines.is_empty()) {
         let host = source.process.as_ref().map(|(host, _)| host.as_str()).filter(|_| hosts[&source.file].len() > 1);
         let members = source.writers.iter().chain(source.writers.is_empty().then_some(&source.owner));
-        labeled
-            .entry((source.file, host.unwrap_or(&source.label)))
-            .or_default()
-            .extend(members.map(|&id| names.resolve(id)));
+        let label = host.unwrap_or(&source.label);
+        labeled.entry((source.file, label)).or_default().extend(members.map(|&id| names.resolve(id)));
     }
     for ((_, label), members) in labeled {
         if let (1, Some(&member)) = (members.len(), members.first())
@@ -219,9 +203,8 @@ pub fn identify_by_elimination(names: &mut MemberNames, sources: &[LogSource], e
         writers.map(|source| (names.resolve(source.owner), source.writers.is_empty())).collect();
     let named: BTreeSet<MemberId> =
         events.iter().filter_map(|event| event.kind.other_member()).map(|id| names.resolve(id)).collect();
-    let anonymous =
-        writers.iter().filter(|&(id, is_anonymous)| *is_anonymous && !named.contains(id)).map(|(&id, _)| id);
-    let mut logs: Vec<MemberId> = anonymous.collect();
+    let anonymous = writers.iter().filter(|&(id, &is_anonymous)| is_anonymous && !named.contains(id));
+    let mut logs: Vec<MemberId> = anonymous.map(|(&id, _)| id).collect();
     let is_unknown =
         |id: &&MemberId| names.is_shown(**id) && names.origin(**id).is_none() && !writers.contains_key(*id);
     let mut members: Vec<MemberId> = named.iter().filter(is_unknown).copied().collect();
@@ -238,13 +221,9 @@ pub fn identify_by_elimination(names: &mut MemberNames, sources: &[LogSource], e
         }
         _ => None,
     }));
-    let mut matches = Vec::new();
     while let Some((log, member)) = find_forced_match(&logs, &members, &peer_pairs) {
         logs.retain(|&other| other != log);
         members.retain(|&other| other != member);
-        matches.push((log, member));
-    }
-    for (log, member) in matches {
         names.merge(member, log);
     }
 }
@@ -255,10 +234,8 @@ fn find_forced_match(
     members: &[MemberId],
     peer_pairs: &BTreeSet<(MemberId, MemberId)>,
 ) -> Option<(MemberId, MemberId)> {
-    let candidates: Vec<(MemberId, MemberId)> =
-        logs.iter().flat_map(|&log| members.iter().map(move |&member| (log, member))).collect();
-    let candidates: Vec<(MemberId, MemberId)> =
-        candidates.into_iter().filter(|pair| !peer_pairs.contains(pair)).collect();
+    let pairs = logs.iter().flat_map(|&log| members.iter().map(move |&member| (log, member)));
+    let candidates: Vec<_> = pairs.filter(|pair| !peer_pairs.contains(pair)).collect();
     let is_forced = |pair: &&(MemberId, MemberId)| {
         candidates.iter().filter(|(log, _)| *log == pair.0).count() == 1
             || candidates.iter().filter(|(_, member)| *member == pair.1).count() == 1
@@ -268,14 +245,12 @@ fn find_forced_match(
 
 /// Identifies an anonymous leader as the only member that it does not list as a peer.
 pub fn identify_by_peers(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent]) {
-    let leaders: BTreeSet<MemberId> =
-        sources.iter().filter(|source| source.is_leader_only).map(|source| source.owner).collect();
     let named = events.iter().flat_map(|event| [Some(event.member), event.kind.other_member()]).flatten();
     let mentioned = sources.iter().flat_map(|source| source.writers.iter().chain(&source.peers)).copied();
     let owners: BTreeSet<MemberId> = sources.iter().map(|source| source.owner).collect();
     let members: BTreeSet<MemberId> =
         named.chain(mentioned).filter(|id| !owners.contains(id)).map(|id| names.resolve(id)).collect();
-    for source in sources.iter().filter(|source| leaders.contains(&source.owner) && source.writers.is_empty()) {
+    for source in sources.iter().filter(|source| source.is_leader_only && source.writers.is_empty()) {
         let peers: BTreeSet<MemberId> = source.peers.iter().map(|&id| names.resolve(id)).collect();
         let members: BTreeSet<MemberId> = members.iter().map(|&id| names.resolve(id)).collect();
         let mut rest = members.into_iter().filter(|&id| names.is_shown(id) && !peers.contains(&id));

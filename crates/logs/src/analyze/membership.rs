@@ -11,9 +11,7 @@ pub struct Membership(BTreeMap<MemberId, Vec<(LogTime, LogEventKind)>>);
 impl Membership {
     pub fn from_events(events: &[LogEvent]) -> Membership {
         let mut changes: BTreeMap<MemberId, Vec<(LogTime, LogEventKind)>> = BTreeMap::new();
-        for event in
-            events.iter().filter(|event| matches!(event.kind, LogEventKind::Joined { .. } | LogEventKind::Left))
-        {
+        for event in events.iter().filter(|event| event.kind.changes_membership()) {
             changes.entry(event.member).or_default().push((event.at, event.kind));
         }
         Membership(changes)

@@ -4,12 +4,9 @@ use super::ambiguous_events::{infer_lost_leaders, resolve_no_leader_events};
 use super::clock_jumps::{correct_backward_jumps, correct_forward_jumps};
 use super::clock_skew::{align_time_zones, correct_skew};
 use super::cluster_log::{ClockOffset, ClusterLog, ContactLoss, SLACK};
-use super::member_identity::{
-    find_duplicate_members, identify_by_elimination, identify_by_number, identify_by_own_lines, identify_by_peers,
-    identify_leaders, identify_lost_peers, name_from_labels, name_remaining, strip_compose_suffixes,
-};
+use super::member_identity as identity;
 use super::membership::Membership;
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind};
+use crate::parse::event::{LeaderKind, LogEvent, LogEventKind as Kind};
 use crate::parse::member_names::{MemberId, NameOrigin};
 use crate::parse::parsed_logs::ParsedLogs;
 use crate::parse::source::LogSource;
@@ -20,35 +17,32 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
     let ParsedLogs { system, version, mut names, mut sources, mut events, unparsed_lines, unparsed_samples } = parsed;
 
     // Work out which ids refer to the same member.
-    strip_compose_suffixes(&mut sources);
-    identify_by_own_lines(&mut names, &sources);
-    identify_by_number(&mut names, &sources);
-    identify_by_peers(&mut names, &sources, &events);
-    identify_leaders(&mut names, &sources, &events, system.uses_lock);
-    identify_by_peers(&mut names, &sources, &events);
-    identify_lost_peers(&mut names, &sources, &events);
+    identity::strip_compose_suffixes(&mut sources);
+    identity::identify_by_own_lines(&mut names, &sources);
+    identity::identify_by_number(&mut names, &sources);
+    identity::identify_by_peers(&mut names, &sources, &events);
+    identity::identify_leaders(&mut names, &sources, &events, system.uses_lock);
+    identity::identify_by_peers(&mut names, &sources, &events);
+    identity::identify_lost_peers(&mut names, &sources, &events);
 
     // Put all logs on one clock.
     let backward_jumps = correct_backward_jumps(&mut sources, &mut events);
     let forward_jumps = correct_forward_jumps(&names, &mut sources, &mut events);
     let offsets = correct_skew(&names, &mut sources, &mut events);
-    let (mut time_zones, clock_skews): (Vec<ClockOffset>, Vec<ClockOffset>) =
-        offsets.into_iter().partition(ClockOffset::is_time_zone);
+    let (mut time_zones, clock_skews): (Vec<_>, Vec<_>) = offsets.into_iter().partition(ClockOffset::is_time_zone);
     time_zones.extend(align_time_zones(&names, &mut sources, &mut events));
 
     // Name the members that their own lines did not identify.
-    name_from_labels(&mut names, &sources);
+    identity::name_from_labels(&mut names, &sources);
     names.merge_equal_names();
-    identify_by_elimination(&mut names, &sources, &events);
+    identity::identify_by_elimination(&mut names, &sources, &events);
     let is_unknown = |source: &&LogSource| source.is_leader_only && names.name(source.owner).is_empty();
-    let (unknown_leaders, unknown): (Vec<&LogSource>, Vec<&LogSource>) =
-        sources.iter().filter(is_unknown).partition(|source| {
-            let became_leader = |event: &LogEvent| {
-                event.member == source.owner && matches!(event.kind, LogEventKind::BecameLeader { .. })
-            };
-            // A leader with no peers has not led anyone yet.
-            !source.peers.is_empty() && events.iter().any(became_leader)
-        });
+    let has_led = |source: &&LogSource| {
+        let mut own_events = events.iter().filter(|event| event.member == source.owner);
+        // A leader with no peers has not led anyone yet.
+        !source.peers.is_empty() && own_events.any(|event| matches!(event.kind, Kind::BecameLeader { .. }))
+    };
+    let (unknown_leaders, unknown): (Vec<_>, Vec<_>) = sources.iter().filter(is_unknown).partition(has_led);
     for (index, source) in unknown_leaders.iter().enumerate() {
         let suffix = if index > 0 { format!(" {}", index + 1) } else { String::new() };
         names.set_name(source.owner, NameOrigin::Elimination, &format!("{}{suffix}", source.label));
@@ -56,23 +50,18 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
     let unknown_leaders: Vec<MemberId> = unknown_leaders.iter().map(|source| source.owner).collect();
 
     // Drop the events whose writer is unknown, and merge the rest into one timeline.
-    let writers =
-        |source: &LogSource| source.writers.iter().map(|&id| names.resolve(id)).collect::<BTreeSet<MemberId>>();
+    let writers = |source: &LogSource| source.writers.iter().map(|&id| names.resolve(id)).collect::<BTreeSet<_>>();
     let unattributed = sources.iter().filter(|source| writers(source).len() > 1 || source.is_unattributed);
     let unattributed: BTreeSet<MemberId> = unattributed.chain(unknown).map(|source| source.owner).collect();
     // A loss counts even if the member that reported it is unknown.
     let mut loss_events: Vec<LogEvent> = events
         .iter()
         .filter(|event| unattributed.contains(&event.member))
-        .filter(|event| {
-            matches!(event.kind, LogEventKind::LostLeader { leader: Some(_), .. } | LogEventKind::LostPeer { .. })
-        })
+        .filter(|event| matches!(event.kind, Kind::LostLeader { leader: Some(_), .. } | Kind::LostPeer { .. }))
         .map(|event| LogEvent { kind: event.kind.map_members(|id| names.resolve(id)), ..event.clone() })
         .collect();
     events.retain(|event| !unattributed.contains(&event.member));
-    events.retain(|event| {
-        !matches!(event.kind, LogEventKind::Sent(_) | LogEventKind::Received { .. } | LogEventKind::ClockAhead { .. })
-    });
+    events.retain(|event| !matches!(event.kind, Kind::Sent(_) | Kind::Received { .. } | Kind::ClockAhead { .. }));
     for event in &mut events {
         event.member = names.resolve(event.member);
         event.kind = event.kind.map_members(|id| names.resolve(id));
@@ -83,40 +72,35 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
     infer_lost_leaders(&mut events);
     loss_events.extend(events.iter().cloned());
     loss_events.sort_by_key(|event| event.at);
-    let losses = collect_losses(&loss_events);
 
     // Build the indexes that `ClusterLog` queries.
     let mut event_indices: BTreeMap<MemberId, Vec<usize>> = BTreeMap::new();
     events.iter().enumerate().for_each(|(index, event)| event_indices.entry(event.member).or_default().push(index));
     let mut lines: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
-    for &(at, member) in
-        sources.iter().flat_map(|source| &source.lines).filter(|(_, member)| !unattributed.contains(member))
-    {
+    let all_lines = sources.iter().flat_map(|source| &source.lines);
+    for &(at, member) in all_lines.filter(|(_, member)| !unattributed.contains(member)) {
         lines.entry(names.resolve(member)).or_default().push(at);
     }
     lines.values_mut().for_each(|lines| lines.sort_unstable());
     let mut members: BTreeSet<MemberId> = lines.keys().copied().collect();
     members.extend(events.iter().flat_map(|event| [Some(event.member), event.kind.other_member()]).flatten());
     let mut members: Vec<MemberId> = members.into_iter().filter(|&id| names.is_shown(id)).collect();
-    name_remaining(&mut names, &sources, &members);
+    identity::name_remaining(&mut names, &sources, &members);
     members.sort_by_key(|&id| names.name(id).to_owned());
     let mut process_starts: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
     for &(at, member) in sources.iter().flat_map(|source| &source.process_starts) {
         process_starts.entry(names.resolve(member)).or_default().push(at);
     }
-    let duplicate_members = find_duplicate_members(&names, &sources);
-    let timeout = sources.iter().find_map(|source| source.timeout);
-    let first = lines.values().filter_map(|lines| lines.first()).min().copied().unwrap_or(0);
-    let last = lines.values().filter_map(|lines| lines.last()).max().copied().unwrap_or(0);
+    let duplicate_members = identity::find_duplicate_members(&names, &sources);
     ClusterLog {
         system,
         version,
         names,
         members,
+        first: lines.values().filter_map(|lines| lines.first()).min().copied().unwrap_or(0),
+        last: lines.values().filter_map(|lines| lines.last()).max().copied().unwrap_or(0),
         lines,
-        first,
-        last,
-        timeout,
+        timeout: sources.iter().find_map(|source| source.timeout),
         clock_skews,
         backward_jumps,
         forward_jumps,
@@ -125,7 +109,7 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
         event_indices,
         elections: index_elections(&events),
         events,
-        losses,
+        losses: collect_losses(&loss_events),
         process_starts,
         duplicate_members,
         unknown_leaders,
@@ -136,28 +120,24 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
 
 /// Drops repeated events. Followers keep naming their leader, and each connection to a lost peer is logged separately.
 fn dedup_events(events: &mut Vec<LogEvent>) {
-    let mut last: BTreeMap<MemberId, (LogTime, LogEventKind)> = BTreeMap::new();
+    let mut last: BTreeMap<MemberId, (LogTime, Kind)> = BTreeMap::new();
     events.retain(|event| {
         let before = last.insert(event.member, (event.at, event.kind));
-        let Some((at, previous_kind)) = before.filter(|(_, previous_kind)| *previous_kind == event.kind) else {
-            return true;
-        };
-        match previous_kind {
-            LogEventKind::SawLeader { .. } | LogEventKind::BecameFollower { .. } | LogEventKind::StoreFailed => false,
-            LogEventKind::LostPeer { .. } | LogEventKind::FoundPeer { .. } => event.at - at > SLACK,
+        let Some((at, _)) = before.filter(|&(_, kind)| kind == event.kind) else { return true };
+        match event.kind {
+            Kind::SawLeader { .. } | Kind::BecameFollower { .. } | Kind::StoreFailed => false,
+            Kind::LostPeer { .. } | Kind::FoundPeer { .. } => event.at - at > SLACK,
             _ => true,
         }
     });
 }
 
 fn index_elections(events: &[LogEvent]) -> Vec<(LogTime, MemberId, usize)> {
-    let is_election = |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { leader_kind, .. } if leader_kind != LeaderKind::Configured);
-    let mut elections: Vec<(LogTime, MemberId, usize)> = events
-        .iter()
-        .filter(is_election)
-        .enumerate()
-        .map(|(index, event)| (event.at, event.member, index + 1))
-        .collect();
+    let wins = events.iter().filter(|event| match event.kind {
+        Kind::BecameLeader { leader_kind, .. } => leader_kind != LeaderKind::Configured,
+        _ => false,
+    });
+    let mut elections: Vec<_> = wins.zip(1..).map(|(event, next)| (event.at, event.member, next)).collect();
     for index in (1..elections.len()).rev() {
         if elections[index - 1].1 == elections[index].1 {
             elections[index - 1].2 = elections[index].2;
@@ -170,8 +150,8 @@ fn collect_losses(events: &[LogEvent]) -> BTreeMap<MemberId, Vec<ContactLoss>> {
     let mut losses: BTreeMap<MemberId, Vec<ContactLoss>> = BTreeMap::new();
     for &LogEvent { at, member, kind, .. } in events {
         let (lost, closed, as_leader) = match kind {
-            LogEventKind::LostLeader { leader: Some(lost), .. } => (lost, false, true),
-            LogEventKind::LostPeer { peer, closed } => (peer, closed, false),
+            Kind::LostLeader { leader: Some(lost), .. } => (lost, false, true),
+            Kind::LostPeer { peer, closed } => (peer, closed, false),
             _ => continue,
         };
         if lost != member {

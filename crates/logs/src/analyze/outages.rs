@@ -1,7 +1,7 @@
 //! Infers when members were down.
 
 use super::cluster_log::ClusterLog;
-use crate::parse::event::LogEventKind;
+use crate::parse::event::{LogEvent, LogEventKind};
 use crate::parse::member_names::MemberId;
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
@@ -33,36 +33,34 @@ pub fn find_outages(log: &ClusterLog) -> Vec<Outage> {
     let mut outages = Vec::new();
     let mut last_start: BTreeMap<MemberId, LogTime> = BTreeMap::new();
     let mut shutdown_requests: BTreeMap<MemberId, LogTime> = BTreeMap::new();
-    for event in &log.events {
-        if event.kind == LogEventKind::ShutdownRequested {
-            shutdown_requests.insert(event.member, event.at);
+    for &LogEvent { at, member, kind, .. } in &log.events {
+        if kind == LogEventKind::ShutdownRequested {
+            shutdown_requests.insert(member, at);
         }
-        if event.kind != LogEventKind::Started {
+        if kind != LogEventKind::Started {
             continue;
         }
-        let until = startup_time(log, event.member, event.at);
-        let previous_start = last_start.insert(event.member, until);
-        let last_line = log.line_before(event.member, until);
+        let until = startup_time(log, member, at);
+        let previous_start = last_start.insert(member, until);
+        let last_line = log.line_before(member, until);
         let since = last_line.unwrap_or(LogTime::MIN);
-        let lost = log.lost_after(event.member, since.saturating_sub(SECOND / 10)).filter(|&lost| lost < until);
+        let lost = log.lost_after(member, since.saturating_sub(SECOND / 10)).filter(|&lost| lost < until);
         let is_same_startup = |before: LogTime| {
-            let meanwhile = log.events_of(event.member, before).take_while(|event| event.at < until);
-            let was_active = meanwhile.filter(|event| implies_started(event.kind)).count() > 0;
-            until - before < STARTUP_WINDOW
-                && lost.is_none()
-                && !shutdown_requests.contains_key(&event.member)
-                && !was_active
+            let mut meanwhile = log.events_of(member, before).take_while(|event| event.at < until);
+            let was_active = meanwhile.any(|event| implies_started(event.kind));
+            let was_stopped = lost.is_some() || shutdown_requests.contains_key(&member);
+            until - before < STARTUP_WINDOW && !was_stopped && !was_active
         };
         let is_duplicate = previous_start.is_some_and(|before| until == before || is_same_startup(before));
         if let Some(from) = lost.or(last_line).filter(|_| !is_duplicate) {
-            let shutdown_requested =
-                shutdown_requests.remove(&event.member).is_some_and(|at| at > from - STARTUP_WINDOW);
+            let shutdown_requested = shutdown_requests.remove(&member).is_some_and(|at| at > from - STARTUP_WINDOW);
+            let connections_lost = lost.is_some();
             outages.push(Outage {
-                member: event.member,
+                member,
                 from,
                 until: Some(until),
                 shutdown_requested,
-                connections_lost: lost.is_some(),
+                connections_lost,
                 has_log: true,
             });
         }
@@ -78,24 +76,14 @@ pub fn find_outages(log: &ClusterLog) -> Vec<Outage> {
         let has_log = log.has_log(member);
         let mut since = log.line_before(member, LogTime::MAX).unwrap_or(LogTime::MIN).saturating_sub(SECOND / 10);
         while let Some(loss) = log.losses_of(member).iter().find(|loss| loss.closed && loss.at > since) {
-            let reconnected_at =
-                reconnects.get(&member).and_then(|reconnects| reconnects.iter().find(|&&at| at > loss.at));
-            // A second peer noticed the same outage slightly later.
-            if outages.iter().any(|other: &Outage| other.member == member && other.covers(loss.at)) {
-                let Some(&reconnected_at) = reconnected_at else { break };
-                since = reconnected_at;
-                continue;
+            let from = loss.at;
+            let until = reconnects.get(&member).and_then(|times| times.iter().copied().find(|&at| at > from));
+            // A second peer may notice the same outage slightly later.
+            if !outages.iter().any(|other: &Outage| other.member == member && other.covers(from)) {
+                outages.push(Outage { member, from, until, shutdown_requested, connections_lost: true, has_log });
             }
-            outages.push(Outage {
-                member,
-                from: loss.at,
-                until: reconnected_at.copied(),
-                shutdown_requested,
-                connections_lost: true,
-                has_log,
-            });
-            let Some(&reconnected_at) = reconnected_at else { break };
-            since = reconnected_at;
+            let Some(until) = until else { break };
+            since = until;
         }
     }
     // Stopping after leaving the cluster is not an outage.
@@ -114,18 +102,14 @@ pub fn startup_time(log: &ClusterLog, member: MemberId, at: LogTime) -> LogTime 
     if let Some(start) = log.process_start(member, at - SECOND, at) {
         return start;
     }
-    let recent = log.events_between(at - SECOND, at).iter().rev();
-    if let Some(shutdown) =
-        recent.clone().find(|event| event.member == member && event.kind == LogEventKind::ShutdownRequested)
-    {
+    let mut recent = log.events_between(at - SECOND, at).iter().filter(|event| event.member == member);
+    if let Some(shutdown) = recent.rfind(|event| event.kind == LogEventKind::ShutdownRequested) {
         // The old process logs until just before the restart, so the longest gap separates the two processes.
         let lines = log.lines_between(member, shutdown.at, at);
         return lines.windows(2).max_by_key(|pair| pair[1] - pair[0]).map_or(at, |pair| pair[1]);
     }
     let mut first = at;
-    while let Some(line) =
-        log.line_before(member, first).filter(|&line| line > first - SECOND / 2 && line > at - SECOND)
-    {
+    while let Some(line) = log.line_before(member, first).filter(|&line| line > (first - SECOND / 2).max(at - SECOND)) {
         first = line;
     }
     first

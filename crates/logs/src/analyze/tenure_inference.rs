@@ -10,8 +10,7 @@ use crate::parse::member_names::MemberId;
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Shorter unelected tenures are dropped. They come from a server that starts or resumes and then learns of the new
-/// leader.
+/// Shorter unelected tenures are dropped: the server started or resumed, and then learned of the new leader.
 const MIN_TENURE: LogTime = SECOND / 7;
 
 /// All tenures in time order.
@@ -28,9 +27,8 @@ pub fn find_tenures(log: &ClusterLog) -> Vec<Tenure> {
     }
     tenures.retain(|tenure: &Tenure| {
         let length = tenure.until.unwrap_or(log.last) - tenure.from.unwrap_or(log.first);
-        length >= MIN_TENURE
-            || tenure.until.is_none()
-            || !tenure.resumed && tenure.leader_kind != LeaderKind::Configured
+        let was_elected = !tenure.resumed && tenure.leader_kind != LeaderKind::Configured;
+        length >= MIN_TENURE || tenure.until.is_none() || was_elected
     });
     tenures.sort_by_key(|tenure| tenure.from);
     merge_duplicates(tenures)
@@ -44,9 +42,8 @@ fn merge_duplicates(tenures: Vec<Tenure>) -> Vec<Tenure> {
         let before = last.get(&tenure.leader).map(|&before| &mut merged[before]);
         let is_same = |other: &&mut Tenure| {
             let is_over = other.until.is_some_and(|until| tenure.from.is_none_or(|from| until <= from));
-            other.reported_by_peers
-                && !is_over
-                && (other.term == tenure.term || other.term.is_none() || tenure.term.is_none())
+            let is_same_term = other.term == tenure.term || other.term.is_none() || tenure.term.is_none();
+            other.reported_by_peers && !is_over && is_same_term
         };
         match before.filter(is_same) {
             Some(other) => *other = Tenure { from: other.from, term: tenure.term.or(other.term), ..tenure },
@@ -81,13 +78,7 @@ fn close_claim(log: &ClusterLog, claims: &[Claim], index: usize, successors: &Su
     let mut tenure = Tenure { planned: is_planned(log, claims, index), ..claim.tenure.clone() };
     let leader = tenure.leader;
     let next = successors.replaced_by[index].map(|next| claims[next].start());
-    let own_end = claim.end;
-    match (own_end, next) {
-        (Some((at, end_kind)), next)
-            if end_kind != TenureEnd::Restarted && next.is_none_or(|next| at <= next + SECOND) =>
-        {
-            (tenure.until, tenure.end) = (Some(at), Some(end_kind));
-        }
+    match (claim.end, next) {
         (Some((at, TenureEnd::Restarted)), next) => {
             let start = startup_time(log, leader, at);
             let at = next.map_or(start, |next| next.min(start));
@@ -96,14 +87,14 @@ fn close_claim(log: &ClusterLog, claims: &[Claim], index: usize, successors: &Su
             let is_shutdown =
                 |event: &&LogEvent| event.member == leader && event.kind == LogEventKind::ShutdownRequested;
             let shutdown_at = log.events_between(first, at).iter().find(is_shutdown).map(|event| event.at);
-            // A server may keep logging while it shuts down. Only Redis stays leader meanwhile, to wait for its
-            // replicas.
-            let shutdown_at =
-                if uses_quorum_or_lock { shutdown_at } else { shutdown_at.and(log.line_before(leader, start)) };
-            let silent =
-                shutdown_at.or_else(|| silent_since(log, claim, at)).or_else(|| log.line_before(leader, start));
+            let last_line = log.line_before(leader, start);
+            // A server may keep logging while it shuts down. Only Redis stays leader meanwhile, to wait for replicas.
+            let shutdown_at = if uses_quorum_or_lock { shutdown_at } else { shutdown_at.and(last_line) };
+            let silent = shutdown_at.or_else(|| silent_since(log, claim, at)).or(last_line);
             (tenure.until, tenure.end) = (Some(silent.unwrap_or(at).max(first)), Some(TenureEnd::Restarted));
         }
+        (Some((at, end)), None) => (tenure.until, tenure.end) = (Some(at), Some(end)),
+        (Some((at, end)), Some(next)) if at <= next + SECOND => (tenure.until, tenure.end) = (Some(at), Some(end)),
         (None, None) => {
             let reelection = successors.reelected[index].map(|reelection| claims[reelection].start());
             // Being elected again implies that the leader was lost in between.
@@ -133,21 +124,12 @@ fn close_claim(log: &ClusterLog, claims: &[Claim], index: usize, successors: &Su
                     let still_claims =
                         own_end.is_some() && (log.system.uses_lock || !tenure.reported_by_peers) || keeps_leading;
                     if let Some(resumed_at) = resumed_at.filter(|_| still_claims) {
-                        let until = own_end.map(|(at, _)| at);
-                        let end_kind = own_end.map(|(_, end_kind)| end_kind);
-                        tenures.push(Tenure {
-                            from: Some(resumed_at),
-                            until,
-                            end: end_kind,
-                            resumed: true,
-                            planned: false,
-                            ..tenure.clone()
-                        });
+                        let (from, (until, end)) = (Some(resumed_at), own_end.unzip());
+                        tenures.push(Tenure { from, until, end, resumed: true, planned: false, ..tenure.clone() });
                     }
                 }
             }
         }
-        (Some((at, end_kind)), None) => (tenure.until, tenure.end) = (Some(at), Some(end_kind)),
     }
     tenures.push(tenure);
 }
@@ -158,8 +140,7 @@ fn min_timeout(log: &ClusterLog) -> LogTime {
     log.timeout.or(default_timeout).unwrap_or(0)
 }
 
-/// Since when a leader has been unresponsive as of `at`: peers lost it after its last line, or its regular activity
-/// stopped.
+/// Since when a leader has been unresponsive as of `at`: peers lost it after its last line, or its activity stopped.
 fn silent_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogTime> {
     let leader = claim.tenure.leader;
     let last = log.line_before(leader, at).unwrap_or(LogTime::MIN).max(claim.start());
@@ -189,21 +170,14 @@ fn gone_since(log: &ClusterLog, claim: &Claim) -> Option<LogTime> {
         }
         _ => false,
     };
-    let seen: BTreeMap<MemberId, LogTime> = log
-        .events_between(since, LogTime::MAX)
-        .iter()
-        .filter(sees_leader)
-        .map(|event| (event.member, event.at))
-        .collect();
+    let later = || log.events_between(since, LogTime::MAX).iter();
+    let seen: BTreeMap<_, _> = later().filter(sees_leader).map(|event| (event.member, event.at)).collect();
     let permanent =
         losses.iter().filter(|loss| loss.as_leader && seen.get(&loss.reporter).is_none_or(|&at| at < loss.at));
     let gave_up: BTreeSet<MemberId> = permanent.map(|loss| loss.reporter).collect();
     let was_closed = losses.iter().any(|loss| loss.closed);
-    let later = log.events_between(since, LogTime::MAX).iter();
-    let reconnected = later
-        .filter(|event| event.kind == LogEventKind::FoundPeer { peer: leader })
-        .map(|event| (event.member, event.at));
-    let reconnected: BTreeMap<MemberId, LogTime> = reconnected.collect();
+    let reconnects = later().filter(|event| event.kind == LogEventKind::FoundPeer { peer: leader });
+    let reconnected: BTreeMap<_, _> = reconnects.map(|event| (event.member, event.at)).collect();
     let is_permanent =
         |loss: &&ContactLoss| loss.closed && reconnected.get(&loss.reporter).is_none_or(|&at| at < loss.at);
     let disconnected: BTreeSet<MemberId> = losses.iter().filter(is_permanent).map(|loss| loss.reporter).collect();

@@ -9,10 +9,8 @@ use csv::{ReaderBuilder, StringRecord};
 
 /// Returns `None` if the file is not a table. The header row may follow a title or Excel's `sep=` line.
 pub fn unwrap_csv(file: &[u8]) -> Option<String> {
-    let candidates = lines(file).take(SAMPLE_LINES).enumerate();
-    candidates.map(|(line_index, header)| (line_index, decode_line(header))).find_map(|(line_index, header)| {
-        let delimiter =
-            [b',', b';', b'\t'].into_iter().find(|&delimiter| is_header(&header, delimiter, line_index > 0))?;
+    lines(file).take(SAMPLE_LINES).map(decode_line).enumerate().find_map(|(line_index, header)| {
+        let delimiter = b",;\t".iter().copied().find(|&delimiter| is_header(&header, delimiter, line_index > 0))?;
         let terminator = line_terminator(file);
         let offset: usize = file.split(|&byte| byte == terminator).take(line_index).map(|line| line.len() + 1).sum();
         unwrap_rows(&file[offset..], &header, delimiter)

@@ -23,10 +23,8 @@ pub fn decode_file(bytes: &[u8]) -> Cow<'_, [u8]> {
     let mut text = Vec::new();
     // An error means that the archive is truncated. Keep what was read.
     let _ = MultiGzDecoder::new(bytes).take(MAX_FILE_BYTES as u64).read_to_end(&mut text);
-    match text.starts_with(&[0xff, 0xfe]) || text.starts_with(&[0xfe, 0xff]) {
-        true => Cow::Owned(decode_file(&text).into_owned()),
-        false => Cow::Owned(text),
-    }
+    let is_utf16 = text.starts_with(&[0xff, 0xfe]) || text.starts_with(&[0xfe, 0xff]);
+    Cow::Owned(if is_utf16 { decode_file(&text).into_owned() } else { text })
 }
 
 fn from_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> Vec<u8> {

@@ -58,8 +58,5 @@ pub fn write_line(writer: &str, at: &str, text: &str, out: &mut String) {
 pub fn normalize_timestamp(text: &str) -> Cow<'_, str> {
     let text = text.trim();
     let is_unix_time = (10..=19).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
-    match is_unix_time {
-        true => Cow::Owned(format!("{}.{}0", &text[..10], &text[10..])),
-        false => Cow::Borrowed(text),
-    }
+    if is_unix_time { Cow::Owned(format!("{}.{}0", &text[..10], &text[10..])) } else { Cow::Borrowed(text) }
 }

@@ -13,20 +13,16 @@ const MAX_DOCUMENT_BYTES: usize = 64 << 20;
 pub fn unwrap_export(file: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
     // Skip the opening fence or comment of a pasted code block.
     let is_content = |line: &&[u8]| !line.is_empty() && !line.starts_with(b"```") && !line.starts_with(b"//");
-    let Some(first) = lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(is_content) else {
-        return file;
-    };
+    let sample = || lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start);
+    let Some(first) = sample().find(is_content) else { return file };
     let is_array = first == b"[" || first.starts_with(b"[{");
-    let unwrapped =
-        match lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(|line| line.starts_with(b"{")) {
-            Some(record) if !is_array && unwrap_json_line(&decode_line(record)).is_some() => {
-                Some(unwrap_json_lines(&file))
-            }
-            Some(record) if is_native_json_line(&decode_line(record)) => None,
-            _ if file.len() > MAX_DOCUMENT_BYTES => None,
-            _ if first.starts_with(b"{") || first.starts_with(b"[") => unwrap_json_document(&file),
-            _ => unwrap_csv(&file),
-        };
+    let unwrapped = match sample().find(|line| line.starts_with(b"{")) {
+        Some(record) if !is_array && unwrap_json_line(&decode_line(record)).is_some() => Some(unwrap_json_lines(&file)),
+        Some(record) if is_native_json_line(&decode_line(record)) => None,
+        _ if file.len() > MAX_DOCUMENT_BYTES => None,
+        _ if first.starts_with(b"{") || first.starts_with(b"[") => unwrap_json_document(&file),
+        _ => unwrap_csv(&file),
+    };
     unwrapped.map_or(file, |lines| Cow::Owned(lines.into_bytes()))
 }
 

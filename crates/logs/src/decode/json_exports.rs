@@ -1,5 +1,4 @@
-//! Unwraps the JSON exports of log collectors (journalctl, Docker, Fluent Bit, Filebeat, logcli, Google Cloud) into
-//! plain log lines.
+//! Unwraps JSON exports (journalctl, Docker, Fluent Bit, Filebeat, logcli, Google Cloud) into plain log lines.
 
 use super::encoding::{decode_line, line_terminator};
 use super::export_records::{MESSAGE_FIELDS, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, write_line};
@@ -52,10 +51,7 @@ pub fn unwrap_json_lines(file: &[u8]) -> String {
         let line = decode_line(line);
         match unwrap_json_line(&line) {
             Some(unwrapped) => out.push_str(&unwrapped),
-            None => {
-                out.push_str(&line);
-                out.push('\n');
-            }
+            None => out.extend([&*line, "\n"]),
         }
     }
     out
@@ -76,19 +72,14 @@ pub fn unwrap_json_document(file: &[u8]) -> Option<String> {
     (!out.is_empty()).then_some(out)
 }
 
-/// Finds nested records, as in `{"events": [..]}` or `{"data": {"result": [{"values": [["1797636945119000000",
-/// "text"]]}]}}`.
+/// Finds nested records, as in `{"events": [..]}` or `{"result": [{"values": [["1797636945119000000", "text"]]}]}`.
 fn collect_records(value: &Value, depth: u8, out: &mut String) {
     match value {
         _ if depth == 0 => {}
+        Value::Object(record) if unwrap_record(record, MAX_DEPTH, out) => {}
+        Value::Object(_) if is_native_line(value) => *out += &(to_compact_json(value) + "\n"),
         Value::Object(record) => {
-            if unwrap_record(record, MAX_DEPTH, out) {
-                return;
-            }
-            match is_native_line(value) {
-                true => *out += &(to_compact_json(value) + "\n"),
-                false => record.properties.iter().for_each(|inner| collect_records(&inner.value, depth - 1, out)),
-            }
+            record.properties.iter().for_each(|inner| collect_records(&inner.value, depth - 1, out))
         }
         Value::Array(items) => match items.elements.as_slice() {
             [Value::StringLit(at), Value::StringLit(text)] => {
@@ -120,12 +111,10 @@ fn to_compact_json(value: &Value<'_>) -> String {
                 Value::BooleanLit(flag) => flag.value.serialize(serializer),
                 Value::NullKeyword(_) => serializer.serialize_unit(),
                 Value::Array(items) => serializer.collect_seq(items.elements.iter().map(JsonValue)),
-                Value::Object(record) => serializer.collect_map(
-                    record
-                        .properties
-                        .iter()
-                        .map(|property| (property_name(&property.name), JsonValue(&property.value))),
-                ),
+                Value::Object(record) => {
+                    let fields = record.properties.iter();
+                    serializer.collect_map(fields.map(|field| (property_name(&field.name), JsonValue(&field.value))))
+                }
             }
         }
     }
@@ -154,12 +143,8 @@ fn unwrap_record(record: &Object<'_>, depth: u8, out: &mut String) -> bool {
             let Some(bytes) = bytes else { return false };
             Cow::Owned(String::from_utf8_lossy(&bytes).into_owned())
         }
-        Value::Object(inner) => {
-            if unwrap_record(inner, depth - 1, out) {
-                return true;
-            }
-            Cow::Owned(to_compact_json(message))
-        }
+        Value::Object(inner) if unwrap_record(inner, depth - 1, out) => return true,
+        Value::Object(_) => Cow::Owned(to_compact_json(message)),
         _ => return false,
     };
     if line.starts_with('{')

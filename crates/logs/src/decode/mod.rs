@@ -1,5 +1,4 @@
-//! Stage 1, bytes to text: decompresses gzip, converts encodings and unwraps the JSON and CSV exports of log
-//! collectors.
+//! Stage 1, bytes to text: decompresses gzip, converts encodings and unwraps log collectors' JSON and CSV exports.
 
 pub mod csv_exports;
 pub mod encoding;

@@ -1,6 +1,6 @@
 //! The interface through which a system's parser reads a line and emits events.
 
-use super::event::{LogEvent, LogEventKind};
+use super::event::{LeaderKind, LogEvent, LogEventKind};
 use super::member_names::{MemberId, MemberNames, NameOrigin};
 use super::mixed_files::LeaderHint;
 use super::source::LogSource;
@@ -52,6 +52,12 @@ impl ParseContext<'_> {
     /// Whether the line may come from a member other than the one named last.
     fn is_writer_uncertain(&self) -> bool {
         self.source.is_mixed && !self.names_writer
+    }
+
+    /// Records that `alias` is another name for `member`.
+    pub fn add_alias(&mut self, member: MemberId, alias: &str) {
+        let alias = self.names.intern(alias);
+        self.names.merge(member, alias);
     }
 
     /// Records that the writer mentions `id` as a peer.
@@ -106,6 +112,17 @@ impl ParseContext<'_> {
         self.events.push(LogEvent { at: self.at, source: self.source_index, member, kind });
     }
 
+    /// Emits `BecameLeader` for a writer that won an election.
+    pub fn emit_elected(&mut self, term: Option<u64>) {
+        self.emit(LogEventKind::BecameLeader { term, leader_kind: LeaderKind::Elected, replaces: None });
+    }
+
+    /// Whether this source emitted a matching event less than `age` before the line.
+    pub fn emitted_within(&self, age: LogTime, predicate: fn(LogEventKind) -> bool) -> bool {
+        let recent = self.events.iter().rev().take_while(|event| self.at - event.at < age);
+        recent.filter(|event| event.source == self.source_index).any(|event| predicate(event.kind))
+    }
+
     /// Emits an event that happened `age` before the line.
     pub fn emit_earlier(&mut self, age: LogTime, kind: LogEventKind) {
         if kind == LogEventKind::ActedAsLeader && self.is_writer_uncertain() {
@@ -158,8 +175,11 @@ impl ParseContext<'_> {
     }
 }
 
-/// A stable hash of a message (FNV-1a).
 fn message_digest(parts: &[&str]) -> u64 {
-    let bytes = parts.iter().flat_map(|part| part.bytes().chain([0]));
+    stable_hash(parts.iter().flat_map(|part| part.bytes().chain([0])))
+}
+
+/// The 64-bit FNV-1a hash.
+pub fn stable_hash(bytes: impl Iterator<Item = u8>) -> u64 {
     bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }

@@ -17,79 +17,46 @@ pub struct LogEvent {
 pub enum LogEventKind {
     /// The process started or restarted.
     Started,
+    /// The process received a signal or a command to stop.
     ShutdownRequested,
     /// Only traces record crashes. A real process cannot log its own.
     Crashed,
+    /// Like `Crashed`, this appears only in traces.
     Paused,
-    FatalError {
-        disk_full: bool,
-    },
+    /// The process logged an error from which it cannot recover.
+    FatalError { disk_full: bool },
     /// The member joined the cluster as a voter or a learner.
-    Joined {
-        is_voter: bool,
-    },
+    Joined { is_voter: bool },
     /// The member left the cluster.
     Left,
-    BecameLeader {
-        term: Option<u64>,
-        leader_kind: LeaderKind,
-        replaces: Option<MemberId>,
-    },
+    /// `replaces` is the previous leader of the same shard, if known.
+    BecameLeader { term: Option<u64>, leader_kind: LeaderKind, replaces: Option<MemberId> },
     /// The member did something that only a leader does.
     ActedAsLeader,
     /// The member follows a leader or is looking for one, so it no longer leads.
-    BecameFollower {
-        leader: Option<MemberId>,
-        term: Option<u64>,
-    },
-    BecameCandidate {
-        term: Option<u64>,
-        pre_vote: bool,
-    },
+    BecameFollower { leader: Option<MemberId>, term: Option<u64> },
+    /// The member started an election or a pre-vote round.
+    BecameCandidate { term: Option<u64>, pre_vote: bool },
+    /// The member logged that it gave up leadership.
     SteppedDown(StepDownReason),
     /// The member considers `leader` to be the leader.
-    SawLeader {
-        leader: MemberId,
-        term: Option<u64>,
-    },
+    SawLeader { leader: MemberId, term: Option<u64> },
     /// A connection to `peer` was established or restored.
-    FoundPeer {
-        peer: MemberId,
-    },
+    FoundPeer { peer: MemberId },
     /// The member gave up on its leader.
-    LostLeader {
-        leader: Option<MemberId>,
-        term: Option<u64>,
-    },
+    LostLeader { leader: Option<MemberId>, term: Option<u64> },
     /// `peer` stopped responding, or its connection was closed.
-    LostPeer {
-        peer: MemberId,
-        closed: bool,
-    },
-    Voted {
-        candidate: MemberId,
-        term: Option<u64>,
-        pre_vote: bool,
-    },
-    RefusedVote {
-        candidate: MemberId,
-        term: Option<u64>,
-        reason: RefusalReason,
-    },
+    LostPeer { peer: MemberId, closed: bool },
+    /// The member granted a vote or a pre-vote.
+    Voted { candidate: MemberId, term: Option<u64>, pre_vote: bool },
+    /// The member denied a vote or a pre-vote.
+    RefusedVote { candidate: MemberId, term: Option<u64>, reason: RefusalReason },
     /// An operator or the leader requested a leadership transfer.
-    Handover {
-        to: Option<MemberId>,
-    },
+    Handover { to: Option<MemberId> },
     /// The member learned that the entry at `index` is committed. `term` and `value` identify the entry.
-    Committed {
-        index: u64,
-        term: Option<u64>,
-        value: u64,
-    },
+    Committed { index: u64, term: Option<u64>, value: u64 },
     /// The member's current term, or its term before the election that is starting.
-    InTerm {
-        term: Option<u64>,
-    },
+    InTerm { term: Option<u64> },
     /// The member is running but cannot reach a quorum.
     Isolated,
     /// The service that stores the lock or lease is not responding.
@@ -98,15 +65,10 @@ pub enum LogEventKind {
     MonitoringStarted,
     /// The digest of a sent message. Matching it with `Received` reveals clock skew.
     Sent(u64),
-    Received {
-        from: MemberId,
-        message: u64,
-    },
+    /// The digest of a received message.
+    Received { from: MemberId, message: u64 },
     /// The member measured its clock to be `offset` ahead of `peer`'s.
-    ClockAhead {
-        peer: MemberId,
-        offset: LogTime,
-    },
+    ClockAhead { peer: MemberId, offset: LogTime },
 }
 
 impl LogEventKind {
@@ -129,6 +91,10 @@ impl LogEventKind {
             *id = resolve(*id);
         }
         self
+    }
+
+    pub fn changes_membership(self) -> bool {
+        matches!(self, LogEventKind::Joined { .. } | LogEventKind::Left)
     }
 
     pub fn term(self) -> Option<u64> {

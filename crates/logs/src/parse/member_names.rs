@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 /// One alias of a member. `MemberNames::resolve` returns the canonical id.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct MemberId(u32);
 
 /// Where a name comes from, from least to most reliable. The most reliable name is shown.
@@ -36,13 +36,11 @@ struct Entry {
 
 impl MemberNames {
     pub fn intern(&mut self, text: &str) -> MemberId {
-        if let Some(&id) = self.ids.get(text) {
-            return id;
-        }
-        let id = self.new_id();
-        self.entries[id.0 as usize].id = text.into();
-        self.ids.insert(text.into(), id);
-        id
+        self.find(text).unwrap_or_else(|| {
+            let id = self.intern_key(text);
+            self.entries[id.0 as usize].id = text.into();
+            id
+        })
     }
 
     pub fn find(&self, text: &str) -> Option<MemberId> {
@@ -51,8 +49,7 @@ impl MemberNames {
 
     /// The id for a key that is unique to one member but unsuitable as a name.
     pub fn intern_key(&mut self, key: &str) -> MemberId {
-        let existing = self.ids.get(key).copied();
-        existing.unwrap_or_else(|| {
+        self.find(key).unwrap_or_else(|| {
             let id = self.new_id();
             self.ids.insert(key.into(), id);
             id
@@ -80,16 +77,20 @@ impl MemberNames {
         id
     }
 
+    fn root_mut(&mut self, id: MemberId) -> &mut Entry {
+        let root = self.resolve(id);
+        &mut self.entries[root.0 as usize]
+    }
+
     pub fn merge(&mut self, one: MemberId, other: MemberId) {
         let (one, other) = (self.resolve(one), self.resolve(other));
         if one == other {
             return;
         }
         let (root, merged) = (one.min(other), one.max(other));
-        let Entry { id, name, .. } = &mut self.entries[merged.0 as usize];
-        let (id, name) = (id.clone(), name.take());
-        self.entries[merged.0 as usize].parent = Some(root);
-        let is_hidden = self.entries[merged.0 as usize].hidden;
+        let merged = &mut self.entries[merged.0 as usize];
+        merged.parent = Some(root);
+        let (id, name, is_hidden) = (merged.id.clone(), merged.name.take(), merged.hidden);
         let root = &mut self.entries[root.0 as usize];
         root.hidden &= is_hidden;
         if root.id.is_empty() {
@@ -103,8 +104,7 @@ impl MemberNames {
     }
 
     pub fn set_name(&mut self, id: MemberId, origin: NameOrigin, name: &str) {
-        let root = self.resolve(id);
-        let entry = &mut self.entries[root.0 as usize];
+        let entry = self.root_mut(id);
         if !name.is_empty() && entry.name.as_ref().is_none_or(|(current, _)| *current < origin) {
             entry.name = Some((origin, name.into()));
         }
@@ -112,15 +112,13 @@ impl MemberNames {
 
     /// Hides a member with a meaningless id unless it has or gets a name.
     pub fn hide(&mut self, id: MemberId) {
-        let root = self.resolve(id);
-        let entry = &mut self.entries[root.0 as usize];
+        let entry = self.root_mut(id);
         entry.hidden = entry.name.is_none();
     }
 
     /// Shows a member even if it has no name.
     pub fn show(&mut self, id: MemberId) {
-        let root = self.resolve(id);
-        self.entries[root.0 as usize].hidden = false;
+        self.root_mut(id).hidden = false;
     }
 
     pub fn is_shown(&self, id: MemberId) -> bool {
@@ -139,18 +137,13 @@ impl MemberNames {
 
     /// Merges a member named after its file with one that the logs call by the same name.
     pub fn merge_equal_names(&mut self) {
-        let members = || (0..self.entries.len() as u32).map(MemberId);
-        let stated = members().filter_map(|id| match &self.entries[id.0 as usize].name {
-            Some((NameOrigin::Stated, name)) => Some((name.clone(), id)),
-            _ => None,
-        });
-        let by_name: BTreeMap<String, MemberId> = self.ids.clone().into_iter().chain(stated).collect();
-        let pairs: Vec<(MemberId, MemberId)> = members()
-            .filter_map(|id| match &self.entries[id.0 as usize].name {
-                Some((NameOrigin::File, name)) => Some((id, *by_name.get(name)?)),
-                _ => None,
-            })
-            .collect();
+        let named_by = |origin: NameOrigin| {
+            let entries = self.entries.iter().zip((0..).map(MemberId));
+            entries.filter_map(move |(entry, id)| Some((entry.name.clone().filter(|name| name.0 == origin)?.1, id)))
+        };
+        let by_name: BTreeMap<_, _> = self.ids.clone().into_iter().chain(named_by(NameOrigin::Stated)).collect();
+        let pairs: Vec<_> =
+            named_by(NameOrigin::File).filter_map(|(name, id)| Some((id, *by_name.get(&name)?))).collect();
         for (id, other) in pairs {
             self.merge(id, other);
         }

@@ -43,8 +43,7 @@ pub enum Attribution {
     Unknown,
 }
 
-/// Attributes each line to a writer, or returns `None` if no source has several. `mixed` holds the sources already
-/// known to have several.
+/// Attributes each line to a writer. `mixed` lists sources known to have several. Returns `None` if no source does.
 pub fn attribute_lines(
     hints: &[Option<WriterHints>],
     mut mixed: BTreeSet<usize>,
@@ -119,12 +118,8 @@ impl LeaderTracker {
             || leader_hint == LeaderHint::BecameLeader && last.is_none_or(|last| last.is_established)
         {
             self.count += 1;
-            let leader = CurrentLeader {
-                number: self.count,
-                is_established: false,
-                has_rival: !self.vacant.remove(&hints.source),
-            };
-            self.last.insert(hints.source, leader);
+            let has_rival = !self.vacant.remove(&hints.source);
+            self.last.insert(hints.source, CurrentLeader { number: self.count, is_established: false, has_rival });
         }
         let leader = self.last.get_mut(&hints.source)?;
         leader.is_established |= leader_hint != LeaderHint::WonElection;
@@ -153,8 +148,7 @@ fn process_spans(hints: &[Option<WriterHints>]) -> BTreeMap<(usize, u32), (LogTi
 
 /// The sources in which two processes overlap in time, which rules out a restart.
 fn sources_with_concurrent_processes(processes: &BTreeMap<(usize, u32), (LogTime, LogTime)>) -> BTreeSet<usize> {
-    let mut spans: Vec<(usize, LogTime, LogTime)> =
-        processes.iter().map(|(&(source, _), &(from, until))| (source, from, until)).collect();
+    let mut spans: Vec<_> = processes.iter().map(|(&(source, _), &(from, until))| (source, from, until)).collect();
     spans.sort_unstable();
     let mut latest: BTreeMap<usize, LogTime> = BTreeMap::new();
     let mut concurrent = BTreeSet::new();

@@ -117,15 +117,12 @@ impl ParsedLogs {
                 key.0.push(' ');
             }
             key.1 = attributions.get(number).copied().unwrap_or(Attribution::Sole);
-            let index = match by_key.get(&key) {
-                Some(&index) => index,
-                None => {
-                    let name = line.container.or(header.as_deref()).unwrap_or(&group.label);
-                    let index = self.add_source(group.file, name, &line, key.1);
-                    by_key.insert(key.clone(), index);
-                    index
-                }
-            };
+            let index = by_key.get(&key).copied().unwrap_or_else(|| {
+                let name = line.container.or(header.as_deref()).unwrap_or(&group.label);
+                let index = self.add_source(group.file, name, &line, key.1);
+                by_key.insert(key.clone(), index);
+                index
+            });
             current_source = Some(index);
             hints[number] = self.parse_line(index, line);
         }
@@ -162,7 +159,7 @@ impl ParsedLogs {
     fn parse_line(&mut self, index: usize, line: LogLine) -> Option<WriterHints> {
         let source = &mut self.sources[index];
         // A line without a timestamp inherits the previous line's.
-        let last = source.lines.last().map(|&(at, _)| at);
+        let last = source.last_time();
         let Some(at) = line.at.map(|at| last.map_or(at, |last| clamp_coarse_time(last, at))).or(last) else {
             self.record_unparsed(&line);
             return None;
@@ -181,14 +178,13 @@ impl ParsedLogs {
         {
             source.process_starts.push((at, source.writer));
         }
-        let (names, events) = (&mut self.names, &mut self.events);
         let mut cx = ParseContext {
             at,
             line,
             source_index: index,
             source,
-            names,
-            events,
+            names: &mut self.names,
+            events: &mut self.events,
             names_writer: false,
             is_other_writer: false,
             leader_hint: None,
@@ -197,8 +193,7 @@ impl ParsedLogs {
             cx.emit_fatal_error(true);
         }
         (self.system.parse)(&mut cx);
-        let (names_writer, is_other_writer) = (cx.names_writer, cx.is_other_writer);
-        let leader_hint = cx.leader_hint;
+        let ParseContext { names_writer, is_other_writer, leader_hint, .. } = cx;
         let source_writer = source.writer;
         let is_uncertain = source.is_mixed && !names_writer;
         let writer = if is_other_writer || is_uncertain { self.names.unknown_member() } else { source_writer };

@@ -4,7 +4,11 @@ use super::member_names::{MemberId, MemberNames};
 use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// A place in the input, as (index among all events, index among the source's lines).
+pub type Position = (usize, usize);
+
 /// The log of one process, and the parser state carried between its lines.
+#[derive(Default)]
 pub struct LogSource {
     /// A placeholder id for the writer until it is identified.
     pub owner: MemberId,
@@ -34,10 +38,10 @@ pub struct LogSource {
     pub state: &'static str,
     /// The time and writer of each line, in file order.
     pub lines: Vec<(LogTime, MemberId)>,
-    /// Where timestamps jump backward, as (event index, line index).
-    pub backward_jumps: Vec<(usize, usize)>,
-    /// Gaps of more than a second, as (event index, line index).
-    pub silences: Vec<(usize, usize)>,
+    /// Where timestamps jump backward.
+    pub backward_jumps: Vec<Position>,
+    /// Gaps of more than a second.
+    pub silences: Vec<Position>,
     /// The PID of the latest line. `process_starts` has the time and writer of each PID change.
     pub pid: Option<u32>,
     pub process_starts: Vec<(LogTime, MemberId)>,
@@ -80,47 +84,19 @@ pub struct LogSource {
 
 impl LogSource {
     pub fn new(owner: MemberId, file: usize, label: &str) -> LogSource {
-        LogSource {
-            owner,
-            file,
-            process: None,
-            writer: owner,
-            writers: BTreeSet::new(),
-            label: label.into(),
-            port: None,
-            address: None,
-            is_mixed: false,
-            is_unattributed: false,
-            is_leader_only: false,
-            peers: BTreeSet::new(),
-            is_inconsistent: false,
-            state: "",
-            lines: Vec::new(),
-            backward_jumps: Vec::new(),
-            silences: Vec::new(),
-            pid: None,
-            process_starts: Vec::new(),
-            term: None,
-            is_leader: false,
-            has_role: false,
-            has_start: false,
-            store_failed: false,
-            last_fatal_error: None,
-            is_configured: false,
-            leader: None,
-            pending_peer: None,
-            resync_offset: String::new(),
-            has_followers: false,
-            voters: BTreeSet::new(),
-            is_caught_up: true,
-            logs_starts: false,
-            first_follower_at: None,
-            timeout: None,
-            timed_out: false,
-            disconnected_at: None,
-            connections: BTreeMap::new(),
-            lost_peers: BTreeMap::new(),
-        }
+        LogSource { owner, writer: owner, file, label: label.into(), is_caught_up: true, ..LogSource::default() }
+    }
+
+    pub fn first_time(&self) -> Option<LogTime> {
+        self.lines.first().map(|&(at, _)| at)
+    }
+
+    pub fn last_time(&self) -> Option<LogTime> {
+        self.lines.last().map(|&(at, _)| at)
+    }
+
+    pub fn time_span(&self) -> Option<(LogTime, LogTime)> {
+        self.first_time().zip(self.last_time())
     }
 
     /// Whether other members' lines may be interleaved with this source's.

@@ -27,3 +27,22 @@ pub struct System {
     /// How to simulate the system, if any algorithm fits.
     pub simulation: Option<SimulationProfile>,
 }
+
+impl System {
+    /// A system with every flag off and no simulation, for use with struct update syntax.
+    pub const fn new(id: &'static str, score: fn(&LogLine) -> u32, parse: fn(&mut ParseContext)) -> System {
+        System {
+            id,
+            score,
+            parse,
+            version_prefixes: &[],
+            is_sharded: false,
+            has_sentinels: false,
+            uses_quorum: false,
+            uses_terms: false,
+            uses_lock: false,
+            is_complete: false,
+            simulation: None,
+        }
+    }
+}

@@ -27,23 +27,16 @@ impl ObservedRun {
         let until = if keyframes.len() < MAX_KEYFRAMES { window.until() } else { keyframes[last].0 };
         let window = TimeRange { length: (until - window.from).max(1), ..window };
         let count = keyframes.len() as Micros;
-        let mut writer = AnimationWriter::new(AnimationClock {
-            from: 0,
-            to: count,
-            play_ms: KEYFRAME_MS * count,
-            hold_ms: FINAL_HOLD_MS,
-        });
+        let clock = AnimationClock { from: 0, to: count, play_ms: KEYFRAME_MS * count, hold_ms: FINAL_HOLD_MS };
+        let mut writer = AnimationWriter::new(clock);
         // One layer each for the headline, the time and every stage element.
         let mut layers: Vec<Layer> = Vec::new();
         let mut steps = String::new();
-        let frame = self.export_layout(window);
-        let x = |at: Micros| fmt_num(frame.x(at as f64));
+        let layout = self.export_layout(window);
+        let x = |at: Micros| fmt_num(layout.x(at as f64));
         for (index, (at, snapshot)) in keyframes.iter().enumerate() {
-            let time = format!(
-                "<text class=\"bold\" x=\"20\" y=\"{}\">{}</text>",
-                fmt_num(STAGE_HEIGHT_PX - 12.0),
-                self.format_time(*at)
-            );
+            let y = fmt_num(STAGE_HEIGHT_PX - 12.0);
+            let time = format!("<text class=\"bold\" x=\"20\" y=\"{y}\">{}</text>", self.format_time(*at));
             let parts =
                 [render_desktop_headline(&snapshot.headline), time].into_iter().chain(snapshot.stage.iter().cloned());
             layers.resize_with(2 + snapshot.stage.len(), Layer::default);
@@ -58,12 +51,9 @@ impl ObservedRun {
             writer.layer(&mut body, layer);
         }
         let follow = writer.add_keyframes(&steps);
-        let playhead_svg = format!(
-            "<g class=\"s\" {follow} transform=\"translate({} 0)\">{}</g>",
-            x(keyframes[last].0),
-            render_playhead(&frame, 0.0)
-        );
-        let _ = write!(body, "</g>\n{}", self.render_export_timeline(&frame, &playhead_svg));
+        let (end_x, playhead) = (x(keyframes[last].0), render_playhead(&layout, 0.0));
+        let playhead_svg = format!("<g class=\"s\" {follow} transform=\"translate({end_x} 0)\">{playhead}</g>");
+        let _ = write!(body, "</g>\n{}", self.render_export_timeline(&layout, &playhead_svg));
         let time_label = t!("logs-time-range", from = self.format_time(window.from), until = self.format_time(until));
         self.wrap_document((sheets, theme), &time_label, &keyframes[last].1.headline, &writer.stylesheet(""), &body)
     }

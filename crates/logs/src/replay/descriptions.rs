@@ -11,7 +11,7 @@ use conclave_text::messages::{log_page, log_report};
 use conclave_text::t;
 
 impl ObservedRun {
-    fn name(&self, member: usize) -> &str {
+    pub(super) fn name(&self, member: usize) -> &str {
         self.members.get(member).map_or("", String::as_str)
     }
 
@@ -37,23 +37,17 @@ impl ObservedRun {
         let time = |at| format_clock(at)[..8].to_owned();
         let system = format!("{} {}", log_report::vocabulary(&self.system).system, self.version);
         let system = system.trim_end();
-        match same_day(first, last) {
-            true => log_page::cluster_summary(self.members.len(), system, &time(first), &time(last), &date(first)),
-            false => log_page::multi_day_cluster_summary(
-                self.members.len(),
-                system,
-                &format!("{} {}", date(first), time(first)),
-                &format!("{} {}", date(last), time(last)),
-            ),
+        if same_day(first, last) {
+            return log_page::cluster_summary(self.members.len(), system, &time(first), &time(last), &date(first));
         }
+        let date_time = |at| format!("{} {}", date(at), time(at));
+        log_page::multi_day_cluster_summary(self.members.len(), system, &date_time(first), &date_time(last))
     }
 
     pub fn describe_missing_data(&self) -> String {
         let vocab = log_report::vocabulary(&self.system);
-        let has_terms = self
-            .events
-            .iter()
-            .any(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }) && event.term.is_some());
+        let mut wins = self.events.iter().filter(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }));
+        let has_terms = wins.any(|event| event.term.is_some());
         let uses_terms = self.known_system().is_some_and(|system| system.uses_terms);
         log_report::limitations(&vocab, uses_terms && !has_terms)
     }
@@ -90,7 +84,7 @@ impl ObservedRun {
         let who = self.name(event.node);
         let peer = event.peer.map(|peer| self.name(peer));
         let in_term = event.term.map_or(String::new(), |term| t!("logs-in-term", term = vocab.term, number = term));
-        let reason_text = |reason_text: Option<Reason>| match reason_text {
+        let reason_text = |reason: Option<Reason>| match reason {
             Some(Reason::LostQuorum) => t!("logs-reason-quorum-lost"),
             Some(Reason::HigherTerm) => t!("logs-reason-higher-term"),
             Some(Reason::StoreFailed) => t!("logs-reason-renewal-failed"),
@@ -147,23 +141,13 @@ impl ObservedRun {
 
 impl ObservedEvent {
     pub fn topic(&self) -> Topic {
+        use ObservedKind::*;
         match self.kind {
-            ObservedKind::Started
-            | ObservedKind::Down
-            | ObservedKind::Unresponsive
-            | ObservedKind::ShutdownRequested
-            | ObservedKind::FatalError(_) => Topic::Actions,
-            ObservedKind::Joined { .. } | ObservedKind::Left => Topic::Actions,
-            ObservedKind::BecameLeader { .. }
-            | ObservedKind::BecameFollower
-            | ObservedKind::SteppedDown(_)
-            | ObservedKind::BecameCandidate { .. } => Topic::Leadership,
-            ObservedKind::LostLeader | ObservedKind::Handover => Topic::Leadership,
-            ObservedKind::Voted { .. } | ObservedKind::RefusedVote(_) => Topic::Messages,
-            ObservedKind::FoundPeer | ObservedKind::LostPeer | ObservedKind::SawLeader | ObservedKind::StoreFailed => {
-                Topic::Internal
-            }
-            ObservedKind::Committed { .. } => Topic::Internal,
+            Started | Down | Unresponsive | ShutdownRequested | FatalError(_) | Joined { .. } | Left => Topic::Actions,
+            BecameLeader { .. } | BecameFollower | SteppedDown(_) | BecameCandidate { .. } => Topic::Leadership,
+            LostLeader | Handover => Topic::Leadership,
+            Voted { .. } | RefusedVote(_) => Topic::Messages,
+            FoundPeer | LostPeer | SawLeader | StoreFailed | Committed { .. } => Topic::Internal,
         }
     }
 

@@ -9,8 +9,7 @@ use conclave_text::why::{Explanation, Question, Step, describe_checks};
 const MAX_STEPS: usize = 100;
 
 impl ObservedRun {
-    /// Answers a question after `event_count` events. A question about the current state is answered with the last
-    /// leader change.
+    /// Answers a question after `event_count` events. The current state is explained by the last leader change.
     pub fn explain(&self, question: Question, event_count: usize) -> Explanation {
         match question {
             Question::Event(event) => {
@@ -22,10 +21,8 @@ impl ObservedRun {
             _ => {
                 let at = event_count.checked_sub(1).and_then(|last| self.events.get(last)).map_or(0, |last| last.at);
                 let title = self.headline(&self.member_states(event_count), at).title;
-                Explanation {
-                    question: t!("why-question-event", event = title),
-                    steps: self.cause_steps(self.last_leader_change(event_count)),
-                }
+                let steps = self.cause_steps(self.last_leader_change(event_count));
+                Explanation { question: t!("why-question-event", event = title), steps }
             }
         }
     }
@@ -35,12 +32,8 @@ impl ObservedRun {
         let events = event.map_or_else(Vec::new, |event| self.cause_chain(event));
         let unknown = Step { event: None, at: None, text: t!("logs-why-unknown").into(), rule: None };
         let is_complete = events.len() <= MAX_STEPS;
-        events
-            .into_iter()
-            .take(MAX_STEPS)
-            .map(|event| self.event_step(event))
-            .chain(is_complete.then_some(unknown))
-            .collect()
+        let steps = events.into_iter().take(MAX_STEPS).map(|event| self.event_step(event));
+        steps.chain(is_complete.then_some(unknown)).collect()
     }
 
     fn event_step(&self, event: usize) -> Step {
@@ -67,11 +60,8 @@ impl ObservedRun {
             return Explanation { question: t!("why-question-unknown-property").into(), steps: Vec::new() };
         };
         if invariant.violation.is_none() {
-            let step = Step { event: None, at: None, text: describe_checks(invariant.checks), rule: None };
-            return Explanation {
-                question: t!("why-question-property-holds", property = invariant.text),
-                steps: vec![step],
-            };
+            let steps = vec![Step { event: None, at: None, text: describe_checks(invariant.checks), rule: None }];
+            return Explanation { question: t!("why-question-property-holds", property = invariant.text), steps };
         }
         let steps = invariant.violating_events.into_iter().rev().map(|event| self.event_step(event)).collect();
         Explanation { question: t!("why-question-property-violated", property = invariant.text), steps }

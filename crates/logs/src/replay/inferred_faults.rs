@@ -57,11 +57,8 @@ impl ObservedRun {
         for member in 0..member_count.min(self.members.len()) {
             let (lane, mut previous) = (lanes.spans(member), LaneState::Up);
             for (index, span) in lane.iter().enumerate() {
-                let state = if matches!(span.state, LaneState::Candidate | LaneState::Leader) {
-                    LaneState::Up
-                } else {
-                    span.state
-                };
+                let is_active = matches!(span.state, LaneState::Candidate | LaneState::Leader);
+                let state = if is_active { LaneState::Up } else { span.state };
                 let make_fault: Option<MakeFault> = match (previous, state) {
                     (LaneState::Up | LaneState::Paused, LaneState::Down) => Some(Fault::Crash),
                     (LaneState::Down, LaneState::Up) => Some(Fault::Restart),
@@ -88,14 +85,12 @@ impl ObservedRun {
             faults.push((isolation.from, isolation.member, Fault::Isolate));
             faults.extend(isolation.until.map(|until| (until, isolation.member, Fault::Rejoin as MakeFault)));
         }
-        faults.retain(|(_, member, _)| member.is_none_or(|member| member < member_count));
-        faults.retain(|(at, ..)| *at >= since);
+        faults.retain(|&(at, member, _)| at >= since && member.is_none_or(|member| member < member_count));
         faults.sort_by_key(|(at, ..)| *at);
         faults.truncate(MAX_FAULTS);
         leader_spans.sort_by_key(|span| span.from);
         let mut schedule = self.schedule_faults(&faults, &leader_spans);
-        // Faults from before the first line are placed at time 0. Only the summary's total includes the leaderless time
-        // before it.
+        // Faults from before the first line are placed at time 0. Only the summary counts the leaderless time before.
         if faults.first().is_some_and(|(at, ..)| *at == 0) {
             let reported = self.leaderless_ms.saturating_mul(1000);
             schedule.leaderless +=
@@ -115,18 +110,13 @@ impl ObservedRun {
         })
     }
 
-    fn schedule_faults(
-        &self,
-        faults: &[(Micros, Option<usize>, MakeFault)],
-        leader_spans: &[LeaderSpan],
-    ) -> FaultSchedule {
+    fn schedule_faults(&self, faults: &[(Micros, Option<usize>, MakeFault)], spans: &[LeaderSpan]) -> FaultSchedule {
         let mut schedule = FaultSchedule::default();
         for (index, &(at, member, make_fault)) in faults.iter().enumerate() {
-            let leader =
-                leader_spans.iter().rev().find(|span| span.from <= at && at <= span.until).map(|span| span.leader);
+            let leader = spans.iter().rev().find(|span| span.from <= at && at <= span.until).map(|span| span.leader);
             schedule.faults.push(InferredFault { at: schedule.length, member, make_fault, leader });
             let next = faults.get(index + 1).map_or(self.length, |next| next.0);
-            let (leaderless, quiet) = leaderless_and_quiet(leader_spans, at, next);
+            let (leaderless, quiet) = leaderless_and_quiet(spans, at, next);
             let remaining = MAX_SCHEDULE_LENGTH - schedule.length;
             schedule.leaderless += leaderless.min(remaining);
             schedule.length += (next - at - quiet + quiet.min(MAX_QUIET)).min(remaining);
@@ -148,8 +138,5 @@ fn leaderless_and_quiet(leader_spans: &[LeaderSpan], from: Micros, until: Micros
         }
         covered = covered.max(span.until);
     }
-    match covered < until {
-        true => (leaderless + until - covered, 0),
-        false => (leaderless, until - since),
-    }
+    if covered < until { (leaderless + until - covered, 0) } else { (leaderless, until - since) }
 }

@@ -69,9 +69,8 @@ impl Connectivity {
     fn isolated_since(&self, others: &BTreeSet<usize>) -> Option<Micros> {
         let is_isolated = others.iter().all(|other| self.lost_peers.contains_key(other)) && !self.lost_by.is_empty();
         let first = self.lost_peers.values().chain(self.lost_by.values()).min().copied();
-        first.filter(|_| {
-            is_isolated && !others.is_empty() && self.own_activity.is_sustained() && self.peer_activity.is_sustained()
-        })
+        let is_active = self.own_activity.is_sustained() && self.peer_activity.is_sustained();
+        first.filter(|_| is_isolated && !others.is_empty() && is_active)
     }
 }
 
@@ -85,15 +84,14 @@ impl ObservedRun {
     /// member with a silent log is left out, because it may have been paused. `disruptions` lists the (time, candidate)
     /// of elections that deposed a leader, which proves contact.
     pub(super) fn inferred_partitions(&self, disruptions: &BTreeSet<(Micros, usize)>) -> Vec<Partition> {
-        let mut partitions: Vec<Partition> =
-            (0..self.members.len()).flat_map(|member| self.partitions_of(member, disruptions)).collect();
-        partitions.extend(self.lock_service_outages());
-        partitions
+        let isolations = (0..self.members.len()).flat_map(|member| self.partitions_of(member, disruptions));
+        isolations.chain(self.lock_service_outages()).collect()
     }
 
     fn partitions_of(&self, member: usize, disruptions: &BTreeSet<(Micros, usize)>) -> Vec<Partition> {
         let mut partitions: Vec<Partition> = Vec::new();
         let mut others: BTreeSet<usize> = (0..self.members.len()).filter(|&other| other != member).collect();
+        let partition = |from, until| Partition { member: Some(member), from, until };
         let mut connectivity = Connectivity::default();
         let mut unresponsive: Option<UnresponsiveLeader> = None;
         for event in &self.events {
@@ -126,14 +124,9 @@ impl ObservedRun {
                     unresponsive = Some(UnresponsiveLeader { since: at, stepped_down_at: None, election_at: None })
                 }
                 (_, Some(_)) if had_contact => {
-                    let partition = unresponsive.take().filter(|unresponsive| {
-                        unresponsive.was_isolated(at, is_own && event.kind == ObservedKind::SawLeader)
-                    });
-                    partitions.extend(partition.map(|unresponsive| Partition {
-                        member: Some(member),
-                        from: unresponsive.since,
-                        until: Some(at),
-                    }));
+                    let sees_leader = is_own && event.kind == ObservedKind::SawLeader;
+                    let isolated = unresponsive.take().filter(|leader| leader.was_isolated(at, sees_leader));
+                    partitions.extend(isolated.map(|leader| partition(leader.since, Some(at))));
                 }
                 (ObservedKind::BecameFollower, Some(unresponsive)) if is_own => {
                     unresponsive.stepped_down_at.get_or_insert(at);
@@ -150,11 +143,7 @@ impl ObservedRun {
             match partitions.last_mut().filter(|partition| partition.until.is_none()) {
                 Some(partition) if had_contact => partition.until = Some(at),
                 Some(_) => continue,
-                None => partitions.extend(connectivity.isolated_since(&others).map(|from| Partition {
-                    member: Some(member),
-                    from,
-                    until: None,
-                })),
+                None => partitions.extend(connectivity.isolated_since(&others).map(|from| partition(from, None))),
             }
             if had_contact {
                 connectivity = Connectivity::default();

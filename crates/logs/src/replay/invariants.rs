@@ -27,8 +27,8 @@ impl ObservedRun {
             return Vec::new();
         }
         let term_word = log_report::vocabulary(&self.system).term;
-        let name = |member: usize| self.members.get(member).map_or("", String::as_str);
-        let names = |values: &BTreeMap<usize, usize>| values.keys().map(|&member| name(member)).collect::<Vec<&str>>();
+        let names =
+            |values: &BTreeMap<usize, usize>| values.keys().map(|&member| self.name(member)).collect::<Vec<_>>();
         let (mut leaders, mut votes) = (FirstSeen::<u64>::new(), FirstSeen::<(u64, usize)>::new());
         // Maps each log index to the (term, value) pairs committed there.
         let mut entries = FirstSeen::<u64, (Option<u64>, u64)>::new();
@@ -56,12 +56,12 @@ impl ObservedRun {
         });
         let one_vote = (vote_checks > 0).then(|| {
             let describe = |(term, voter): &(u64, usize), values: &_| {
-                log_page::voted_twice(name(*voter), &names(values), term_word, *term)
+                log_page::voted_twice(self.name(*voter), &names(values), term_word, *term)
             };
             check_unique(t!("logs-safety-one-vote", term = term_word), vote_checks, &votes, describe)
         });
         let one_entry = (commit_checks > 0).then(|| {
-            let member_of = |event: &usize| name(self.events[*event].node);
+            let member_of = |event: &usize| self.name(self.events[*event].node);
             let describe = |log_index: &u64, values: &BTreeMap<(Option<u64>, u64), usize>| {
                 let commits: Vec<_> = values.iter().map(|((term, _), event)| (member_of(event), *term)).collect();
                 log_page::conflicting_commits(*log_index, term_word, &commits)
@@ -79,8 +79,7 @@ fn check_unique<K, V>(
     describe: impl Fn(&K, &BTreeMap<V, usize>) -> String,
 ) -> ObservedInvariant {
     let conflict = seen.iter().find(|(_, values)| values.len() > 1);
-    let mut violating_events: Vec<usize> =
-        conflict.map_or_else(Vec::new, |(_, values)| values.values().copied().collect());
+    let mut violating_events: Vec<_> = conflict.iter().flat_map(|(_, values)| values.values().copied()).collect();
     violating_events.sort_unstable();
     ObservedInvariant { text, checks, violation: conflict.map(|(key, values)| describe(key, values)), violating_events }
 }

@@ -68,11 +68,8 @@ pub(super) fn apply_event(
     if matches!(event.kind, ObservedKind::Joined { .. } | ObservedKind::Left) {
         return;
     }
-    let term_of_leader = |members: &[MemberState], leader: Option<usize>| {
-        let leader = members.get(leader?)?;
-        (leader.role == Some(Role::Leader)).then_some((leader.term, leader.term_color))
-    };
-    let leader_term = term_of_leader(members, event.peer);
+    let leader = event.peer.and_then(|peer| members.get(peer)).filter(|peer| peer.role == Some(Role::Leader));
+    let leader_term = leader.map_or((event.term, event.term), |leader| (leader.term, leader.term_color));
     let Some(member) = members.get_mut(event.node) else { return };
     let liveness = match event.kind {
         ObservedKind::Down => Liveness::Down,
@@ -86,9 +83,7 @@ pub(super) fn apply_event(
         (member.liveness, member.inferred, member.since) = (liveness, event.inferred, event.at);
     }
     match event.kind {
-        ObservedKind::Started | ObservedKind::Down => {
-            (member.role, member.follows, member.vote) = (None, None, None);
-        }
+        ObservedKind::Started | ObservedKind::Down => (member.role, member.follows, member.vote) = (None, None, None),
         ObservedKind::BecameLeader { .. } => {
             // A leader that resumes continues its tenure.
             let is_same_tenure = event.term.is_none() && member.role == Some(Role::Leader);
@@ -102,7 +97,7 @@ pub(super) fn apply_event(
         ObservedKind::BecameFollower | ObservedKind::SteppedDown(_) => {
             member.role = Some(Role::Follower);
             member.follows = event.peer;
-            (member.term, member.term_color) = leader_term.unwrap_or((event.term, event.term));
+            (member.term, member.term_color) = leader_term;
         }
         ObservedKind::BecameCandidate { .. } => {
             member.role = Some(Role::Candidate);
@@ -115,12 +110,10 @@ pub(super) fn apply_event(
         ObservedKind::SawLeader if event.peer != Some(event.node) => {
             member.role = Some(Role::Follower);
             member.follows = event.peer;
-            (member.term, member.term_color) = leader_term.unwrap_or((event.term, event.term));
+            (member.term, member.term_color) = leader_term;
         }
         ObservedKind::LostLeader if member.role == Some(Role::Follower) => member.follows = None,
-        ObservedKind::Voted { pre_vote } => {
-            member.vote = event.peer.map(|to| Vote { to, term: event.term, pre_vote });
-        }
+        ObservedKind::Voted { pre_vote } => member.vote = event.peer.map(|to| Vote { to, term: event.term, pre_vote }),
         _ => {}
     }
 }

@@ -112,8 +112,8 @@ impl ObservedRun {
         let UnixTime(start_time) = summary.first_unix;
         let to_offset = |UnixTime(at): UnixTime| Micros::try_from(at - start_time).ok();
         let times = summary.cause_unix.into_iter().map(|at| at.and_then(to_offset));
-        let unparsed_samples = text.lines().find(|line| line.starts_with("{\"kind\":\"unread\""));
-        let unparsed_samples: Option<UnparsedJson> = unparsed_samples.and_then(|line| serde_json::from_str(line).ok());
+        let unparsed = text.lines().find(|line| line.starts_with("{\"kind\":\"unread\""));
+        let unparsed: Option<UnparsedJson> = unparsed.and_then(|line| serde_json::from_str(line).ok());
         Some(ObservedRun {
             system: summary.system,
             version: summary.version.unwrap_or_default(),
@@ -126,8 +126,7 @@ impl ObservedRun {
             leaderless_ms: summary.leaderless_ms,
             timeout: summary.timeout_ms.map(|timeout| timeout.saturating_mul(1000)),
             unparsed_lines: summary.unparsed_lines,
-            unparsed_samples: unparsed_samples
-                .map_or(Vec::new(), |unparsed_samples| unparsed_samples.lines.into_owned()),
+            unparsed_samples: unparsed.map_or(Vec::new(), |unparsed| unparsed.lines.into_owned()),
             members: summary.members,
         })
     }
@@ -151,8 +150,7 @@ impl ObservedRun {
 }
 
 fn parse_events(text: &str, members: &[String]) -> Vec<ObservedEvent> {
-    let member_indices: BTreeMap<&str, usize> =
-        members.iter().enumerate().map(|(index, name)| (name.as_str(), index)).collect();
+    let member_indices: BTreeMap<&str, usize> = members.iter().map(String::as_str).zip(0..).collect();
     let (mut event_numbers, mut events) = (Vec::new(), Vec::new());
     for line in text.lines().filter(|line| line.starts_with("{\"at_us\"")) {
         let Ok(line) = serde_json::from_str::<EventJson>(line) else { continue };

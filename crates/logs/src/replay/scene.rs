@@ -1,5 +1,4 @@
-//! Converts member states to the scene that the stage draws. Logs do not show links, messages or timers, so none are
-//! drawn.
+//! Converts member states to the scene that the stage draws. It omits links, messages and timers, which logs lack.
 
 use super::member_state::{Liveness, MemberState};
 use super::observed_run::ObservedRun;
@@ -20,16 +19,12 @@ pub(super) fn process_id(member: usize) -> ProcessId {
 
 impl ObservedRun {
     pub fn scene(&self, states: &[MemberState]) -> Scene {
-        let nodes = states
-            .iter()
-            .take(MAX_DRAWN_MEMBERS)
-            .enumerate()
-            .map(|(index, member)| self.node_facts(index, member, states))
-            .collect();
+        let drawn = states.iter().take(MAX_DRAWN_MEMBERS).enumerate();
+        let nodes = drawn.map(|(index, member)| self.node_model(index, member, states)).collect();
         Scene { nodes, ..Scene::default() }
     }
 
-    fn node_facts(&self, index: usize, member: &MemberState, states: &[MemberState]) -> NodeModel {
+    fn node_model(&self, index: usize, member: &MemberState, states: &[MemberState]) -> NodeModel {
         let name = |member: usize| self.members.get(member).cloned().unwrap_or_default();
         let follows = member.follows.filter(|&leader| leader != index && leader < MAX_DRAWN_MEMBERS);
         let is_running = matches!(member.liveness, Liveness::Up | Liveness::Unresponsive);
@@ -46,8 +41,7 @@ impl ObservedRun {
                 (Some(Role::Follower), Some(leader)) => t!("logs-status-follows", leader = name(leader)),
                 (Some(Role::Follower), None) => t!("logs-status-no-leader").to_owned(),
                 (Some(Role::Leader), _) => {
-                    let followers = states.iter().enumerate();
-                    let followers = followers.filter(|(other, state)| {
+                    let followers = states.iter().enumerate().filter(|(other, state)| {
                         *other != index && state.role == Some(Role::Follower) && state.follows == Some(index)
                     });
                     t!("logs-status-followers", count = followers.count())
@@ -56,6 +50,7 @@ impl ObservedRun {
                 _ => String::new(),
             },
         };
+        let term = member.term.filter(|_| is_running && member.role.is_some());
         NodeModel {
             process: Some(process_id(index)),
             status: match member.liveness {
@@ -69,20 +64,13 @@ impl ObservedRun {
                 leader: follows.map(process_id),
                 ..RoleState::default()
             },
-            subtitle: member
-                .term
-                .filter(|_| is_running && member.role.is_some())
-                .map(|term| (log_report::vocabulary(&self.system).term, DisplayValue::Number(term))),
+            subtitle: term.map(|term| (log_report::vocabulary(&self.system).term, DisplayValue::Number(term))),
             slip: vote.map(|vote| CastVote {
                 candidate: process_id(vote.to),
                 term: Term::new(vote.term.or(states[vote.to].term_color).unwrap_or(0)),
                 binding: !vote.pre_vote,
             }),
-            waits_for: if member.liveness == Liveness::Up {
-                follows.map(process_id).into_iter().collect()
-            } else {
-                Vec::new()
-            },
+            waits_for: follows.filter(|_| member.liveness == Liveness::Up).map(process_id).into_iter().collect(),
             observed: Some(ObservedMember {
                 name: name(index),
                 caption: status_text,

@@ -4,7 +4,7 @@ use super::observed_run::{ObservedEvent, ObservedKind, ObservedRun};
 use super::scene::{MAX_DRAWN_MEMBERS as MEMBERS, process_id};
 use super::timeline::TimeRange;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_render::export::mermaid;
+use conclave_render::export::mermaid::{MermaidOptions, format_mermaid};
 use conclave_render::export::sequence::{Arrow, RowKind, SequenceDiagram, SequenceRow};
 use conclave_render::export::sequence_svg::{SequenceOptions, render_sequence};
 use conclave_render::export::stylesheet::Stylesheets;
@@ -20,34 +20,20 @@ impl ObservedRun {
         let diagram = self.build_diagram(window);
         let names = self.members.iter().take(MEMBERS).map(|name| truncate_start(name, 14)).collect();
         let format_time = |at| self.format_time(at);
-        let (size, body) = render_sequence(
-            &diagram,
-            &SequenceOptions { left_margin: 110.0, names, format_time: &format_time, unit: "" },
-        );
-        let info = DocumentInfo {
-            signature: t!("logs-image-credit", cluster = self.describe_cluster()),
-            link: "",
-            sheets,
-            theme,
-        };
+        let options = SequenceOptions { left_margin: 110.0, names, format_time: &format_time, unit: "" };
+        let (size, body) = render_sequence(&diagram, &options);
+        let signature = t!("logs-image-credit", cluster = self.describe_cluster());
         let until = diagram.rows.last().map_or(window.from, |last| last.at);
-        render_document_with(
-            &info,
-            size,
-            &t!("logs-time-range", from = self.format_time(window.from), until = self.format_time(until)),
-            "",
-            "",
-            &body,
-        )
+        let time_label = t!("logs-time-range", from = self.format_time(window.from), until = self.format_time(until));
+        render_document_with(&DocumentInfo { signature, link: "", sheets, theme }, size, &time_label, "", "", &body)
     }
 
     /// The diagram as Mermaid text, which GitHub and many wikis render.
     pub fn export_mermaid(&self, window: TimeRange) -> String {
         let title = t!("logs-image-credit", cluster = self.describe_cluster());
         let format_time = |at| self.format_time(at);
-        let options =
-            mermaid::MermaidOptions { title: &title, names: &self.members, format_time: &format_time, link: "" };
-        mermaid::format_mermaid(&self.build_diagram(window), &options)
+        let options = MermaidOptions { title: &title, names: &self.members, format_time: &format_time, link: "" };
+        format_mermaid(&self.build_diagram(window), &options)
     }
 
     fn build_diagram(&self, window: TimeRange) -> SequenceDiagram {

@@ -37,16 +37,14 @@ impl ObservedRun {
         theme: Theme,
     ) -> String {
         let Snapshot { headline, stage } = self.snapshot((at, event_count));
-        let frame = self.export_layout(window);
+        let layout = self.export_layout(window);
+        let playhead = render_playhead(&layout, layout.x(at.clamp(window.from, window.until()) as f64));
         let body = format!(
             "<defs>{SVG_DEFS}</defs>\n{}\n<g transform=\"translate(0 {})\">{}\n</g>\n{}",
             render_desktop_headline(&headline),
             fmt_num(HEADER_HEIGHT_PX),
             stage.join("\n"),
-            self.render_export_timeline(
-                &frame,
-                &render_playhead(&frame, frame.x(at.clamp(window.from, window.until()) as f64))
-            )
+            self.render_export_timeline(&layout, &playhead)
         );
         self.wrap_document((sheets, theme), &self.format_time(at), &headline, "", &body)
     }
@@ -55,12 +53,8 @@ impl ObservedRun {
         let states = self.member_states(event_count);
         let scene = self.scene(&states);
         let nodes = u8::try_from(scene.nodes.len()).unwrap_or(u8::MAX);
-        let layout = Layout::without_side_column(StageConfig {
-            width: STAGE_WIDTH_PX,
-            height: STAGE_HEIGHT_PX,
-            nodes,
-            ..StageConfig::default()
-        });
+        let config = StageConfig { width: STAGE_WIDTH_PX, height: STAGE_HEIGHT_PX, nodes, ..StageConfig::default() };
+        let layout = Layout::without_side_column(config);
         Snapshot { headline: self.headline(&states, at), stage: render_static_stage(&scene, &layout) }
     }
 
@@ -69,13 +63,10 @@ impl ObservedRun {
     }
 
     /// Renders the timeline below the stage, with the given playhead.
-    pub(super) fn render_export_timeline(&self, frame: &TimelineLayout, playhead: &str) -> String {
-        let mut lanes = format!(
-            "<g transform=\"translate({} {})\">",
-            fmt_num(TIMELINE_MARGIN_PX),
-            fmt_num(HEADER_HEIGHT_PX + STAGE_HEIGHT_PX - frame.top())
-        );
-        write_shapes(&mut lanes, &self.render_timeline(&self.lanes(), frame));
+    pub(super) fn render_export_timeline(&self, layout: &TimelineLayout, playhead: &str) -> String {
+        let (x, y) = (fmt_num(TIMELINE_MARGIN_PX), fmt_num(HEADER_HEIGHT_PX + STAGE_HEIGHT_PX - layout.top()));
+        let mut lanes = format!("<g transform=\"translate({x} {y})\">");
+        write_shapes(&mut lanes, &self.render_timeline(&self.lanes(), layout));
         lanes + playhead + "</g>"
     }
 
@@ -88,32 +79,18 @@ impl ObservedRun {
         style: &str,
         body: &str,
     ) -> String {
-        let info = DocumentInfo {
-            signature: t!("logs-image-credit", cluster = self.describe_cluster()),
-            link: "",
-            sheets,
-            theme,
-        };
-        let frame = self.export_layout(TimeRange::default());
-        let timeline_height = frame.height - frame.top();
+        let signature = t!("logs-image-credit", cluster = self.describe_cluster());
+        let info = DocumentInfo { signature, link: "", sheets, theme };
+        let layout = self.export_layout(TimeRange::default());
+        let timeline_height = layout.height - layout.top();
         let description = format!("{}. {}", headline.title, headline.details);
-        render_document_with(
-            &info,
-            (STAGE_WIDTH_PX, HEADER_HEIGHT_PX + STAGE_HEIGHT_PX + timeline_height + FOOTER_HEIGHT_PX),
-            time_label,
-            &description,
-            style,
-            body,
-        )
+        let height = HEADER_HEIGHT_PX + STAGE_HEIGHT_PX + timeline_height + FOOTER_HEIGHT_PX;
+        render_document_with(&info, (STAGE_WIDTH_PX, height), time_label, &description, style, body)
     }
 }
 
 /// The vertical line that marks the current time on the timeline.
-pub(super) fn render_playhead(frame: &TimelineLayout, x: f64) -> String {
-    format!(
-        "<path class=\"tick\" d=\"M{} {}V{}\"/>",
-        fmt_num(x),
-        fmt_num(frame.top() - 4.0),
-        fmt_num(frame.bottom() + 4.0)
-    )
+pub(super) fn render_playhead(layout: &TimelineLayout, x: f64) -> String {
+    let (top, bottom) = (fmt_num(layout.top() - 4.0), fmt_num(layout.bottom() + 4.0));
+    format!("<path class=\"tick\" d=\"M{} {top}V{bottom}\"/>", fmt_num(x))
 }

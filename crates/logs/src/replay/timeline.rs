@@ -1,6 +1,6 @@
 //! The timeline of an observed run: one lane per member that shows when it was leader, candidate, unresponsive or down.
 
-use super::member_state::{self, MemberState, apply_event};
+use super::member_state::{Liveness, MemberState, apply_event};
 use super::observed_run::ObservedRun;
 use crate::report::time_format::{format_clock, format_date, has_date};
 use conclave_engine::playback::timeline::lanes::{LaneState, Lanes, Span};
@@ -72,17 +72,11 @@ impl ObservedRun {
             use super::observed_run::ObservedKind::{BecameLeader, Down, SteppedDown, Unresponsive};
             matches!(event.kind, BecameLeader { already: false, .. } | Down | Unresponsive | SteppedDown(_))
         });
-        let (Some(first), Some(last)) =
-            (changes.clone().map(|event| event.at).min(), changes.map(|event| event.at).max())
-        else {
-            return whole;
-        };
+        let times = changes.map(|event| event.at);
+        let (Some(first), Some(last)) = (times.clone().min(), times.max()) else { return whole };
         let length = ((last - first) * 3 / 2).max(10_000_000);
-        if 5 * length > 3 * self.length {
-            whole
-        } else {
-            TimeRange::around(first + (last - first) / 2, length, self.length)
-        }
+        let middle = first + (last - first) / 2;
+        if 5 * length > 3 * self.length { whole } else { TimeRange::around(middle, length, self.length) }
     }
 
     /// Lays out the timeline for the given width and font size.
@@ -100,43 +94,43 @@ impl ObservedRun {
         TimelineLayout { height: (base.top() - base.bottom() + rows).ceil(), ..base }
     }
 
-    pub fn render_timeline(&self, lanes: &Lanes, frame: &TimelineLayout) -> DisplayList {
-        let lanes = lanes.downsample(frame.time_range(), frame.micros_per_px() as Micros);
-        draw_lanes_only(&ObservedLanes { run: self, vocab: vocabulary(&self.system), lanes, frame })
+    pub fn render_timeline(&self, lanes: &Lanes, layout: &TimelineLayout) -> DisplayList {
+        let lanes = lanes.downsample(layout.time_range(), layout.micros_per_px() as Micros);
+        draw_lanes_only(&ObservedLanes { run: self, vocab: vocabulary(&self.system), lanes, layout })
     }
 }
 
 /// A member's lane span, or `None` if its state is unknown. A tenure without a term number has a color but no label.
 fn lane_span(member: &MemberState, (event, at): (u64, Micros), term_word: &'static str) -> Option<Span> {
-    let life = match (member.liveness, member.role) {
-        (member_state::Liveness::Unknown, _) => return None,
-        (member_state::Liveness::Down, _) => LaneState::Down,
-        (member_state::Liveness::Unresponsive, _) => LaneState::Paused,
-        (member_state::Liveness::Up, Some(Role::Leader)) => LaneState::Leader,
-        (member_state::Liveness::Up, Some(Role::Candidate)) => LaneState::Candidate,
-        (member_state::Liveness::Up, _) => LaneState::Up,
+    let state = match (member.liveness, member.role) {
+        (Liveness::Unknown, _) => return None,
+        (Liveness::Down, _) => LaneState::Down,
+        (Liveness::Unresponsive, _) => LaneState::Paused,
+        (Liveness::Up, Some(Role::Leader)) => LaneState::Leader,
+        (Liveness::Up, Some(Role::Candidate)) => LaneState::Candidate,
+        (Liveness::Up, _) => LaneState::Up,
     };
     let role = member.role.unwrap_or_default();
     // All followers are drawn alike.
     let term_color = member.term_color.filter(|_| role != Role::Follower);
     let title = if term_color.is_some() && member.term.is_some() { term_word } else { "" };
-    Some(Span { event, at, state: life, role, term: term_color.map(Term::new), title })
+    Some(Span { event, at, state, role, term: term_color.map(Term::new), title })
 }
 
 struct ObservedLanes<'a> {
     run: &'a ObservedRun,
     vocab: Vocabulary,
     lanes: Lanes,
-    frame: &'a TimelineLayout,
+    layout: &'a TimelineLayout,
 }
 
 impl LaneSource for ObservedLanes<'_> {
     fn layout(&self) -> &TimelineLayout {
-        self.frame
+        self.layout
     }
 
     fn known_x(&self) -> f64 {
-        self.frame.x(self.run.length as f64).min(self.frame.width)
+        self.layout.x(self.run.length as f64).min(self.layout.width)
     }
 
     fn lanes(&self) -> &Lanes {
@@ -148,7 +142,7 @@ impl LaneSource for ObservedLanes<'_> {
     }
 
     fn lane_name(&self, row: usize) -> String {
-        let max_chars = (self.frame.gutter() / self.frame.rem - 0.9) / 0.45;
+        let max_chars = (self.layout.gutter() / self.layout.rem - 0.9) / 0.45;
         truncate_start(&self.run.members[row], max_chars as usize)
     }
 

@@ -1,6 +1,6 @@
 //! Converts an observed run to a simulated one with the same members and faults, which the user can continue.
 
-use super::inferred_faults::{FaultSchedule, InferredFault};
+use super::inferred_faults::FaultSchedule;
 use super::observed_run::{ObservedKind, ObservedRun};
 use super::scene::{MAX_DRAWN_MEMBERS, process_id};
 use crate::parse::simulation_profiles::{DurableState, SimulationProfile};
@@ -31,12 +31,9 @@ impl ObservedRun {
         let nodes = self.members.len().min(MAX_DRAWN_MEMBERS);
         let (mut recording, schedule) = self.warm_up_recording(nodes as u8)?;
         let processes: Vec<ProcessId> = (0..nodes).map(process_id).collect();
-        let to_action = |inferred: &InferredFault| UserAction {
-            at: WARM_UP + inferred.at,
-            after_steps: 0,
-            fault: inferred.to_fault(&processes),
-        };
-        recording.actions.extend(schedule.faults.iter().map(to_action));
+        let actions =
+            schedule.faults.iter().map(|inferred| action_at(WARM_UP + inferred.at, inferred.to_fault(&processes)));
+        recording.actions.extend(actions);
         Some((recording, WARM_UP - SECOND / 2))
     }
 
@@ -44,10 +41,8 @@ impl ObservedRun {
     pub(super) fn warm_up_recording(&self, nodes: u8) -> Option<(Recording, FaultSchedule)> {
         let profile = self.simulation_profile()?;
         let member_count = self.members.len().min(usize::from(nodes));
-        let first = self
-            .events
-            .iter()
-            .find(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }) && event.node < member_count)?;
+        let mut wins = self.events.iter().filter(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }));
+        let first = wins.find(|event| event.node < member_count)?;
         let mut scenario = Scenario::new(self.algorithm()?);
         (scenario.preset, scenario.nodes) = (profile.preset, nodes);
         for (name, value) in profile.overrides {
@@ -67,20 +62,12 @@ impl ObservedRun {
             Some(InitialState { disk: vec![field], ..InitialState::new(process_id(node)) })
         };
         scenario.initial = nodes.clone().filter_map(initial).collect();
-        let mut actions = vec![UserAction {
-            at: MILLISECOND,
-            after_steps: 0,
-            fault: Fault::TimeoutNow(Target::Process(process_id(first.node))),
-        }];
+        let mut actions = vec![action_at(MILLISECOND, Fault::TimeoutNow(Target::Process(process_id(first.node))))];
         // Without durable state, the first node to start becomes leader.
         if matches!(profile.durable_state, DurableState::Nothing) {
             for other in nodes.filter(|&node| node != first.node) {
                 scenario.initial.push(InitialState { down: true, ..InitialState::new(process_id(other)) });
-                actions.push(UserAction {
-                    at: SECOND,
-                    after_steps: 0,
-                    fault: Fault::Restart(Target::Process(process_id(other))),
-                });
+                actions.push(action_at(SECOND, Fault::Restart(Target::Process(process_id(other)))));
             }
         }
         Some((Recording { scenario, actions }, self.inferred_faults(member_count, first.at)))
@@ -94,6 +81,10 @@ impl ObservedRun {
         });
         pre_votes.max()
     }
+}
+
+fn action_at(at: Micros, fault: Fault) -> UserAction {
+    UserAction { at, after_steps: 0, fault }
 }
 
 /// The persistent field's initial value for a node after `previous_term`.
@@ -111,9 +102,8 @@ fn initial_field(state: DurableState, previous_term: u64, is_next_leader: bool) 
 /// Changes a setting, given by its scenario file name. Ignores unknown names and invalid values.
 pub(super) fn update_setting(scenario: &mut Scenario, name: &str, change: impl Fn(Value) -> Value) {
     let Some(field) = field_by_id(scenario.algorithm.fields(), name) else { return };
-    let Some(value) = scenario.setting(field.key).map(change).filter(|&value| field.kind.accepts(value)) else {
-        return;
-    };
+    let value = scenario.setting(field.key).map(change);
+    let Some(value) = value.filter(|&value| field.kind.accepts(value)) else { return };
     scenario.settings.retain(|(key, _)| *key != field.key);
     scenario.settings.push((field.key, value));
 }

@@ -16,8 +16,7 @@ pub struct EventJson<'a> {
     pub member: Cow<'a, str>,
     #[serde(borrow)]
     pub role: Cow<'a, str>,
-    #[serde(borrow)]
-    #[serde(rename = "tale")]
+    #[serde(borrow, rename = "tale")]
     pub name: Cow<'a, str>,
     #[serde(rename = "reign")]
     pub term: Option<u64>,
@@ -43,16 +42,13 @@ pub struct SummaryJson {
     pub elections: u64,
     #[serde(default)]
     pub leaderless_ms: u64,
-    #[serde(default)]
-    #[serde(rename = "cause")]
+    #[serde(default, rename = "cause")]
     pub causes: Vec<String>,
     #[serde(default)]
     pub cause_unix: Vec<Option<UnixTime>>,
-    #[serde(default)]
-    #[serde(rename = "story")]
+    #[serde(default, rename = "story")]
     pub report: Vec<String>,
-    #[serde(default)]
-    #[serde(rename = "unread_lines")]
+    #[serde(default, rename = "unread_lines")]
     pub unparsed_lines: u64,
     pub first_unix: UnixTime,
     pub last_unix: UnixTime,

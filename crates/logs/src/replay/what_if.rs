@@ -1,5 +1,4 @@
-//! Replays the inferred faults in many simulated runs, with the observed settings or one change, and compares the time
-//! without a leader.
+//! Replays the inferred faults in many runs, with the observed settings or one change, and compares leaderless time.
 
 use super::inferred_faults::FaultSchedule;
 use super::observed_run::ObservedRun;

@@ -2,7 +2,7 @@
 
 use super::trace_events::TraceEvent;
 use crate::analyze::cluster_log::ClusterLog;
-use crate::parse::event::{LogEventKind, StepDownReason};
+use crate::parse::event::{LogEventKind as Kind, StepDownReason};
 use crate::parse::member_names::MemberId;
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
@@ -40,29 +40,22 @@ pub fn event_causes(log: &ClusterLog, events: &[(LogTime, MemberId, TraceEvent)]
     let mut causes = Vec::with_capacity(events.len());
     for (index, (at, member, event)) in events.iter().enumerate() {
         let is_recent = |&cause: &usize| at - events[cause].0 < SHUTDOWN_WINDOW;
-        causes.push(
-            latest
-                .cause(log, *at, *member, event)
-                .filter(|cause| is_recent(cause) || !precedes_shutdown(&events[*cause].2)),
-        );
+        let cause = latest.cause(log, *at, *member, event);
+        causes.push(cause.filter(|cause| is_recent(cause) || !precedes_shutdown(&events[*cause].2)));
         latest.record(index, *member, event);
     }
     causes
 }
 
 fn precedes_shutdown(event: &TraceEvent) -> bool {
-    matches!(
-        event,
-        TraceEvent::Logged(LogEventKind::ShutdownRequested | LogEventKind::FatalError { .. } | LogEventKind::Left)
-    )
+    matches!(event, TraceEvent::Logged(Kind::ShutdownRequested | Kind::FatalError { .. } | Kind::Left))
 }
 
 impl LatestEvents {
     fn cause(&self, log: &ClusterLog, at: LogTime, member: MemberId, event: &TraceEvent) -> Option<usize> {
         let latest = |indices: &BTreeMap<MemberId, usize>, id: MemberId| indices.get(&id).copied();
         let has_sentinels = log.system.has_sentinels;
-        let rival =
-            || self.any_candidacy.filter(|&any_candidacy| Some(any_candidacy) != latest(&self.candidacy, member));
+        let rival = || self.any_candidacy.filter(|&candidacy| Some(candidacy) != latest(&self.candidacy, member));
         match event {
             TraceEvent::TenureStart(tenure) if tenure.from.is_none() => None,
             TraceEvent::TenureStart(tenure) if tenure.resumed => latest(&self.gone, member),
@@ -74,38 +67,30 @@ impl LatestEvents {
                 .or(self.vacancy),
             TraceEvent::Down | TraceEvent::Unresponsive => latest(&self.stopping, member),
             TraceEvent::Logged(kind) => match *kind {
-                LogEventKind::Voted { candidate, .. } | LogEventKind::RefusedVote { candidate, .. } => {
+                Kind::Voted { candidate, .. } | Kind::RefusedVote { candidate, .. } => {
                     latest(&self.candidacy, candidate).max(latest(&self.pre_vote, candidate)).or(self.handover)
                 }
-                LogEventKind::BecameCandidate { pre_vote, .. } => {
+                Kind::BecameCandidate { pre_vote, .. } => {
                     let pre_vote_event = latest(&self.pre_vote, member).filter(|_| !pre_vote);
-                    let granted = pre_vote_event
-                        .and(latest(&self.voted_for, member))
-                        .filter(|&any_vote| Some(any_vote) > pre_vote_event);
-                    let lost = latest(&self.lost_leader, member);
-                    granted
-                        .or(pre_vote_event)
-                        .or(self.handover)
-                        .or(lost)
-                        .or(self.vacancy)
-                        .or_else(|| latest(&self.started, member))
+                    let granted =
+                        pre_vote_event.and(latest(&self.voted_for, member)).filter(|&vote| Some(vote) > pre_vote_event);
+                    let trigger = self.handover.or(latest(&self.lost_leader, member)).or(self.vacancy);
+                    granted.or(pre_vote_event).or(trigger).or_else(|| latest(&self.started, member))
                 }
-                LogEventKind::LostLeader { leader: Some(peer), .. } | LogEventKind::LostPeer { peer, .. } => {
-                    latest(&self.gone, peer)
-                }
-                LogEventKind::FoundPeer { peer } => latest(&self.started, peer),
-                LogEventKind::BecameFollower { leader: Some(leader), .. } | LogEventKind::SawLeader { leader, .. } => {
+                Kind::LostLeader { leader: Some(peer), .. } | Kind::LostPeer { peer, .. } => latest(&self.gone, peer),
+                Kind::FoundPeer { peer } => latest(&self.started, peer),
+                Kind::BecameFollower { leader: Some(leader), .. } | Kind::SawLeader { leader, .. } => {
                     latest(&self.became_leader, leader)
                 }
-                LogEventKind::BecameFollower { leader: None, .. } => latest(&self.started, member).max(rival()),
-                LogEventKind::SteppedDown(reason)
+                Kind::BecameFollower { leader: None, .. } => latest(&self.started, member).max(rival()),
+                Kind::SteppedDown(reason)
                     if reason == StepDownReason::LostQuorum || log.lacks_quorum(self.gone.keys().copied(), at) =>
                 {
                     self.gone.values().copied().max()
                 }
-                LogEventKind::SteppedDown(StepDownReason::StoreFailed) => self.store_failed,
-                LogEventKind::SteppedDown(_) => latest(&self.stopping, member).or(self.handover).or_else(rival),
-                LogEventKind::Handover { .. } => latest(&self.stopping, member),
+                Kind::SteppedDown(StepDownReason::StoreFailed) => self.store_failed,
+                Kind::SteppedDown(_) => latest(&self.stopping, member).or(self.handover).or_else(rival),
+                Kind::Handover { .. } => latest(&self.stopping, member),
                 _ => None,
             },
         }
@@ -120,41 +105,39 @@ impl LatestEvents {
                 self.became_leader.insert(member, index);
                 self.gone.remove(&member);
             }
-            TraceEvent::Down
-            | TraceEvent::Unresponsive
-            | TraceEvent::Logged(LogEventKind::Crashed | LogEventKind::Paused) => {
+            TraceEvent::Down | TraceEvent::Unresponsive | TraceEvent::Logged(Kind::Crashed | Kind::Paused) => {
                 self.gone.insert(member, index);
                 if self.leader == Some(member) {
                     self.vacancy = Some(index);
                 }
             }
             TraceEvent::Logged(kind) => match *kind {
-                LogEventKind::Started => {
+                Kind::Started => {
                     self.started.insert(member, index);
                     self.gone.remove(&member);
                 }
-                LogEventKind::ShutdownRequested | LogEventKind::FatalError { .. } | LogEventKind::Left => {
+                Kind::ShutdownRequested | Kind::FatalError { .. } | Kind::Left => {
                     self.stopping.insert(member, index);
                 }
-                LogEventKind::SteppedDown(_) => {
+                Kind::SteppedDown(_) => {
                     self.gone.insert(member, index);
                     self.vacancy = Some(index);
                 }
-                LogEventKind::LostLeader { .. } => drop(self.lost_leader.insert(member, index)),
-                LogEventKind::BecameCandidate { pre_vote: true, .. } => drop(self.pre_vote.insert(member, index)),
-                LogEventKind::BecameCandidate { .. } => {
+                Kind::LostLeader { .. } => drop(self.lost_leader.insert(member, index)),
+                Kind::BecameCandidate { pre_vote: true, .. } => drop(self.pre_vote.insert(member, index)),
+                Kind::BecameCandidate { .. } => {
                     self.candidacy.insert(member, index);
                     self.voted_for.remove(&member);
                     self.pre_vote.remove(&member);
                     self.any_candidacy = Some(index);
                 }
                 // Candidates always vote for themselves, so only other members' votes explain a win.
-                LogEventKind::Voted { candidate, .. } if candidate != member => {
+                Kind::Voted { candidate, .. } if candidate != member => {
                     self.voted_for.insert(candidate, index);
                     self.any_vote = Some(index);
                 }
-                LogEventKind::Handover { .. } => self.handover = Some(index),
-                LogEventKind::StoreFailed => self.store_failed = Some(index),
+                Kind::Handover { .. } => self.handover = Some(index),
+                Kind::StoreFailed => self.store_failed = Some(index),
                 _ => {}
             },
         }

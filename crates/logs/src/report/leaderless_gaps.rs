@@ -4,7 +4,7 @@ use super::reporter::Reporter;
 use super::time_format::format_duration;
 use crate::analyze::leaderless::Gap;
 use crate::analyze::tenure::Tenure;
-use crate::parse::event::{LogEvent, LogEventKind, StepDownReason};
+use crate::parse::event::{LogEventKind, StepDownReason};
 use crate::parse::member_names::MemberId;
 use crate::time::LogTime;
 use conclave_text::messages::log_report;
@@ -47,56 +47,37 @@ impl Reporter<'_> {
             if let Some(member) = self.failed_lock_holder(from, until) {
                 return log_report::lock_holder_failed(self.name(member));
             }
-            return match (store_failed, system.uses_lock) {
-                (true, _) => log_report::store_unreachable(&self.vocab),
-                // A leader that steps down or shuts down releases its lock.
-                (false, true)
-                    if events.iter().any(|event| {
-                        matches!(event.kind, LogEventKind::ShutdownRequested | LogEventKind::SteppedDown(_))
-                    }) =>
-                {
-                    String::new()
-                }
-                (false, true) => t!("report-lease-expiry").into(),
-                (false, false) => String::new(),
-            };
+            if store_failed {
+                return log_report::store_unreachable(&self.vocab);
+            }
+            // A leader that steps down or shuts down releases its lock.
+            let releases_lock = |kind| matches!(kind, LogEventKind::ShutdownRequested | LogEventKind::SteppedDown(_));
+            let has_expired = system.uses_lock && !events.iter().any(|event| releases_lock(event.kind));
+            return if has_expired { t!("report-lease-expiry").into() } else { String::new() };
         }
         let mut out = String::new();
         let down =
             |at: LogTime| self.outages.iter().filter(move |outage| outage.covers(at)).map(|outage| outage.member);
         let lacks_quorum = |at: LogTime| self.log.lacks_quorum(down(at), at);
-        let back_at =
-            self.outages.iter().filter_map(|outage| Some((outage.until?, outage.member))).find(|&(back_at, _)| {
-                let is_in_time = from < back_at && back_at <= until;
-                is_in_time && lacks_quorum(back_at - 1) && !lacks_quorum(back_at)
-            });
-        if let Some((back_at, member)) = back_at {
+        let mut returns = self.outages.iter().filter_map(|outage| Some((outage.until?, outage.member)));
+        let restores_quorum = |at: LogTime| from < at && at <= until && lacks_quorum(at - 1) && !lacks_quorum(at);
+        if let Some((back_at, member)) = returns.find(|&(at, _)| restores_quorum(at)) {
             out += &log_report::quorum_restored(self.name(member), &self.format_time(back_at));
         }
         if end.is_none() && lacks_quorum(until) {
-            let missing: Vec<MemberId> =
-                down(until).filter(|&member| self.log.membership.is_voter(member, until)).collect();
-            out += &log_report::no_quorum(&self.names(&missing));
+            let missing = down(until).filter(|&member| self.log.membership.is_voter(member, until));
+            out += &log_report::no_quorum(&self.names(missing));
         }
         let winning_term = self.tenure_starting_at(until).and_then(|tenure| tenure.term);
-        let failed_elections: Vec<(MemberId, u64)> = events
-            .iter()
-            .filter_map(|event| match event.kind {
-                LogEventKind::BecameCandidate { term: Some(term), pre_vote: false } if Some(term) != winning_term => {
-                    Some((event.member, term))
-                }
-                _ => None,
-            })
-            .collect();
-        let terms = failed_elections.iter().map(|(_, term)| *term);
-        if let (Some(first), Some(last)) = (terms.clone().min(), terms.max()) {
-            let candidates: BTreeSet<MemberId> = failed_elections.iter().map(|(candidates, _)| *candidates).collect();
-            out += &log_report::failed_elections(
-                &self.names(&candidates.into_iter().collect::<Vec<MemberId>>()),
-                &self.vocab,
-                first,
-                last,
-            );
+        let candidacies = events.iter().filter_map(|event| match event.kind {
+            LogEventKind::BecameCandidate { term, pre_vote: false } if term != winning_term => {
+                Some((event.member, term?))
+            }
+            _ => None,
+        });
+        let (candidates, terms): (BTreeSet<MemberId>, BTreeSet<u64>) = candidacies.unzip();
+        if let (Some(&first), Some(&last)) = (terms.first(), terms.last()) {
+            out += &log_report::failed_elections(&self.names(candidates), &self.vocab, first, last);
         }
         out
     }
@@ -109,25 +90,19 @@ impl Reporter<'_> {
     /// The next leader, if it already held the lock during the gap but failed to start serving.
     fn failed_lock_holder(&self, from: LogTime, until: LogTime) -> Option<MemberId> {
         let next = self.tenure_starting_at(until)?.leader;
-        let fails = |event: &LogEvent| {
-            event.member == next
-                && matches!(
-                    event.kind,
-                    LogEventKind::FatalError { .. } | LogEventKind::SteppedDown(StepDownReason::NeverServed)
-                )
+        let is_failure = |kind| {
+            matches!(kind, LogEventKind::FatalError { .. } | LogEventKind::SteppedDown(StepDownReason::NeverServed))
         };
-        self.log.events_between(from + 1, until - 1).iter().any(fails).then_some(next)
+        let events = self.log.events_between(from + 1, until - 1);
+        events.iter().any(|event| event.member == next && is_failure(event.kind)).then_some(next)
     }
 
     /// The last voting sentinel that came back before the election, and when it did.
     fn returning_sentinel(&self, from: LogTime, until: LogTime) -> Option<(LogTime, MemberId)> {
         let events = self.log.events_between(from, until);
         let election_at = events.iter().find(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }))?.at;
-        let voters: BTreeSet<MemberId> = events
-            .iter()
-            .filter(|event| matches!(event.kind, LogEventKind::Voted { .. }))
-            .map(|event| event.member)
-            .collect();
+        let votes = events.iter().filter(|event| matches!(event.kind, LogEventKind::Voted { .. }));
+        let voters: BTreeSet<MemberId> = votes.map(|event| event.member).collect();
         let back_at = self.outages.iter().filter_map(|outage| Some((outage.until?, outage.member)));
         back_at.filter(|(back_at, member)| from < *back_at && *back_at < election_at && voters.contains(member)).max()
     }

@@ -15,9 +15,7 @@ impl Reporter<'_> {
         let mut last: BTreeMap<MemberId, &LogEvent> = BTreeMap::new();
         for event in &self.log.events {
             // Every member logs the same change, so keep only the first report.
-            if matches!(event.kind, LogEventKind::Joined { .. } | LogEventKind::Left)
-                && last.get(&event.member).is_none_or(|last| last.kind != event.kind)
-            {
+            if event.kind.changes_membership() && last.get(&event.member).is_none_or(|last| last.kind != event.kind) {
                 last.insert(event.member, event);
             }
         }

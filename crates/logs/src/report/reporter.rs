@@ -28,8 +28,8 @@ impl Reporter<'_> {
         self.log.name(id)
     }
 
-    pub fn names(&self, ids: &[MemberId]) -> Vec<&str> {
-        ids.iter().map(|&id| self.name(id)).collect()
+    pub fn names(&self, ids: impl IntoIterator<Item = MemberId>) -> Vec<&str> {
+        ids.into_iter().map(|id| self.name(id)).collect()
     }
 
     /// Formats a time as `23:35:45.119`, adding the date if the logs span several days.

@@ -29,8 +29,7 @@ pub struct LogSummary<'a> {
     cause_unix: Vec<Option<UnixTime>>,
     timeout_ms: Option<u64>,
     /// Descriptions of the violated invariants. Absent if none were checked.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "broken")]
+    #[serde(rename = "broken", skip_serializing_if = "Option::is_none")]
     pub violations: Option<Vec<String>>,
 }
 

@@ -6,7 +6,7 @@ use crate::analyze::cluster_log::{ClusterLog, SLACK};
 use crate::analyze::end_causes::{EndCause, StopKind, end_cause};
 use crate::analyze::isolation::Isolation;
 use crate::analyze::leaderless::find_gaps;
-use crate::analyze::outages::find_outages;
+use crate::analyze::outages::{Outage, find_outages};
 use crate::analyze::tenure::Tenure;
 use crate::parse::event::{LeaderKind, LogEventKind};
 use crate::parse::member_names::{MemberId, NameOrigin};
@@ -32,50 +32,35 @@ pub struct Report {
 pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
     let gaps = find_gaps(log, tenures);
     let tenure_by_gap_end = gaps.iter().enumerate().filter_map(|(index, gap)| Some(((*gap)?.until?, index))).collect();
-    let gap_sentences = Vec::new();
-    let mut reporter = Reporter {
-        log,
-        tenures,
-        outages: find_outages(log),
-        gaps,
-        tenure_by_gap_end,
-        vocab: log_report::vocabulary(log.system.id),
-        gap_sentences,
-    };
+    let (outages, vocab) = (find_outages(log), log_report::vocabulary(log.system.id));
+    let mut reporter = Reporter { log, tenures, outages, gaps, tenure_by_gap_end, vocab, gap_sentences: Vec::new() };
     reporter.gap_sentences = (0..tenures.len()).map(|index| reporter.describe_gap(index)).collect();
 
-    let (mut causes, mut cause_times) = (Vec::new(), Vec::new());
+    let mut causes: Vec<(String, Option<LogTime>)> = Vec::new();
     let mut changes: Vec<(LogTime, String)> = Vec::new();
     for (index, tenure) in tenures.iter().enumerate() {
         changes.push((tenure.from.unwrap_or(LogTime::MIN), reporter.describe_start(tenure)));
         let next = reporter.successor(index);
         if let Some(sentence) = reporter.describe_end(tenure, next) {
-            causes.push(sentence.clone());
-            cause_times.push(tenure.until);
+            causes.push((sentence.clone(), tenure.until));
             let planned = next.filter(|next| next.planned).and_then(|next| next.from);
             changes.push((planned.or(tenure.until).unwrap_or(log.last) - 1, sentence));
         }
         if let Some(gap) = reporter.gap_sentences[index].clone() {
-            causes.push(gap.clone());
-            cause_times.push(tenure.until);
+            causes.push((gap.clone(), tenure.until));
             changes.push((tenure.until.unwrap_or(log.last) + 1, gap));
         }
     }
-    if let Some(sentence) = reporter.describe_split_brain() {
-        changes.push((LogTime::MAX, sentence));
-    }
+    changes.extend(reporter.describe_split_brain().map(|sentence| (LogTime::MAX, sentence)));
     if causes.is_empty() {
         let sentence = reporter.describe_stable_leader();
-        causes.push(sentence.clone());
-        cause_times.push(None);
+        causes.push((sentence.clone(), None));
         changes.push((LogTime::MAX, sentence));
     }
     let cause_count = causes.len();
     if cause_count > MAX_CAUSES {
         causes.truncate(MAX_CAUSES - 1);
-        causes.push(t!("report-omitted", count = cause_count + 1 - MAX_CAUSES));
-        cause_times.truncate(MAX_CAUSES - 1);
-        cause_times.push(None);
+        causes.push((t!("report-omitted", count = cause_count + 1 - MAX_CAUSES), None));
     }
     changes.sort_by_key(|(at, _)| *at);
     let mut middle: Vec<String> = changes.into_iter().map(|(_, sentence)| sentence).collect();
@@ -91,6 +76,7 @@ pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
     lines.extend(reporter.caveats());
     let has_terms = !log.system.uses_terms || tenures.iter().any(|tenure| tenure.term.is_some());
     lines.push(log_report::limitations(&reporter.vocab, !has_terms));
+    let (causes, cause_times) = causes.into_iter().unzip();
     Report { causes, cause_times, lines }
 }
 
@@ -100,7 +86,7 @@ impl Reporter<'_> {
         let has_day = has_date(first) && same_day(first, last);
         let date_suffix = if has_day { t!("logs-on-date", date = format_date(first)) } else { String::new() };
         let (from, to) = (self.format_time(first), self.format_time(last));
-        log_report::introduction(&self.names(&self.log.members), &self.vocab, &from, &to, &date_suffix)
+        log_report::introduction(&self.names(self.log.members.iter().copied()), &self.vocab, &from, &to, &date_suffix)
     }
 
     fn describe_start(&self, tenure: &Tenure) -> String {
@@ -125,46 +111,35 @@ impl Reporter<'_> {
     fn describe_votes(&self, tenure: &Tenure, from: LogTime) -> String {
         let events = self.log.events_between(from - ELECTION_WINDOW, from + SLACK);
         let is_same_term = |term: Option<u64>| term.is_none() || tenure.term.is_none() || term == tenure.term;
-        let voters_for = |nominee: MemberId| -> Vec<MemberId> {
+        let voters_for = |nominee: MemberId| -> BTreeSet<MemberId> {
             let voters = events.iter().filter(|event| match event.kind {
                 LogEventKind::Voted { candidate, term, pre_vote: false } => {
                     candidate == nominee && event.member != nominee && is_same_term(term)
                 }
                 _ => false,
             });
-            voters.map(|event| event.member).collect::<BTreeSet<MemberId>>().into_iter().collect()
+            voters.map(|event| event.member).collect()
         };
-        let rivals: BTreeSet<MemberId> = events
-            .iter()
-            .filter(|event| match event.kind {
-                LogEventKind::BecameCandidate { term, pre_vote: false } => {
-                    event.member != tenure.leader && term.is_some() && term == tenure.term
-                }
-                _ => false,
-            })
-            .map(|event| event.member)
-            .collect();
+        let rivals = events.iter().filter(|event| match event.kind {
+            LogEventKind::BecameCandidate { term, pre_vote: false } => term.is_some() && term == tenure.term,
+            _ => false,
+        });
+        let rivals: BTreeSet<MemberId> = rivals.map(|event| event.member).filter(|&id| id != tenure.leader).collect();
         let voters = voters_for(tenure.leader);
         if voters.is_empty() && !self.log.system.uses_terms {
-            let candidacies = events
-                .iter()
-                .filter(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }) && event.at <= from);
-            let promoter =
-                candidacies.map(|event| (voters_for(event.member), event)).max_by_key(|(voters, _)| voters.len());
-            return promoter.map_or(String::new(), |(voters, event)| {
-                let term = match event.kind {
-                    LogEventKind::BecameCandidate { term, .. } => term,
-                    _ => None,
-                };
-                log_report::promoted_by(self.name(event.member), &self.names(&voters), term)
+            let candidacies = events.iter().filter(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }));
+            let candidacies =
+                candidacies.filter(|event| event.at <= from).map(|event| (voters_for(event.member), event));
+            return candidacies.max_by_key(|(voters, _)| voters.len()).map_or(String::new(), |(voters, event)| {
+                log_report::promoted_by(self.name(event.member), &self.names(voters), event.kind.term())
             });
         }
         let mut details = String::new();
         if !voters.is_empty() {
-            details += &log_report::with_votes(&self.names(&voters));
+            details += &log_report::with_votes(&self.names(voters));
         }
         if !rivals.is_empty() {
-            details += &log_report::other_candidates(&self.names(&rivals.into_iter().collect::<Vec<MemberId>>()));
+            details += &log_report::other_candidates(&self.names(rivals));
         }
         details
     }
@@ -182,6 +157,7 @@ impl Reporter<'_> {
         }
         let at = self.format_time(tenure.until?);
         let name = self.name(tenure.leader);
+        let format_time = |at: Option<LogTime>| at.map(|at| self.format_time(at));
         Some(match end_cause(self.log, &self.outages, tenure, next)? {
             EndCause::HandedOver { to, requested_by, for_shutdown } => {
                 let at = next.and_then(|next| next.from).map_or(at, |from| self.format_time(from));
@@ -192,47 +168,33 @@ impl Reporter<'_> {
                     }
                 }
             }
-            EndCause::Stopped { back_at, stop_kind } => {
-                let back_at = back_at.map(|back_at| self.format_time(back_at));
-                match (stop_kind, back_at.as_deref()) {
-                    (StopKind::Crashed, _) => t!("report-crashed", at, who = name),
-                    (StopKind::Paused, _) => t!("report-paused", at, who = name),
-                    (StopKind::Requested, back_at) => log_report::shut_down(&at, name, back_at),
-                    (StopKind::LogMissing, back_at) => log_report::connections_lost(&at, name, back_at),
-                    (StopKind::LogGap, Some(back_at)) => t!("report-log-gap", at, who = name, back = back_at),
-                    (_, back_at) => log_report::stopped(&at, name, back_at),
-                }
-            }
-            EndCause::Silent { resumed_at } => log_report::unresponsive(
-                &at,
-                name,
-                resumed_at.map(|resumed_at| self.format_time(resumed_at)).as_deref(),
-            ),
+            EndCause::Stopped { back_at, stop_kind } => match (stop_kind, format_time(back_at).as_deref()) {
+                (StopKind::Crashed, _) => t!("report-crashed", at, who = name),
+                (StopKind::Paused, _) => t!("report-paused", at, who = name),
+                (StopKind::Requested, back_at) => log_report::shut_down(&at, name, back_at),
+                (StopKind::LogMissing, back_at) => log_report::connections_lost(&at, name, back_at),
+                (StopKind::LogGap, Some(back_at)) => t!("report-log-gap", at, who = name, back = back_at),
+                (_, back_at) => log_report::stopped(&at, name, back_at),
+            },
+            EndCause::Silent { resumed_at } => log_report::unresponsive(&at, name, format_time(resumed_at).as_deref()),
             EndCause::LostQuorum { missing, is_logged } => {
                 // Every member has a log and none of them stopped.
                 let has_all_logs = self.log.members.iter().all(|&member| self.log.has_log(member));
                 let none_stopped = missing.is_empty() && has_all_logs && self.log.members.len() > 2;
-                log_report::lost_quorum(&at, name, &self.names(&missing), is_logged, none_stopped)
+                log_report::lost_quorum(&at, name, &self.names(missing), is_logged, none_stopped)
             }
             EndCause::Isolated { isolation: Isolation { until, with }, is_logged } => {
-                let until = until.map(|until| self.format_time(until));
-                log_report::isolated(&at, name, until.as_deref(), with.map(|id| self.name(id)), is_logged)
+                log_report::isolated(&at, name, format_time(until).as_deref(), with.map(|id| self.name(id)), is_logged)
             }
             EndCause::Deposed { by, missed_heartbeats: true, .. } => {
                 t!("report-missed-heartbeats", at, who = name, by = self.name(by))
             }
-            EndCause::Deposed { by, back_at, .. } => log_report::deposed(
-                &at,
-                name,
-                self.name(by),
-                back_at.map(|back_at| self.format_time(back_at)).as_deref(),
-            ),
-            EndCause::FatalError { disk_full, back_at } => log_report::fatal_error(
-                &at,
-                name,
-                disk_full,
-                back_at.map(|back_at| self.format_time(back_at)).as_deref(),
-            ),
+            EndCause::Deposed { by, back_at, .. } => {
+                log_report::deposed(&at, name, self.name(by), format_time(back_at).as_deref())
+            }
+            EndCause::FatalError { disk_full, back_at } => {
+                log_report::fatal_error(&at, name, disk_full, format_time(back_at).as_deref())
+            }
             EndCause::Left => log_report::leader_removed(&at, name, &self.vocab),
             EndCause::StoreFailed { from } => {
                 log_report::renewal_failed(&at, name, &self.vocab, &self.format_time(from))
@@ -258,49 +220,34 @@ impl Reporter<'_> {
         }
         let (longest, one, other) = overlaps.into_iter().max_by_key(|(length, ..)| *length)?;
         (longest > SECOND / 2).then(|| {
-            log_report::two_leaders(&self.names(&[one.leader, other.leader]), &self.vocab, &format_duration(longest))
+            log_report::two_leaders(&self.names([one.leader, other.leader]), &self.vocab, &format_duration(longest))
         })
     }
 
     /// The sentence for logs in which leadership never changed.
     fn describe_stable_leader(&self) -> String {
         let Some(tenure) = self.tenures.last() else { return t!("report-leader-unknown").into() };
-        let down = self
-            .outages
-            .iter()
-            .filter(|outage| outage.member != tenure.leader && tenure.from.is_none_or(|from| from < outage.from));
-        let down: Vec<String> = down
-            .take(3)
-            .map(|outage| {
-                let until = outage.until.map(|until| self.format_time(until));
-                log_report::was_down(self.name(outage.member), &self.format_time(outage.from), until.as_deref())
-            })
-            .collect();
+        let is_relevant = |outage: &&Outage| outage.member != tenure.leader && tenure.from < Some(outage.from);
+        let describe = |outage: &Outage| {
+            let until = outage.until.map(|until| self.format_time(until));
+            log_report::was_down(self.name(outage.member), &self.format_time(outage.from), until.as_deref())
+        };
+        let down: Vec<String> = self.outages.iter().filter(is_relevant).take(3).map(describe).collect();
         log_report::leader_stayed(self.name(tenure.leader), &self.vocab, &down)
     }
 
     fn caveats(&self) -> Vec<String> {
-        let skews = self.log.clock_skews.iter();
-        let mut caveats: Vec<String> = skews
-            .map(|clock| {
-                t!(
-                    "report-clock-skew",
-                    who = self.name(clock.member),
-                    offset = format_duration(clock.offset.abs()),
-                    ahead = clock.offset > 0
-                )
-            })
-            .collect();
-        let duplicates = self.log.duplicate_members.iter();
-        caveats.extend(
-            duplicates.take(2).map(|(one, other, id)| {
-                t!("report-duplicate-name", first = one, second = other, name = self.name(*id))
-            }),
-        );
-        let zones = self.log.time_zones.iter();
-        caveats.extend(
-            zones.map(|zone| log_report::time_zone_differs(self.name(zone.member), zone.offset / (60 * SECOND))),
-        );
+        let mut caveats = Vec::new();
+        for clock in &self.log.clock_skews {
+            let (who, offset) = (self.name(clock.member), format_duration(clock.offset.abs()));
+            caveats.push(t!("report-clock-skew", who, offset, ahead = clock.offset > 0));
+        }
+        for (first, second, id) in self.log.duplicate_members.iter().take(2) {
+            caveats.push(t!("report-duplicate-name", first, second, name = self.name(*id)));
+        }
+        for zone in &self.log.time_zones {
+            caveats.push(log_report::time_zone_differs(self.name(zone.member), zone.offset / (60 * SECOND)));
+        }
         let jumps = [
             (&self.log.backward_jumps, log_report::clock_stepped_back as fn(&str, &str) -> String),
             (&self.log.forward_jumps, log_report::clock_stepped_forward),
@@ -312,18 +259,13 @@ impl Reporter<'_> {
         }
         let unknown = &self.log.unknown_leaders;
         if !unknown.is_empty() {
-            caveats.push(log_report::leader_is_unknown(&self.names(unknown)));
+            caveats.push(log_report::leader_is_unknown(&self.names(unknown.iter().copied())));
         }
-        let guessed: BTreeSet<MemberId> = self
-            .tenures
-            .iter()
-            .map(|tenure| tenure.leader)
-            .filter(|id| self.log.names.origin(*id) == Some(NameOrigin::Elimination) && !unknown.contains(id))
-            .collect();
+        let is_guessed =
+            |id: &MemberId| self.log.names.origin(*id) == Some(NameOrigin::Elimination) && !unknown.contains(id);
+        let guessed: BTreeSet<MemberId> = self.tenures.iter().map(|tenure| tenure.leader).filter(is_guessed).collect();
         if !guessed.is_empty() {
-            caveats.push(log_report::identified_by_elimination(
-                &self.names(&guessed.into_iter().collect::<Vec<MemberId>>()),
-            ));
+            caveats.push(log_report::identified_by_elimination(&self.names(guessed)));
         }
         caveats
     }

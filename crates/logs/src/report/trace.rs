@@ -1,5 +1,4 @@
-//! Writes the analyzed events as JSON Lines in the same format as a simulated run's trace, so the same tools can read
-//! both.
+//! Writes the analyzed events as JSON Lines in the format of a simulated run's trace, so the same tools can read both.
 
 use super::event_causes::event_causes;
 use super::summary::{LogSummary, UnixTime};
@@ -7,7 +6,7 @@ use super::text::Report;
 use super::trace_events::{TraceEvent, collect_events};
 use crate::analyze::cluster_log::ClusterLog;
 use crate::analyze::tenure::Tenure;
-use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::event::{LeaderKind, LogEventKind as Kind, RefusalReason, StepDownReason};
 use crate::parse::member_names::MemberId;
 use conclave_formats::syntax::json_compact::append_json_line;
 use serde::{Deserialize, Serialize};
@@ -31,8 +30,7 @@ pub struct TraceLine<'a> {
     already: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     elected: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "own_reign")]
+    #[serde(rename = "own_reign", skip_serializing_if = "Option::is_none")]
     own_term: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     inferred: Option<bool>,
@@ -120,73 +118,60 @@ pub fn trace_lines<'a>(log: &'a ClusterLog, tenures: &[Tenure]) -> impl Iterator
 fn kind_id(event: &TraceEvent) -> &'static str {
     match event {
         TraceEvent::TenureStart(_) => "became",
-        TraceEvent::Unresponsive | TraceEvent::Logged(LogEventKind::Paused) => "paused",
-        TraceEvent::Down | TraceEvent::Logged(LogEventKind::Crashed) => "crashed",
-        TraceEvent::Logged(LogEventKind::Started) => "booted",
-        TraceEvent::Logged(
-            LogEventKind::BecameFollower { .. } | LogEventKind::BecameCandidate { .. } | LogEventKind::SteppedDown(_),
-        ) => "became",
+        TraceEvent::Unresponsive | TraceEvent::Logged(Kind::Paused) => "paused",
+        TraceEvent::Down | TraceEvent::Logged(Kind::Crashed) => "crashed",
+        TraceEvent::Logged(Kind::Started) => "booted",
+        TraceEvent::Logged(Kind::BecameFollower { .. } | Kind::BecameCandidate { .. } | Kind::SteppedDown(_)) => {
+            "became"
+        }
         TraceEvent::Logged(_) => "told",
     }
 }
 
 impl<'a> TraceLine<'a> {
-    fn with_details(self, log: &'a ClusterLog, kind: LogEventKind) -> TraceLine<'a> {
+    fn with_details(mut self, log: &'a ClusterLog, kind: Kind) -> TraceLine<'a> {
         let name_of = |member: MemberId| log.name(member);
         let role = |role, term, leader: Option<MemberId>| Details::Role { role, term, follows: leader.map(name_of) };
         let named = |name, peer: Option<MemberId>, term| Details::Event { name, peer: peer.map(name_of), term };
         match kind {
-            LogEventKind::BecameFollower { leader, term } => {
-                TraceLine { details: role("follower", term, leader), ..self }
-            }
-            LogEventKind::BecameCandidate { term, pre_vote } => {
-                TraceLine { details: role("candidate", term, None), pre_vote: Some(pre_vote), ..self }
-            }
-            LogEventKind::SteppedDown(reason) => {
-                TraceLine { details: role("follower", None, None), reason: step_down_reason_id(reason), ..self }
-            }
-            LogEventKind::ShutdownRequested => TraceLine { details: named("asked_to_stop", None, None), ..self },
-            LogEventKind::SawLeader { leader, term } => {
-                TraceLine { details: named("sees_leader", Some(leader), term), ..self }
-            }
-            LogEventKind::LostLeader { leader, term } => {
-                TraceLine { details: named("lost_leader", leader, term), ..self }
-            }
-            LogEventKind::LostPeer { peer, .. } => TraceLine { details: named("lost_peer", Some(peer), None), ..self },
-            LogEventKind::FoundPeer { peer } => TraceLine { details: named("found_peer", Some(peer), None), ..self },
-            LogEventKind::Voted { candidate, term, pre_vote } => {
-                TraceLine { details: named("voted", Some(candidate), term), pre_vote: Some(pre_vote), ..self }
-            }
-            LogEventKind::RefusedVote { candidate, term, reason } => TraceLine {
-                details: named("refused_vote", Some(candidate), term),
-                reason: refusal_reason_id(reason),
-                ..self
-            },
-            LogEventKind::Handover { to } => TraceLine { details: named("hands_over", to, None), ..self },
-            LogEventKind::Committed { index, term, value } => {
-                let name = if term.is_some() { "committed" } else { "chosen" };
-                TraceLine { details: Details::Commit { name, numbers: [index, term.unwrap_or(0), value] }, ..self }
-            }
-            LogEventKind::StoreFailed => TraceLine { details: named("store_fails", None, None), ..self },
-            LogEventKind::FatalError { disk_full } => {
-                let reason = disk_full.then_some("disk_full");
-                TraceLine { details: named("breaks", None, None), reason, ..self }
-            }
-            LogEventKind::Joined { is_voter: true } => TraceLine { details: named("joins", None, None), ..self },
-            LogEventKind::Joined { .. } => TraceLine { details: named("learns", None, None), ..self },
-            LogEventKind::Left => TraceLine { details: named("leaves", None, None), ..self },
-            LogEventKind::Started
-            | LogEventKind::Crashed
-            | LogEventKind::Paused
-            | LogEventKind::BecameLeader { .. }
-            | LogEventKind::ActedAsLeader
-            | LogEventKind::InTerm { .. }
-            | LogEventKind::MonitoringStarted
-            | LogEventKind::Isolated
-            | LogEventKind::Sent(_)
-            | LogEventKind::Received { .. }
-            | LogEventKind::ClockAhead { .. } => self,
+            Kind::BecameCandidate { pre_vote, .. } | Kind::Voted { pre_vote, .. } => self.pre_vote = Some(pre_vote),
+            Kind::SteppedDown(reason) => self.reason = step_down_reason_id(reason),
+            Kind::RefusedVote { reason, .. } => self.reason = refusal_reason_id(reason),
+            Kind::FatalError { disk_full } => self.reason = disk_full.then_some("disk_full"),
+            _ => {}
         }
+        self.details = match kind {
+            Kind::BecameFollower { leader, term } => role("follower", term, leader),
+            Kind::BecameCandidate { term, .. } => role("candidate", term, None),
+            Kind::SteppedDown(_) => role("follower", None, None),
+            Kind::ShutdownRequested => named("asked_to_stop", None, None),
+            Kind::SawLeader { leader, term } => named("sees_leader", Some(leader), term),
+            Kind::LostLeader { leader, term } => named("lost_leader", leader, term),
+            Kind::LostPeer { peer, .. } => named("lost_peer", Some(peer), None),
+            Kind::FoundPeer { peer } => named("found_peer", Some(peer), None),
+            Kind::Voted { candidate, term, .. } => named("voted", Some(candidate), term),
+            Kind::RefusedVote { candidate, term, .. } => named("refused_vote", Some(candidate), term),
+            Kind::Handover { to } => named("hands_over", to, None),
+            Kind::Committed { index, term, value } => {
+                let name = if term.is_some() { "committed" } else { "chosen" };
+                Details::Commit { name, numbers: [index, term.unwrap_or(0), value] }
+            }
+            Kind::StoreFailed => named("store_fails", None, None),
+            Kind::FatalError { .. } => named("breaks", None, None),
+            Kind::Joined { is_voter } => named(if is_voter { "joins" } else { "learns" }, None, None),
+            Kind::Left => named("leaves", None, None),
+            Kind::Started | Kind::Crashed | Kind::Paused => Details::Empty {},
+            // These never reach a trace.
+            Kind::BecameLeader { .. }
+            | Kind::ActedAsLeader
+            | Kind::InTerm { .. }
+            | Kind::MonitoringStarted
+            | Kind::Isolated
+            | Kind::Sent(_)
+            | Kind::Received { .. }
+            | Kind::ClockAhead { .. } => Details::Empty {},
+        };
+        self
     }
 }
 

@@ -3,14 +3,14 @@
 use crate::analyze::cluster_log::ClusterLog;
 use crate::analyze::outages::find_outages;
 use crate::analyze::tenure::{Tenure, TenureEnd};
-use crate::parse::event::{LogEvent, LogEventKind};
+use crate::parse::event::{LogEvent, LogEventKind as Kind};
 use crate::parse::member_names::MemberId;
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
 #[derive(Clone)]
 pub enum TraceEvent {
-    Logged(LogEventKind),
+    Logged(Kind),
     TenureStart(Tenure),
     /// Inferred: the process exited.
     Down,
@@ -20,20 +20,20 @@ pub enum TraceEvent {
 
 /// Logged and inferred events in time order.
 pub fn collect_events(log: &ClusterLog, tenures: &[Tenure]) -> Vec<(LogTime, MemberId, TraceEvent)> {
-    let is_traced = |kind: LogEventKind| {
+    let is_traced = |kind: Kind| {
         !matches!(
             kind,
-            LogEventKind::BecameLeader { .. }
-                | LogEventKind::ActedAsLeader
-                | LogEventKind::InTerm { .. }
-                | LogEventKind::MonitoringStarted
-                | LogEventKind::Isolated
+            Kind::BecameLeader { .. }
+                | Kind::ActedAsLeader
+                | Kind::InTerm { .. }
+                | Kind::MonitoringStarted
+                | Kind::Isolated
         )
     };
     // One startup may log several start events.
     let mut started: BTreeMap<MemberId, LogTime> = BTreeMap::new();
     let mut is_repeated_start = |event: &LogEvent| {
-        let is_start = event.kind == LogEventKind::Started && !log.system.is_complete;
+        let is_start = event.kind == Kind::Started && !log.system.is_complete;
         is_start && started.insert(event.member, event.at).is_some_and(|before| event.at - before < SECOND)
     };
     let logged = log.events.iter().filter(|event| is_traced(event.kind) && !is_repeated_start(event));
@@ -54,16 +54,14 @@ pub fn collect_events(log: &ClusterLog, tenures: &[Tenure]) -> Vec<(LogTime, Mem
     // Break ties: the initial leader first, then failures and what peers noticed, and a winner after its votes.
     events.sort_by_key(|(at, _, event)| match event {
         TraceEvent::TenureStart(tenure) if tenure.from.is_none() => (*at, 0),
-        TraceEvent::Down
-        | TraceEvent::Unresponsive
-        | TraceEvent::Logged(LogEventKind::Crashed | LogEventKind::Paused) => (*at, 1),
+        TraceEvent::Down | TraceEvent::Unresponsive | TraceEvent::Logged(Kind::Crashed | Kind::Paused) => (*at, 1),
         // A cause sorts before its effects.
         TraceEvent::Logged(
-            LogEventKind::Handover { .. }
-            | LogEventKind::LostLeader { .. }
-            | LogEventKind::ShutdownRequested
-            | LogEventKind::FatalError { .. }
-            | LogEventKind::Left,
+            Kind::Handover { .. }
+            | Kind::LostLeader { .. }
+            | Kind::ShutdownRequested
+            | Kind::FatalError { .. }
+            | Kind::Left,
         ) => (*at, 2),
         TraceEvent::Logged(_) => (*at, 3),
         TraceEvent::TenureStart(_) => (*at, 4),

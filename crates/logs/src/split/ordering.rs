@@ -52,8 +52,5 @@ pub fn ordered_lines<'a>(bytes: &'a [u8], now: LogTime, progress: &mut Progress)
 
 /// Advances a whole-second timestamp to `last`, the previous line's time, if both fall in the same second.
 pub fn clamp_coarse_time(last: LogTime, at: LogTime) -> LogTime {
-    match at % SECOND == 0 && at < last && last < at + SECOND {
-        true => last,
-        false => at,
-    }
+    if at % SECOND == 0 && at < last && last < at + SECOND { last } else { at }
 }

@@ -71,12 +71,9 @@ fn strip_ansi(line: &str) -> Cow<'_, str> {
     let mut parts = line.split('\u{1b}');
     out.push_str(parts.next().unwrap_or_default());
     for part in parts {
-        let rest = match part.strip_prefix('[') {
-            Some(command) => {
-                command.trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, ';' | ':' | '?')).get(1..)
-            }
-            None => Some(part),
-        };
+        let is_parameter = |ch: char| ch.is_ascii_digit() || matches!(ch, ';' | ':' | '?');
+        let rest =
+            part.strip_prefix('[').map_or(Some(part), |command| command.trim_start_matches(is_parameter).get(1..));
         out.push_str(rest.unwrap_or_default());
     }
     Cow::Owned(out)
@@ -214,10 +211,7 @@ fn split_tag(text: &str) -> (&str, &str) {
     let inner = tag.strip_prefix('[').and_then(|tag| tag.strip_suffix(']')).unwrap_or(tag);
     let (pid, role) = inner.split_once(':').unwrap_or((inner, ""));
     let is_tag = !pid.is_empty() && pid.bytes().all(|byte| byte.is_ascii_digit()) && role.len() < 2;
-    match is_tag && (inner.len() < tag.len() || !role.is_empty()) {
-        true => (tag, rest),
-        false => ("", text),
-    }
+    if is_tag && (inner.len() < tag.len() || !role.is_empty()) { (tag, rest) } else { ("", text) }
 }
 
 /// The PID in a klog line: `30739` in `I1218 23:35:45.119000   30739 leaderelection.go:257] ..`.

@@ -55,11 +55,9 @@ impl<'a> Cursor<'a> {
 
     /// Parses `Z`, ` UTC`, `+0530` or `-08:00`. Returns 0 if no zone follows.
     fn utc_offset(&mut self) -> LogTime {
-        for utc in ["Z", " UTC"] {
-            if let Some(rest) = self.0.strip_prefix(utc) {
-                self.0 = rest;
-                return 0;
-            }
+        if let Some(rest) = self.0.strip_prefix('Z').or_else(|| self.0.strip_prefix(" UTC")) {
+            self.0 = rest;
+            return 0;
         }
         let mut lookahead = Cursor(self.0.strip_prefix(' ').unwrap_or(self.0));
         let sign = match lookahead.0.chars().next() {
@@ -84,9 +82,8 @@ fn midnight(year: i32, month: i32, day: i32) -> Option<LogTime> {
 /// Places a date in the latest year in which it is not after `now`, allowing a day of clock skew.
 fn infer_year(now: LogTime, month: i32, day: i32, time_of_day: LogTime) -> Option<LogTime> {
     let year = i32::from(Offset::UTC.to_datetime(jiff::Timestamp::from_microsecond(now).ok()?).year());
-    let mut years =
-        (0..5).filter_map(|years_ago| midnight(year + 1 - years_ago, month, day)).map(|date| date + time_of_day);
-    years.find(|&at| at <= now + DAY)
+    let dates = (0..5).filter_map(|years_ago| midnight(year + 1 - years_ago, month, day));
+    dates.map(|date| date + time_of_day).find(|&at| at <= now + DAY)
 }
 
 /// Parses `2026-12-18T23:35:45.119Z`, `2026-12-18 23:44:06,890` or `2026/12/18 23:47:45.593850`.

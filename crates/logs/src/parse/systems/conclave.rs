@@ -1,7 +1,6 @@
-//! Parser for Conclave's own trace format, as printed by `conclave-cli run --events`, `conclave-cli log --events` and
-//! compatible programs.
+//! Parser for Conclave's own trace format, as printed by `--events` in `conclave-cli` and by compatible programs.
 
-use crate::parse::context::ParseContext;
+use crate::parse::context::{ParseContext, stable_hash};
 use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason};
 use crate::parse::member_names::MemberId;
 use crate::parse::patterns::parse_number;
@@ -10,24 +9,11 @@ use crate::split::prefixes::LogLine;
 use crate::strings::field_value;
 use serde_json::{Deserializer, Value};
 
-pub const SYSTEM: System = System {
-    id: "conclave",
-    score,
-    parse,
-    version_prefixes: &[],
-    is_sharded: false,
-    has_sentinels: false,
-    uses_quorum: false,
-    uses_terms: true,
-    uses_lock: false,
-    is_complete: true,
-    simulation: None,
-};
+pub const SYSTEM: System = System { uses_terms: true, is_complete: true, ..System::new("conclave", score, parse) };
 
 fn score(line: &LogLine) -> u32 {
-    3 * u32::from(
-        line.text.starts_with('{') && ["at_us", "kind"].iter().all(|name| field_value(name, line.text).is_some()),
-    )
+    let has_field = |name: &str| field_value(name, line.text).is_some();
+    3 * u32::from(line.text.starts_with('{') && has_field("at_us") && has_field("kind"))
 }
 
 /// Compares a JSON field's value regardless of whitespace.
@@ -71,15 +57,13 @@ fn parse(cx: &mut ParseContext) {
             };
             // `[3, 1]` is a ballot owned by node 1.
             let is_ballot = raw_term.is_some_and(|raw| raw.starts_with('['));
-            let leader_kind = match () {
-                () if field_equals("elected", "false", text) => LeaderKind::Configured,
-                () if is_ballot
-                    || field_equals("own_reign", "true", text)
-                    || field_equals("own_term", "true", text) =>
-                {
-                    LeaderKind::OwnBallot
-                }
-                () => LeaderKind::Elected,
+            let is_own_term = || field_equals("own_reign", "true", text) || field_equals("own_term", "true", text);
+            let leader_kind = if field_equals("elected", "false", text) {
+                LeaderKind::Configured
+            } else if is_ballot || is_own_term() {
+                LeaderKind::OwnBallot
+            } else {
+                LeaderKind::Elected
             };
             match role.as_deref() {
                 Some("leader") if field_equals("already", "true", text) => {
@@ -89,9 +73,8 @@ fn parse(cx: &mut ParseContext) {
                 Some("leader") => cx.emit(LogEventKind::BecameLeader { term, leader_kind, replaces: None }),
                 Some("candidate") => cx.emit(LogEventKind::BecameCandidate { term, pre_vote: false }),
                 _ => {
-                    let leader = field_value("follows", text)
-                        .filter(|leader| leader != "null")
-                        .map(|leader| intern_member(cx, &leader));
+                    let leader = field_value("follows", text).filter(|leader| leader != "null");
+                    let leader = leader.map(|leader| intern_member(cx, &leader));
                     cx.emit(LogEventKind::BecameFollower { leader, term });
                 }
             }
@@ -123,13 +106,10 @@ fn parse_commit(cx: &mut ParseContext, has_term: bool) {
 /// A digest of a value that fits in 53 bits, so that every JSON parser preserves it. Null gives 0.
 fn value_digest(value: &Value) -> u64 {
     const MAX_SAFE_INTEGER: u64 = 1 << 53;
-    let hash = |text: String| {
-        text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
-    };
     match value.as_u64() {
         Some(number) if number < MAX_SAFE_INTEGER => number,
         _ if value.is_null() => 0,
-        _ => hash(value.to_string()) % MAX_SAFE_INTEGER,
+        _ => stable_hash(value.to_string().bytes()) % MAX_SAFE_INTEGER,
     }
 }
 

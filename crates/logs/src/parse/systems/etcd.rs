@@ -1,7 +1,7 @@
 //! Parser for etcd 3.4 and 3.5, in JSON or the older classic format (`2018-03-01 12:00:00.123456 I | raft: ..`).
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::event::{LogEvent, LogEventKind, RefusalReason, StepDownReason};
 use crate::parse::member_names::NameOrigin;
 use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
 use crate::parse::simulation_profiles::SimulationProfile;
@@ -12,17 +12,11 @@ use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
 pub const SYSTEM: System = System {
-    id: "etcd",
-    score,
-    parse,
     version_prefixes: &["\"etcd-version\":\"", "etcd Version: "],
-    is_sharded: false,
-    has_sentinels: false,
     uses_quorum: true,
     uses_terms: true,
-    uses_lock: false,
-    is_complete: false,
     simulation: Some(SimulationProfile::ETCD),
+    ..System::new("etcd", score, parse)
 };
 
 /// etcd's default election timeout.
@@ -58,20 +52,17 @@ fn classic_message<'a>(line: &LogLine<'a>) -> Option<&'a str> {
     match split_around(" | ", line.text) {
         Some((level, text)) if level.len() == 1 => text.split_once(": ").map(|(_, text)| text),
         // The systemd journal has these lines without timestamp and level.
-        _ => CLASSIC_PREFIXES
-            .iter()
-            .find_map(|prefix| line.text.strip_prefix(prefix))
-            .or_else(|| is_bare_message(line.text).then_some(line.text)),
+        _ if let Some(text) = CLASSIC_PREFIXES.iter().find_map(|prefix| line.text.strip_prefix(prefix)) => Some(text),
+        _ => is_bare_message(line.text).then_some(line.text),
     }
 }
 
 /// Recognizes a message that a log collector kept on its own, such as `8e9e05c52164694d became leader at term 2`.
 fn is_bare_message(text: &str) -> bool {
     let raft = text.strip_prefix("raft.node: ").unwrap_or(text);
-    text.starts_with("[WARNING] Deprecated '--")
-        || raft
-            .split_once(' ')
-            .is_some_and(|(id, rest)| is_id(id) && (contains(" at term ", rest) || rest.starts_with("[logterm: ")))
+    let is_raft =
+        |(id, rest): (&str, &str)| is_id(id) && (contains(" at term ", rest) || rest.starts_with("[logterm: "));
+    text.starts_with("[WARNING] Deprecated '--") || raft.split_once(' ').is_some_and(is_raft)
 }
 
 fn score(line: &LogLine) -> u32 {
@@ -116,16 +107,12 @@ fn is_id(text: &str) -> bool {
 fn parse_raft(cx: &mut ParseContext, id: &str, text: &str) {
     if let Some([term]) = match_pattern("became leader at term {}", text) {
         cx.emit_sent(&["leads", id, term]);
-        cx.emit(LogEventKind::BecameLeader {
-            term: parse_number(term),
-            leader_kind: LeaderKind::Elected,
-            replaces: None,
-        });
+        cx.emit_elected(parse_number(term));
     } else if let Some([term]) = match_pattern("became follower at term {}", text) {
         cx.source.timed_out = false;
         // A leader that steps down after losing quorum keeps its term.
-        if let Some(&LogEvent { at, source, kind: LogEventKind::SteppedDown(StepDownReason::LostQuorum), .. }) =
-            cx.events.last()
+        if let Some(&LogEvent { at, source, kind, .. }) = cx.events.last()
+            && kind == LogEventKind::SteppedDown(StepDownReason::LostQuorum)
             && source == cx.source_index
         {
             cx.emit_earlier(cx.at - at, LogEventKind::InTerm { term: parse_number(term) });
@@ -153,7 +140,7 @@ fn parse_raft(cx: &mut ParseContext, id: &str, text: &str) {
     } else if let Some([_, _, _, kind, from]) =
         match_pattern("[logterm: {}, index: {}, vote: {}] cast {} for {} [", text)
     {
-        parse_vote(cx, id, text, (kind, from));
+        parse_vote(cx, id, text, kind, from);
     } else if let Some([_, _, _, kind, from]) =
         match_pattern("[logterm: {}, index: {}, vote: {}] rejected {} from {} [", text)
     {
@@ -179,10 +166,8 @@ fn parse_raft(cx: &mut ParseContext, id: &str, text: &str) {
         let leader = cx.names.intern(leader);
         // An election timeout means that the leader had been silent for that long.
         if cx.source.timed_out {
-            cx.emit_earlier(
-                cx.source.timeout.unwrap_or(DEFAULT_TIMEOUT),
-                LogEventKind::LostPeer { peer: leader, closed: false },
-            );
+            let timeout = cx.source.timeout.unwrap_or(DEFAULT_TIMEOUT);
+            cx.emit_earlier(timeout, LogEventKind::LostPeer { peer: leader, closed: false });
         }
         cx.emit(LogEventKind::LostLeader { leader: Some(leader), term: None });
     } else if let Some((_, voters)) = split_around("switched to configuration voters=(", text) {
@@ -220,7 +205,7 @@ fn emit_membership_change(cx: &mut ParseContext, id: &str, joins: bool) {
     }
 }
 
-fn parse_vote(cx: &mut ParseContext, own: &str, text: &str, (kind, from): (&str, &str)) {
+fn parse_vote(cx: &mut ParseContext, own: &str, text: &str, kind: &str, from: &str) {
     let term = text.rsplit_once("at term ").map_or("", |(_, term)| term);
     let id = cx.names.intern(from);
     if kind == "MsgVote" {
@@ -239,10 +224,8 @@ fn parse_refusal(cx: &mut ParseContext, text: &str, kind: &str, from: &str, reas
 }
 
 fn parse_server(cx: &mut ParseContext, message: &str, line: &str) {
-    if ["starting an etcd server", "Running: ", "etcd Version: ", "newRaft "]
-        .iter()
-        .any(|start| message.starts_with(start))
-    {
+    let startup_messages = ["starting an etcd server", "Running: ", "etcd Version: ", "newRaft "];
+    if startup_messages.iter().any(|start| message.starts_with(start)) {
         if let Some([id]) = match_pattern("newRaft {} [", message) {
             cx.set_writer(id);
         }
@@ -258,17 +241,16 @@ fn parse_server(cx: &mut ParseContext, message: &str, line: &str) {
         cx.set_writer_name(name);
     } else if message.starts_with("published local member") {
         cx.source.is_caught_up = true;
-        if let Some([name]) =
-            field_value("local-member-attributes", line).as_deref().and_then(|text| match_pattern("{Name:{} ", text))
-        {
+        let attributes = field_value("local-member-attributes", line);
+        if let Some([name]) = attributes.as_deref().and_then(|text| match_pattern("{Name:{} ", text)) {
             cx.set_writer_name(name);
         }
     } else if message == "added member" {
-        if let (Some(id), Some(urls)) =
-            (field_value("added-peer-id", line), line.split_once("added-peer-peer-urls\":[\""))
+        if let Some(id) = field_value("added-peer-id", line)
+            && let Some((_, urls)) = line.split_once("added-peer-peer-urls\":[\"")
         {
-            let (member, url) = (cx.names.intern(&id), cx.names.intern(urls.1.split('"').next().unwrap_or_default()));
-            cx.names.merge(member, url);
+            let member = cx.names.intern(&id);
+            cx.add_alias(member, urls.split('"').next().unwrap_or_default());
             emit_membership_change(cx, &id, true);
         }
     } else if message == "removed member" {
@@ -298,8 +280,7 @@ fn parse_server(cx: &mut ParseContext, message: &str, line: &str) {
             cx.emit(LogEventKind::FoundPeer { peer });
         }
     } else if message.starts_with("lost TCP streaming connection") || message.starts_with("peer became inactive") {
-        let peer = field_value("remote-peer-id", line).or_else(|| field_value("peer-id", line));
-        if let Some(peer) = peer {
+        if let Some(peer) = field_value("remote-peer-id", line).or_else(|| field_value("peer-id", line)) {
             emit_lost_peer(cx, &peer);
         }
     } else if let Some([peer]) = match_pattern("lost the TCP streaming connection with peer {} ", message)

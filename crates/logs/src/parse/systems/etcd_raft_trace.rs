@@ -1,7 +1,7 @@
 //! Parser for the JSON trace of every step of every node that etcd-io/raft writes with the `with_tla` build tag.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::event::{LogEventKind, RefusalReason, StepDownReason};
 use crate::parse::patterns::parse_number;
 use crate::parse::simulation_profiles::SimulationProfile;
 use crate::parse::system::System;
@@ -9,23 +9,15 @@ use crate::split::prefixes::LogLine;
 use crate::strings::{field_value, split_around};
 
 pub const SYSTEM: System = System {
-    id: "etcd-raft-trace",
-    score,
-    parse,
-    version_prefixes: &[],
-    is_sharded: false,
-    has_sentinels: false,
     uses_quorum: true,
     uses_terms: true,
-    uses_lock: false,
-    is_complete: false,
     simulation: Some(SimulationProfile::ETCD),
+    ..System::new("etcd-raft-trace", score, parse)
 };
 
 fn score(line: &LogLine) -> u32 {
-    5 * u32::from(
-        line.text.starts_with('{') && line.text.contains("\"tag\":\"trace\"") && line.text.contains("\"event\":"),
-    )
+    let text = line.text;
+    5 * u32::from(text.starts_with('{') && text.contains("\"tag\":\"trace\"") && text.contains("\"event\":"))
 }
 
 fn parse(cx: &mut ParseContext) {
@@ -37,7 +29,7 @@ fn parse(cx: &mut ParseContext) {
         "InitState" => cx.emit(LogEventKind::Started),
         "BecomeLeader" => {
             cx.source.term = term;
-            cx.emit(LogEventKind::BecameLeader { term, leader_kind: LeaderKind::Elected, replaces: None });
+            cx.emit_elected(term);
         }
         // A leader steps down within its own term only when it loses quorum.
         "BecomeFollower" if cx.source.is_leader && cx.source.term == term => {
@@ -55,15 +47,12 @@ fn parse(cx: &mut ParseContext) {
         "BecomeCandidate" => cx.emit(LogEventKind::BecameCandidate { term, pre_vote: false }),
         "SendRequestVoteResponse" => {
             let Some((_, message)) = event.split_once("\"msg\":") else { return };
-            let Some(candidate) = field_value("to", message).map(|to| cx.names.intern(&to)).filter(|&to| to != writer)
-            else {
-                return;
-            };
-            let response = match message.contains("\"reject\":true") {
+            let to = field_value("to", message).map(|to| cx.names.intern(&to));
+            let Some(candidate) = to.filter(|&to| to != writer) else { return };
+            cx.emit(match message.contains("\"reject\":true") {
                 true => LogEventKind::RefusedVote { candidate, term, reason: RefusalReason::Unknown },
                 false => LogEventKind::Voted { candidate, term, pre_vote: false },
-            };
-            cx.emit(response);
+            });
         }
         _ => {}
     }

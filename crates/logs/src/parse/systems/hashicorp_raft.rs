@@ -1,8 +1,7 @@
-//! Parser for hashicorp/raft, on its own or in Consul, Nomad and Vault: `[INFO]  agent.server.raft: entering leader
-//! state: ..`.
+//! Parser for hashicorp/raft, alone or in Consul, Nomad and Vault: `[INFO]  agent.server.raft: entering leader state`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::event::{LogEventKind, RefusalReason, StepDownReason};
 use crate::parse::member_names::{MemberId, NameOrigin};
 use crate::parse::mixed_files::LeaderHint;
 use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
@@ -15,17 +14,10 @@ use serde_json::{Map, Value};
 use std::borrow::Cow;
 
 pub const SYSTEM: System = System {
-    id: "hashicorp-raft",
-    score,
-    parse,
-    version_prefixes: &[],
-    is_sharded: false,
-    has_sentinels: false,
     uses_quorum: true,
     uses_terms: true,
-    uses_lock: false,
-    is_complete: false,
     simulation: Some(SimulationProfile::HASHICORP),
+    ..System::new("hashicorp-raft", score, parse)
 };
 
 /// The typical time until the first follower starts an election. By default, each checks every 1 to 2 s whether it
@@ -82,9 +74,8 @@ fn score(line: &LogLine) -> u32 {
 fn parse(cx: &mut ParseContext) {
     let line = cx.line.text;
     // Errors about responses reveal the server's own address.
-    if let Some((_, rest)) = split_around(" raft-net: ", line) {
-        cx.source.address =
-            match_pattern("..tcp {}->", rest).map(|[address]| address.into()).or(cx.source.address.take());
+    if let Some([address]) = split_around(" raft-net: ", line).and_then(|(_, rest)| match_pattern("..tcp {}->", rest)) {
+        cx.source.address = Some(address.into());
     }
     let line = if line.starts_with('{') { json_to_text(line).map(Cow::Owned) } else { Some(Cow::Borrowed(line)) };
     let Some(line) = line else { return };
@@ -101,8 +92,7 @@ fn parse(cx: &mut ParseContext) {
     let entered_state = split_around("entering ", &text).map_or("", |(_, state)| state);
     let field_term = || field_value("term", fields).and_then(|term| parse_number(&term));
     if text.starts_with("creating raft") {
-        // Vault logs its settings. The initial timeout is inflated, so use the leader lease, which is half the regular
-        // timeout.
+        // Vault logs an inflated initial timeout, so use the leader lease, which is half the regular timeout.
         let lease = match_pattern("..LeaderLeaseTimeout:{},", fields).and_then(|[lease]| parse_number(lease));
         cx.source.timeout = lease.and_then(|lease| LogTime::try_from(lease / 500).ok());
         if let Some([id]) = match_pattern("..LocalID:\\\"{}\\\"", fields) {
@@ -120,7 +110,7 @@ fn parse(cx: &mut ParseContext) {
     } else if entered_state.starts_with("leader state") {
         cx.leader_hint = Some(LeaderHint::BecameLeader);
         cx.source.state = "leader";
-        cx.emit(LogEventKind::BecameLeader { term: cx.source.term, leader_kind: LeaderKind::Elected, replaces: None });
+        cx.emit_elected(cx.source.term);
     } else if entered_state.starts_with("follower state") {
         cx.source.state = "follower";
         cx.source.first_follower_at = (!cx.source.has_role).then_some(cx.at);
@@ -184,16 +174,14 @@ fn parse(cx: &mut ParseContext) {
         }
     } else if text.starts_with("aborting pipeline replication") {
         if let Some(peer) = field_value("peer", fields) {
-            let peer = intern_peer(cx, &peer);
-            cx.add_peer(peer);
+            record_peer(cx, &peer);
         }
         backdate_leadership(cx);
     } else if text.starts_with("starting leadership transfer") {
         cx.emit(LogEventKind::ActedAsLeader);
         cx.emit(LogEventKind::Handover { to: None });
     } else if text.starts_with("vote granted") {
-        let voter = field_value("from", fields).map(|from| cx.names.intern(&from));
-        if let Some(voter) = voter {
+        if let Some(voter) = field_value("from", fields).map(|from| cx.names.intern(&from)) {
             let candidate = cx.source.writer;
             cx.emit_for(voter, LogEventKind::Voted { candidate, term: field_term(), pre_vote: false });
         }
@@ -210,9 +198,8 @@ fn parse(cx: &mut ParseContext) {
             cx.emit(LogEventKind::SawLeader { leader, term: None });
         }
     } else if let Some(peer) = unreachable_peer(&text, fields) {
-        let peer = intern_peer(cx, &peer);
+        let peer = record_peer(cx, &peer);
         let closed = ["refused", "error=eof", "reset by peer"].iter().any(|end| contains(end, &text));
-        cx.add_peer(peer);
         if !contains("requestvote", &text) {
             emit_serving(cx);
         }
@@ -220,8 +207,7 @@ fn parse(cx: &mut ParseContext) {
     } else if text.starts_with("added peer") {
         cx.leader_hint = Some(LeaderHint::Serving);
         if let Some(peer) = field_value("peer", fields) {
-            let peer = intern_peer(cx, &peer);
-            cx.add_peer(peer);
+            record_peer(cx, &peer);
         }
     } else if text.starts_with("failed to contact:") {
         emit_serving(cx);
@@ -231,8 +217,7 @@ fn parse(cx: &mut ParseContext) {
     } else if text.starts_with("pipelining replication") {
         emit_serving(cx);
         if let Some(peer) = field_value("peer", fields) {
-            let peer = intern_peer(cx, &peer);
-            cx.add_peer(peer);
+            let peer = record_peer(cx, &peer);
             cx.emit(LogEventKind::FoundPeer { peer });
         }
     }
@@ -256,8 +241,7 @@ fn emit_serving(cx: &mut ParseContext) {
     cx.emit_leader_activity();
 }
 
-/// Handles a line that only a former leader writes, just after `entering follower state`, by marking it as leader until
-/// then.
+/// For a line that only a former leader writes: marks the writer as leader until its recent `entering follower state`.
 fn backdate_leadership(cx: &mut ParseContext) {
     if let Some(at) = cx.source.first_follower_at.take().filter(|at| cx.at - at < SECOND) {
         cx.emit_earlier(cx.at - at + 1, LogEventKind::ActedAsLeader);
@@ -332,8 +316,11 @@ fn unreachable_peer<'a>(text: &str, fields: &'a str) -> Option<Cow<'a, str>> {
     field_value("peer", fields).or_else(|| field_value("target", fields))
 }
 
-fn intern_peer(cx: &mut ParseContext, peer: &str) -> MemberId {
-    cx.names.intern(peer.trim_matches(['{', '}']).split(' ').nth(1).unwrap_or(peer))
+/// Records a peer of the writer, given as an address or as `{Voter n1 127.0.0.1:26801}`.
+fn record_peer(cx: &mut ParseContext, peer: &str) -> MemberId {
+    let peer = cx.names.intern(peer.trim_matches(['{', '}']).split(' ').nth(1).unwrap_or(peer));
+    cx.add_peer(peer);
+    peer
 }
 
 /// Links ids to addresses in `{Suffrage:Voter ID:n1 Address:127.0.0.1:26801}` or `{Voter n1 127.0.0.1:26801}`.

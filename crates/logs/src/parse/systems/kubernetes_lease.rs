@@ -1,7 +1,7 @@
 //! Parser for Kubernetes leader election in the Python client and in client-go, which most controllers use.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
+use crate::parse::event::{LogEventKind, StepDownReason};
 use crate::parse::member_names::MemberId;
 use crate::parse::patterns::{match_pattern, parse_duration};
 use crate::parse::simulation_profiles::SimulationProfile;
@@ -11,17 +11,9 @@ use crate::strings::{contains, field_value, split_around};
 use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {
-    id: "kubernetes-lease",
-    score,
-    parse,
-    version_prefixes: &[],
-    is_sharded: false,
-    has_sentinels: false,
-    uses_quorum: false,
-    uses_terms: false,
     uses_lock: true,
-    is_complete: false,
     simulation: Some(SimulationProfile::lease("kubernetes", 15 * conclave_engine::sim::time::SECOND)),
+    ..System::new("kubernetes-lease", score, parse)
 };
 
 /// controller-runtime logs this when it exits, whether on request or after losing its lease.
@@ -64,6 +56,9 @@ const EXAMPLE_KEYWORDS: &[&str] =
 const LOST_LEASE_KEYWORDS: &[&str] =
     &["ailed to renew lease", "eaderelection lost", "leader election lost", "leader lost"];
 
+const STORE_FAILURE_KEYWORDS: &[&str] =
+    &["rror retrieving resource lock", "rror retrieving lease lock", "ailed to update l"];
+
 fn intern_identity(cx: &mut ParseContext, name: &str) -> MemberId {
     let name = name.trim_end_matches("...").rsplit(':').next().unwrap_or(name);
     // A controller's identity is its host plus a UUID: `node-1_3059aad9-3ba4-4547-962c-a65ef70fdcf0`. Only its peers
@@ -79,8 +74,7 @@ fn set_writer(cx: &mut ParseContext, name: &str) {
     cx.set_writer_id(id);
 }
 
-/// Whether the line follows an unusually long gap. The client retries at a steady rate, so the process must have been
-/// down.
+/// Whether the line follows an unusually long gap. The client retries at a steady rate, so it must have been down.
 fn follows_long_gap(cx: &ParseContext) -> bool {
     let gap = |back: usize| {
         let lines = &cx.source.lines;
@@ -104,7 +98,7 @@ fn parse_python(cx: &mut ParseContext, text: &str) -> bool {
         match_pattern("..{} successfully acquired lease", text).filter(|_| text.ends_with("lease"))
     {
         set_writer(cx, identity);
-        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces: None });
+        cx.emit_elected(None);
     } else if let Some([identity]) = match_pattern("..{} is a follower", text) {
         set_writer(cx, identity);
         let reason = if cx.source.store_failed { StepDownReason::StoreFailed } else { StepDownReason::Unknown };
@@ -121,10 +115,7 @@ fn parse_python(cx: &mut ParseContext, text: &str) -> bool {
         cx.emit(LogEventKind::SawLeader { leader, term: None });
     } else if contains("rate limiter", text) || contains("annot be fulfilled", text) {
         // Not a store failure: the client's own deadline passed before the request, or another client was faster.
-    } else if ["rror retrieving resource lock", "rror retrieving lease lock", "ailed to update l"]
-        .iter()
-        .any(|failure| contains(failure, text))
-    {
+    } else if STORE_FAILURE_KEYWORDS.iter().any(|failure| contains(failure, text)) {
         cx.emit(LogEventKind::StoreFailed);
     } else {
         return false;
@@ -132,8 +123,7 @@ fn parse_python(cx: &mut ParseContext, text: &str) -> bool {
     true
 }
 
-/// Parses the messages of client-go, tools/leaderelection/leaderelection.go: `acquire`, `renew` and
-/// `tryAcquireOrRenew`.
+/// Parses client-go's messages (tools/leaderelection/leaderelection.go, `acquire`, `renew` and `tryAcquireOrRenew`).
 fn parse_client_go(cx: &mut ParseContext, text: &str) {
     if contains(LEASE_DURATION_FLAG, text) {
         cx.source.timeout = field_value(LEASE_DURATION_FLAG, text).and_then(|text| parse_duration(&text));
@@ -150,7 +140,7 @@ fn parse_client_go(cx: &mut ParseContext, text: &str) {
             None => LogEventKind::LostLeader { leader: None, term: None },
         };
         cx.emit_earlier(vacant_for, lost);
-        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces: None });
+        cx.emit_elected(None);
     } else if contains("uccessfully renewed lease", text) {
         cx.emit(LogEventKind::ActedAsLeader);
     } else if contains("ttempting to acquire leader lease", text) {
@@ -187,8 +177,7 @@ fn parse_client_go(cx: &mut ParseContext, text: &str) {
 
 /// The leader's name in an application's own announcement, usually worded like the client-go example.
 fn announced_leader(text: &str) -> Option<&str> {
-    let (_, rest) = ["ew leader elected: ", "ew leader is: ", "ew leader elected\" identity="]
-        .iter()
-        .find_map(|prefix| split_around(prefix, text))?;
+    let prefixes = ["ew leader elected: ", "ew leader is: ", "ew leader elected\" identity="];
+    let (_, rest) = prefixes.iter().find_map(|prefix| split_around(prefix, text))?;
     rest.trim_matches('"').split([' ', '"']).next().filter(|name| !name.is_empty())
 }

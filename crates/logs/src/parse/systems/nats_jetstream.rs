@@ -1,8 +1,7 @@
-//! Parser for the meta group leader of NATS JetStream: `[30972] 2026/12/18 23:47:54.924031 [INF] Self is new JetStream
-//! cluster ..`.
+//! Parser for the meta group leader of NATS JetStream: `[30972] 2026/12/18 23:47:54.924031 [INF] Self is new ..`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::event::{LogEventKind, RefusalReason, StepDownReason};
 use crate::parse::member_names::{MemberId, NameOrigin};
 use crate::parse::patterns::{match_pattern, parse_number};
 use crate::parse::simulation_profiles::SimulationProfile;
@@ -11,17 +10,11 @@ use crate::split::prefixes::LogLine;
 use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {
-    id: "nats-jetstream",
-    score,
-    parse,
     version_prefixes: &["Version:  "],
-    is_sharded: false,
-    has_sentinels: false,
     uses_quorum: true,
     uses_terms: true,
-    uses_lock: false,
-    is_complete: false,
     simulation: Some(SimulationProfile::NATS),
+    ..System::new("nats-jetstream", score, parse)
 };
 
 /// The typical time until the first follower starts an election. Each waits 4 to 9 s (nats-server, server/raft.go,
@@ -56,11 +49,10 @@ fn parse(cx: &mut ParseContext) {
         let id = intern_server_name(cx, name.trim());
         cx.names.merge(id, cx.source.owner);
     } else if let Some(id) = text.strip_prefix("  ID: ") {
-        let id = cx.names.intern(id.trim());
-        cx.names.merge(id, cx.source.owner);
+        cx.add_alias(cx.source.owner, id.trim());
     } else if text.starts_with("Self is new JetStream cluster metadata leader") {
         infer_previous_leader(cx, cx.source.writer);
-        cx.emit(LogEventKind::BecameLeader { term: cx.source.term, leader_kind: LeaderKind::Elected, replaces: None });
+        cx.emit_elected(cx.source.term);
         cx.source.leader = Some(cx.source.writer);
     } else if let Some([leader]) = match_pattern("JetStream cluster new metadata leader: {}", text) {
         let leader = intern_server_name(cx, leader.split('/').next().unwrap_or_default());
@@ -72,37 +64,22 @@ fn parse(cx: &mut ParseContext) {
         cx.source.leader = Some(leader);
         cx.emit(LogEventKind::SawLeader { leader, term: None });
     } else if text.starts_with("JetStream cluster no metadata leader") {
-        // Logged by a former leader, and by a candidate that keeps losing (nats-server, server/raft.go,
-        // `switchToCandidate`).
-        match cx.source.is_leader || !cx.source.has_role {
-            true => {
-                // A leader that shuts down transfers leadership (server/server.go, `Shutdown`).
-                let recent = cx.events.iter().rev().take_while(|event| cx.at - event.at < SECOND);
-                if recent
-                    .filter(|event| event.source == cx.source_index)
-                    .any(|event| event.kind == LogEventKind::ShutdownRequested)
-                {
-                    cx.emit(LogEventKind::Handover { to: None });
-                }
-                cx.emit(LogEventKind::SteppedDown(if cx.source.is_leader {
-                    StepDownReason::Unknown
-                } else {
-                    StepDownReason::NoLeader
-                }));
+        // Logged by a former leader, and by a candidate that keeps losing (server/raft.go, `switchToCandidate`).
+        if cx.source.is_leader || !cx.source.has_role {
+            // A leader that shuts down transfers leadership (server/server.go, `Shutdown`).
+            if cx.emitted_within(SECOND, |kind| kind == LogEventKind::ShutdownRequested) {
+                cx.emit(LogEventKind::Handover { to: None });
             }
-            false if cx.source.leader.is_some() => {
-                cx.emit(LogEventKind::LostLeader { leader: cx.source.leader, term: None })
-            }
-            false => {}
+            let reason = if cx.source.is_leader { StepDownReason::Unknown } else { StepDownReason::NoLeader };
+            cx.emit(LogEventKind::SteppedDown(reason));
+        } else if cx.source.leader.is_some() {
+            cx.emit(LogEventKind::LostLeader { leader: cx.source.leader, term: None });
         }
     } else if text.starts_with("JetStream out of resources, will be DISABLED") {
         if cx.source.is_leader {
             cx.emit(LogEventKind::SteppedDown(StepDownReason::Unknown));
         }
-    } else if text.starts_with("Trapped ")
-        || text.starts_with("Initiating Shutdown")
-        || text.starts_with("Entering lame duck")
-    {
+    } else if ["Trapped ", "Initiating Shutdown", "Entering lame duck"].iter().any(|start| text.starts_with(start)) {
         // Untested: the lame duck message, nats-server 2.10, server/server.go, `lameDuckMode`.
         cx.emit(LogEventKind::ShutdownRequested);
     } else if let Some([peer]) = match_pattern("..Router connection closed: Client Closed - Remote: {}", text) {
@@ -129,18 +106,14 @@ fn parse(cx: &mut ParseContext) {
             cx.emit_earlier(cx.at - at, LogEventKind::LostPeer { peer, closed: true });
         }
     } else if let Some([address]) = match_pattern("Listening for route connections on {}", text) {
-        let address = cx.names.intern(address);
-        cx.names.merge(address, cx.source.owner);
+        cx.add_alias(cx.source.owner, address);
     }
 }
 
 /// In a log that starts mid-run, treats the only peer lost just before a new leader appears as the previous leader.
 fn infer_previous_leader(cx: &mut ParseContext, next: MemberId) {
     let lost = std::mem::take(&mut cx.source.lost_peers);
-    let is_recent = |&(&peer, &(at, _)): &(&MemberId, &(LogTime, Option<LogTime>))| {
-        peer != next && cx.at - at < 2 * DEFAULT_TIMEOUT
-    };
-    let mut recent = lost.iter().filter(is_recent);
+    let mut recent = lost.iter().filter(|&(&peer, &(at, _))| peer != next && cx.at - at < 2 * DEFAULT_TIMEOUT);
     if let (Some((&leader, &(at, _))), None) = (recent.next(), recent.next())
         && !cx.source.has_start
         && cx.source.leader.is_none()
@@ -175,11 +148,10 @@ fn parse_raft(cx: &mut ParseContext, text: &str) {
     } else if let Some([term, peer]) = match_pattern("Sending a voteResponse &{term:{} peer:{} ", text) {
         cx.emit_sent(&["answers", peer, term]);
         if let Some(candidate) = cx.source.pending_peer {
-            let vote = match text.contains("granted:true") {
+            cx.emit(match text.contains("granted:true") {
                 true => LogEventKind::Voted { candidate, term: cx.source.term, pre_vote: false },
                 false => LogEventKind::RefusedVote { candidate, term: cx.source.term, reason: RefusalReason::Unknown },
-            };
-            cx.emit(vote);
+            });
         }
     } else if let Some([leader]) = match_pattern("AppendEntry updating leader to \"{}\"", text) {
         let leader = cx.names.intern(leader);

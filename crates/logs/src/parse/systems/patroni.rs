@@ -1,8 +1,7 @@
-//! Parser for Patroni and the PostgreSQL server that it manages: `INFO: no action. I am (pg1), the leader with the
-//! lock`.
+//! Parser for Patroni and its PostgreSQL server: `INFO: no action. I am (pg1), the leader with the lock`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
+use crate::parse::event::{LogEventKind, StepDownReason};
 use crate::parse::member_names::MemberId;
 use crate::parse::patterns::{match_pattern, parse_number};
 use crate::parse::simulation_profiles::SimulationProfile;
@@ -12,17 +11,10 @@ use crate::strings::{contains, split_around};
 use crate::time::SECOND;
 
 pub const SYSTEM: System = System {
-    id: "patroni",
-    score,
-    parse,
-    version_prefixes: &[],
-    is_sharded: false,
-    has_sentinels: false,
-    uses_quorum: false,
     uses_terms: true,
     uses_lock: true,
-    is_complete: false,
     simulation: Some(SimulationProfile::lease("patroni", 30 * conclave_engine::sim::time::SECOND)),
+    ..System::new("patroni", score, parse)
 };
 
 const KEYWORDS: &[&str] = &[
@@ -44,10 +36,8 @@ fn score(line: &LogLine) -> u32 {
     if KEYWORDS.iter().any(|word| contains(word, text)) {
         return 4;
     }
-    let is_postgres = text.starts_with('[')
-        && ["] LOG:  ", "] FATAL:  ", "] ERROR:  ", "] HINT:  ", "] DETAIL:  ", "] STATEMENT:  ", "] WARNING:  "]
-            .iter()
-            .any(|level| contains(level, text));
+    let levels = ["] LOG:  ", "] FATAL:  ", "] ERROR:  ", "] HINT:  ", "] DETAIL:  ", "] STATEMENT:  ", "] WARNING:  "];
+    let is_postgres = text.starts_with('[') && levels.iter().any(|level| contains(level, text));
     u32::from(is_postgres || ["INFO: ", "WARNING: ", "ERROR: "].iter().any(|level| text.starts_with(level)))
 }
 
@@ -85,13 +75,9 @@ fn parse(cx: &mut ParseContext) {
         }
     } else if contains("initialized a new cluster", text) {
         // A new cluster starts on timeline 1.
-        cx.emit(LogEventKind::BecameLeader {
-            term: cx.source.term.or(Some(1)),
-            leader_kind: LeaderKind::Elected,
-            replaces: None,
-        });
+        cx.emit_elected(cx.source.term.or(Some(1)));
     } else if contains("promoted self to leader", text) || contains("acquired session lock as a leader", text) {
-        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces: None });
+        cx.emit_elected(None);
     } else if let Some([from, to]) = match_pattern("..received switchover request with leader={} candidate={}", text)
         .or_else(|| match_pattern("..received failover request with leader={} candidate={}", text))
     {
@@ -105,10 +91,8 @@ fn parse(cx: &mut ParseContext) {
         // The demotion has not happened yet. The database keeps serving until the next line.
         cx.emit(LogEventKind::StoreFailed);
     } else if contains("emoting self", text) || contains("demoted self", text) {
-        let reason = match cx.source.store_failed || contains("DCS", text) {
-            true => StepDownReason::StoreFailed,
-            false => StepDownReason::Unknown,
-        };
+        let store_failed = cx.source.store_failed || contains("DCS", text);
+        let reason = if store_failed { StepDownReason::StoreFailed } else { StepDownReason::Unknown };
         cx.emit(LogEventKind::SteppedDown(reason));
     } else if contains("Error communicating with DCS", text) || contains("DCS is not accessible", text) {
         cx.emit(LogEventKind::StoreFailed);
@@ -121,12 +105,6 @@ fn parse(cx: &mut ParseContext) {
     }
 }
 
-/// Whether this source emitted a matching event in the last 5 s.
-fn just_emitted(cx: &ParseContext, predicate: fn(LogEventKind) -> bool) -> bool {
-    let recent = cx.events.iter().rev().take_while(|event| cx.at - event.at < 5 * SECOND);
-    recent.filter(|event| event.source == cx.source_index).any(|event| predicate(event.kind))
-}
-
 fn parse_postgres(cx: &mut ParseContext, text: &str) {
     if text.starts_with("PANIC: ") {
         cx.emit_fatal_error(false);
@@ -135,26 +113,20 @@ fn parse_postgres(cx: &mut ParseContext, text: &str) {
         cx.source.term = parse_number(timeline);
         // The previous primary was on the preceding timeline.
         cx.emit(LogEventKind::InTerm { term: cx.source.term.and_then(|term| term.checked_sub(1)) });
-        cx.emit(LogEventKind::BecameLeader {
-            term: parse_number(timeline),
-            leader_kind: LeaderKind::Elected,
-            replaces: None,
-        });
+        cx.emit_elected(parse_number(timeline));
     } else if contains("could not receive data from WAL stream", text)
         || contains("replication terminated by primary", text)
     {
         cx.emit(LogEventKind::LostLeader { leader: cx.source.leader, term: None });
     } else if contains("shutdown request", text) {
         // Patroni briefly stops the database after demoting it, which is not a shutdown.
-        if !just_emitted(cx, |kind| matches!(kind, LogEventKind::SteppedDown(_))) {
+        if !cx.emitted_within(5 * SECOND, |kind| matches!(kind, LogEventKind::SteppedDown(_))) {
             cx.emit(LogEventKind::ShutdownRequested);
         }
     } else if contains("shutting down due to startup process failure", text) {
         // A server that was just promoted never got to serve clients.
-        let reason = match just_emitted(cx, |kind| matches!(kind, LogEventKind::BecameLeader { .. })) {
-            true => StepDownReason::NeverServed,
-            false => StepDownReason::Unknown,
-        };
+        let is_new = cx.emitted_within(5 * SECOND, |kind| matches!(kind, LogEventKind::BecameLeader { .. }));
+        let reason = if is_new { StepDownReason::NeverServed } else { StepDownReason::Unknown };
         cx.emit(LogEventKind::SteppedDown(reason));
     }
 }

@@ -14,17 +14,9 @@ use crate::time::SECOND;
 use std::borrow::Cow;
 
 pub const SYSTEM: System = System {
-    id: "redis-cluster",
-    score,
-    parse,
     version_prefixes: &["Redis version=", "Valkey version="],
     is_sharded: true,
-    has_sentinels: false,
-    uses_quorum: false,
-    uses_terms: false,
-    uses_lock: false,
-    is_complete: false,
-    simulation: None,
+    ..System::new("redis-cluster", score, parse)
 };
 
 const KEYWORDS: &[&str] =
@@ -47,8 +39,7 @@ fn parse(cx: &mut ParseContext) {
         step_down(cx);
         // A recent line named the same master by its node id.
         if let Some(leader) = std::mem::take(&mut cx.source.pending_peer) {
-            let master = cx.names.intern(master);
-            cx.names.merge(leader, master);
+            cx.add_alias(leader, master);
         }
     }
     if let Some([id]) = match_pattern("..onfiguration found, I'm {}", text)
@@ -62,15 +53,11 @@ fn parse(cx: &mut ParseContext) {
         }
     } else if let Some([host]) = match_pattern("IP address for this node updated to {}", text) {
         if let Some(port) = &cx.source.port {
-            let address = cx.names.intern(&format!("{host}:{port}"));
-            cx.names.merge(address, cx.source.writer);
+            cx.add_alias(cx.source.writer, &format!("{host}:{port}"));
         }
     } else if let Some([epoch]) = match_pattern("configEpoch set to {} via CLUSTER SET-CONFIG-EPOCH", text) {
-        cx.emit(LogEventKind::BecameLeader {
-            term: parse_number(epoch),
-            leader_kind: LeaderKind::Configured,
-            replaces: None,
-        });
+        let term = parse_number(epoch);
+        cx.emit(LogEventKind::BecameLeader { term, leader_kind: LeaderKind::Configured, replaces: None });
     } else if let Some([epoch]) = match_pattern("Starting a failover election for epoch {}", text) {
         let epoch = epoch.trim_end_matches('.');
         cx.source.term = parse_number(epoch);
@@ -92,14 +79,10 @@ fn parse(cx: &mut ParseContext) {
         || text.starts_with("Taking over the master (user request)")
     {
         // Untested: the takeover message, Redis 7, cluster.c, `clusterCommand` for `CLUSTER FAILOVER TAKEOVER`.
-        let to = Some(cx.source.writer);
-        cx.emit(LogEventKind::Handover { to });
+        cx.emit(LogEventKind::Handover { to: Some(cx.source.writer) });
         if text.starts_with("Taking over") {
-            cx.emit(LogEventKind::BecameLeader {
-                term: None,
-                leader_kind: LeaderKind::Elected,
-                replaces: cx.source.leader,
-            });
+            let replaces = cx.source.leader;
+            cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces });
         }
     } else if let Some([id]) = match_pattern("..Reconfiguring myself as a replica of {}", text) {
         if role_letter(&cx.line) == Some('M') {
@@ -141,18 +124,12 @@ fn strip_node_names(text: &str) -> Cow<'_, str> {
         let is_id = word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
         let named = split_around(")", after).filter(|_| is_id);
         out.push_str(before);
-        match named {
-            Some((_, after)) => rest = after,
-            None => {
-                out.push_str(" (");
-                rest = after;
-            }
+        if named.is_none() {
+            out.push_str(" (");
         }
+        rest = named.map_or(after, |(_, after)| after);
     }
-    match out.is_empty() {
-        true => Cow::Borrowed(text),
-        false => Cow::Owned(out + rest),
-    }
+    if out.is_empty() { Cow::Borrowed(text) } else { Cow::Owned(out + rest) }
 }
 
 /// The only node that failed in the last 30 s. In a log that starts mid-run, this is the master being replaced.
@@ -161,8 +138,7 @@ fn recently_failed_master(cx: &ParseContext) -> Option<MemberId> {
     failed.next().filter(|_| failed.next().is_none())
 }
 
-/// Ends a master's tenure as it becomes a replica. One that never had replicas held no keys and counts as never having
-/// served.
+/// Ends a master's tenure as it becomes a replica. A master that never had replicas held no keys, so it never served.
 fn step_down(cx: &mut ParseContext) {
     if cx.source.is_leader || cx.source.has_followers {
         let has_served = cx.source.has_followers || !cx.source.has_start;

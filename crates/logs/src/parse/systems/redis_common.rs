@@ -1,5 +1,4 @@
-//! Parsing shared by Redis Sentinel and Redis Cluster: `14469:M 18 Dec 2026 23:39:10.022 * MASTER MODE enabled (user
-//! request ..`.
+//! Parsing shared by Redis Sentinel and Redis Cluster: `14469:M 18 Dec 2026 23:39:10.022 * MASTER MODE enabled ..`.
 
 use crate::parse::context::ParseContext;
 use crate::parse::event::LogEventKind;
@@ -18,12 +17,10 @@ pub fn role_letter(line: &LogLine) -> Option<char> {
 /// The message without its level marker (`*`, `#`, `.` or `-`), with Valkey's wording translated to Redis's.
 pub fn redis_message<'a>(line: &LogLine<'a>) -> Cow<'a, str> {
     let text = line.text.trim_start_matches(['*', '#', '.', '-']).trim_start_matches(' ');
-    match contains("rimary", text) || contains("PRIMARY", text) || text.starts_with("Valkey") {
-        true => {
-            Cow::Owned(VALKEY_TERMS.iter().fold(text.to_owned(), |text, (valkey, redis)| text.replace(valkey, redis)))
-        }
-        false => Cow::Borrowed(text),
+    if !contains("rimary", text) && !contains("PRIMARY", text) && !text.starts_with("Valkey") {
+        return Cow::Borrowed(text);
     }
+    Cow::Owned(VALKEY_TERMS.iter().fold(text.to_owned(), |text, (valkey, redis)| text.replace(valkey, redis)))
 }
 
 const VALKEY_TERMS: [(&str, &str); 4] =
@@ -32,8 +29,7 @@ const VALKEY_TERMS: [(&str, &str); 4] =
 /// Parses the messages that every server logs. Returns true if the line needs no further parsing.
 pub fn parse_common(cx: &mut ParseContext, text: &str) -> bool {
     if let Some([address]) = match_pattern("..laddr={} ", text) {
-        let id = cx.names.intern(address);
-        cx.names.merge(id, cx.source.owner);
+        cx.add_alias(cx.source.owner, address);
     }
     if text.contains(" is starting ") || text.starts_with("Redis version=") || text.starts_with("Configuration loaded")
     {

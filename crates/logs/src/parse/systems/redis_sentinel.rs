@@ -11,17 +11,9 @@ use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
 
 pub const SYSTEM: System = System {
-    id: "redis-sentinel",
-    score,
-    parse,
     version_prefixes: &["Redis version=", "Valkey version="],
-    is_sharded: false,
     has_sentinels: true,
-    uses_quorum: false,
-    uses_terms: false,
-    uses_lock: false,
-    is_complete: false,
-    simulation: None,
+    ..System::new("redis-sentinel", score, parse)
 };
 
 fn score(line: &LogLine) -> u32 {
@@ -56,14 +48,10 @@ fn parse_master(cx: &mut ParseContext, text: &str) {
     } else if text.starts_with("MASTER MODE enabled") {
         // Valkey may redact the name of the requesting client.
         if !text.contains("name=sentinel") && !text.contains("name=*redacted*") {
-            let to = Some(cx.source.writer);
-            cx.emit(LogEventKind::Handover { to });
+            cx.emit(LogEventKind::Handover { to: Some(cx.source.writer) });
         }
-        cx.emit(LogEventKind::BecameLeader {
-            term: None,
-            leader_kind: LeaderKind::Elected,
-            replaces: cx.source.leader,
-        });
+        let replaces = cx.source.leader;
+        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces });
     } else if !is_role_transition(text) {
         cx.emit_leader_activity();
     }
@@ -93,8 +81,7 @@ fn parse_sentinel(cx: &mut ParseContext, text: &str) {
         cx.source.lost_peers.remove(&server);
     } else if let Some([_, host, port]) = match_pattern("+sdown slave {} {} {} ", text) {
         let peer = intern_address(cx, host, port);
-        // A demoted master that stays unresponsive is marked down again as a replica. The delay reveals the sentinel's
-        // timeout.
+        // An unresponsive demoted master is marked down again as a replica. The delay reveals the sentinel's timeout.
         if let Some((at, Some(demoted_at))) = cx.source.lost_peers.remove(&peer) {
             cx.emit_earlier(cx.at - at + cx.at - demoted_at, LogEventKind::LostPeer { peer, closed: false });
         }

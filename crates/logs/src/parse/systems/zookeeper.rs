@@ -10,16 +10,9 @@ use crate::strings::{contains, split_around};
 use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {
-    id: "zookeeper",
-    score,
-    parse,
     version_prefixes: &["zookeeper.version="],
-    is_sharded: false,
-    has_sentinels: false,
     uses_quorum: true,
     uses_terms: true,
-    uses_lock: false,
-    is_complete: false,
     simulation: Some(SimulationProfile {
         algorithm_id: "zab",
         preset: "zookeeper",
@@ -29,6 +22,7 @@ pub const SYSTEM: System = System {
         timeout_settings: &["tick_time"],
         pre_vote_setting: None,
     }),
+    ..System::new("zookeeper", score, parse)
 };
 
 /// How long a follower waits for its leader by default: tickTime (2,000 ms) times syncLimit (5).
@@ -41,12 +35,10 @@ const READ_TIMEOUT_MESSAGE: &str = "java.net.SocketTimeoutException: Read timed 
 const EPOCH_SHIFT: u32 = 32;
 
 fn score(line: &LogLine) -> u32 {
+    let classes = [":QuorumPeer", "FastLeaderElection", ":Leader@", ":Follower@", "QuorumCnxManager"];
     let is_zookeeper = contains("[myid:", line.text)
         || line.text.starts_with(READ_TIMEOUT_MESSAGE)
-        || contains("] - ", line.text)
-            && [":QuorumPeer", "FastLeaderElection", ":Leader@", ":Follower@", "QuorumCnxManager"]
-                .iter()
-                .any(|part| contains(part, line.text));
+        || contains("] - ", line.text) && classes.iter().any(|class| contains(class, line.text));
     2 * u32::from(is_zookeeper)
 }
 
@@ -59,10 +51,8 @@ fn split_logger(text: &str) -> Option<(&str, &str)> {
 fn parse(cx: &mut ParseContext) {
     let lost_leader = std::mem::take(&mut cx.source.timed_out);
     if lost_leader && cx.line.text.starts_with(READ_TIMEOUT_MESSAGE) {
-        return cx.emit_earlier(
-            cx.source.timeout.unwrap_or(DEFAULT_TIMEOUT),
-            LogEventKind::LostLeader { leader: None, term: None },
-        );
+        let timeout = cx.source.timeout.unwrap_or(DEFAULT_TIMEOUT);
+        return cx.emit_earlier(timeout, LogEventKind::LostLeader { leader: None, term: None });
     }
     let Some((logger, text)) = split_logger(cx.line.text) else { return };
     let id = ["[myid:", "myid=", "my id = "].iter().find_map(|prefix| {
@@ -88,11 +78,7 @@ fn parse(cx: &mut ParseContext) {
         }
         text if text.starts_with("Have quorum of supporters") => {
             let zxid = text.rsplit_once("zxid: ").and_then(|(_, zxid)| parse_number(zxid));
-            cx.emit(LogEventKind::BecameLeader {
-                term: zxid.map(|zxid| zxid >> EPOCH_SHIFT),
-                leader_kind: LeaderKind::Elected,
-                replaces: None,
-            });
+            cx.emit_elected(zxid.map(|zxid| zxid >> EPOCH_SHIFT));
         }
         text if text.starts_with("Severe unrecoverable error") => cx.emit_fatal_error(false),
         text if text.starts_with("Shutdown called") => {
@@ -103,44 +89,40 @@ fn parse(cx: &mut ParseContext) {
             cx.source.is_leader = false;
         }
         text if text.starts_with("Reading configuration from: ") => cx.emit(LogEventKind::Started),
-        text => {
-            if let Some([peer]) = match_pattern("Connection broken for id {},", text) {
-                let peer = cx.names.intern(peer);
-                cx.emit(LogEventKind::LostPeer { peer, closed: true });
-            } else if let Some([peer]) = match_pattern("Synchronously closing socket to learner {}", text) {
-                let peer = cx.names.intern(peer.trim_end_matches('.'));
-                cx.emit(LogEventKind::LostPeer { peer, closed: false });
-            } else if text.starts_with("New election. My id") {
-                cx.emit(LogEventKind::BecameCandidate { term: None, pre_vote: false });
-            } else if let Some([tick]) = match_pattern("tickTime set to {}", text) {
-                cx.source.timeout = parse_duration(&format!("{tick}ms"));
-            } else if let Some([ticks]) = match_pattern("syncLimit set to {}", text) {
-                let ticks = parse_number(ticks).and_then(|ticks| LogTime::try_from(ticks).ok()).unwrap_or(1);
-                cx.source.timeout = cx.source.timeout.and_then(|tick| tick.checked_mul(ticks));
-            }
+        text if let Some([peer]) = match_pattern("Connection broken for id {},", text) => {
+            let peer = cx.names.intern(peer);
+            cx.emit(LogEventKind::LostPeer { peer, closed: true });
         }
+        text if let Some([peer]) = match_pattern("Synchronously closing socket to learner {}", text) => {
+            let peer = cx.names.intern(peer.trim_end_matches('.'));
+            cx.emit(LogEventKind::LostPeer { peer, closed: false });
+        }
+        text if text.starts_with("New election. My id") => {
+            cx.emit(LogEventKind::BecameCandidate { term: None, pre_vote: false })
+        }
+        text if let Some([tick]) = match_pattern("tickTime set to {}", text) => {
+            cx.source.timeout = parse_duration(&format!("{tick}ms"))
+        }
+        text if let Some([ticks]) = match_pattern("syncLimit set to {}", text) => {
+            let ticks = parse_number(ticks).and_then(|ticks| LogTime::try_from(ticks).ok()).unwrap_or(1);
+            cx.source.timeout = cx.source.timeout.and_then(|tick| tick.checked_mul(ticks));
+        }
+        _ => {}
     }
 }
 
 fn shutdown_reason(text: &str) -> StepDownReason {
     let lacks_followers =
         ["Not sufficient followers", "Waiting for a quorum", "Only "].iter().any(|part| text.contains(part));
-    match lacks_followers {
-        true => StepDownReason::LostQuorum,
-        false => StepDownReason::Unknown,
-    }
+    if lacks_followers { StepDownReason::LostQuorum } else { StepDownReason::Unknown }
 }
 
 /// Parses a received vote notification, which may be the server's own.
 fn parse_notification(cx: &mut ParseContext, text: &str) {
-    let fields = match_pattern(
-        "Notification: my state:{}; n.sid:{}, n.state:{}, n.leader:{}, n.round:{}, n.peerEpoch:{}, n.zxid:{},",
-        text,
-    )
-    .map(|[_, from, state, leader, round, epoch, zxid]| (from, state, leader, round, epoch, zxid))
-    .or_else(|| parse_legacy_notification(text));
-    let Some((from, state, leader, round, epoch, zxid)) = fields else { return };
-    let vote = [from, state, leader, round, epoch, zxid];
+    let pattern =
+        "Notification: my state:{}; n.sid:{}, n.state:{}, n.leader:{}, n.round:{}, n.peerEpoch:{}, n.zxid:{},";
+    let vote = match_pattern::<7>(pattern, text).map(|[_, vote @ ..]| vote).or_else(|| parse_legacy_notification(text));
+    let Some(vote @ [from, state, leader, _, epoch, _]) = vote else { return };
     let (sender, leader) = (cx.names.intern(from), cx.names.intern(leader));
     // A server follows its own latest vote or an established leader.
     if cx.source.writer == sender || state == "LEADING" {
@@ -166,15 +148,8 @@ fn parse_notification(cx: &mut ParseContext, text: &str) {
 
 /// Parses the ZooKeeper 3.4 format: `Notification: 1 (message format version), 3 (n.leader), 0x100000000 (n.zxid), 0x1
 /// (n.round), LOOKING (n.state), 1 (n.sid), 0x1 (n.peerEpoch) LOOKING (my state)`.
-fn parse_legacy_notification(text: &str) -> Option<(&str, &str, &str, &str, &str, &str)> {
+fn parse_legacy_notification(text: &str) -> Option<[&str; 6]> {
     let field = |name: &str| text.split_once(name)?.0.trim_end().rsplit(' ').next();
-    let (from, state, leader) = (field("(n.sid)")?, field("(n.state)")?, field("(n.leader)")?);
-    Some((
-        from,
-        state,
-        leader,
-        field("(n.round)")?,
-        field("(n.peerEpoch)").or_else(|| field("(n.peerEPoch)"))?,
-        field("(n.zxid)")?,
-    ))
+    let epoch = field("(n.peerEpoch)").or_else(|| field("(n.peerEPoch)"))?;
+    Some([field("(n.sid)")?, field("(n.state)")?, field("(n.leader)")?, field("(n.round)")?, epoch, field("(n.zxid)")?])
 }
