@@ -6,6 +6,7 @@ pub mod autosave;
 pub mod compare;
 pub mod controls;
 pub mod embed;
+pub mod error_message;
 pub mod faults;
 pub mod files;
 pub mod lab;

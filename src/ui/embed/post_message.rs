@@ -4,6 +4,7 @@
 use super::incremental_seek::{SeekGoal, advance_pending_seek, cancel_seek, seek};
 use crate::ui::app::frame_clock::wall_clock_ms;
 use crate::ui::app::preferences::Preferences;
+use crate::ui::error_message::ErrorMessage;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_chunks;
 use crate::ui::routing::browser_url::{self, MissingEngine};
@@ -12,7 +13,6 @@ use crate::ui::session::Session;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_formats::document;
 use conclave_formats::document::warnings::validate_scenario;
 use conclave_formats::embed::event_tracker::EventTracker;
 use conclave_formats::embed::frame_height::preferred_height;
@@ -22,12 +22,12 @@ use conclave_formats::embed::protocol::{
 use conclave_formats::setup::{SPEEDS, Setup};
 use conclave_formats::url::{AppRoute, Controls, Page, RouteError, RunSpec};
 use conclave_render::theme::Theme;
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 use js_sys::{Array, JSON, Object, Reflect};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::cell::{Cell, RefCell};
+use std::fmt::Display;
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Window};
 
@@ -79,7 +79,7 @@ pub fn connect(session: Session, preferences: Preferences, controls: Controls, t
 
 /// Passes each command from the host to `handler`, with a flag that says whether it is within the rate limit. Over the
 /// limit, only seeks are passed on.
-pub fn listen_for_commands(host: Window, handler: impl Fn(Command, bool) -> Result<(), String> + 'static) {
+pub fn listen_for_commands<E: Display>(host: Window, handler: impl Fn(Command, bool) -> Result<(), E> + 'static) {
     // The start of the one-second window, its counts of other commands and of seeks, and whether the previous window
     // exceeded the limit.
     let rate_window = Cell::new((0.0, [0_u32; 2], false));
@@ -109,9 +109,12 @@ pub fn listen_for_commands(host: Window, handler: impl Fn(Command, bool) -> Resu
             Some(trace) => Ok(Command::LoadTrace(trace)),
             None => Command::parse(&parse_message(&data)),
         };
-        let outcome = command.and_then(|command| handler(command, count <= MAX_COMMANDS_PER_SECOND));
+        let failure = match command {
+            Ok(command) => handler(command, count <= MAX_COMMANDS_PER_SECOND).err().map(|error| error.to_string()),
+            Err(error) => Some(error.to_string()),
+        };
         // During a flood, report errors only at its start.
-        if let Err(message) = outcome
+        if let Some(message) = failure
             && count <= MAX_COMMANDS_PER_SECOND
             && !was_limited
         {
@@ -133,7 +136,20 @@ fn parse_message(data: &JsValue) -> CommandMessage {
     text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
 }
 
-fn execute(command: Command, session: Session, preferences: Preferences, immediate: bool) -> Result<(), String> {
+/// A well-formed command can't be applied to a simulated run.
+#[derive(Debug, thiserror::Error)]
+enum ExecuteError {
+    #[error("{}", t!("embed-seek-invalid"))]
+    SeekOutOfRange,
+    #[error("{}", t!("embed-load-unknown-scenario", name = .0))]
+    UnknownScenario(String),
+    #[error("{}", t!("embed-load-needs-trace-element"))]
+    TraceUnsupported,
+    #[error("{}", t!("embed-speed-unsupported"))]
+    SpeedUnsupported,
+}
+
+fn execute(command: Command, session: Session, preferences: Preferences, immediate: bool) -> Result<(), ExecuteError> {
     if !matches!(command, Command::Seek(_) | Command::SeekEvent(_)) {
         advance_pending_seek(session);
     }
@@ -142,20 +158,20 @@ fn execute(command: Command, session: Session, preferences: Preferences, immedia
         Command::Pause => session.pause(),
         Command::StepForward => session.step(),
         Command::StepBackward => session.step_back(),
-        Command::Seek(to) if to > MAX_SEEK_TIME => return Err(t!("embed-seek-invalid").into()),
+        Command::Seek(to) if to > MAX_SEEK_TIME => return Err(ExecuteError::SeekOutOfRange),
         Command::Seek(to) => seek(session, SeekGoal::Time(to), immediate),
         Command::SeekEvent(event) => seek(session, SeekGoal::Event(event), immediate),
         Command::LoadScenario(id) => {
-            let builtin = BuiltinScenario::by_id(&id).ok_or_else(|| t!("embed-load-unknown-scenario", name = id))?;
+            let builtin = BuiltinScenario::by_id(&id).ok_or(ExecuteError::UnknownScenario(id))?;
             load_url(format!("/play/?scene={}", builtin.id), session);
         }
         Command::LoadLink(fragment) => load_url(fragment, session),
         Command::LoadDocument(text) => load_document(text, session),
-        Command::LoadTrace(_) => return Err(t!("embed-load-needs-trace-element").into()),
+        Command::LoadTrace(_) => return Err(ExecuteError::TraceUnsupported),
         Command::SetSpeed((numerator, denominator)) => {
             let is_match = |&(a, b): &(u32, u32)| numerator * u64::from(b) == denominator * u64::from(a);
             let index = SPEEDS.iter().position(is_match);
-            session.set_speed(index.ok_or_else(|| t!("embed-speed-unsupported").to_owned())?);
+            session.set_speed(index.ok_or(ExecuteError::SpeedUnsupported)?);
         }
         Command::SetTheme(name) => {
             if let Some(theme) = Theme::from_name(name) {
@@ -195,33 +211,32 @@ fn load_document(text: String, session: Session) {
             outcome = open_document(session, text).await;
         }
         let Err(message) = outcome.unwrap_or_else(|_| Err(t!("notice-load-failed").into())) else { return };
-        session.show_notice(message.clone());
+        session.show_notice(message.to_string());
         post_event(&Event::Error { message: t!("embed-load-failed", reason = message) });
     });
 }
 
 chunk! { text:
     /// Opens a scenario file at the time given in the iframe's URL, or else at a representative moment.
-    fn open_document(session: Session, text: String) -> Result<(), String> {
-        let first_error = |errors: Vec<document::DocumentError>| errors.first().map(ToString::to_string).unwrap_or_default();
-        validate_scenario(&text).map_err(first_error).and_then(|(recording, _)| {
+    fn open_document(session: Session, text: String) -> Result<(), ErrorMessage> {
+        validate_scenario(&text).map_err(ErrorMessage::from).and_then(|(recording, _)| {
             let playing = session.playing.get_untracked();
             let at = browser_url::current_route().view.start;
             let at = at.unwrap_or_else(|| SeekTarget::At(Setup::from_scenario(recording.scenario.clone()).preview_time()));
-            let arrived = session.open_recording(recording, at).map_err(|error| describe_scenario_error(&error))?;
+            let arrived = session.open_recording(recording, at)?;
             session.playing.set(playing);
             if arrived { Ok(()) } else { Err(t!("url-seek-too-far").into()) }
         })
     }
 }
 
-fn open_url(fragment: &str, session: Session) -> Result<(), String> {
+fn open_url(fragment: &str, session: Session) -> Result<(), ErrorMessage> {
     let route = AppRoute::parse(fragment);
     if let Some(error) = route.errors.first() {
-        return Err(match error {
+        return Err(ErrorMessage(match error {
             RouteError::Link(error) => error.to_string(),
             error => error.message_with_fallback(),
-        });
+        }));
     }
     match &route.page {
         Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) => session.start_run(setup.clone()),
@@ -229,7 +244,7 @@ fn open_url(fragment: &str, session: Session) -> Result<(), String> {
         _ => return Err(t!("embed-link-not-a-run").into()),
     }
     session.playing.set(false);
-    navigation::apply_route(session, &route).into_iter().next().map_or(Ok(()), Err)
+    navigation::apply_route(session, &route).into_iter().next().map(ErrorMessage).map_or(Ok(()), Err)
 }
 
 /// Posts an event to the host page. Events contain nothing secret, so any origin may receive them.

@@ -12,6 +12,7 @@ use crate::ui::share::common::CopyButton;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::scenario::ScenarioError;
 use conclave_formats::document::warnings::validate_scenario;
 use conclave_formats::document::{DocumentError, format_scenario_yaml};
 use conclave_text::messages::scenario_editor;
@@ -160,7 +161,7 @@ fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> im
                         session.show_notice(message);
                     }
                 }
-                Err(error) => status.set(error),
+                Err(error) => status.set(describe_scenario_error(&error)),
             }
         });
     };
@@ -240,7 +241,7 @@ fn parse_with_diagnostics(text: &str) -> (Option<Recording>, Vec<Diagnostic>) {
 }
 
 /// Replaces the current run and keeps the playback position. Returns a status message.
-fn apply_run(session: Session, run: &Recording) -> Result<String, String> {
+fn apply_run(session: Session, run: &Recording) -> Result<String, ScenarioError> {
     let (before, moment) = (session.recording(), session.moment());
     let mut renamed = run.clone();
     renamed.scenario.title.clone_from(&before.scenario.title);
@@ -248,15 +249,11 @@ fn apply_run(session: Session, run: &Recording) -> Result<String, String> {
     // A step count identifies the same moment only in the same run. Otherwise, seek by time.
     let at = if renamed == before { SeekTarget::Moment(moment) } else { SeekTarget::At(moment.at) };
     let speed = session.speed.get_untracked();
-    match autosave::with_history_entry(session, || session.open_recording(run.clone(), at)) {
-        Ok(arrived) => {
-            session.set_speed(speed);
-            Ok(if arrived {
-                scenario_editor::changes_applied(session.now.get_untracked())
-            } else {
-                t!("url-seek-too-far").into()
-            })
-        }
-        Err(error) => Err(describe_scenario_error(&error)),
-    }
+    let arrived = autosave::with_history_entry(session, || session.open_recording(run.clone(), at))?;
+    session.set_speed(speed);
+    Ok(if arrived {
+        scenario_editor::changes_applied(session.now.get_untracked())
+    } else {
+        t!("url-seek-too-far").into()
+    })
 }

@@ -77,9 +77,7 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
         let text = encoding_and_file_type::decode_text(bytes);
         let loaded = lazy_chunks::load_all_protocols().await;
         let errors = match (&text, loaded) {
-            (Ok(text), Ok(())) => {
-                autosave::with_history_entry(session, || import_text(session, text)).err().unwrap_or_default()
-            }
+            (Ok(text), Ok(())) => autosave::with_history_entry(session, || import_text(session, text)),
             (Ok(_), Err(chunk_macro::ChunkLoadError)) => vec![t!("notice-load-failed").into()],
             (Err(error), _) => vec![error.to_string()],
         };
@@ -108,11 +106,11 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
     });
 }
 
-/// Replaces the current run with the scenario or link in `text`.
-fn import_text(session: Session, text: &str) -> Result<(), Vec<String>> {
+/// Replaces the current run with the scenario or link in `text`. Returns the errors or warnings to show as alerts.
+fn import_text(session: Session, text: &str) -> Vec<String> {
     let navigate = |fragment: &str| {
         let _ = window().location().set_hash(fragment);
-        Ok(())
+        Vec::new()
     };
     // The Compare page can't replace one of its runs, so it navigates to Play instead.
     let is_compare_page = document().query_selector(".compare").ok().flatten().is_some();
@@ -120,12 +118,10 @@ fn import_text(session: Session, text: &str) -> Result<(), Vec<String>> {
         let route = AppRoute::parse(text);
         let errors: Vec<String> = route.errors.iter().map(ToString::to_string).collect();
         return match &route.page {
-            _ if !errors.is_empty() => Err(errors),
-            Page::Play(RunSpec::Shared(link)) if !is_compare_page => match session.open_link(link, route.view.start) {
-                Ok(warnings) if warnings.is_empty() => Ok(()),
-                Ok(warnings) => Err(warnings),
-                Err(error) => Err(vec![describe_scenario_error(&error)]),
-            },
+            _ if !errors.is_empty() => errors,
+            Page::Play(RunSpec::Shared(link)) if !is_compare_page => {
+                session.open_link(link, route.view.start).unwrap_or_else(|error| vec![describe_scenario_error(&error)])
+            }
             _ => navigate(&route.to_string()),
         };
     }
@@ -142,8 +138,10 @@ fn import_text(session: Session, text: &str) -> Result<(), Vec<String>> {
     {
         return import_text(session, &url);
     }
-    let (recording, warnings) =
-        parsed.map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<String>>())?;
+    let (recording, warnings) = match parsed {
+        Ok(parsed) => parsed,
+        Err(errors) => return errors.iter().map(ToString::to_string).collect(),
+    };
     if is_compare_page {
         let last = recording.actions.last().map_or(0, |action| action.at);
         return navigate(&format!("/play?s={}", ShareLink::from_recording(recording, last).encode()));
@@ -153,11 +151,10 @@ fn import_text(session: Session, text: &str) -> Result<(), Vec<String>> {
     match session.open_recording(recording, at) {
         Ok(true) => {
             session.playing.set(!has_actions && !prefers_reduced_motion());
-            // The run opens despite any warnings, which are shown as alerts.
-            let warnings: Vec<String> = warnings.into_iter().map(|warning| warning.message).collect();
-            if warnings.is_empty() { Ok(()) } else { Err(warnings) }
+            // The run opens despite any warnings.
+            warnings.into_iter().map(|warning| warning.message).collect()
         }
-        Ok(false) => Err(vec![t!("url-seek-too-far").into()]),
-        Err(error) => Err(vec![describe_scenario_error(&error)]),
+        Ok(false) => vec![t!("url-seek-too-far").into()],
+        Err(error) => vec![describe_scenario_error(&error)],
     }
 }

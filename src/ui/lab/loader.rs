@@ -1,15 +1,17 @@
 //! Loads an experiment and its reference data.
 
-use super::fetch::fetch_text;
+use super::fetch::{FetchError, fetch_text};
 use super::measurements::fetch_measurements;
 use crate::ui::loading::chunk_macro::ChunkLoadError;
 use crate::ui::loading::lazy_chunks::load_all_protocols;
 use conclave_engine::lab::experiment::Experiment;
-use conclave_formats::document::{DocumentError, experiment_from_json, field_path};
+use conclave_formats::document::experiment::custom::BoundError;
+use conclave_formats::document::field_path::{self, PathError};
+use conclave_formats::document::{DocumentError, experiment_from_json};
 use conclave_formats::syntax::json_pretty;
 use conclave_formats::syntax::parser::{self, Json};
 use conclave_formats::url::{CUSTOM_EXPERIMENT_ID, LabRoute};
-use conclave_learn::content;
+use conclave_learn::content::{self, ContentError};
 use conclave_text::t;
 
 /// A validated experiment that is ready to run.
@@ -21,28 +23,54 @@ pub struct LoadedExperiment {
     pub measured: Vec<Vec<u64>>,
 }
 
+#[derive(Debug, thiserror::Error)]
+pub enum LoadError {
+    #[error(transparent)]
+    Bound(#[from] BoundError),
+    #[error(transparent)]
+    Fetch(#[from] FetchError),
+    #[error(transparent)]
+    Content(#[from] ContentError),
+    #[error("{}", t!("lab-error-not-json", field = .path, value = .value))]
+    OverrideValue { path: String, value: String },
+    #[error(transparent)]
+    OverridePath(#[from] PathError),
+    #[error("{}", t!("notice-load-failed"))]
+    Chunk,
+    #[error("{}", .0.first().map(describe).unwrap_or_default())]
+    Invalid(Vec<DocumentError>),
+}
+
+impl LoadError {
+    /// Returns up to three messages. `Display` shows only the first.
+    pub fn messages(&self) -> Vec<String> {
+        match self {
+            Self::Invalid(errors) => errors.iter().take(3).map(describe).collect(),
+            error => vec![error.to_string()],
+        }
+    }
+}
+
 /// Fetches or builds the experiment that `route` names, applies the route's changes and validates the result.
-pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, Vec<String>> {
-    let to_errors = |message: String| vec![message];
+pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadError> {
     let text = if route.experiment == CUSTOM_EXPERIMENT_ID {
-        route.custom.to_document().map_err(to_errors)?
+        route.custom.to_document()?
     } else {
-        fetch_text(&format!("lab/{}.json", route.experiment)).await.map_err(to_errors)?
+        fetch_text(&format!("lab/{}.json", route.experiment)).await?
     };
-    let mut json = content::parse_json(&text).map_err(to_errors)?;
+    let mut json = content::parse_json(&text)?;
     for (path, value) in &route.overrides {
-        let value = parser::parse(value).map_err(|_| to_errors(t!("lab-error-not-json", field = path, value)))?;
-        field_path::set(&mut json, &format!("base.{path}"), &value).map_err(to_errors)?;
+        let not_json = |_| LoadError::OverrideValue { path: path.clone(), value: value.clone() };
+        field_path::set(&mut json, &format!("base.{path}"), &parser::parse(value).map_err(not_json)?)?;
     }
     let document = json_pretty::format_document(&json);
-    load_all_protocols().await.map_err(|ChunkLoadError| to_errors(t!("notice-load-failed").into()))?;
-    let experiment = experiment_from_json(&json).map_err(|errors| format_errors(&errors))?;
-    let measured = fetch_measurements(&experiment.display).await.map_err(to_errors)?;
+    load_all_protocols().await.map_err(|ChunkLoadError| LoadError::Chunk)?;
+    let experiment = experiment_from_json(&json).map_err(LoadError::Invalid)?;
+    let measured = fetch_measurements(&experiment.display).await?;
     Ok(LoadedExperiment { document, json, experiment, measured })
 }
 
-/// Formats the first three errors without line numbers, because the user never sees the generated file.
-fn format_errors(errors: &[DocumentError]) -> Vec<String> {
-    let describe = |error: &DocumentError| format!("{}: {}", error.path.trim_start_matches("base."), error.message);
-    errors.iter().take(3).map(describe).collect()
+/// Formats an error without its line number, because the user never sees the generated file.
+fn describe(error: &DocumentError) -> String {
+    format!("{}: {}", error.path.trim_start_matches("base."), error.message)
 }

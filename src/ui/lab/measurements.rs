@@ -1,10 +1,10 @@
 //! Loads times measured on real clusters, to plot next to the simulated ones.
 
-use super::fetch::fetch_text;
+use super::fetch::{FetchError, fetch_text};
 use conclave_engine::lab::display_config::{DisplayConfig, ReferencePoints};
 
 /// Returns the sorted times for each reference, in order. References that aren't measurements get an empty list.
-pub async fn fetch_measurements(display: &DisplayConfig) -> Result<Vec<Vec<u64>>, String> {
+pub async fn fetch_measurements(display: &DisplayConfig) -> Result<Vec<Vec<u64>>, FetchError> {
     let mut files: Vec<(String, String)> = Vec::new();
     let mut times = Vec::new();
     for reference in &display.references {

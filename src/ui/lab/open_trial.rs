@@ -5,6 +5,7 @@ use crate::ui::routing::browser_url;
 use crate::ui::session::Session;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::scenario::ScenarioError;
 use conclave_engine::scenarios::script::Trigger;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_formats::url::{LabRoute, TrialId};
@@ -25,31 +26,28 @@ pub fn open_trial(session: Session, route: LabRoute, trial: TrialId) {
             return;
         }
         browser_url::mark_active();
-        let outcome = match load_result {
-            Ok(loaded) => match loaded.experiment.cases.get(trial.case) {
-                Some(case) => {
-                    let mut scenario = case.scenario.clone();
-                    scenario.seed = trial.seed;
-                    let name = loaded.experiment.case_name(trial.case);
-                    scenario.title =
-                        t!("lab-run-title", title = loaded.experiment.title, case = name, run = trial.seed);
-                    open_before_fault(session, Recording::new(scenario))
-                }
-                None => Err(t!("lab-error-no-case").to_owned()),
-            },
-            Err(errors) => Err(errors.first().cloned().unwrap_or_default()),
+        let experiment = match load_result {
+            Ok(loaded) => loaded.experiment,
+            Err(error) => return session.show_notice(error.to_string()),
         };
-        if let Err(message) = outcome {
-            session.show_notice(message);
+        let Some(case) = experiment.cases.get(trial.case) else {
+            return session.show_notice(t!("lab-error-no-case").into());
+        };
+        let mut scenario = case.scenario.clone();
+        scenario.seed = trial.seed;
+        let name = experiment.case_name(trial.case);
+        scenario.title = t!("lab-run-title", title = experiment.title, case = name, run = trial.seed);
+        if let Err(error) = open_before_fault(session, Recording::new(scenario)) {
+            session.show_notice(describe_scenario_error(&error));
         }
     });
 }
 
-fn open_before_fault(session: Session, recording: Recording) -> Result<(), String> {
+fn open_before_fault(session: Session, recording: Recording) -> Result<(), ScenarioError> {
     let times = recording.scenario.script.iter().filter_map(|entry| match entry.trigger {
         Trigger::At(low, _) => Some(low),
         _ => None,
     });
     let at = times.max().unwrap_or(0).saturating_sub(LEAD_TIME);
-    session.open_recording(recording, SeekTarget::At(at)).map(|_| ()).map_err(|error| describe_scenario_error(&error))
+    session.open_recording(recording, SeekTarget::At(at)).map(drop)
 }

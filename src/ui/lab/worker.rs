@@ -1,12 +1,12 @@
 //! The worker side of the lab. It caches the parsed experiment and its trial runners between jobs.
 
+use crate::ui::error_message::ErrorMessage;
 use crate::ui::loading::chunk_macro::chunk;
 use conclave_engine::lab::batch::run_seeds;
 use conclave_engine::lab::experiment::Experiment;
 use conclave_engine::lab::metric::{CENSORED, NOT_STARTED};
 use conclave_engine::lab::trial::TrialRunner;
 use conclave_formats::document::parse_experiment;
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 use js_sys::{Float64Array, Reflect};
 use std::cell::RefCell;
@@ -44,7 +44,7 @@ fn run_task(task: &JsValue) -> Result<JsValue, JsValue> {
     Ok(Float64Array::from(values.as_slice()).into())
 }
 
-fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Result<Vec<f64>, String> {
+fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Result<Vec<f64>, ErrorMessage> {
     STATE.with_borrow_mut(|state| {
         if state.as_ref().is_none_or(|state| state.document != document) {
             *state = Some(WorkerState::new(document)?);
@@ -53,9 +53,7 @@ fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Res
         let runner = state.runners.get_mut(case).ok_or(t!("lab-error-no-case"))?;
         let runner = match runner {
             Some(runner) => runner,
-            None => runner.insert(
-                TrialRunner::new(&state.experiment.cases[case]).map_err(|error| describe_scenario_error(&error))?,
-            ),
+            None => runner.insert(TrialRunner::new(&state.experiment.cases[case])?),
         };
         let values = run_seeds(runner, &state.experiment, first_seed, count);
         Ok(values.into_iter().map(encode_value).collect())
@@ -63,9 +61,8 @@ fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Res
 }
 
 impl WorkerState {
-    fn new(document: String) -> Result<WorkerState, String> {
-        let experiment = parse_experiment(&document)
-            .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
+    fn new(document: String) -> Result<WorkerState, ErrorMessage> {
+        let experiment = parse_experiment(&document)?;
         let mut runners = Vec::new();
         runners.resize_with(experiment.cases.len(), || None);
         Ok(WorkerState { document, experiment, runners })

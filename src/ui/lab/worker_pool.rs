@@ -27,6 +27,15 @@ pub enum WorkerReply {
     Failed(String),
 }
 
+#[derive(Debug, thiserror::Error)]
+pub enum SpawnError {
+    #[error("{}", t!("lab-error-no-workers"))]
+    Unsupported,
+    /// The page doesn't name its WebAssembly module.
+    #[error("{}", t!("lab-error-no-module"))]
+    NoModule,
+}
+
 type Listener = Rc<dyn Fn(usize, WorkerReply)>;
 
 struct PoolWorker {
@@ -43,10 +52,7 @@ pub const MAX_WORKERS: usize = 8;
 
 impl WorkerPool {
     /// Starts one worker per core, up to `MAX_WORKERS`. Each reports `WorkerReply::Ready` once it has started.
-    ///
-    /// # Errors
-    /// Returns a message if the browser has no workers or the page doesn't name its module.
-    pub fn start(listener: impl Fn(usize, WorkerReply) + 'static) -> Result<WorkerPool, String> {
+    pub fn start(listener: impl Fn(usize, WorkerReply) + 'static) -> Result<WorkerPool, SpawnError> {
         let listener: Listener = Rc::new(listener);
         let cores = window().navigator().hardware_concurrency() as usize;
         let mut workers = Vec::new();
@@ -110,12 +116,12 @@ pub fn module_script_url() -> Option<String> {
 
 /// Spawns a worker with its own instance of the module. `on_data` receives its messages, and `on_failure` is called if
 /// it can't start.
-///
-/// # Errors
-/// Returns a message if the browser has no workers or the page doesn't name its module.
-pub fn spawn_worker(on_data: impl Fn(JsValue) + 'static, on_failure: impl Fn() + 'static) -> Result<Worker, String> {
-    let unsupported = |_| t!("lab-error-no-workers").to_owned();
-    let script = module_script_url().ok_or(t!("lab-error-no-module"))?;
+pub fn spawn_worker(
+    on_data: impl Fn(JsValue) + 'static,
+    on_failure: impl Fn() + 'static,
+) -> Result<Worker, SpawnError> {
+    let unsupported = |_| SpawnError::Unsupported;
+    let script = module_script_url().ok_or(SpawnError::NoModule)?;
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     options.set_name(&crate::ui::loading::catalogs::folder());

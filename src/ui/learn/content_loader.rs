@@ -1,9 +1,10 @@
 //! Fetches Learn content on demand from the app's own origin, and renders its loading and error states.
 
+use crate::ui::lab::fetch::{FetchError, fetch_text};
 use conclave_text::t;
 use js_sys::Promise;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+use std::fmt::Display;
 use wasm_bindgen_futures::JsFuture;
 
 /// The state of content that loads asynchronously.
@@ -11,38 +12,32 @@ use wasm_bindgen_futures::JsFuture;
 pub enum LoadState<T> {
     Loading,
     Ready(T),
-    /// The download failed with this message. It is retried when the browser comes back online.
-    Retrying(&'static str),
+    /// The download failed. It is retried when the browser comes back online.
+    Retrying,
     /// Loading failed permanently with this message.
     Failed(String),
 }
 
-enum FetchError {
-    /// The download failed, but a retry may succeed.
-    Transient(&'static str),
-    /// The file doesn't exist or can't be parsed.
-    Permanent(String),
-}
-
-impl From<String> for FetchError {
-    fn from(message: String) -> FetchError {
-        FetchError::Permanent(message)
+impl<T, E: Display> From<Result<T, E>> for LoadState<T> {
+    fn from(parsed: Result<T, E>) -> Self {
+        parsed.map_or_else(|error| Self::Failed(error.to_string()), Self::Ready)
     }
 }
 
 /// Fetches and parses `url`. The result is dropped if the user has left the page by then.
-pub fn fetch<T: Clone + Send + Sync + 'static>(
+pub fn fetch<T: Send + Sync + 'static, E: Display + 'static>(
     url: String,
-    parse: fn(&str) -> Result<T, String>,
+    parse: fn(&str) -> Result<T, E>,
 ) -> RwSignal<LoadState<T>> {
     let state = RwSignal::new(LoadState::Loading);
     leptos::task::spawn_local(async move {
         loop {
-            let (outcome, should_retry) = match fetch_text(&url).await.and_then(|text| Ok(parse(&text)?)) {
-                Ok(content) => (LoadState::Ready(content), false),
-                Err(FetchError::Permanent(message)) => (LoadState::Failed(message), false),
-                Err(FetchError::Transient(message)) => (LoadState::Retrying(message), true),
+            let outcome = match fetch_text(&url).await {
+                Ok(text) => parse(&text).into(),
+                Err(FetchError::NotFound(_)) => LoadState::Failed(t!("learn-no-such-page").into()),
+                Err(FetchError::Failed(_)) => LoadState::Retrying,
             };
+            let should_retry = matches!(outcome, LoadState::Retrying);
             if state.try_set(outcome).is_some() || !should_retry {
                 return;
             }
@@ -71,29 +66,14 @@ fn retry() {
 }
 
 /// Parses content that needs no download. Like `fetch`, it finishes only after the page has reset the previous run.
-pub fn load_local<T: Clone + Send + Sync + 'static>(
-    parse: impl FnOnce() -> Result<T, String> + 'static,
+pub fn load_local<T: Send + Sync + 'static, E: Display>(
+    parse: impl FnOnce() -> Result<T, E> + 'static,
 ) -> RwSignal<LoadState<T>> {
     let state = RwSignal::new(LoadState::Loading);
     leptos::task::spawn_local(async move {
-        let outcome = parse().map_or_else(LoadState::Failed, LoadState::Ready);
-        let _ = state.try_set(outcome);
+        let _ = state.try_set(parse().into());
     });
     state
-}
-
-async fn fetch_text(url: &str) -> Result<String, FetchError> {
-    let transient = || FetchError::Transient(t!("learn-load-failed"));
-    let response = JsFuture::from(window().fetch_with_str(url)).await.map_err(|_| transient())?;
-    let response: web_sys::Response = response.dyn_into().map_err(|_| transient())?;
-    if response.status() == 404 {
-        return Err(FetchError::Permanent(t!("learn-no-such-page").into()));
-    }
-    if !response.ok() {
-        return Err(transient());
-    }
-    let text = JsFuture::from(response.text().map_err(|_| transient())?).await.map_err(|_| transient())?;
-    text.as_string().ok_or_else(transient)
 }
 
 /// Renders the content once it has loaded, and a loading or error message until then.
@@ -103,9 +83,9 @@ pub fn render_loaded<T: Clone + Send + Sync + 'static>(
 ) -> AnyView {
     (move || match state.get() {
         LoadState::Loading => view! { <p class="learn-wait" role="status">{t!("learn-loading")}</p> }.into_any(),
-        LoadState::Retrying(message) => view! {
+        LoadState::Retrying => view! {
             <div class="learn-column">
-                <p role="alert">{message}</p>
+                <p role="alert">{t!("learn-load-failed")}</p>
                 <p><button type="button" class="btn primary" on:click=|_| retry()>{t!("learn-try-again")}</button></p>
             </div>
         }

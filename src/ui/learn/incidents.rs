@@ -43,7 +43,7 @@ fn IncidentView(incident: Incident, source: IncidentSource, guide: Guide) -> imp
     let open = move |index: usize| {
         selected.set(index);
         let walkthrough = runs.with_value(|runs| runs.get(index).map(|(_, walkthrough)| walkthrough.clone()));
-        error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err()));
+        error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err().map(|error| error.to_string())));
     };
     open(incident.run);
     let run_button = move |index: usize, name: &'static str| {

@@ -60,7 +60,7 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
     // A link straight to the run (`ask=0`) skips the question and the countdown.
     let skip_question = browser_url::current_route().view.skip_questions;
     let phase = RwSignal::new(if skip_question { Phase::Reveal } else { Phase::Question });
-    let error = guide.start(question.walkthrough.clone(), 0).err();
+    let error = guide.start(question.walkthrough.clone(), 0).err().map(|error| error.to_string());
     let on: NodeRef<html::Button> = NodeRef::new();
     // Keep the button focused, so that the space bar advances.
     Effect::new(move |_| {

@@ -22,7 +22,7 @@ pub fn LessonPage(id: String, guide: Guide, route: RwSignal<LearnRoute>, locked:
 fn LessonView(id: String, lesson: Lesson, guide: Guide, route: RwSignal<LearnRoute>, locked: bool) -> impl IntoView {
     guide.title.set(lesson.title.clone());
     let start_step = route.with_untracked(|route| route.step - 1);
-    let error = guide.start(lesson.walkthrough, start_step).err();
+    let error = guide.start(lesson.walkthrough, start_step).err().map(|error| error.to_string());
     let show_questions = route.with_untracked(|route| !route.view.skip_questions);
     sync_step_with_url(guide, route, LearnPage::Lesson(id.clone()));
     let at_end = move || guide.step.get() >= guide.last_step();

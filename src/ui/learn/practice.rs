@@ -8,7 +8,7 @@ use super::trainer::storage;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::Moment;
 use conclave_learn::prediction::practice::{
-    PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
+    PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
 };
 use conclave_text::lookup::Words;
 use conclave_text::t;
@@ -39,7 +39,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     }
     let situations = StoredValue::new(situations);
     let recent = StoredValue::new(Vec::<String>::new());
-    let current = RwSignal::new(Err(String::new()));
+    let current = RwSignal::new(None);
     Effect::new(move |_| {
         let (algorithm, level, seed) = (algorithm.get(), level.get(), seed.get());
         let next = situations.with_value(|situations| {
@@ -51,10 +51,10 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
                 recent.drain(..recent.len().saturating_sub(RECENT_LIMIT));
             });
         }
-        current.set(next);
+        current.set(Some(next));
     });
     Effect::new(move |_| {
-        if let Ok(question) = current.get() {
+        if let Some(Ok(question)) = current.get() {
             let at = SeekTarget::Moment(Moment { at: question.moment.at, steps: question.done });
             guide.open_paused(question.recording, at);
         }
@@ -65,18 +65,18 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
             *total += 1;
         });
         save_score(score.get_untracked());
-        if let Ok(question) = current.get_untracked() {
+        if let Some(Ok(question)) = current.get_untracked() {
             storage::record_answer(&format!("practice/{}", question.id), is_correct);
         }
     });
     let render_question = move || match current.get() {
-        Err(message) if message.is_empty() => ().into_any(),
-        Ok(question) => view! {
+        None => ().into_any(),
+        Some(Ok(question)) => view! {
             <p class="caption">{question.intro.clone()}</p>
             <Prediction guide question=question.question.clone() on_answer=Some(on_answer)/>
         }
         .into_any(),
-        Err(message) => view! { <p role="alert">{message}</p> }.into_any(),
+        Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
     };
     let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
     let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
@@ -123,7 +123,7 @@ fn pick_question(
     (algorithm, level): (&str, u64),
     seed: u64,
     recent: &[String],
-) -> Result<PracticeQuestion, String> {
+) -> Result<PracticeQuestion, PracticeError> {
     let progress = storage::load();
     let due = progress.due("practice/", storage::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
     let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| {

@@ -43,7 +43,7 @@ fn SystemView(system: RealSystem, guide: Guide) -> impl IntoView {
         selected.set(index);
         let walkthrough = case_studies
             .with_value(|case_studies| case_studies.get(index).map(|case_study| case_study.walkthrough.clone()));
-        error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err()));
+        error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err().map(|error| error.to_string())));
     };
     open(0);
     let render_button = move |(index, title): (usize, String)| {

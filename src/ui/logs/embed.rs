@@ -60,7 +60,16 @@ pub fn connect(viewer: LogViewer, preferences: Preferences) {
     });
 }
 
-fn execute(command: Command, viewer: LogViewer, preferences: Preferences) -> Result<(), String> {
+/// A well-formed command can't be applied to a trace.
+#[derive(Debug, thiserror::Error)]
+enum ExecuteError {
+    #[error("{}", t!("embed-speed-in-trace"))]
+    SpeedUnsupported,
+    #[error("{}", t!("embed-load-failed", reason = t!("embed-traces-only")))]
+    NotATrace,
+}
+
+fn execute(command: Command, viewer: LogViewer, preferences: Preferences) -> Result<(), ExecuteError> {
     match command {
         Command::LoadTrace(text) if ObservedRun::parse(&text).is_some() => viewer.load_trace(text),
         Command::LoadTrace(text) => load_text(viewer, &text),
@@ -75,9 +84,9 @@ fn execute(command: Command, viewer: LogViewer, preferences: Preferences) -> Res
                 preferences.theme.set(theme);
             }
         }
-        Command::SetSpeed(_) => return Err(t!("embed-speed-in-trace").into()),
+        Command::SetSpeed(_) => return Err(ExecuteError::SpeedUnsupported),
         Command::LoadScenario(_) | Command::LoadLink(_) | Command::LoadDocument(_) => {
-            return Err(t!("embed-load-failed", reason = t!("embed-traces-only")));
+            return Err(ExecuteError::NotATrace);
         }
     }
     Ok(())

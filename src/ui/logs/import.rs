@@ -126,7 +126,7 @@ fn parse_and_navigate(files: Array, on_error: ErrorCallback) {
         super::worker_client::ParseUpdate::Done(Ok(text)) => store_and_navigate(&text),
         super::worker_client::ParseUpdate::Done(Err(message)) => {
             if let Some(on_error) = on_error.take() {
-                on_error(message);
+                on_error(message.0);
             }
         }
     });

@@ -106,7 +106,7 @@ impl LogViewer {
                     set_timeout(save, Duration::ZERO);
                 });
             }
-            ParseUpdate::Done(Err(message)) => self.state.set(LoadState::Failed(message)),
+            ParseUpdate::Done(Err(message)) => self.state.set(LoadState::Failed(message.0)),
         });
     }
 

@@ -1,6 +1,7 @@
 //! Sends logs to a web worker, so that the page stays responsive while they are parsed.
 
 use super::worker_task::run_log_task;
+use crate::ui::error_message::ErrorMessage;
 use crate::ui::lab::worker_pool::{js_object, module_script_url};
 use conclave_text::t;
 use js_sys::{Array, Function, Reflect};
@@ -14,7 +15,7 @@ pub enum ParseUpdate {
     /// The fraction of the input parsed so far.
     Progress(f64),
     /// A trace with its summary, or an error message.
-    Done(Result<String, String>),
+    Done(Result<String, ErrorMessage>),
 }
 
 type Listener = Rc<dyn Fn(ParseUpdate)>;
@@ -71,7 +72,7 @@ fn parse_in_worker(entries: &Array, listener: &Listener) -> Option<()> {
         }
         // Ignore the empty reply to the warm-up task.
         let text = field("text").as_string().filter(|text| !text.is_empty());
-        let result = text.map(Ok).or_else(|| field("error").as_string().map(Err));
+        let result = text.map(Ok).or_else(|| field("error").as_string().map(ErrorMessage).map(Err));
         if let Some(result) = result {
             worker_handle.terminate();
             notify(ParseUpdate::Done(result));
@@ -97,6 +98,6 @@ fn parse_on_main_thread(entries: Array, listener: Listener) {
             .await
             .unwrap_or_else(|_| Err(t!("notice-load-failed").into()));
         let to_string = |value: JsValue| value.as_string().unwrap_or_default();
-        listener(ParseUpdate::Done(result.map(to_string).map_err(to_string)));
+        listener(ParseUpdate::Done(result.map(to_string).map_err(to_string).map_err(ErrorMessage)));
     });
 }

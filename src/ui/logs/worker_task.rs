@@ -21,10 +21,15 @@ fn handle_task(task: &JsValue, on_progress: &Function) -> Result<JsValue, JsValu
     if files.length() == 0 {
         return Ok("".into());
     }
-    Ok(logs_to_trace(&files, on_progress)?.into())
+    match logs_to_trace(&files, on_progress) {
+        Ok(trace) => Ok(trace.into()),
+        Err(LogError::UnknownFormat) => Err(t!("logs-error-unrecognized").into()),
+        Err(LogError::NoTimestamps(system)) => Err(log_report::no_timestamps(system).into()),
+        Err(LogError::NoLeadership(system)) => Err(log_report::no_leadership(system).into()),
+    }
 }
 
-fn logs_to_trace(files: &Array, on_progress: &Function) -> Result<String, String> {
+fn logs_to_trace(files: &Array, on_progress: &Function) -> Result<String, LogError> {
     let contents: Vec<(String, Vec<u8>)> = (0..files.length() / 2)
         .map(|index| {
             let name = files.get(2 * index).as_string().unwrap_or_default();
@@ -41,14 +46,9 @@ fn logs_to_trace(files: &Array, on_progress: &Function) -> Result<String, String
     }
     let files: Vec<LogFile> = contents.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
     let now = (js_sys::Date::now() * 1000.0) as i64;
-    let read = parse_logs_with_progress(&files, now, &mut |read, total| {
+    let record = parse_logs_with_progress(&files, now, &mut |read, total| {
         let progress = read as f64 / total.max(1) as f64;
         let _ = on_progress.call1(&JsValue::NULL, &progress.min(1.0).into());
-    });
-    match read {
-        Ok(record) => Ok(render_trace(&record)),
-        Err(LogError::UnknownFormat) => Err(t!("logs-error-unrecognized").into()),
-        Err(LogError::NoTimestamps(system)) => Err(log_report::no_timestamps(system)),
-        Err(LogError::NoLeadership(system)) => Err(log_report::no_leadership(system)),
-    }
+    })?;
+    Ok(render_trace(&record))
 }

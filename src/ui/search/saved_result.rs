@@ -4,7 +4,9 @@ use super::dialog_state::{Counterexample, CounterexampleStep, SearchDialogState}
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::session::Session;
 use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::scenario::ScenarioError;
 use conclave_engine::search::turning_point::Likelihood;
+use conclave_formats::document::error::{DocumentError, first_message};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::link::ShareLink;
 use conclave_formats::report::counterexample::CounterexampleReport;
@@ -16,19 +18,26 @@ use web_sys::Storage;
 
 const STORAGE_KEY: &str = "conclave.tale";
 
+/// A worker's reply can't be opened as a run.
+#[derive(Debug, thiserror::Error)]
+pub enum ReplyError {
+    #[error("{}", t!("search-no-workers"))]
+    Malformed,
+    #[error("{}", first_message(.0))]
+    Document(Vec<DocumentError>),
+    #[error("{}", describe_scenario_error(.0))]
+    Scenario(ScenarioError),
+}
+
 /// Parses a reply from the worker's `run_round` into a counterexample and its recording.
-///
-/// # Errors
-/// Returns a message for the user if the reply is invalid or the run can't be played.
-pub fn parse_result(goal: &str, reply: &str) -> Result<(Counterexample, Recording), String> {
+pub fn parse_result(goal: &str, reply: &str) -> Result<(Counterexample, Recording), ReplyError> {
     let (numbers, document) = reply.split_once('\n').unwrap_or_default();
     let numbers: Vec<u64> = numbers.split(' ').filter_map(|number| number.parse().ok()).collect();
-    let (end, likelihoods) = numbers.split_first().ok_or(t!("search-no-workers"))?;
+    let (end, likelihoods) = numbers.split_first().ok_or(ReplyError::Malformed)?;
     let likelihoods =
         likelihoods.chunks_exact(2).map(|pair| Likelihood { at: pair[0], hits: pair[1] as u32 }).collect();
-    let recording = parse_scenario(document).map_err(|errors| errors[0].to_string())?;
-    let report =
-        CounterexampleReport::new(recording.scenario, *end, goal).map_err(|error| describe_scenario_error(&error))?;
+    let recording = parse_scenario(document).map_err(ReplyError::Document)?;
+    let report = CounterexampleReport::new(recording.scenario, *end, goal).map_err(ReplyError::Scenario)?;
     let to_step = |line: EventLine| CounterexampleStep { event: line.event, at: line.at, text: line.text };
     let counterexample = Counterexample {
         title: report.recording.scenario.title.clone(),

@@ -1,7 +1,7 @@
 //! Coordinates a search. Each worker runs rounds until one finds a counterexample, time runs out or the user stops it.
 
 use super::dialog_state::SearchDialogState;
-use super::saved_result::{parse_result, save_result};
+use super::saved_result::{ReplyError, parse_result, save_result};
 use super::worker::FOUND_SENTINEL;
 use crate::ui::autosave;
 use crate::ui::lab::worker_pool::{MAX_WORKERS, js_object, spawn_worker};
@@ -11,7 +11,6 @@ use conclave_engine::playback::recording::Recording;
 use conclave_formats::document::format_scenario_json;
 use conclave_formats::document::search_goal::{parse_search_goal, why_unreachable};
 use conclave_text::messages::search;
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 use js_sys::Reflect;
 use leptos::prelude::*;
@@ -81,7 +80,7 @@ impl SearchState {
     pub fn start(&self) {
         let goal = self.goal.get_untracked();
         let unreachable = parse_search_goal(&goal).map(|goal| why_unreachable(goal, &self.session.words()));
-        if let Some(error) = unreachable.unwrap_or_else(Some) {
+        if let Some(error) = unreachable.unwrap_or_else(|error| Some(error.to_string())) {
             return self.phase.set(SearchPhase::Failed(error));
         }
         let document = format_scenario_json(&Recording::new(self.session.recording().tuned_scenario()));
@@ -179,7 +178,7 @@ impl SearchState {
         let goal = self.task.with_value(|task| task.goal.clone());
         let opened = parse_result(&goal, reply).and_then(|(counterexample, recording)| {
             autosave::with_history_entry(self.session, || self.session.open_recording(recording, SeekTarget::START))
-                .map_err(|error| describe_scenario_error(&error))?;
+                .map_err(ReplyError::Scenario)?;
             Ok(counterexample)
         });
         match opened {
@@ -188,7 +187,7 @@ impl SearchState {
                 self.dialog.open.set(false);
                 self.dialog.counterexample.set(Some(counterexample));
             }
-            Err(error) => self.phase.set(SearchPhase::Failed(error)),
+            Err(error) => self.phase.set(SearchPhase::Failed(error.to_string())),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The worker side of a search. It runs one round, minimizes any counterexample and estimates when the outcome became
 //! unavoidable.
 
+use crate::ui::error_message::ErrorMessage;
 use crate::ui::loading::chunk_macro::chunk;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::search::explore::Search;
@@ -20,24 +21,21 @@ pub const FOUND_SENTINEL: f64 = -1.0;
 
 chunk! { search:
     pub fn run_search_round(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> {
-        run_round(&task, &on_progress)
+        run_round(&task, &on_progress).map_err(JsValue::from)
     }
 }
 
 /// Runs one round, and returns an empty string if it finds nothing. Otherwise it returns a line of numbers followed by
 /// a scenario file. The line holds the time at which the goal is reached, then pairs of a time and its rollout hits.
-fn run_round(task: &JsValue, on_progress: &Function) -> Result<JsValue, JsValue> {
+fn run_round(task: &JsValue, on_progress: &Function) -> Result<JsValue, ErrorMessage> {
     let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
     let text = |name: &str| field(name).as_string().unwrap_or_default();
     let number = |name: &str| field(name).as_f64().unwrap_or(0.0) as u64;
-    let first_error = |errors: Vec<conclave_formats::document::DocumentError>| {
-        errors.first().map(ToString::to_string).unwrap_or_default()
-    };
-    let scenario = parse_scenario(&text("document")).map_err(first_error)?.scenario;
-    let goal = parse_search_goal(&text("search"))?;
+    let scenario = parse_scenario(&text("document"))?.scenario;
+    let goal = parse_search_goal(&text("search")).map_err(|error| ErrorMessage(error.to_string()))?;
     let faults = match text("faults").as_str() {
         "" => Vec::new(),
-        list => parse_search_faults(&format!("faults: [{list}]")).map_err(first_error)?,
+        list => parse_search_faults(&format!("faults: [{list}]"))?,
     };
     let report = |number: f64| drop(on_progress.call1(&JsValue::NULL, &number.into()));
     let (tried, reported_at) = (Cell::new(0.0), Cell::new(Date::now()));

@@ -7,6 +7,7 @@ use super::style_sheets::AppStyles;
 use crate::ui::session::Session;
 use conclave_engine::sim::time::MILLISECOND;
 use conclave_render::export::animation::export_animation;
+use conclave_render::export::error::ExportError;
 use conclave_render::export::image_size::ImageSize;
 use conclave_render::export::mermaid::export_mermaid;
 use conclave_render::export::sequence::export_sequence;
@@ -68,7 +69,7 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let span = move || TimeSpan { from: from.get() * MILLISECOND, to: to.get() * MILLISECOND };
     let recording = StoredValue::new(session.recording());
     // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
-    let render = move |kind: Option<ImageKind>| -> Option<Result<String, String>> {
+    let render = move |kind: Option<ImageKind>| -> Option<Result<String, ExportError>> {
         sheets.with(|sheets| {
             let context = sheets.as_ref()?.export_context(session, theme.get(), base_url.url.get());
             let context = ExportContext { image_size: format.get(), ..context };
@@ -84,7 +85,7 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     };
     let output = Memo::new(move |_| render(Some(kind.get())));
     let mermaid_text =
-        Signal::derive(move || render(None).unwrap_or_else(|| Ok(String::new())).unwrap_or_else(|error| error));
+        Signal::derive(move || render(None).unwrap_or(Ok(String::new())).unwrap_or_else(|error| error.to_string()));
     let transcript_text =
         Signal::derive(move || output.with(|output| output.clone().and_then(Result::ok).unwrap_or_default()));
     let kind_buttons = image_kinds().into_iter().map(|(option, name)| {

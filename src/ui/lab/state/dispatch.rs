@@ -16,7 +16,7 @@ impl LabState {
         let lab = *self;
         match WorkerPool::start(move |worker, reply| lab.on_reply(worker, reply)) {
             Ok(pool) => self.pool.set_value(Some(pool)),
-            Err(message) => self.errors.update(|errors| errors.push(message)),
+            Err(error) => self.errors.update(|errors| errors.push(error.to_string())),
         }
     }
 

@@ -111,9 +111,9 @@ impl LabState {
                         None => lab.run_preview(),
                     }
                 }
-                Err(errors) => {
+                Err(error) => {
                     // Keep the previous experiment loaded, so that the user can fix the field that caused the error.
-                    lab.errors.set(errors);
+                    lab.errors.set(error.messages());
                     lab.redraw();
                 }
             }

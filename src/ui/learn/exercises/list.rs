@@ -59,7 +59,7 @@ fn CreateFromLinkForm() -> impl IntoView {
                 let payload = ShareLink::from_recording(run, 0).encode();
                 let _ = window().location().set_hash(&format!("/learn/exercises/new?s={payload}"));
             }
-            Err(reason) => error.set(reason),
+            Err(reason) => error.set(reason.to_string()),
         }
     };
     view! {

@@ -2,6 +2,7 @@
 
 use super::goal_progress::{GoalList, track_progress};
 use crate::ui::app::preferences::prefers_reduced_motion;
+use crate::ui::error_message::ErrorMessage;
 use crate::ui::learn::content_loader::{fetch, load_local, render_loaded};
 use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::trainer::storage;
@@ -33,16 +34,15 @@ pub fn ExercisePage(id: String, seed: Option<u64>, guide: Guide) -> impl IntoVie
 /// Shows a custom exercise that is encoded in the URL.
 #[component]
 pub fn SharedExercisePage(exercise: String, guide: Guide) -> impl IntoView {
-    let decode = move || {
-        Exercise::decode_url_payload(&exercise).map_err(|error| error.to_string()).and_then(|text| parse(&text))
-    };
+    let decode =
+        move || parse(&Exercise::decode_url_payload(&exercise).map_err(|error| ErrorMessage(error.to_string()))?);
     render_loaded(load_local(decode), move |exercise| {
         view! { <ExerciseView id=String::new() exercise seed=None guide/> }.into_any()
     })
 }
 
-fn parse(text: &str) -> Result<Exercise, String> {
-    parse_exercise(text).map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())
+fn parse(text: &str) -> Result<Exercise, ErrorMessage> {
+    Ok(parse_exercise(text)?)
 }
 
 /// Opens `run` with the controls unlocked, at a speed that reaches `end` in about `TARGET_PLAYBACK_TIME`.

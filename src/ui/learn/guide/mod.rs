@@ -9,10 +9,11 @@ use crate::ui::session::selection::Selection;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::Moment as Exact;
 use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::scenario::ScenarioError;
 use conclave_engine::sim::event::EventId;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_formats::setup::{SPEEDS, Setup};
-use conclave_learn::lesson::walkthrough::{Step, Stop, Walkthrough};
+use conclave_learn::lesson::walkthrough::{Step, Stop, Walkthrough, WalkthroughError};
 use conclave_learn::prediction::{self, Moment, Question};
 use conclave_learn::scenes::Scene;
 use conclave_text::messages::validation_errors::describe_scenario_error;
@@ -41,6 +42,19 @@ enum Destination {
     Stop(usize),
     /// The time at which a question is resolved, and the deciding event.
     Outcome(Micros, Option<EventId>),
+}
+
+/// A walkthrough or scene can't be played.
+#[derive(Debug, thiserror::Error)]
+pub enum GuideError {
+    #[error(transparent)]
+    Walkthrough(#[from] WalkthroughError),
+    #[error("{}", describe_scenario_error(.0))]
+    Scenario(ScenarioError),
+    #[error("{}", t!("learn-no-run"))]
+    NoRun,
+    #[error("{}", t!("learn-no-such-step"))]
+    NoSuchStep,
 }
 
 /// A copyable handle to the state of the active walkthrough or list of scenes.
@@ -113,10 +127,7 @@ impl Guide {
     }
 
     /// Starts `walkthrough` at the zero-based `step`.
-    ///
-    /// # Errors
-    /// Returns a message if the walkthrough can't be played.
-    pub fn start(&self, walkthrough: Walkthrough, step: usize) -> Result<(), String> {
+    pub fn start(&self, walkthrough: Walkthrough, step: usize) -> Result<(), GuideError> {
         let stops = walkthrough.resolve_stops()?;
         let step = step.min(stops.len().saturating_sub(1));
         self.walkthrough.set_value(Some(walkthrough));
@@ -125,15 +136,13 @@ impl Guide {
     }
 
     /// Reopens the recording at `step`, discarding the user's actions.
-    fn reopen_at(&self, step: usize) -> Result<(), String> {
+    fn reopen_at(&self, step: usize) -> Result<(), GuideError> {
         if let Some(scene) = self.scene(step) {
             return self.open_scene(step, &scene);
         }
-        let recording = self.recording().ok_or(t!("learn-no-run"))?;
-        let Some(at) = self.stop(step).map(|stop| seek_target(&stop)) else {
-            return Err(t!("learn-no-such-step").into());
-        };
-        self.session.open_recording(recording, at).map_err(|error| describe_scenario_error(&error))?;
+        let recording = self.recording().ok_or(GuideError::NoRun)?;
+        let at = seek_target(&self.stop(step).ok_or(GuideError::NoSuchStep)?);
+        self.session.open_recording(recording, at).map_err(GuideError::Scenario)?;
         self.record_action_count();
         self.pause_at(step);
         Ok(())

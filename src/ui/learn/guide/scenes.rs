@@ -1,17 +1,13 @@
 //! Presents scenes as the steps of a walkthrough. Each scene opens its own run.
 
-use super::{Guide, GuideMode};
+use super::{Guide, GuideError, GuideMode};
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_learn::scenes::{Scene, Scenes};
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use leptos::prelude::*;
 
 impl Guide {
     /// Starts presenting `scenes` at the zero-based `step`.
-    ///
-    /// # Errors
-    /// Returns a message if there are no scenes or the scene's run can't be opened.
-    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), String> {
+    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), GuideError> {
         let to_stop = |scene: &Scene| {
             let (title, caption) = scene.heading();
             let moment = scene.link.moment;
@@ -41,8 +37,8 @@ impl Guide {
         self.scenes.with_value(|scenes| scenes.get(step).cloned())
     }
 
-    pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), String> {
-        let warnings = self.session.open_link(&scene.link, None).map_err(|error| describe_scenario_error(&error))?;
+    pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), GuideError> {
+        let warnings = self.session.open_link(&scene.link, None).map_err(GuideError::Scenario)?;
         self.record_action_count();
         self.destination.set_value(None);
         self.revealed.set(false);

@@ -14,6 +14,7 @@ use conclave_learn::scenes::{MAX_SCENES, MAX_TITLE_CHARS, Scene, Scenes};
 use conclave_text::messages::scenes;
 use conclave_text::t;
 use leptos::prelude::*;
+use std::convert::Infallible;
 
 /// A copyable handle to the scenes being edited.
 #[derive(Clone, Copy)]
@@ -86,12 +87,12 @@ pub fn SceneEditorPage(guide: Guide) -> impl IntoView {
     let stored = storage::load().unwrap_or_default();
     let text = stored.clone();
     let parse = move || match text.is_empty() {
-        true => Ok(Ok(Scenes::default())),
-        false => Ok(parse_scenes(&text).map_err(|errors| errors[0].to_string())),
+        true => Ok::<_, Infallible>(Ok(Scenes::default())),
+        false => Ok(parse_scenes(&text)),
     };
     render_loaded(load_local(parse), move |parsed| match parsed {
         Ok(scenes) => view! { <SceneEditor list=SceneList::new(scenes) guide/> }.into_any(),
-        Err(reason) => view! { <UnreadableScenes reason stored=stored.clone()/> }.into_any(),
+        Err(errors) => view! { <UnreadableScenes reason=errors[0].to_string() stored=stored.clone()/> }.into_any(),
     })
 }
 

@@ -2,7 +2,8 @@
 
 use super::editor::SceneList;
 use crate::ui::files::drag_and_drop::has_files;
-use conclave_formats::syntax::encoding_and_file_type;
+use conclave_formats::document::DocumentError;
+use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text};
 use conclave_learn::scenes::import::import_scenes;
 use conclave_text::t;
 use js_sys::Reflect;
@@ -22,13 +23,13 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
             error.set(String::new());
             list.append(scenes);
         }
-        Err(reason) => error.set(reason),
+        Err(reason) => error.set(reason.to_string()),
     };
     let import_file = move |file: File| {
         spawn_local(async move {
             match read_file_text(&file).await {
                 Ok(text) => import_text(&text),
-                Err(reason) => error.set(reason),
+                Err(reason) => error.set(reason.to_string()),
             }
         });
     };
@@ -88,12 +89,21 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
     }
 }
 
-async fn read_file_text(file: &File) -> Result<String, String> {
-    let name = file.name();
+/// Each variant holds the file name.
+#[derive(Debug, thiserror::Error)]
+enum FileError {
+    #[error("{}", t!("files-too-large", name = .0))]
+    TooLarge(String),
+    #[error("{}", t!("files-unreadable", name = .0))]
+    Unreadable(String),
+    #[error("{}: {}", .0, DocumentError::from(*.1).message)]
+    NotText(String, DecodeError),
+}
+
+async fn read_file_text(file: &File) -> Result<String, FileError> {
     if file.size() > MAX_FILE_BYTES {
-        return Err(t!("files-too-large", name));
+        return Err(FileError::TooLarge(file.name()));
     }
-    let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| t!("files-unreadable", name))?;
-    encoding_and_file_type::decode_text(js_sys::Uint8Array::new(&bytes).to_vec())
-        .map_err(|error| format!("{name}: {}", error.message))
+    let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| FileError::Unreadable(file.name()))?;
+    decode_text(js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| FileError::NotText(file.name(), error))
 }

@@ -7,9 +7,10 @@ use crate::ui::learn::lesson::sync_step_with_url;
 use crate::ui::learn::route::LearnRoute;
 use crate::ui::learn::stage_pane::FreePlayButton;
 use crate::ui::learn::step_navigation::{Pager, StepDots, StepText};
+use conclave_formats::document::error::{DocumentError, first_message};
 use conclave_formats::url::LearnPage;
 use conclave_learn::scenes::Scenes;
-use conclave_learn::scenes::import::parse_url_payload;
+use conclave_learn::scenes::import::{ImportError, parse_url_payload};
 use conclave_learn::scenes::parse::parse_scenes;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -23,14 +24,24 @@ pub fn PresentationPage(payload: Option<String>, guide: Guide, route: RwSignal<L
     })
 }
 
+#[derive(Debug, thiserror::Error)]
+pub enum ScenesError {
+    #[error(transparent)]
+    Payload(#[from] ImportError),
+    #[error("{}", first_message(.0))]
+    Stored(Vec<DocumentError>),
+    #[error("{}", t!("scenes-empty"))]
+    Empty,
+}
+
 /// Loads the scenes from a URL payload, or from local storage if there is none. An empty list is an error.
-pub fn load_scenes(payload: Option<String>) -> Result<Scenes, String> {
+pub fn load_scenes(payload: Option<String>) -> Result<Scenes, ScenesError> {
     let scenes = match (payload, storage::load()) {
         (Some(encoded), _) => parse_url_payload(&encoded)?,
-        (None, Some(text)) => parse_scenes(&text).map_err(|errors| errors[0].to_string())?,
+        (None, Some(text)) => parse_scenes(&text).map_err(ScenesError::Stored)?,
         (None, None) => Scenes::default(),
     };
-    if scenes.scenes.is_empty() { Err(t!("scenes-empty").into()) } else { Ok(scenes) }
+    if scenes.scenes.is_empty() { Err(ScenesError::Empty) } else { Ok(scenes) }
 }
 
 #[component]
@@ -46,7 +57,7 @@ fn PresentationView(
     guide.title.set(title.clone());
     let start_step = route.with_untracked(|route| route.step - 1);
     let shared = scenes.clone();
-    let error = guide.start_scenes(scenes, start_step).err();
+    let error = guide.start_scenes(scenes, start_step).err().map(|error| error.to_string());
     sync_step_with_url(guide, route, page);
     let question = move || {
         guide.stops.track();

@@ -3,6 +3,7 @@
 use crate::ui::share::common::svg_data_url;
 use crate::ui::share::style_sheets::AppStyles;
 use conclave_learn::scenes::{HandoutImage, Scene};
+use conclave_render::export::error::ReplayError;
 use conclave_render::theme::Theme;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -13,7 +14,7 @@ use std::time::Duration;
 pub struct ScenePreviews {
     stylesheets: RwSignal<Option<AppStyles>>,
     /// Rendered previews, keyed by the scene's link.
-    cache: StoredValue<BTreeMap<String, Result<HandoutImage, String>>>,
+    cache: StoredValue<BTreeMap<String, Result<HandoutImage, ReplayError>>>,
     theme: Theme,
 }
 
@@ -56,7 +57,7 @@ impl ScenePreviews {
         let content = move || match preview.get() {
             None => ().into_any(),
             Some(Ok(image)) => view! { <img src=svg_data_url(&image.picture) alt=image.alt_text/> }.into_any(),
-            Some(Err(reason)) => view! { <p role="alert">{reason}</p> }.into_any(),
+            Some(Err(reason)) => view! { <p role="alert">{reason.to_string()}</p> }.into_any(),
         };
         view! { <div class="scene-picture">{content}</div> }.into_any()
     }

@@ -1,0 +1,37 @@
+//! An error that has already been formatted for the user.
+
+use conclave_engine::scenarios::scenario::ScenarioError;
+use conclave_formats::document::DocumentError;
+use conclave_formats::document::error::first_message;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use wasm_bindgen::JsValue;
+
+/// The text of an error that leaves a worker or a code chunk. The receiver may not have the catalogs to format it.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{0}")]
+pub struct ErrorMessage(pub String);
+
+impl From<&str> for ErrorMessage {
+    fn from(text: &str) -> Self {
+        Self(text.to_owned())
+    }
+}
+
+impl From<ScenarioError> for ErrorMessage {
+    fn from(error: ScenarioError) -> Self {
+        Self(describe_scenario_error(&error))
+    }
+}
+
+/// Keeps only the first error.
+impl From<Vec<DocumentError>> for ErrorMessage {
+    fn from(errors: Vec<DocumentError>) -> Self {
+        Self(first_message(&errors))
+    }
+}
+
+impl From<ErrorMessage> for JsValue {
+    fn from(message: ErrorMessage) -> Self {
+        message.0.into()
+    }
+}
