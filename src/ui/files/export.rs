@@ -5,6 +5,7 @@ use conclave_formats::document::format_scenario_json;
 use conclave_formats::report::event_log::{EventLog, export_json_lines, export_shiviz};
 use conclave_text::t;
 use leptos::prelude::*;
+use std::time::Duration;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
@@ -60,5 +61,7 @@ pub fn download(name: &str, text: &str, mime_type: &str) -> Result<(), JsValue> 
     link.set_href(&url);
     link.set_download(name);
     link.click();
-    Url::revoke_object_url(&url)
+    // The browser will have started the download by then.
+    set_timeout(move || drop(Url::revoke_object_url(&url)), Duration::from_secs(20));
+    Ok(())
 }

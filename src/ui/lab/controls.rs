@@ -54,8 +54,7 @@ fn ExperimentPicker(lab: LabState) -> impl IntoView {
         <label class="lab-field">
             <span>{t!("lab-picker")}</span>
             <select class="pick" data-act="Question" on:change=on_change>
-                // If the URL names an unknown experiment, select a placeholder so that picking any real one fires a
-                // change event.
+                // For an unknown experiment, select a placeholder so that picking any real one fires a change event.
                 {(!is_known).then(|| view! { <option value="" selected disabled>{t!("lab-picker-placeholder")}</option> })}
                 {lab_page::experiment_groups().iter().map(render_group).collect_view()}
             </select>
@@ -67,9 +66,7 @@ fn ExperimentPicker(lab: LabState) -> impl IntoView {
 #[component]
 fn SettingFields(lab: LabState) -> impl IntoView {
     // The memo keeps the fields, and their focus, from being recreated when only a value changes.
-    let settings = Memo::new(move |_| {
-        lab.loaded.with(|loaded| loaded.as_ref().map(|loaded| loaded.experiment.display.adjustable.clone()))
-    });
+    let settings = Memo::new(move |_| lab.with_experiment(|experiment| experiment.display.adjustable.clone()));
     let has_changes = move || lab.route.with(|route| !route.overrides.is_empty());
     view! {
         <div class="lab-knobs">{move || settings.get().map(|settings| settings.into_iter().map(|setting| view! { <SettingField lab setting/> }).collect_view())}</div>
@@ -82,13 +79,9 @@ fn SettingFields(lab: LabState) -> impl IntoView {
 /// Inputs for the number of trials and the first seed.
 #[component]
 fn TrialInputs(lab: LabState) -> impl IntoView {
-    let parse_number =
-        |event: &web_sys::Event| event_target_value(event).replace([' ', '\u{202f}'], "").parse::<u64>().ok();
-    let on_trials_change = move |event: web_sys::Event| {
-        lab.trials.set(parse_number(&event).unwrap_or(1_000).clamp(1, MAX_WEB_TRIALS));
-    };
-    let on_seed_change =
-        move |event: web_sys::Event| lab.first_seed.set(parse_number(&event).unwrap_or(1).min(1 << 50));
+    let parse = |event: web_sys::Event| event_target_value(&event).replace([' ', '\u{202f}'], "").parse::<u64>().ok();
+    let on_trials_change = move |event| lab.trials.set(parse(event).unwrap_or(1_000).clamp(1, MAX_WEB_TRIALS));
+    let on_seed_change = move |event| lab.first_seed.set(parse(event).unwrap_or(1).min(1 << 50));
     view! {
         <div class="lab-amount">
             <label class="lab-field">
@@ -106,8 +99,7 @@ fn TrialInputs(lab: LabState) -> impl IntoView {
 #[component]
 fn RunButton(lab: LabState) -> impl IntoView {
     let running = move || !lab.is_preview.get() && lab.progress.with(|progress| progress.phase == Phase::Running);
-    let cases =
-        move || lab.loaded.with(|loaded| loaded.as_ref().map_or(0, |loaded| loaded.experiment.cases.len())) as u64;
+    let cases = move || lab.with_experiment(|experiment| experiment.cases.len() as u64).unwrap_or(0);
     let label = move || match (running(), cases()) {
         (true, _) => t!("lab-stop").to_owned(),
         (_, 0) if lab.errors.with(Vec::is_empty) => t!("lab-loading").to_owned(),

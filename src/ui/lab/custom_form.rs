@@ -14,52 +14,29 @@ use leptos::prelude::*;
 #[component]
 pub fn CustomExperimentForm(lab: LabState) -> impl IntoView {
     let custom = Memo::new(move |_| lab.route.with(|route| route.custom.clone()));
-    let change = move |edit: &dyn Fn(&mut CustomExperiment)| lab.navigate(|route| edit(&mut route.custom));
-    let on_a_change = move |event| {
-        let value = event_target_value(&event);
-        change(&|custom| custom.apply_parameter("a", &value));
-    };
-    let on_b_change = move |event| {
-        let value = event_target_value(&event);
-        change(&|custom| custom.apply_parameter("b", &value));
-    };
-    let on_nodes_change = move |event| {
-        let value = event_target_value(&event);
-        change(&|custom| custom.apply_parameter("n", &value));
-    };
-    let on_fault_change = move |event| {
-        let value = event_target_value(&event);
-        change(&|custom| custom.apply_parameter("fault", &value));
-    };
-    let on_metric_change = move |event| {
-        let value = event_target_value(&event);
-        change(&|custom| custom.apply_parameter("metric", &value));
+    let on_change = move |key: &'static str| {
+        move |event| lab.navigate(|route| route.custom.apply_parameter(key, &event_target_value(&event)))
     };
     let on_parameter_change = move |event| {
-        let value = event_target_value(&event);
-        change(&|custom| {
-            custom.vary.clone_from(&value);
-            custom.reset_range();
+        lab.navigate(|route| {
+            route.custom.vary = event_target_value(&event);
+            route.custom.reset_range();
         });
     };
     let parameter_options = move || {
         let mut options = vec![("nothing".to_owned(), t!("lab-custom-none").to_owned())];
         options.extend(custom.get().variable_parameters().into_iter().map(|(path, name, _)| (path, name)));
         let current = custom.get().vary;
-        options
-            .into_iter()
-            .map(move |(path, name)| {
-                let selected = path == current;
-                view! { <option value=path selected=selected>{name}</option> }
-            })
-            .collect_view()
+        let render_option = move |(path, name): (String, String)| {
+            let selected = path == current;
+            view! { <option value=path selected=selected>{name}</option> }
+        };
+        options.into_iter().map(render_option).collect_view()
     };
     let fault_options = move || {
         let current = custom.get().fault;
-        lab_page::fault_options()
-            .iter()
-            .map(move |&(id, name)| view! { <option value=id selected=id == current>{name}</option> })
-            .collect_view()
+        let render_option = move |&(id, name)| view! { <option value=id selected=id == current>{name}</option> };
+        lab_page::fault_options().iter().map(render_option).collect_view()
     };
     let metric_options = move || {
         let current = custom.get().metric;
@@ -70,23 +47,23 @@ pub fn CustomExperimentForm(lab: LabState) -> impl IntoView {
     };
     view! {
         <label class="lab-field"><span>{t!("lab-custom-algorithm")}</span>
-            <select class="pick" data-act="OwnA" on:change=on_a_change>{move || preset_options(Some(&custom.get().a))}</select>
+            <select class="pick" data-act="OwnA" on:change=on_change("a")>{move || preset_options(Some(&custom.get().a))}</select>
         </label>
         <label class="lab-field"><span>{t!("lab-custom-compare")}</span>
-            <select class="pick" data-act="OwnB" on:change=on_b_change>
+            <select class="pick" data-act="OwnB" on:change=on_change("b")>
                 <option value="" selected=move || custom.get().b.is_none()>{t!("lab-custom-none")}</option>
                 {move || preset_options(custom.get().b.as_ref())}
             </select>
         </label>
         <div class="lab-amount lab-nodes">
             <label class="lab-field"><span>{t!("lab-custom-nodes")}</span>
-                <input type="number" class="pick" min="1" max="25" prop:value=move || custom.get().nodes.to_string() on:change=on_nodes_change/>
+                <input type="number" class="pick" min="1" max="25" prop:value=move || custom.get().nodes.to_string() on:change=on_change("n")/>
             </label>
-            <label class="lab-field"><span>{t!("lab-custom-fault")}</span><select class="pick" data-act="OwnFault" on:change=on_fault_change>{fault_options}</select></label>
+            <label class="lab-field"><span>{t!("lab-custom-fault")}</span><select class="pick" data-act="OwnFault" on:change=on_change("fault")>{fault_options}</select></label>
         </div>
         <label class="lab-field"><span>{t!("lab-custom-parameter")}</span><select class="pick" data-act="OwnVary" on:change=on_parameter_change>{parameter_options}</select></label>
         {move || custom.get().varied_kind().filter(|kind| is_numeric(*kind)).map(|_| view! { <SweepInputs lab custom/> })}
-        <label class="lab-field"><span>{t!("lab-custom-metric")}</span><select class="pick" data-act="OwnMetric" on:change=on_metric_change>{metric_options}</select></label>
+        <label class="lab-field"><span>{t!("lab-custom-metric")}</span><select class="pick" data-act="OwnMetric" on:change=on_change("metric")>{metric_options}</select></label>
     }
 }
 

@@ -71,12 +71,8 @@ impl JobScheduler {
         self.done += u64::from(job.count);
         let total = self.trials * self.dispatched.len() as u64;
         let is_done = self.done >= total;
-        let pending_ms: f64 = self
-            .dispatched
-            .iter()
-            .zip(&self.cost_ms)
-            .map(|(&dispatched, cost_ms)| (self.trials - dispatched) as f64 * cost_ms)
-            .sum();
+        let cases = self.dispatched.iter().zip(&self.cost_ms);
+        let pending_ms: f64 = cases.map(|(&dispatched, cost_ms)| (self.trials - dispatched) as f64 * cost_ms).sum();
         let all_known = self.cost_ms.iter().all(|&cost_ms| cost_ms > 0.0);
         self.running &= !is_done;
         let should_redraw = now - self.last_redraw_ms > REDRAW_INTERVAL_MS;

@@ -2,25 +2,21 @@
 
 use super::fetch::{FetchError, fetch_text};
 use conclave_engine::lab::display_config::{DisplayConfig, ReferencePoints};
+use std::collections::BTreeMap;
 
 /// Returns the sorted times for each reference, in order. References that aren't measurements get an empty list.
 pub async fn fetch_measurements(display: &DisplayConfig) -> Result<Vec<Vec<u64>>, FetchError> {
-    let mut files: Vec<(String, String)> = Vec::new();
+    let mut files = BTreeMap::new();
     let mut times = Vec::new();
     for reference in &display.references {
         let ReferencePoints::Measured { file, run, column } = &reference.points else {
             times.push(Vec::new());
             continue;
         };
-        let cached = files.iter().position(|(name, _)| name == file);
-        let index = match cached {
-            Some(index) => index,
-            None => {
-                files.push((file.clone(), fetch_text(&format!("measured/{file}")).await?));
-                files.len() - 1
-            }
-        };
-        times.push(parse_times(&files[index].1, run, column));
+        if !files.contains_key(file) {
+            files.insert(file, fetch_text(&format!("measured/{file}")).await?);
+        }
+        times.push(parse_times(&files[file], run, column));
     }
     Ok(times)
 }

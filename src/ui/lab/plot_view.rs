@@ -9,7 +9,6 @@ use conclave_formats::url::TrialId;
 use conclave_text::messages::lab_page;
 use leptos::html;
 use leptos::prelude::*;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::*;
 
 const HIT_RADIUS_PX: f64 = 28.0;
@@ -37,23 +36,21 @@ pub fn PlotView(lab: LabState, canvas: NodeRef<html::Canvas>, #[prop(into)] summ
         let loaded = lab.loaded.get();
         let (Some(canvas), Some(loaded)) = (canvas.get(), loaded) else { return };
         let Some(plot) = PlotCanvas::new(&canvas) else { return };
-        let results = lab.with_visible_results(|results| match loaded.experiment.display.plot {
+        let drawn = lab.with_visible_results(|results| match loaded.experiment.display.plot {
             Plot::Cdf => cdf::draw(&plot, &loaded, results),
             Plot::Curve => line_chart::draw(&plot, &loaded, results),
             Plot::TradeOff => trade_off::draw(&plot, &loaded, results),
             Plot::Table => Vec::new(),
         });
-        hotspots.set_value(results);
+        hotspots.set_value(drawn);
         hovered.set(None);
     });
     let nearest = move |event: &web_sys::MouseEvent| {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let distance = |hotspot: &Hotspot| (hotspot.x - x).hypot(hotspot.y - y);
         hotspots.with_value(|hotspots| {
-            let hotspot = hotspots
-                .iter()
-                .min_by(|a, b| distance(a).total_cmp(&distance(b)))
-                .filter(|hotspot| distance(hotspot) < HIT_RADIUS_PX)?;
+            let closest = hotspots.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)));
+            let hotspot = closest.filter(|hotspot| distance(hotspot) < HIT_RADIUS_PX)?;
             let seed = lab.with_results(|results| results.get(hotspot.case)?.find_seed(hotspot.metric, hotspot.value));
             let trial = seed.map(|seed| TrialId { case: hotspot.case, seed });
             Some(HoveredPoint { text: hotspot.description.clone(), trial, x: hotspot.x, y: hotspot.y })

@@ -2,7 +2,6 @@
 
 use super::export;
 use super::job_scheduler::Phase;
-use super::loader::LoadedExperiment;
 use super::plot_view::PlotView;
 use super::state::LabState;
 use super::table::ResultsTable;
@@ -19,23 +18,19 @@ use conclave_text::messages::lab_page;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use std::rc::Rc;
 
 #[component]
 pub fn ResultsPane(lab: LabState) -> impl IntoView {
     let canvas: NodeRef<html::Canvas> = NodeRef::new();
-    let title = move || lab.loaded.with(|loaded| loaded.as_ref().map(|loaded| loaded.experiment.title.clone()));
+    let title = move || lab.with_experiment(|experiment| experiment.title.clone());
     Effect::new(move |_| title().inspect(|title| document().set_title(&t!("learn-tab-title", heading = title))));
     let has_errors = move || lab.errors.with(|errors| !errors.is_empty());
-    let description =
-        move || lab.loaded.with(|loaded| loaded.as_ref().map(|loaded| loaded.experiment.description.clone()));
-    let is_table = move || {
-        lab.loaded.with(|loaded| loaded.as_ref().is_some_and(|loaded| loaded.experiment.display.plot == Plot::Table))
-    };
+    let description = move || lab.with_experiment(|experiment| experiment.description.clone());
+    let is_table = move || lab.with_experiment(|experiment| experiment.display.plot) == Some(Plot::Table);
     let shows_table = Memo::new(move |_| is_table() || lab.route.with(|route| route.show_table));
     let summary = Signal::derive(move || {
         lab.revision.track();
-        lab.loaded.get().map(|loaded| main_summary(lab, &loaded)).unwrap_or_default()
+        lab.loaded.get().map(|loaded| main_summary(lab, &loaded.experiment)).unwrap_or_default()
     });
     let toggle_table = move |_| {
         lab.route.update(|route| route.show_table = !route.show_table);
@@ -43,7 +38,8 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     };
     let copied = RwSignal::new(String::new());
     let on_copy = move |_| {
-        copied.set(export::copy_link(lab));
+        export::copy_link(lab);
+        copied.set(t!("lab-copied").to_owned());
         set_timeout(move || drop(copied.try_set(String::new())), std::time::Duration::from_secs(2));
     };
     // A legend for plots that are too narrow to label their lines directly.
@@ -93,25 +89,16 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
 }
 
 /// Summarizes the highlighted case, or the first case if none is highlighted.
-fn main_summary(lab: LabState, loaded: &Rc<LoadedExperiment>) -> String {
-    let experiment = &loaded.experiment;
+fn main_summary(lab: LabState, experiment: &Experiment) -> String {
     lab.with_visible_results(|results| {
         if results.iter().all(|results| results.seeds.is_empty()) {
             return empty_plot_hint(lab.trials.get_untracked(), experiment.cases.len());
         }
-        let highlighted =
-            (0..experiment.cases.len()).find(|&case| experiment.case_name(case) == experiment.display.highlighted);
-        let by_series = || {
-            let is_highlighted = |name: &String| *name == experiment.display.highlighted;
-            let by_point =
-                || experiment.cases.iter().position(|case| is_highlighted(&experiment.points[case.point].name));
-            experiment
-                .cases
-                .iter()
-                .rposition(|case| is_highlighted(&experiment.series[case.series].name))
-                .or_else(by_point)
-        };
-        let case = highlighted.or_else(by_series).unwrap_or(0);
+        let (cases, highlighted) = (&experiment.cases, &experiment.display.highlighted);
+        let by_name = (0..cases.len()).find(|&case| experiment.case_name(case) == *highlighted);
+        let by_series = || cases.iter().rposition(|case| experiment.series[case.series].name == *highlighted);
+        let by_point = || cases.iter().position(|case| experiment.points[case.point].name == *highlighted);
+        let case = by_name.or_else(by_series).or_else(by_point).unwrap_or(0);
         let metric = experiment.metrics[0];
         let summary = Summary::new(metric, results[case].values(0));
         summary_sentence(&experiment.case_name(case), metric, &summary, experiment.cases[case].plan.limit)
@@ -181,8 +168,7 @@ fn describe_disabled_rules(experiment: &Experiment) -> Vec<String> {
 #[component]
 fn Notes(lab: LabState) -> impl IntoView {
     let notes = move || {
-        lab.loaded.with(|loaded| {
-            let experiment = &loaded.as_ref()?.experiment;
+        lab.with_experiment(|experiment| {
             let display = &experiment.display;
             let mut sources: Vec<String> = Vec::new();
             for reference in &display.references {
@@ -194,7 +180,7 @@ fn Notes(lab: LabState) -> impl IntoView {
                     sources.push(line);
                 }
             }
-            Some(([describe_disabled_rules(experiment), display.notes.clone()].concat(), sources))
+            ([describe_disabled_rules(experiment), display.notes.clone()].concat(), sources)
         })
     };
     view! {
@@ -204,9 +190,7 @@ fn Notes(lab: LabState) -> impl IntoView {
                 {notes.into_iter().map(|note| view! { <p>{note}</p> }).collect_view()}
                 {(!sources.is_empty()).then(|| view! { <p class="lab-source">{t!("lab-reference-label")} {render_segments(link_citations(&sources.join("; "), CITATION_URLS))} "."</p> })}
             })}
-            <p class="lab-source">
-                {t!("lab-method")}
-            </p>
+            <p class="lab-source">{t!("lab-method")}</p>
         </section>
     }
 }

@@ -1,10 +1,10 @@
 //! Converts an experiment's adjustable settings to and from the text in their input fields.
 
 use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::sim::config::settings::{Settings, Value as Setting};
+use conclave_engine::sim::config::settings::{Settings, Value};
 use conclave_formats::document::{aliases, field_path};
 use conclave_formats::syntax::json_compact::to_json_line;
-use conclave_formats::syntax::parser::{Json, Value};
+use conclave_formats::syntax::parser::{self, Json};
 use conclave_text::formatting::{format_duration, format_percent};
 
 /// A setting's value as its input field displays it.
@@ -16,19 +16,19 @@ pub enum FieldValue {
 
 /// Returns the setting at `path` from the experiment file, or else the value that the first case uses.
 pub fn current_value(json: &Json, experiment: &Experiment, path: &str) -> FieldValue {
-    match field_path::find(json, &format!("base.{path}")) {
-        Some(node) => match &node.value {
-            Value::Bool(flag) => FieldValue::Switch(*flag),
-            value => FieldValue::Text(format_json_value(value)),
-        },
+    match field_path::find(json, &format!("base.{path}")).map(|node| &node.value) {
+        Some(parser::Value::Bool(flag)) => FieldValue::Switch(*flag),
+        Some(value) => FieldValue::Text(format_json(value)),
         None => effective_value(experiment, path),
     }
 }
 
-fn format_json_value(value: &Value) -> String {
+fn format_json(value: &parser::Value) -> String {
     match value {
-        Value::String(text) | Value::Number(text) => text.clone(),
-        Value::List(items) => items.iter().map(|item| format_json_value(&item.value)).collect::<Vec<_>>().join(" to "),
+        parser::Value::String(text) | parser::Value::Number(text) => text.clone(),
+        parser::Value::List(items) => {
+            items.iter().map(|item| format_json(&item.value)).collect::<Vec<_>>().join(" to ")
+        }
         _ => String::new(),
     }
 }
@@ -48,20 +48,18 @@ fn effective_value(experiment: &Experiment, path: &str) -> FieldValue {
         "pauses" => setting_by_id(&case.scenario.pauses, &id),
         _ => None,
     };
-    match value {
-        Some(Setting::Bool(on)) => FieldValue::Switch(on),
-        Some(Setting::Duration(time)) => FieldValue::Text(format_duration(time)),
-        Some(Setting::Range(low, high)) if low == high => FieldValue::Text(format_duration(low)),
-        Some(Setting::Range(low, high)) => {
-            FieldValue::Text(format!("{} to {}", format_duration(low), format_duration(high)))
-        }
-        Some(Setting::Probability(probability)) => FieldValue::Text(format_percent(probability)),
-        Some(Setting::Count(count)) => FieldValue::Text(count.to_string()),
-        _ => FieldValue::Text(String::new()),
-    }
+    FieldValue::Text(match value {
+        Some(Value::Bool(on)) => return FieldValue::Switch(on),
+        Some(Value::Duration(time)) => format_duration(time),
+        Some(Value::Range(low, high)) if low == high => format_duration(low),
+        Some(Value::Range(low, high)) => format!("{} to {}", format_duration(low), format_duration(high)),
+        Some(Value::Probability(probability)) => format_percent(probability),
+        Some(Value::Count(count)) => count.to_string(),
+        _ => String::new(),
+    })
 }
 
-fn setting_by_id<S: Settings>(settings: &S, id: &str) -> Option<Setting> {
+fn setting_by_id<S: Settings>(settings: &S, id: &str) -> Option<Value> {
     S::FIELDS.iter().find(|field| field.id == id).map(|field| settings.value(field.key))
 }
 

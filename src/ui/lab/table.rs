@@ -2,10 +2,10 @@
 
 use super::case_results::CaseResults;
 use super::loader::LoadedExperiment;
-use super::plots::trade_off;
+use super::plots::{line_chart, trade_off};
 use super::state::LabState;
 use conclave_engine::lab::display_config::{Plot, Reference, ReferencePoints};
-use conclave_engine::lab::metric::{Metric, Unit};
+use conclave_engine::lab::metric::{CENSORED, Metric, Unit};
 use conclave_engine::lab::summary::{Summary, sorted_values};
 use conclave_engine::lab::{formulas, statistics};
 use conclave_formats::url::TrialId;
@@ -50,7 +50,7 @@ struct TableData {
 
 #[component]
 pub fn ResultsTable(lab: LabState) -> impl IntoView {
-    let numbers = move || {
+    let table = move || {
         lab.revision.track();
         let loaded = lab.loaded.get()?;
         Some(lab.with_visible_results(|results| build_table(&loaded, results)))
@@ -75,13 +75,13 @@ pub fn ResultsTable(lab: LabState) -> impl IntoView {
     };
     view! {
         <div class="lab-table" tabindex="0" role="region" aria-label=t!("lab-table")>
-            {move || numbers().map(|numbers| view! {
+            {move || table().map(|table| view! {
                 <table>
                     <thead><tr>
                         <th scope="col"><span class="sr">{t!("lab-column-case")}</span></th>
-                        {numbers.headers.into_iter().map(|(heading, hint)| view! { <th scope="col" title=hint>{heading}</th> }).collect_view()}
+                        {table.headers.into_iter().map(|(heading, hint)| view! { <th scope="col" title=hint>{heading}</th> }).collect_view()}
                     </tr></thead>
-                    <tbody>{numbers.rows.into_iter().map(row).collect_view()}</tbody>
+                    <tbody>{table.rows.into_iter().map(row).collect_view()}</tbody>
                 </table>
             })}
         </div>
@@ -103,21 +103,17 @@ fn distribution_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> Tab
     let is_proportion = metric.unit() == Unit::Boolean;
     let mut headers: Vec<(String, &'static str)> = vec![(t!("lab-column-runs").into(), "")];
     if is_proportion {
-        headers.push((metric_name(metric).into(), metric_hint(metric)));
+        headers.push(metric_header(&metric));
         headers.push((t!("lab-column-interval").into(), t!("lab-column-wilson-hint")));
     } else {
         headers.push((t!("lab-column-median").into(), metric_hint(metric)));
         headers.push((t!("lab-column-interval").into(), t!("lab-column-median-interval-hint")));
-        for name in ["p5", "p90", "p99", t!("lab-column-max"), t!("lab-column-mean")] {
-            headers.push((name.into(), ""));
-        }
+        headers.extend(["p5", "p90", "p99", t!("lab-column-max"), t!("lab-column-mean")].map(|name| (name.into(), "")));
         if metric.can_be_censored() {
             headers.push((t!("lab-column-over-limit").into(), t!("lab-column-over-limit-hint")));
         }
     }
-    for &other in &experiment.metrics[1..] {
-        headers.push((metric_name(other).into(), metric_hint(other)));
-    }
+    headers.extend(experiment.metrics[1..].iter().map(metric_header));
     let reference_column = reference_header(&experiment.display.references);
     headers.extend(reference_column.map(|(heading, hint)| (heading.to_owned(), hint)));
     let has_measured = loaded.measured.iter().any(|measured| !measured.is_empty());
@@ -128,16 +124,13 @@ fn distribution_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> Tab
         let name = experiment.case_name(case);
         let summary = Summary::new(metric, case_results.values(0));
         let mut cells = vec![Cell::plain(format_number(summary.runs))];
-        if is_proportion {
-            push_proportion_cells(&mut cells, case_results, case, metric, &summary);
-        } else {
-            push_distribution_cells(&mut cells, case_results, case, metric, &summary);
-        }
+        let metric_cells = if is_proportion { proportion_cells } else { distribution_cells };
+        cells.extend(metric_cells(case_results, case, metric, &summary));
         for (index, &other) in experiment.metrics.iter().enumerate().skip(1) {
             cells.push(summary_cell(case_results, case, index, other));
         }
         if reference_column.is_some() {
-            cells.push(Cell::plain(reference_text(loaded, case, metric)));
+            cells.push(reference_text(loaded, case, metric).map_or_else(Cell::empty, Cell::plain));
         }
         if has_measured {
             let simulated = sorted_values(case_results.values(0));
@@ -153,49 +146,33 @@ fn distribution_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> Tab
     TableData { headers, rows: rows.collect() }
 }
 
-fn push_proportion_cells(cells: &mut Vec<Cell>, results: &CaseResults, case: usize, metric: Metric, summary: &Summary) {
-    match (summary.mean, summary.proportion_interval) {
-        (Some(hits), Some((low, high))) => {
-            cells.push(Cell::linked(results, case, 0, u64::from(hits > 0), format_mean(metric, hits)));
-            cells.push(Cell::plain(t!("lab-range", low = format_share(low), high = format_share(high))));
-        }
-        _ => cells.extend([Cell::empty(), Cell::empty()]),
-    }
+fn proportion_cells(results: &CaseResults, case: usize, metric: Metric, summary: &Summary) -> Vec<Cell> {
+    let (Some(hits), Some((low, high))) = (summary.mean, summary.proportion_interval) else {
+        return vec![Cell::empty(), Cell::empty()];
+    };
+    let interval = Cell::plain(t!("lab-range", low = format_share(low), high = format_share(high)));
+    vec![Cell::linked(results, case, 0, u64::from(hits > 0), format_mean(metric, hits)), interval]
 }
 
-fn push_distribution_cells(
-    cells: &mut Vec<Cell>,
-    results: &CaseResults,
-    case: usize,
-    metric: Metric,
-    summary: &Summary,
-) {
+fn distribution_cells(results: &CaseResults, case: usize, metric: Metric, summary: &Summary) -> Vec<Cell> {
     let value_cell = |value: Option<u64>| match value {
         Some(value) => Cell::linked(results, case, 0, value, format_metric(metric, value)),
         None => Cell::empty(),
     };
-    cells.push(value_cell(summary.median()));
-    cells.push(match summary.median_interval {
-        Some(interval) => {
-            let high =
-                interval.high.map_or_else(|| t!("lab-value-unknown").to_owned(), |high| format_metric(metric, high));
-            Cell::plain(t!("lab-range", low = format_metric(metric, interval.low), high))
-        }
-        None => Cell::empty(),
+    let interval = summary.median_interval.map_or_else(Cell::empty, |interval| {
+        let high = interval.high.map_or_else(|| t!("lab-value-unknown").to_owned(), |high| format_metric(metric, high));
+        Cell::plain(t!("lab-range", low = format_metric(metric, interval.low), high))
     });
-    for quantile in [50, 900, 990] {
-        cells.push(value_cell(summary.quantile(quantile)));
-    }
-    let none_censored = summary.censored == 0;
-    cells.push(value_cell(summary.max.filter(|_| none_censored)));
-    cells
-        .push(summary.mean.filter(|_| none_censored).map_or_else(Cell::empty, |m| Cell::plain(format_mean(metric, m))));
+    let mut cells = vec![value_cell(summary.median()), interval];
+    cells.extend([50, 900, 990].map(|permille| value_cell(summary.quantile(permille))));
+    let (max, mean) = if summary.censored == 0 { (summary.max, summary.mean) } else { (None, None) };
+    cells.push(value_cell(max));
+    cells.push(mean.map_or_else(Cell::empty, |mean| Cell::plain(format_mean(metric, mean))));
     if metric.can_be_censored() {
-        let mut cell =
-            Cell::linked(results, case, 0, conclave_engine::lab::metric::CENSORED, format_number(summary.censored));
-        cell.is_alert = summary.censored > 0;
-        cells.push(cell);
+        let cell = Cell::linked(results, case, 0, CENSORED, format_number(summary.censored));
+        cells.push(Cell { is_alert: summary.censored > 0, ..cell });
     }
+    cells
 }
 
 /// Summarizes a metric in one cell: a proportion, a range or a median.
@@ -213,13 +190,16 @@ fn summary_cell(results: &CaseResults, case: usize, index: usize, metric: Metric
     }
     match summary.median() {
         Some(median) => {
-            let mut cell = Cell::linked(results, case, index, median, format_metric(metric, median));
-            cell.is_alert = metric == Metric::CorruptedWrites && median > 0;
-            cell
+            let is_alert = metric == Metric::CorruptedWrites && median > 0;
+            Cell { is_alert, ..Cell::linked(results, case, index, median, format_metric(metric, median)) }
         }
         None if summary.runs > 0 => Cell::plain(t!("lab-value-over-limit")),
         None => Cell::empty(),
     }
+}
+
+fn metric_header(&metric: &Metric) -> (String, &'static str) {
+    (metric_name(metric).into(), metric_hint(metric))
 }
 
 fn reference_header(references: &[Reference]) -> Option<(&'static str, &'static str)> {
@@ -230,30 +210,21 @@ fn reference_header(references: &[Reference]) -> Option<(&'static str, &'static 
     })
 }
 
-fn reference_text(loaded: &LoadedExperiment, case: usize, metric: Metric) -> String {
+fn reference_text(loaded: &LoadedExperiment, case: usize, metric: Metric) -> Option<String> {
     let experiment = &loaded.experiment;
     let config = &experiment.cases[case];
     let (name, series) = (experiment.case_name(case), &experiment.series[config.series].name);
-    let is_for_case = |reference: &&Reference| reference.compared_to == name || reference.compared_to == *series;
-    let index = experiment.display.references.iter().position(|reference| is_for_case(&reference));
-    let Some(index) = index else { return "–".into() };
+    let is_for_case = |reference: &Reference| reference.compared_to == name || reference.compared_to == *series;
+    let index = experiment.display.references.iter().position(is_for_case)?;
     let x = experiment.points[config.point].x;
-    match &experiment.display.references[index].points {
-        ReferencePoints::Inline(points) => {
-            points.iter().find(|&&(_, share)| share == 500_000).map_or_else(|| "–".into(), |&(x, _)| format_duration(x))
-        }
-        ReferencePoints::Measured { .. } => {
-            statistics::quantile(&loaded.measured[index], 500).map_or_else(|| "–".into(), format_duration)
-        }
+    Some(match &experiment.display.references[index].points {
+        ReferencePoints::Inline(points) => format_duration(points.iter().find(|&&(_, share)| share == 500_000)?.0),
+        ReferencePoints::Measured { .. } => format_duration(statistics::quantile(&loaded.measured[index], 500)?),
         ReferencePoints::Formula(id) if id == "split" => {
-            let down = config.scenario.initial.iter().filter(|initial| initial.down).count() as u64;
-            let nodes = u64::from(config.scenario.nodes);
-            format_share(formulas::split_vote_ppm(nodes, nodes - down, x.unwrap_or(0)))
+            format_share(line_chart::split_vote_ppm(&config.scenario, x.unwrap_or(0)))
         }
-        ReferencePoints::Formula(id) => x
-            .and_then(|x| formulas::message_count(id, x))
-            .map_or_else(|| "–".into(), |count| format_metric(metric, count)),
-    }
+        ReferencePoints::Formula(id) => format_metric(metric, formulas::message_count(id, x?)?),
+    })
 }
 
 fn trade_off_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
@@ -282,18 +253,15 @@ fn trade_off_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableD
 /// One row per case and one column per metric.
 fn matrix_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
     let experiment = &loaded.experiment;
-    let headers = experiment.metrics.iter().map(|&metric| (metric_name(metric).to_owned(), metric_hint(metric)));
+    let headers = experiment.metrics.iter().map(metric_header);
     let mut rows = Vec::new();
     // Group the rows by point, so that the series being compared are adjacent.
     for point in 0..experiment.points.len() {
         for series in 0..experiment.series.len() {
             let Some(case) = experiment.case_at(series, point) else { continue };
             let Some(case_results) = results.get(case) else { continue };
-            let cells = experiment
-                .metrics
-                .iter()
-                .enumerate()
-                .map(|(index, &metric)| summary_cell(case_results, case, index, metric));
+            let metrics = experiment.metrics.iter().enumerate();
+            let cells = metrics.map(|(index, &metric)| summary_cell(case_results, case, index, metric));
             let name = match experiment.points[point].name.as_str() {
                 "" => experiment.series[series].name.clone(),
                 point => format!("{}: {point}", experiment.series[series].name),

@@ -34,8 +34,7 @@ pub fn is_main_thread() -> bool {
 
 chunk! { lab: pub fn run_lab_job(task: JsValue) -> Result<JsValue, JsValue> { run_task(&task) } }
 
-/// Runs the task's `count` seeds of one `case`, starting at `first`. Returns a flat array with one row of metrics per
-/// seed.
+/// Runs the task's `count` seeds of one `case`, starting at `first`. Returns one row of metrics per seed, flattened.
 fn run_task(task: &JsValue) -> Result<JsValue, JsValue> {
     let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
     let number = |name: &str| field(name).as_f64().unwrap_or(0.0);
@@ -50,10 +49,9 @@ fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Res
             *state = Some(WorkerState::new(document)?);
         }
         let Some(state) = state else { return Ok(Vec::new()) };
-        let runner = state.runners.get_mut(case).ok_or(t!("lab-error-no-case"))?;
-        let runner = match runner {
+        let runner = match state.runners.get_mut(case).ok_or(t!("lab-error-no-case"))? {
             Some(runner) => runner,
-            None => runner.insert(TrialRunner::new(&state.experiment.cases[case])?),
+            slot => slot.insert(TrialRunner::new(&state.experiment.cases[case])?),
         };
         let values = run_seeds(runner, &state.experiment, first_seed, count);
         Ok(values.into_iter().map(encode_value).collect())
@@ -63,8 +61,7 @@ fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Res
 impl WorkerState {
     fn new(document: String) -> Result<WorkerState, ErrorMessage> {
         let experiment = parse_experiment(&document)?;
-        let mut runners = Vec::new();
-        runners.resize_with(experiment.cases.len(), || None);
+        let runners = experiment.cases.iter().map(|_| None).collect();
         Ok(WorkerState { document, experiment, runners })
     }
 }
@@ -79,11 +76,9 @@ fn encode_value(value: u64) -> f64 {
 
 /// Decodes a metric value that a worker sent as a JavaScript number.
 pub fn decode_value(number: f64) -> u64 {
-    if number == CENSORED_SENTINEL {
-        CENSORED
-    } else if number == NOT_STARTED_SENTINEL {
-        NOT_STARTED
-    } else {
-        number as u64
+    match number {
+        CENSORED_SENTINEL => CENSORED,
+        NOT_STARTED_SENTINEL => NOT_STARTED,
+        number => number as u64,
     }
 }

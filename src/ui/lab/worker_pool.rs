@@ -3,7 +3,7 @@
 use conclave_text::t;
 use js_sys::{Float64Array, Object, Reflect};
 use leptos::prelude::{document, window};
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
@@ -36,11 +36,9 @@ pub enum SpawnError {
     NoModule,
 }
 
-type Listener = Rc<dyn Fn(usize, WorkerReply)>;
-
 struct PoolWorker {
     worker: Worker,
-    current_job: Rc<RefCell<Option<Job>>>,
+    current_job: Rc<Cell<Option<Job>>>,
 }
 
 /// Dropping the pool terminates its workers.
@@ -53,22 +51,20 @@ pub const MAX_WORKERS: usize = 8;
 impl WorkerPool {
     /// Starts one worker per core, up to `MAX_WORKERS`. Each reports `WorkerReply::Ready` once it has started.
     pub fn start(listener: impl Fn(usize, WorkerReply) + 'static) -> Result<WorkerPool, SpawnError> {
-        let listener: Listener = Rc::new(listener);
+        let listener: Rc<dyn Fn(usize, WorkerReply)> = Rc::new(listener);
         let cores = window().navigator().hardware_concurrency() as usize;
         let mut workers = Vec::new();
         for index in 0..cores.clamp(1, MAX_WORKERS) {
-            let current_job = Rc::new(RefCell::new(None));
+            let current_job = Rc::new(Cell::new(None));
             let (on_reply, on_error, pending) = (Rc::clone(&listener), Rc::clone(&listener), Rc::clone(&current_job));
             let on_message = move |data: JsValue| {
                 // A job can be sent before the worker has started, so the ready message must not complete it.
                 let is_ready = Reflect::has(&data, &"ready".into()).unwrap_or(false);
-                let job = if is_ready { None } else { pending.borrow_mut().take() };
+                let job = if is_ready { None } else { pending.take() };
                 on_reply(index, parse_reply(&data, job));
             };
-            let worker = spawn_worker(on_message, move || {
-                on_error(index, WorkerReply::Failed(t!("lab-error-worker-failed").into()))
-            })?;
-            workers.push(PoolWorker { worker, current_job });
+            let on_failure = move || on_error(index, WorkerReply::Failed(t!("lab-error-worker-failed").into()));
+            workers.push(PoolWorker { worker: spawn_worker(on_message, on_failure)?, current_job });
         }
         Ok(WorkerPool { workers })
     }
@@ -78,13 +74,13 @@ impl WorkerPool {
     }
 
     pub fn is_idle(&self, index: usize) -> bool {
-        self.workers.get(index).is_some_and(|member| member.current_job.borrow().is_none())
+        self.workers.get(index).is_some_and(|member| member.current_job.get().is_none())
     }
 
     /// Sends `job` to the worker at `index`.
     pub fn send(&self, index: usize, document: &str, job: Job) {
         let Some(member) = self.workers.get(index) else { return };
-        *member.current_job.borrow_mut() = Some(job);
+        member.current_job.set(Some(job));
         let message = js_object(&[
             ("job", 0.into()),
             ("document", document.into()),
@@ -114,8 +110,7 @@ pub fn module_script_url() -> Option<String> {
     Some(web_sys::Url::new_with_base(&name, &base).ok()?.href())
 }
 
-/// Spawns a worker with its own instance of the module. `on_data` receives its messages, and `on_failure` is called if
-/// it can't start.
+/// Spawns a worker with its own instance of the module. `on_failure` is called if it can't start.
 pub fn spawn_worker(
     on_data: impl Fn(JsValue) + 'static,
     on_failure: impl Fn() + 'static,

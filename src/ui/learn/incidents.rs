@@ -1,6 +1,6 @@
 //! Incident guides: a simulation of a production symptom, what to check, and which settings to change.
 
-use super::content_loader::{fetch, render_loaded, render_not_found};
+use super::content_loader::{LoadState, fetch, render_loaded, render_not_found};
 use super::guide::Guide;
 use super::linked_text::render_linked;
 use super::step_navigation::{Pager, StepCount, StepPanel};
@@ -14,7 +14,7 @@ use leptos::prelude::*;
 pub fn IncidentList() -> impl IntoView {
     let incidents = fetch("incidents/index.json".into(), parse_incidents);
     let list = move || {
-        let super::content_loader::LoadState::Ready(incidents) = incidents.get() else { return ().into_any() };
+        let LoadState::Ready(incidents) = incidents.get() else { return ().into_any() };
         let render_item = |incident: Incident| view! { <li><a href=format!("#/learn/incident/{}", incident.id)>{incident.title}</a></li> };
         view! { <ul class="incidents">{incidents.into_iter().map(render_item).collect_view()}</ul> }.into_any()
     };

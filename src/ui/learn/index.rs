@@ -36,12 +36,11 @@ pub fn IndexPage() -> impl IntoView {
     let cards = fetch("lessons/index.json".into(), parse_index);
     render_loaded(cards, |cards| {
         let render_column = |(id, name): (&'static str, &'static str)| {
-            let in_column: Vec<LessonSummary> = cards.iter().filter(|card| card.column == id).cloned().collect();
-            let all = cards.clone();
+            let in_column = cards.iter().filter(|card| card.column == id);
             view! {
                 <section class="lesson-column">
                     <h2>{name}</h2>
-                    <ul>{in_column.into_iter().map(move |card| view! { <li><LessonCard card all=all.clone()/></li> }).collect_view()}</ul>
+                    <ul>{in_column.map(|card| view! { <li><LessonCard card=card.clone() all=cards.clone()/></li> }).collect_view()}</ul>
                 </section>
             }
         };
@@ -67,12 +66,8 @@ pub fn IndexPage() -> impl IntoView {
 
 #[component]
 fn LessonCard(card: LessonSummary, all: Vec<LessonSummary>) -> impl IntoView {
-    let prerequisites: Vec<String> = card
-        .prerequisites
-        .iter()
-        .filter_map(|id| all.iter().find(|card| card.id == *id))
-        .map(|card| card.title.clone())
-        .collect();
+    let title_of = |id: &String| Some(all.iter().find(|card| card.id == *id)?.title.clone());
+    let prerequisites: Vec<String> = card.prerequisites.iter().filter_map(title_of).collect();
     let prerequisites = (!prerequisites.is_empty()).then(|| learn::prerequisites(&prerequisites));
     let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
     view! {

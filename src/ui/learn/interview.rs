@@ -61,11 +61,11 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
     let skip_question = browser_url::current_route().view.skip_questions;
     let phase = RwSignal::new(if skip_question { Phase::Reveal } else { Phase::Question });
     let error = guide.start(question.walkthrough.clone(), 0).err().map(|error| error.to_string());
-    let on: NodeRef<html::Button> = NodeRef::new();
+    let advance_button: NodeRef<html::Button> = NodeRef::new();
     // Keep the button focused, so that the space bar advances.
     Effect::new(move |_| {
         phase.track();
-        if let Some(button) = on.get() {
+        if let Some(button) = advance_button.get() {
             let _ = button.focus();
         }
     });
@@ -120,7 +120,7 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
             {move || (phase.get() == Phase::Think).then(&render_thinking)}
             {move || (phase.get() == Phase::Reveal).then(&render_answer)}
             {move || (phase.get() != Phase::Reveal).then(|| view! {
-                <p class="go"><button node_ref=on class="btn primary" data-act="Phase" on:click=advance>{label} <kbd aria-hidden="true" data-key="Space"></kbd></button></p>
+                <p class="go"><button node_ref=advance_button class="btn primary" data-act="Phase" on:click=advance>{label} <kbd aria-hidden="true" data-key="Space"></kbd></button></p>
             })}
         </article>
         {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager guide><StepCount guide/></Pager> })}

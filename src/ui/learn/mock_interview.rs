@@ -28,12 +28,10 @@ pub fn Countdown(seconds: u64) -> impl IntoView {
 
 #[component]
 pub fn MockInterviewPage(id: String) -> impl IntoView {
-    let interview_index = fetch("interview/index.json".into(), parse_index);
-    render_loaded(interview_index, move |interview_index| {
-        match interview_index.mocks.into_iter().find(|mock| mock.id == id) {
-            Some(mock) => view! { <MockInterviewView mock/> }.into_any(),
-            None => render_not_found(t!("learn-mock-not-found").into()),
-        }
+    let index = fetch("interview/index.json".into(), parse_index);
+    render_loaded(index, move |index| match index.mocks.into_iter().find(|mock| mock.id == id) {
+        Some(mock) => view! { <MockInterviewView mock/> }.into_any(),
+        None => render_not_found(t!("learn-mock-not-found").into()),
     })
 }
 
@@ -52,9 +50,7 @@ fn MockInterviewView(mock: MockInterview) -> impl IntoView {
     let render_prompt = move || {
         let number = position.get();
         let prompt = number.checked_sub(1).and_then(|index| prompts.get(index).cloned())?;
-        let rubric = prompt.rubric.clone();
         let card_id = (!prompt.card_id.is_empty()).then(|| prompt.card_id.clone());
-        let rubric_card_id = prompt.card_id.clone();
         Some(view! {
             <section class="prompt">
                 <h2>{t!("learn-mock-part-of", number, total = count)}</h2>
@@ -62,7 +58,7 @@ fn MockInterviewView(mock: MockInterview) -> impl IntoView {
                 <Countdown seconds=prompt.seconds/>
                 {move || show_rubric.get().then(|| view! {
                     <h3>{t!("learn-mock-key-points")}</h3>
-                    <RubricChecklist points=rubric.clone() card_id=rubric_card_id.clone() missed/>
+                    <RubricChecklist points=prompt.rubric.clone() card_id=prompt.card_id.clone() missed/>
                     {card_id.clone().map(|card_id| view! { <p><a href=format!("#/learn/interview/{card_id}")>{t!("learn-mock-related-question")}</a></p> })}
                 })}
             </section>
@@ -78,8 +74,7 @@ fn MockInterviewView(mock: MockInterview) -> impl IntoView {
     let advance = move |_| {
         let number = position.get_untracked();
         if number >= 1 && number <= count && !show_rubric.get_untracked() {
-            show_rubric.set(true);
-            return;
+            return show_rubric.set(true);
         }
         show_rubric.set(false);
         if number == count {

@@ -1,10 +1,10 @@
-//! The practice page: generated prediction questions, filtered by algorithm and difficulty. The score is stored
-//! locally.
+//! The practice page: generated prediction questions, filtered by algorithm and difficulty, and a stored score.
 
 use super::content_loader::{fetch, render_loaded};
 use super::guide::Guide;
 use super::prediction::Prediction;
 use super::trainer::storage;
+use crate::ui::app::preferences::{read_setting, write_setting};
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::Moment;
 use conclave_learn::prediction::practice::{
@@ -43,7 +43,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     Effect::new(move |_| {
         let (algorithm, level, seed) = (algorithm.get(), level.get(), seed.get());
         let next = situations.with_value(|situations| {
-            recent.with_value(|recent| pick_question(situations, (&algorithm, level), seed, recent))
+            recent.with_value(|recent| pick_question(situations, &algorithm, level, seed, recent))
         });
         if let Ok(next) = &next {
             recent.update_value(|recent| {
@@ -120,17 +120,18 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
 /// Picks a missed question that is due for review, or else a new one. Both avoid the `recent` questions.
 fn pick_question(
     situations: &[Situation],
-    (algorithm, level): (&str, u64),
+    algorithm: &str,
+    level: u64,
     seed: u64,
     recent: &[String],
 ) -> Result<PracticeQuestion, PracticeError> {
     let progress = storage::load();
     let due = progress.due("practice/", storage::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
-    let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| {
-        situations
-            .iter()
-            .any(|situation| id.split('/').next() == Some(situation.id.as_str()) && situation.matches(algorithm, level))
-    });
+    let matches_filter = |id: &str| {
+        let situation_id = id.split('/').next();
+        situations.iter().any(|situation| situation_id == Some(&situation.id) && situation.matches(algorithm, level))
+    };
+    let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| matches_filter(id));
     let review = due.and_then(|id| regenerate(situations, id, seed));
     review.map_or_else(|| generate_unseen(situations, algorithm, level, seed, recent), Ok)
 }
@@ -143,13 +144,11 @@ fn seed_from_clock() -> u64 {
 
 /// Loads the score. If storage is blocked, the score starts at zero on each page load.
 fn load_score() -> (u32, u32) {
-    let stored = window().local_storage().ok().flatten().and_then(|storage| storage.get_item(SCORE_KEY).ok().flatten());
+    let stored = read_setting(SCORE_KEY);
     let parts = stored.as_deref().and_then(|text| text.split_once('/'));
     parts.and_then(|(correct, total)| Some((correct.parse().ok()?, total.parse().ok()?))).unwrap_or((0, 0))
 }
 
 fn save_score((correct, total): (u32, u32)) {
-    if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.set_item(SCORE_KEY, &format!("{correct}/{total}"));
-    }
+    write_setting(SCORE_KEY, &format!("{correct}/{total}"));
 }

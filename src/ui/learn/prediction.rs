@@ -73,11 +73,9 @@ pub fn Prediction(
             let event_text = (!question.event_text.is_empty()).then(|| question.event_text.clone());
             let rule = question.rule;
             let causes = question.causes.clone();
-            let render_cause = move |(event, text): (Option<EventId>, String)| {
-                match event {
+            let render_cause = move |(event, text): (Option<EventId>, String)| match event {
                 Some(event) => view! { <li><button class="linkish" on:click=move |_| guide.session.go_to_event(event)>{text}</button></li> }.into_any(),
                 None => view! { <li>{text}</li> }.into_any(),
-            }
             };
             guide.session.announcer.announce(&format!("{title} {}", feedback_for(question.correct)));
             Some(view! {

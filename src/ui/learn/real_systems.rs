@@ -4,7 +4,7 @@ use super::content_loader::{fetch, render_loaded};
 use super::guide::Guide;
 use super::linked_text::render_linked;
 use super::step_navigation::{Pager, StepCount, StepPanel};
-use conclave_learn::real_systems::{DefaultSetting as Setting, RealSystem, parse_index, parse_system};
+use conclave_learn::real_systems::{DefaultSetting, RealSystem, parse_index, parse_system};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -41,8 +41,7 @@ fn SystemView(system: RealSystem, guide: Guide) -> impl IntoView {
     let case_studies = StoredValue::new(system.case_studies.clone());
     let open = move |index: usize| {
         selected.set(index);
-        let walkthrough = case_studies
-            .with_value(|case_studies| case_studies.get(index).map(|case_study| case_study.walkthrough.clone()));
+        let walkthrough = case_studies.with_value(|studies| studies.get(index).map(|study| study.walkthrough.clone()));
         error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err().map(|error| error.to_string())));
     };
     open(0);
@@ -51,7 +50,7 @@ fn SystemView(system: RealSystem, guide: Guide) -> impl IntoView {
         view! { <button class="btn" aria-pressed=is_pressed on:click=move |_| open(index)>{title}</button> }
     };
     let titles: Vec<String> = system.case_studies.iter().map(|case_study| case_study.title.clone()).collect();
-    let setting = |setting: Setting| {
+    let setting = |setting: DefaultSetting| {
         view! { <tr><th scope="row"><code>{render_linked(&setting.name)}</code></th><td>{setting.value}</td><td>{render_linked(&setting.note)}</td></tr> }
     };
     let line = |line: String| view! { <li>{render_linked(&line)}</li> };

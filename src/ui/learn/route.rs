@@ -50,7 +50,7 @@ fn current_route() -> LearnRoute {
     let AppRoute { page, view, .. } = browser_url::current_route();
     browser_url::mark_active();
     match page {
-        Page::Learn { page: learn_page, step } => LearnRoute { page: learn_page, step, view },
+        Page::Learn { page, step } => LearnRoute { page, step, view },
         _ => LearnRoute { page: LearnPage::Index, step: 1, view },
     }
 }

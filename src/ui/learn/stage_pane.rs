@@ -34,7 +34,7 @@ pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<b
     let show_fast_forward = Memo::new(move |_| is_free_play() && guide.stops.with(|stops| !stops.is_empty()));
     // UI elements that the step highlights. Processes are highlighted by selecting them instead.
     let highlights = move || {
-        let _ = guide.stops.with(Vec::len);
+        guide.stops.track();
         let step = guide.step_definition(guide.step.get()).filter(|_| !is_free_play());
         step.map(|step| step.highlights.join(" "))
     };

@@ -5,6 +5,7 @@
 use super::guide::{Guide, GuideMode};
 use crate::ui::panels::headline::HeadlineBox;
 use crate::ui::stage::StageSignals;
+use conclave_learn::lesson::walkthrough::Stop;
 use conclave_render::stage::labels::escape_xml;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -13,7 +14,7 @@ use leptos::prelude::*;
 pub fn StepCaption(guide: Guide, signals: StageSignals) -> impl IntoView {
     let headline = guide.session.headline;
     let show_headline = move || guide.mode.get() == GuideMode::Free && !guide.is_caption_current();
-    let stop_text = move |field: fn(&conclave_learn::lesson::walkthrough::Stop) -> &String| {
+    let stop_text = move |field: fn(&Stop) -> &String| {
         let step = guide.step.get();
         guide.stops.with(|stops| stops.get(step).map(field).cloned().unwrap_or_default())
     };
@@ -26,12 +27,8 @@ pub fn StepCaption(guide: Guide, signals: StageSignals) -> impl IntoView {
         false => stop_text(|stop| &stop.caption),
     };
     let position = move || {
-        t!(
-            "learn-lesson-step",
-            lesson = guide.title.get(),
-            number = guide.step.get() + 1,
-            total = guide.last_step() + 1
-        ) + &guide.session.disabled_rules_suffix()
+        let (lesson, number, total) = (guide.title.get(), guide.step.get() + 1, guide.last_step() + 1);
+        t!("learn-lesson-step", lesson, number, total) + &guide.session.disabled_rules_suffix()
     };
     view! {
         <HeadlineBox layout=signals.layout aria_hidden=true>

@@ -18,17 +18,14 @@ fn TeacherNotesView(id: String, lesson: Lesson) -> impl IntoView {
     let stops = lesson.walkthrough.resolve_stops().unwrap_or_default();
     let notes = lesson.teacher;
     let render_list = |lines: Vec<String>| view! { <ul class="bullets">{lines.into_iter().map(|line| view! { <li>{render_linked(&line)}</li> }).collect_view()}</ul> };
-    let render_step = {
-        let id = id.clone();
-        move |(index, stop): (usize, Stop)| {
-            let url = format!("#/learn/{id}/{}", index + 1);
-            view! {
-                <li>
-                    <a href=url.clone()>{stop.title}</a>
-                    <p>{stop.caption}</p>
-                    <p class="no-print"><a href=format!("{url}?lock=1&ask=0")>{t!("learn-link-read-only")}</a>", "<a href=format!("{url}?lock=1&controls=none&ask=0")>{t!("learn-link-no-controls")}</a></p>
-                </li>
-            }
+    let render_step = |(index, stop): (usize, Stop)| {
+        let url = format!("#/learn/{id}/{}", index + 1);
+        view! {
+            <li>
+                <a href=url.clone()>{stop.title}</a>
+                <p>{stop.caption}</p>
+                <p class="no-print"><a href=format!("{url}?lock=1&ask=0")>{t!("learn-link-read-only")}</a>", "<a href=format!("{url}?lock=1&controls=none&ask=0")>{t!("learn-link-no-controls")}</a></p>
+            </li>
         }
     };
     let render_question = |(q, a): (String, String)| view! { <dt>{q}</dt><dd>{render_linked(&a)}</dd> };

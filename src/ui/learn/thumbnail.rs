@@ -16,13 +16,11 @@ pub fn LessonThumbnail(thumbnail: Thumbnail) -> impl IntoView {
         |index: usize| CENTER.on_ellipse(RING_RADIUS, RING_RADIUS, 360.0 * index as f64 / count as f64 - 90.0);
     let is_cut = |a: usize, b: usize| thumbnail.cut_links.contains(&(a as u8 + 1, b as u8 + 1));
     let pairs = (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b)));
-    let links: String = pairs
-        .filter(|&(a, b)| !is_cut(a, b))
-        .map(|(a, b)| {
-            let (from, to) = (position(a), position(b));
-            format!("M{} {}L{} {}", fmt_num(from.x), fmt_num(from.y), fmt_num(to.x), fmt_num(to.y))
-        })
-        .collect();
+    let link_path = |(a, b)| {
+        let (from, to) = (position(a), position(b));
+        format!("M{} {}L{} {}", fmt_num(from.x), fmt_num(from.y), fmt_num(to.x), fmt_num(to.y))
+    };
+    let links: String = pairs.filter(|&(a, b)| !is_cut(a, b)).map(link_path).collect();
     let render_node = |(index, &(state, term)): (usize, &(NodeState, _))| {
         let at = position(index);
         let (x, y) = (fmt_num(at.x), fmt_num(at.y));

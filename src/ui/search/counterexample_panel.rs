@@ -58,9 +58,7 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, counterexampl
         dialog.counterexample.set(None);
     };
     let is_last_step = move || current_step.get() == Some(last);
-    let on_next = move |_| {
-        if is_last_step() { go_to_step(0) } else { go_to_step(current_step.get_untracked().map_or(0, |step| step + 1)) }
-    };
+    let on_next = move |_| go_to_step(current_step.get().filter(|&step| step != last).map_or(0, |step| step + 1));
     let turn = turning_point(&counterexample.likelihoods);
     let turn_index = turn.map_or(0, |turn| counterexample.steps.iter().take_while(|step| step.at <= turn).count());
     let turn_text = search::avoidable_until(turn);
@@ -98,24 +96,19 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, counterexampl
     }
 }
 
-/// Draws an SVG step chart of how likely the outcome is from each moment on. It reaches the top once the outcome is
-/// unavoidable.
+/// Draws an SVG step chart of the outcome's likelihood over time. It reaches the top once the outcome is unavoidable.
 fn render_likelihood_chart(likelihoods: &[Likelihood], turn: Micros, end: Micros) -> String {
-    const SIZE: (f64, f64) = (256.0, 40.0);
-    let x = |at: Micros| fmt_num(at as f64 / end.max(1) as f64 * SIZE.0);
-    let y = |likelihood: &Likelihood| {
-        fmt_num(SIZE.1 - f64::from(likelihood.hits) / f64::from(ROLLOUTS) * (SIZE.1 - 4.0) - 2.0)
-    };
+    const WIDTH: f64 = 256.0;
+    const HEIGHT: f64 = 40.0;
+    let x = |at: Micros| fmt_num(at as f64 / end.max(1) as f64 * WIDTH);
+    let y = |hits: u32| fmt_num(HEIGHT - f64::from(hits) / f64::from(ROLLOUTS) * (HEIGHT - 4.0) - 2.0);
     let mut path = String::new();
     for (index, likelihood) in likelihoods.iter().enumerate() {
         let _ = match index {
-            0 => write!(path, "M{} {}", x(likelihood.at), y(likelihood)),
-            _ => write!(path, "H{}V{}", x(likelihood.at), y(likelihood)),
+            0 => write!(path, "M{} {}", x(likelihood.at), y(likelihood.hits)),
+            _ => write!(path, "H{}V{}", x(likelihood.at), y(likelihood.hits)),
         };
     }
-    let turn_path = format!("<path class='turn' d='M{} 0V{}'/>", x(turn), SIZE.1);
-    format!(
-        "<svg viewBox='0 0 {} {}' preserveAspectRatio='none' aria-hidden='true'>{turn_path}<path d='{path}'/></svg>",
-        SIZE.0, SIZE.1
-    )
+    let paths = format!("<path class='turn' d='M{} 0V{HEIGHT}'/><path d='{path}'/>", x(turn));
+    format!("<svg viewBox='0 0 {WIDTH} {HEIGHT}' preserveAspectRatio='none' aria-hidden='true'>{paths}</svg>")
 }

@@ -5,13 +5,13 @@ use conclave_engine::sim::time::Micros;
 use leptos::prelude::*;
 
 /// Whether the dialog for disabling rules is open.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct RulesDialogState(pub RwSignal<bool>);
 
 impl RulesDialogState {
     /// Creates the state and provides it as context.
     pub fn provide() -> RulesDialogState {
-        let state = RulesDialogState(RwSignal::new(false));
+        let state = Self::default();
         provide_context(state);
         state
     }
@@ -23,7 +23,7 @@ impl RulesDialogState {
 }
 
 /// State of the search dialog and its result. Provided only on pages whose run can be replaced.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct SearchDialogState {
     pub open: RwSignal<bool>,
     /// Starts the search as soon as the dialog opens.
@@ -34,11 +34,7 @@ pub struct SearchDialogState {
 impl SearchDialogState {
     /// Creates the state and provides it as context.
     pub fn provide() -> SearchDialogState {
-        let state = SearchDialogState {
-            open: RwSignal::new(false),
-            auto_start: RwSignal::new(false),
-            counterexample: RwSignal::new(None),
-        };
+        let state = Self::default();
         provide_context(state);
         state
     }

@@ -1,5 +1,4 @@
-//! A dialog that lists the algorithm's rules, each with its purpose and a switch to disable it. Toggling one is an
-//! ordinary user action.
+//! A dialog that lists the algorithm's rules, each with a switch to disable it. Toggling one is an ordinary action.
 
 use super::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;

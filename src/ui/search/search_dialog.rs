@@ -32,11 +32,8 @@ fn SearchDialogBody(session: Session, dialog: SearchDialogState, search: SearchS
         search.start();
     }
     let cluster = session.setup.with_untracked(|setup| {
-        t!(
-            "settings-cluster-summary",
-            algorithm = session.words().algorithm_name(setup.algorithm().id()),
-            nodes = setup.scenario.nodes
-        )
+        let algorithm = session.words().algorithm_name(setup.algorithm().id());
+        t!("settings-cluster-summary", algorithm, nodes = setup.scenario.nodes)
     });
     let intro = t!("search-intro", cluster, modified = session.disabled_rules_suffix());
     view! {
@@ -96,18 +93,11 @@ fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
 fn FaultPicker(search: SearchState) -> impl IntoView {
     let allows = move |actions: &str| search.faults.with(|faults| faults.is_empty() || faults.contains(actions));
     let toggle = move |actions: &'static str| {
-        let allowed = search::fault_groups()
-            .into_iter()
-            .filter(|(_, other)| allows(other) != (*other == actions))
-            .map(|(_, actions)| actions);
-        let allowed: Vec<&str> = allowed.collect();
+        let groups = search::fault_groups().map(|(_, group)| group);
+        let allowed: Vec<&str> = groups.into_iter().filter(|&group| allows(group) != (group == actions)).collect();
         // Client requests are always allowed.
-        let allows_all = allowed.len() == search::fault_groups().len();
-        search.faults.set(if allows_all {
-            String::new()
-        } else {
-            [&["request"], allowed.as_slice()].concat().join(", ")
-        });
+        let list = [&["request"], allowed.as_slice()].concat().join(", ");
+        search.faults.set(if allowed.len() == groups.len() { String::new() } else { list });
     };
     let render_row = move |&(name, actions): &(&'static str, &'static str)| {
         view! {

@@ -103,7 +103,7 @@ impl SearchState {
             let on_failure = move || search.finish(SearchPhase::Failed(t!("search-no-workers").into()));
             match spawn_worker(move |data| search.on_message(index, &data), on_failure) {
                 Ok(worker) => self.workers.update_value(|workers| workers.push(worker)),
-                Err(_) => return self.finish(SearchPhase::Failed(t!("search-no-workers").into())),
+                Err(_) => return on_failure(),
             }
         }
     }
@@ -127,12 +127,11 @@ impl SearchState {
             self.on_progress(index, tried);
         } else if let Some(error) = field("error").as_string() {
             self.finish(SearchPhase::Failed(error));
+        } else if let Some(reply) = field("text").as_string().filter(|reply| !reply.is_empty()) {
+            self.open_counterexample(&reply);
         } else {
-            match field("text").as_string() {
-                Some(reply) if !reply.is_empty() => self.open_counterexample(&reply),
-                // The worker is ready for a round.
-                _ => self.send_round(index),
-            }
+            // The worker is ready for a round.
+            self.send_round(index);
         }
     }
 
@@ -141,11 +140,8 @@ impl SearchState {
             self.phase.set(SearchPhase::Minimizing);
             // The worker that found the counterexample minimizes it alone.
             self.workers.update_value(|workers| {
-                workers
-                    .iter()
-                    .enumerate()
-                    .filter(|&(other, _)| other != index)
-                    .for_each(|(_, other)| other.terminate());
+                let others = workers.iter().enumerate().filter(|&(other, _)| other != index);
+                others.for_each(|(_, worker)| worker.terminate());
             });
             return;
         }
@@ -157,10 +153,7 @@ impl SearchState {
     }
 
     fn send_round(&self, index: usize) {
-        let round = self.next_round.try_update_value(|next| {
-            *next += 1;
-            *next - 1
-        });
+        let round = self.next_round.try_update_value(|next| std::mem::replace(next, *next + 1));
         let Some(task) = self.task.try_get_value() else { return };
         let message = js_object(&[
             ("search", task.goal.into()),

@@ -1,5 +1,4 @@
-//! The worker side of a search. It runs one round, minimizes any counterexample and estimates when the outcome became
-//! unavoidable.
+//! The worker side of a search. It runs one round, minimizes any counterexample and finds its turning point.
 
 use crate::ui::error_message::ErrorMessage;
 use crate::ui::loading::chunk_macro::chunk;

@@ -6,7 +6,7 @@ use plotters::coord::Shift;
 use plotters::drawing::{DrawingArea, IntoDrawingArea};
 use plotters::element::{Circle, DashedPathElement, PathElement, Rectangle};
 use plotters::style::text_anchor::{HPos, Pos, VPos};
-use plotters::style::{Color, FontStyle, FontTransform, IntoFont, RGBColor, ShapeStyle, TextStyle};
+use plotters::style::{Color, FontStyle, IntoFont, RGBColor, ShapeStyle, TextStyle};
 use plotters_canvas::CanvasBackend;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -22,6 +22,15 @@ pub enum PlotColor {
     /// The only saturated color, used for the highlighted series.
     Accent,
 }
+
+impl PlotColor {
+    pub fn for_series(is_highlighted: bool) -> Self {
+        if is_highlighted { Self::Accent } else { Self::Soft }
+    }
+}
+
+const FONT_FAMILY: &str = "\"Atkinson Hyperlegible Next\", system-ui, sans-serif";
+const FONT_SIZE_REM: f64 = 0.8125;
 
 /// A dash length and a gap length, in pixels. Zeros mean a solid line.
 pub type Dash = (f64, f64);
@@ -78,11 +87,8 @@ impl PlotCanvas {
 
     pub fn dot(&self, at: (f64, f64), radius: f64, color: PlotColor, is_filled: bool) {
         let size = (radius * self.pixel_ratio).round() as i32;
-        let _ = self.area.draw(&Circle::new(
-            self.to_device(at),
-            size,
-            self.rgb(if is_filled { color } else { PlotColor::Background }).filled(),
-        ));
+        let fill = self.rgb(if is_filled { color } else { PlotColor::Background }).filled();
+        let _ = self.area.draw(&Circle::new(self.to_device(at), size, fill));
         if !is_filled {
             let _ = self.area.draw(&Circle::new(self.to_device(at), size, self.style(color, 1.5)));
         }
@@ -92,27 +98,19 @@ impl PlotCanvas {
         let _ = self.area.draw(&Rectangle::new([self.to_device(from), self.to_device(to)], self.rgb(color).filled()));
     }
 
-    /// Draws text with `size` in rem. `align` is 0 for left, 0.5 for center and 1 for right.
-    pub fn text(&self, text: &str, at: (f64, f64), size: f64, bold: bool, color: PlotColor, align: f64) {
-        let h_pos = if align < 0.25 {
-            HPos::Left
-        } else if align > 0.75 {
-            HPos::Right
-        } else {
-            HPos::Center
-        };
-        let font =
-            ("\"Atkinson Hyperlegible Next\", system-ui, sans-serif", size * self.rem * self.pixel_ratio).into_font();
-        let font = font.style(if bold { FontStyle::Bold } else { FontStyle::Normal }).transform(FontTransform::None);
+    /// Draws text that is vertically centered on `at`.
+    pub fn text(&self, text: &str, at: (f64, f64), bold: bool, color: PlotColor, align: HPos) {
+        let font = (FONT_FAMILY, FONT_SIZE_REM * self.rem * self.pixel_ratio).into_font();
+        let font = font.style(if bold { FontStyle::Bold } else { FontStyle::Normal });
         let rgb = self.rgb(color);
-        let style = TextStyle::from(font).color(&rgb).pos(Pos::new(h_pos, VPos::Center));
+        let style = TextStyle::from(font).color(&rgb).pos(Pos::new(align, VPos::Center));
         let _ = self.area.draw_text(text, &style, self.to_device(at));
     }
 
     /// Estimates the width of `text`. Measuring it would cost a page layout for every label.
-    pub fn text_width(&self, text: &str, size: f64, bold: bool) -> f64 {
+    pub fn text_width(&self, text: &str, bold: bool) -> f64 {
         let char_width = if bold { 0.54 } else { 0.5 };
-        text.chars().count() as f64 * char_width * size * self.rem
+        text.chars().count() as f64 * char_width * FONT_SIZE_REM * self.rem
     }
 
     fn to_device(&self, (x, y): (f64, f64)) -> (i32, i32) {

@@ -4,15 +4,17 @@ use super::Hotspot;
 use super::axes::Axes;
 use super::canvas::{DASHES, PlotCanvas, PlotColor, SOLID};
 use super::label_placement::LabelPlacer;
-use super::scale::{AxisUnit, Scale};
+use super::scale::{AxisUnit, Scale, TIGHT};
 use crate::ui::lab::case_results::CaseResults;
 use crate::ui::lab::loader::LoadedExperiment;
 use conclave_engine::lab::display_config::ReferencePoints;
 use conclave_engine::lab::metric::CENSORED;
+use conclave_engine::lab::statistics::quantile;
 use conclave_engine::lab::summary::sorted_values;
 use conclave_text::messages::lab_metrics::{format_metric, format_share};
 use conclave_text::messages::lab_page;
 use conclave_text::t;
+use plotters::style::text_anchor::HPos;
 
 /// Curves are downsampled to about this many points, since more wouldn't be visible.
 const MAX_POINTS: usize = 240;
@@ -35,15 +37,12 @@ impl Curve {
 
 pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResults]) -> Vec<Hotspot> {
     let experiment = &loaded.experiment;
-    let curves: Vec<Curve> = results
-        .iter()
-        .enumerate()
-        .map(|(case, results)| {
-            let name = experiment.case_name(case);
-            let is_highlighted = name == experiment.display.highlighted;
-            Curve { case, name, values: sorted_values(results.values(0)), is_highlighted }
-        })
-        .collect();
+    let curves = results.iter().enumerate().map(|(case, results)| {
+        let name = experiment.case_name(case);
+        let is_highlighted = name == experiment.display.highlighted;
+        Curve { case, name, values: sorted_values(results.values(0)), is_highlighted }
+    });
+    let mut curves: Vec<Curve> = curves.collect();
     let axes = fit_axes(canvas, loaded, &curves);
     let x_label = if experiment.display.x_label.is_empty() { "time" } else { &experiment.display.x_label };
     axes.draw(canvas, x_label, t!("lab-plot-share-finished"));
@@ -51,12 +50,10 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
     let mut hotspots = Vec::new();
     draw_references(canvas, &axes, loaded, &mut labels);
     // Draw the highlighted curve last, on top of the others.
-    let mut order: Vec<usize> = (0..curves.len()).collect();
-    order.sort_by_key(|&index| curves[index].is_highlighted);
+    curves.sort_by_key(|curve| curve.is_highlighted);
     let mut dash_index = 0;
-    for &index in &order {
-        let curve = &curves[index];
-        let path = curve_path(&axes, curve);
+    for curve in &curves {
+        let path = step_path(curve.uncensored(), curve.values.len(), &axes);
         if path.len() < 2 {
             continue;
         }
@@ -69,8 +66,8 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
         labels.avoid(&path);
         hotspots.extend(curve_hotspots(&axes, curve, loaded));
     }
-    for &index in order.iter().rev() {
-        draw_label(canvas, &axes, &curves[index], loaded, &mut labels);
+    for curve in curves.iter().rev() {
+        draw_label(canvas, &axes, curve, loaded, &mut labels);
     }
     hotspots
 }
@@ -92,16 +89,12 @@ fn fit_axes(canvas: &PlotCanvas, loaded: &LoadedExperiment, curves: &[Curve]) ->
         }
         values.extend(measured.first().into_iter().chain(measured.last()).map(|&micros| micros as f64));
     }
-    let x = Scale::fit_tight(values.into_iter(), display.log_x, AxisUnit::Time);
+    let x = Scale::fit(values.into_iter(), display.log_x, AxisUnit::Time, TIGHT);
     let y = Scale { low: 0.0, high: FULL_PPM, is_log: false, unit: AxisUnit::Proportion, from: 0.0, to: 1.0 };
     Axes::new(canvas, x, y, 1.5)
 }
 
-/// Returns the downsampled step function of a curve, in pixels.
-fn curve_path(axes: &Axes, curve: &Curve) -> Vec<(f64, f64)> {
-    step_path(curve.uncensored(), curve.values.len(), axes)
-}
-
+/// Returns the downsampled step function of a distribution with `total` trials, in pixels.
 fn step_path(uncensored: &[u64], total: usize, axes: &Axes) -> Vec<(f64, f64)> {
     let mut path = Vec::new();
     let Some(&first) = uncensored.first() else { return path };
@@ -171,7 +164,7 @@ fn draw_references(canvas: &PlotCanvas, axes: &Axes, loaded: &LoadedExperiment, 
     }
     if !legend_items.is_empty() {
         let text = lab_page::legend(&legend_items);
-        canvas.text(&text, (axes.x.to, 0.7 * canvas.rem), 0.8125, false, PlotColor::Soft, 1.0);
+        canvas.text(&text, (axes.x.to, 0.7 * canvas.rem), false, PlotColor::Soft, HPos::Right);
     }
 }
 
@@ -191,13 +184,10 @@ fn draw_label(canvas: &PlotCanvas, axes: &Axes, curve: &Curve, loaded: &LoadedEx
     let censored = curve.values.len() - uncensored.len();
     let censored_text = (censored > 0).then(|| {
         let limit = loaded.experiment.cases[curve.case].plan.limit;
-        t!(
-            "lab-plot-over-limit",
-            share = format_share(censored as u64 * 1_000_000 / curve.values.len() as u64),
-            time = format_metric(metric, limit)
-        )
+        let share = format_share(censored as u64 * 1_000_000 / curve.values.len() as u64);
+        t!("lab-plot-over-limit", share, time = format_metric(metric, limit))
     });
-    let color = if curve.is_highlighted { PlotColor::Accent } else { PlotColor::Soft };
+    let color = PlotColor::for_series(curve.is_highlighted);
     let quantile_point = |permille: usize| {
         let rank = (curve.values.len() * permille).div_ceil(1_000).max(1);
         uncensored.get(rank - 1).map(|&value| axes.to_px(value as f64, permille as f64 * 1_000.0))
@@ -206,12 +196,11 @@ fn draw_label(canvas: &PlotCanvas, axes: &Axes, curve: &Curve, loaded: &LoadedEx
         [500, 620, 380, 740, 260, 860, 150, 930].into_iter().filter_map(quantile_point).collect();
     anchors.retain(|&(x, _)| x <= axes.x.to);
     let mut rows = vec![curve.name.as_str()];
-    let median =
-        (curve.is_highlighted).then(|| conclave_engine::lab::statistics::quantile(&curve.values, 500)).flatten();
+    let median = curve.is_highlighted.then(|| quantile(&curve.values, 500)).flatten();
     let median_text = median.map(|median| t!("lab-plot-median", median = format_metric(metric, median)));
     rows.extend(median_text.as_deref());
     rows.extend(censored_text.as_deref());
-    if let (Some(median), true) = (median, curve.is_highlighted) {
+    if let Some(median) = median {
         canvas.dot(axes.to_px(median as f64, FULL_PPM / 2.0), 5.0, PlotColor::Accent, true);
     }
     if anchors.is_empty() {
@@ -220,8 +209,7 @@ fn draw_label(canvas: &PlotCanvas, axes: &Axes, curve: &Curve, loaded: &LoadedEx
         let x = axes.x.to;
         canvas.line(&[(x - 26.0, y), (x, y)], color, 1.5, SOLID);
         canvas.line(&[(x - 7.0, y - 4.0), (x, y), (x - 7.0, y + 4.0)], color, 1.5, SOLID);
-        anchors.push((x - 26.0, y));
-        anchors.push((x - 26.0, y - 2.0 * canvas.rem));
+        anchors = vec![(x - 26.0, y), (x - 26.0, y - 2.0 * canvas.rem)];
     }
     labels.place(canvas, &rows, &anchors, color, curve.is_highlighted);
 }

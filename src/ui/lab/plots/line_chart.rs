@@ -1,19 +1,20 @@
-//! Plots a metric against the varied parameter: one line per series, with confidence intervals. Published formulas are
-//! dotted.
+//! Plots a metric against the varied parameter: one line per series, with confidence intervals. Formulas are dotted.
 
 use super::Hotspot;
 use super::axes::Axes;
 use super::canvas::{DASHES, PlotCanvas, PlotColor, SOLID};
-use super::scale::{AxisUnit, Scale};
+use super::scale::{AxisUnit, PREFER_ZERO, Scale, TIGHT};
 use crate::ui::lab::case_results::CaseResults;
 use crate::ui::lab::loader::LoadedExperiment;
 use conclave_engine::lab::display_config::ReferencePoints;
-use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::experiment::{Experiment, Point};
 use conclave_engine::lab::formulas;
 use conclave_engine::lab::metric::{Metric, Unit};
 use conclave_engine::lab::summary::Summary;
+use conclave_engine::scenarios::scenario::Scenario;
 use conclave_text::messages::lab_metrics::{format_mean, format_metric};
 use conclave_text::t;
+use plotters::style::text_anchor::HPos;
 
 /// A data point with its confidence interval. `value` identifies the trial that a click opens.
 struct Dot {
@@ -26,25 +27,25 @@ struct Dot {
     description: String,
 }
 
+/// The index of a series, and the points that a formula or a publication gives for it.
+type Formula = (usize, Vec<(f64, f64)>);
+
 pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResults]) -> Vec<Hotspot> {
     let experiment = &loaded.experiment;
     let display = &experiment.display;
     let metric = experiment.metrics[0];
     let lines: Vec<Vec<Dot>> =
         (0..experiment.series.len()).map(|series| series_dots(experiment, results, series, metric)).collect();
-    let formulas: Vec<(usize, Vec<(f64, f64)>)> = display
-        .references
-        .iter()
-        .filter_map(|reference| {
-            let series = experiment.series.iter().position(|series| series.name == reference.compared_to)?;
-            Some((series, formula_points(experiment, series, &reference.points)?))
-        })
-        .collect();
+    let formulas = display.references.iter().filter_map(|reference| {
+        let series = experiment.series.iter().position(|series| series.name == reference.compared_to)?;
+        Some((series, formula_points(experiment, series, &reference.points)?))
+    });
+    let formulas: Vec<Formula> = formulas.collect();
     let axes = fit_axes(canvas, experiment, &lines, &formulas);
     axes.draw(canvas, &display.x_label, &display.y_label);
     if !formulas.is_empty() {
         let text = t!("lab-plot-legend-formula");
-        canvas.text(text, (canvas.width - 0.5 * canvas.rem, 0.7 * canvas.rem), 0.8125, false, PlotColor::Soft, 1.0);
+        canvas.text(text, (canvas.width - 0.5 * canvas.rem, 0.7 * canvas.rem), false, PlotColor::Soft, HPos::Right);
     }
     for (series, points) in &formulas {
         let is_highlighted = experiment.series[*series].name == display.highlighted;
@@ -59,7 +60,7 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
     for series in order {
         let dots = &lines[series];
         let is_highlighted = experiment.series[series].name == display.highlighted;
-        let color = if is_highlighted { PlotColor::Accent } else { PlotColor::Soft };
+        let color = PlotColor::for_series(is_highlighted);
         let path: Vec<(f64, f64)> = dots.iter().map(|dot| axes.to_px(dot.x, dot.y)).collect();
         let has_formula = formulas.iter().any(|(formula_series, _)| *formula_series == series);
         if path.len() > 1 && !has_formula {
@@ -74,14 +75,8 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
                 canvas.line(&[(x, low), (x, high)], color, 1.5, SOLID);
             }
             canvas.dot((x, y), if is_highlighted { 5.0 } else { 4.0 }, color, is_highlighted);
-            hotspots.push(Hotspot {
-                x,
-                y,
-                case: dot.case,
-                metric: 0,
-                value: dot.value,
-                description: dot.description.clone(),
-            });
+            let description = dot.description.clone();
+            hotspots.push(Hotspot { x, y, case: dot.case, metric: 0, value: dot.value, description });
         }
     }
     label_lines(canvas, &axes, experiment, &lines, &formulas);
@@ -91,29 +86,22 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
 fn series_dots(experiment: &Experiment, results: &[CaseResults], series: usize, metric: Metric) -> Vec<Dot> {
     let dot_at = |point: usize| {
         let case = experiment.case_at(series, point)?;
-        let values = results.get(case)?.values(0);
-        let summary = Summary::new(metric, values);
+        let summary = Summary::new(metric, results.get(case)?.values(0));
         let name = experiment.case_name(case);
         let x = x_value(experiment, point);
         if metric.unit() == Unit::Boolean {
             let ppm = summary.mean? as f64 * 1_000.0;
             let (low, high) = summary.proportion_interval?;
-            let text = format!("{name}: {}", format_mean(metric, summary.mean?));
+            let description = format!("{name}: {}", format_mean(metric, summary.mean?));
             // Link to a trial in which the event occurred, or to any trial if it never did.
             let value = u64::from(ppm > 0.0);
-            return Some(Dot { case, x, y: ppm, low: low as f64, high: high as f64, value, description: text });
+            return Some(Dot { case, x, y: ppm, low: low as f64, high: high as f64, value, description });
         }
         let median = summary.median()?;
-        let interval = summary.median_interval;
-        Some(Dot {
-            case,
-            x,
-            y: median as f64,
-            low: interval.map_or(median, |interval| interval.low) as f64,
-            high: interval.and_then(|interval| interval.high).unwrap_or(median) as f64,
-            value: median,
-            description: t!("lab-plot-named-median", name, median = format_metric(metric, median)),
-        })
+        let low = summary.median_interval.map_or(median, |interval| interval.low) as f64;
+        let high = summary.median_interval.and_then(|interval| interval.high).unwrap_or(median) as f64;
+        let description = t!("lab-plot-named-median", name, median = format_metric(metric, median));
+        Some(Dot { case, x, y: median as f64, low, high, value: median, description })
     };
     (0..experiment.points.len()).filter_map(dot_at).collect()
 }
@@ -123,16 +111,11 @@ fn x_value(experiment: &Experiment, point: usize) -> f64 {
     experiment.points[point].x.map_or(point as f64, |x| x as f64)
 }
 
-fn fit_axes(
-    canvas: &PlotCanvas,
-    experiment: &Experiment,
-    lines: &[Vec<Dot>],
-    formulas: &[(usize, Vec<(f64, f64)>)],
-) -> Axes {
+fn fit_axes(canvas: &PlotCanvas, experiment: &Experiment, lines: &[Vec<Dot>], formulas: &[Formula]) -> Axes {
     let display = &experiment.display;
     let metric = experiment.metrics[0];
     let x_values = (0..experiment.points.len()).map(|point| x_value(experiment, point));
-    let x = Scale::fit_tight(x_values, display.log_x, x_unit(experiment));
+    let x = Scale::fit(x_values, display.log_x, x_unit(experiment), TIGHT);
     let dots = lines.iter().flatten().flat_map(|dot| [dot.y, dot.low, dot.high]);
     let formula_values = formulas.iter().flat_map(|(_, points)| points.iter().map(|&(_, y)| y));
     let unit = match metric.unit() {
@@ -140,8 +123,8 @@ fn fit_axes(
         Unit::Count => AxisUnit::Count,
         Unit::Boolean => AxisUnit::Proportion,
     };
-    let y = Scale::fit(dots.chain(formula_values), display.log_y, unit);
-    let name_widths = experiment.series.iter().map(|series| canvas.text_width(&series.name, 0.8125, false));
+    let y = Scale::fit(dots.chain(formula_values), display.log_y, unit, PREFER_ZERO);
+    let name_widths = experiment.series.iter().map(|series| canvas.text_width(&series.name, false));
     let margin = name_widths.fold(0.0, f64::max) / canvas.rem + 1.4;
     // On a phone, the lines are numbered and a legend is shown below the plot.
     let margin = if is_narrow(canvas) { 1.8 } else { margin };
@@ -168,32 +151,30 @@ fn formula_points(experiment: &Experiment, series: usize, points: &ReferencePoin
     let ReferencePoints::Formula(id) = points else { return None };
     let first = &experiment.cases.get(experiment.case_at(series, 0)?)?.scenario;
     if id == "split" {
-        let down = first.initial.iter().filter(|initial| initial.down).count() as u64;
-        let nodes = u64::from(first.nodes);
         let last = experiment.points.last().and_then(|point| point.x).unwrap_or(0);
         // Sample 40 intervals for a smooth line. `x` is the latency as a fraction of the timeout range.
         let xs = (0..=40).map(|step| last * step / 40);
-        return Some(xs.map(|x| (x as f64, formulas::split_vote_ppm(nodes, nodes - down, x) as f64)).collect());
+        return Some(xs.map(|x| (x as f64, split_vote_ppm(first, x) as f64)).collect());
     }
-    let evaluate = |point: &conclave_engine::lab::experiment::Point| {
+    let evaluate = |point: &Point| {
         let x = point.x?;
         Some((x as f64, formulas::message_count(id, x)? as f64))
     };
     Some(experiment.points.iter().filter_map(evaluate).collect())
 }
 
+/// The predicted probability of a split vote among the nodes that are up at the start of `scenario`.
+pub fn split_vote_ppm(scenario: &Scenario, x: u64) -> u64 {
+    let down = scenario.initial.iter().filter(|initial| initial.down).count() as u64;
+    let nodes = u64::from(scenario.nodes);
+    formulas::split_vote_ppm(nodes, nodes - down, x)
+}
+
 /// Labels each line at its right end, spreading out labels that would overlap.
-fn label_lines(
-    canvas: &PlotCanvas,
-    axes: &Axes,
-    experiment: &Experiment,
-    lines: &[Vec<Dot>],
-    formulas: &[(usize, Vec<(f64, f64)>)],
-) {
+fn label_lines(canvas: &PlotCanvas, axes: &Axes, experiment: &Experiment, lines: &[Vec<Dot>], formulas: &[Formula]) {
     let mut ends: Vec<(usize, f64, f64)> = Vec::new();
     for (series, dots) in lines.iter().enumerate() {
-        let formula_end =
-            formulas.iter().find(|(formula_series, _)| *formula_series == series).and_then(|(_, points)| points.last());
+        let formula_end = formulas.iter().find(|(other, _)| *other == series).and_then(|(_, points)| points.last());
         let end = dots.last().map(|dot| (dot.x, dot.y)).or(formula_end.copied());
         if let Some((x, y)) = end {
             let (x, y) = axes.to_px(x, y);
@@ -221,15 +202,11 @@ fn label_lines(
         }
         let number = (series + 1).to_string();
         let name = if is_narrow(canvas) { &number } else { &experiment.series[series].name };
-        canvas.text(name, (start, label_y), 0.8125, is_highlighted, series_color(is_highlighted), 0.0);
+        canvas.text(name, (start, label_y), is_highlighted, PlotColor::for_series(is_highlighted), HPos::Left);
     }
 }
 
 /// Matches the stylesheet's narrowest breakpoint.
 fn is_narrow(canvas: &PlotCanvas) -> bool {
     canvas.width < 36.0 * canvas.rem
-}
-
-fn series_color(is_highlighted: bool) -> PlotColor {
-    if is_highlighted { PlotColor::Accent } else { PlotColor::Soft }
 }

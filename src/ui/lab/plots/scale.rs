@@ -3,6 +3,11 @@
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
 use conclave_text::t;
 
+/// A threshold for `Scale::fit` that starts the scale at zero unless all values are far from it.
+pub const PREFER_ZERO: f64 = 0.45;
+/// A threshold for `Scale::fit` that fits the values as tightly as round numbers allow.
+pub const TIGHT: f64 = 0.02;
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum AxisUnit {
     /// Microseconds.
@@ -24,25 +29,9 @@ pub struct Scale {
 }
 
 impl Scale {
-    /// Creates a scale that covers `values` and ends on round numbers. A linear scale starts at zero unless all values
-    /// are far from it.
-    pub fn fit(values: impl Iterator<Item = f64>, is_log: bool, unit: AxisUnit) -> Scale {
-        Scale::with_zero_threshold(values, is_log, unit, 0.45)
-    }
-
-    /// Creates a scale that fits `values` as tightly as round numbers allow.
-    pub fn fit_tight(values: impl Iterator<Item = f64>, is_log: bool, unit: AxisUnit) -> Scale {
-        Scale::with_zero_threshold(values, is_log, unit, 0.02)
-    }
-
-    /// Creates a scale. A linear one starts at zero if the ratio of the lowest to the highest value is below
-    /// `zero_threshold`.
-    fn with_zero_threshold(
-        values: impl Iterator<Item = f64>,
-        is_log: bool,
-        unit: AxisUnit,
-        zero_threshold: f64,
-    ) -> Scale {
+    /// Creates a scale that covers `values` and ends on round numbers. A linear scale starts at zero if the ratio of
+    /// the lowest to the highest value is below `zero_threshold`.
+    pub fn fit(values: impl Iterator<Item = f64>, is_log: bool, unit: AxisUnit, zero_threshold: f64) -> Scale {
         let (mut low, mut high) = (f64::INFINITY, f64::NEG_INFINITY);
         for value in values.filter(|value| value.is_finite() && (!is_log || *value > 0.0)) {
             low = low.min(value);
@@ -79,9 +68,8 @@ impl Scale {
         scale
     }
 
-    pub fn with_pixel_range(mut self, from: f64, to: f64) -> Scale {
-        (self.from, self.to) = (from, to);
-        self
+    pub fn with_pixel_range(self, from: f64, to: f64) -> Scale {
+        Scale { from, to, ..self }
     }
 
     pub fn to_px(&self, value: f64) -> f64 {
@@ -98,8 +86,7 @@ impl Scale {
         let mut ticks = Vec::new();
         if self.is_log {
             let decades = (self.high / self.low).log10();
-            let per_decade = target_count / decades.max(0.1);
-            let steps: &[f64] = match per_decade {
+            let steps: &[f64] = match target_count / decades.max(0.1) {
                 many if many >= 6.0 => &[1.0, 1.5, 2.0, 3.0, 5.0, 7.0],
                 some if some >= 2.6 => &[1.0, 2.0, 5.0],
                 few if few >= 1.6 => &[1.0, 3.0],

@@ -4,7 +4,7 @@ use super::Hotspot;
 use super::axes::Axes;
 use super::canvas::{PlotCanvas, PlotColor, SOLID};
 use super::label_placement::LabelPlacer;
-use super::scale::{AxisUnit, Scale};
+use super::scale::{AxisUnit, PREFER_ZERO, Scale};
 use crate::ui::lab::case_results::CaseResults;
 use crate::ui::lab::loader::LoadedExperiment;
 use conclave_engine::lab::experiment::Experiment;
@@ -34,12 +34,8 @@ pub fn compute_points(experiment: &Experiment, results: &[CaseResults]) -> (Vec<
         let false_elections = Summary::new(metric, results.get(quiet_case)?.values(1)).mean?;
         let duration = experiment.cases[quiet_case].plan.limit.max(1);
         let per_hour = false_elections as f64 / 1_000.0 * HOUR as f64 / duration as f64;
-        Some(TradeOffPoint {
-            case: failover_case,
-            name: experiment.points[point].name.clone(),
-            failover,
-            false_elections: per_hour,
-        })
+        let name = experiment.points[point].name.clone();
+        Some(TradeOffPoint { case: failover_case, name, failover, false_elections: per_hour })
     };
     let points: Vec<TradeOffPoint> = (0..experiment.points.len()).filter_map(point_at).collect();
     // Find the knee on a log scale, as drawn. Points with no false elections have no logarithm.
@@ -56,20 +52,13 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
     // Until there are results, placeholder values give the axes sensible ticks.
     let placeholder_ys: &[f64] = if points.is_empty() { &[1.0, 100.0] } else { &[] };
     let placeholder_x = if points.is_empty() { SECOND as f64 } else { 0.0 };
-    let x =
-        Scale::fit(points.iter().map(|point| point.failover as f64).chain([0.0, placeholder_x]), false, AxisUnit::Time);
-    let min = points
-        .iter()
-        .map(|point| point.false_elections)
-        .filter(|&false_elections| false_elections > 0.0)
-        .fold(f64::INFINITY, f64::min);
-    let has_zero = points.iter().any(|point| point.false_elections == 0.0);
-    let floor = if has_zero && min.is_finite() { min / 3.0 } else { min };
-    let y = Scale::fit(
-        points.iter().map(|point| point.false_elections).chain([floor]).chain(placeholder_ys.iter().copied()),
-        display.log_y,
-        AxisUnit::Count,
-    );
+    let failovers = points.iter().map(|point| point.failover as f64);
+    let x = Scale::fit(failovers.chain([0.0, placeholder_x]), false, AxisUnit::Time, PREFER_ZERO);
+    let rates = || points.iter().map(|point| point.false_elections);
+    let min = rates().filter(|&rate| rate > 0.0).fold(f64::INFINITY, f64::min);
+    let floor = if rates().any(|rate| rate == 0.0) && min.is_finite() { min / 3.0 } else { min };
+    let y_values = rates().chain([floor]).chain(placeholder_ys.iter().copied());
+    let y = Scale::fit(y_values, display.log_y, AxisUnit::Count, PREFER_ZERO);
     let axes = Axes::new(canvas, x, y, 3.0);
     axes.draw(canvas, &display.x_label, &display.y_label);
     let to_px = |point: &TradeOffPoint| axes.to_px(point.failover as f64, point.false_elections.max(floor));
@@ -90,26 +79,16 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
         canvas.dot(
             (x, y),
             if is_highlighted { 7.0 } else { 5.0 },
-            if is_highlighted { PlotColor::Accent } else { PlotColor::Soft },
+            PlotColor::for_series(is_highlighted),
             is_highlighted,
         );
         let name =
             if point.false_elections == 0.0 { t!("lab-plot-none", name = point.name) } else { point.name.clone() };
         let mut rows = vec![name.as_str()];
         rows.extend(is_knee.then_some(t!("lab-plot-knee")));
-        labels.place(
-            canvas,
-            &rows,
-            &[(x, y)],
-            if is_highlighted { PlotColor::Accent } else { PlotColor::Soft },
-            is_highlighted || is_knee,
-        );
-        let metric = experiment.metrics[0];
-        let description = lab_page::trade_off_label(
-            &point.name,
-            &format_metric(metric, point.failover),
-            point.false_elections.round() as u64,
-        );
+        labels.place(canvas, &rows, &[(x, y)], PlotColor::for_series(is_highlighted), is_highlighted || is_knee);
+        let failover = format_metric(experiment.metrics[0], point.failover);
+        let description = lab_page::trade_off_label(&point.name, &failover, point.false_elections.round() as u64);
         hotspots.push(Hotspot { x, y, case: point.case, metric: 0, value: point.failover, description });
     }
     hotspots

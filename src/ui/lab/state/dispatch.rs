@@ -53,10 +53,9 @@ impl LabState {
             trials,
             dispatched: vec![0; cases],
             cost_ms: vec![0.0; cases],
-            done: 0,
             started_ms: now,
-            last_redraw_ms: 0.0,
             running: true,
+            ..JobScheduler::default()
         });
         let total = trials * cases as u64;
         self.progress.set(Progress { phase: Phase::Running, total, ..Progress::default() });
@@ -66,9 +65,7 @@ impl LabState {
 
     /// Stops the experiment and keeps the results so far.
     pub fn stop(&self) {
-        let was_running =
-            self.scheduler.try_update_value(|scheduler| std::mem::take(&mut scheduler.running)).unwrap_or(false);
-        if was_running {
+        if self.scheduler.try_update_value(|scheduler| std::mem::take(&mut scheduler.running)) == Some(true) {
             self.progress.update(|progress| {
                 progress.phase = Phase::Stopped;
                 progress.remaining_ms = None;
@@ -84,12 +81,8 @@ impl LabState {
 
     fn dispatch_next(&self, worker: usize) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
-        let idle = self.pool.with_value(|pool| pool.as_ref().is_some_and(|pool| pool.is_idle(worker)));
-        if !idle {
-            return;
-        }
-        let job = self.scheduler.try_update_value(|scheduler| scheduler.next_job()).flatten();
-        if let Some(job) = job {
+        let is_idle = self.pool.with_value(|pool| pool.as_ref().is_some_and(|pool| pool.is_idle(worker)));
+        if is_idle && let Some(job) = self.scheduler.try_update_value(JobScheduler::next_job).flatten() {
             self.pool.with_value(|pool| pool.as_ref().map(|pool| pool.send(worker, &loaded.document, job)));
         }
     }

@@ -11,13 +11,12 @@ use crate::ui::routing::browser_url;
 use conclave_engine::lab::experiment::Experiment;
 use conclave_engine::lab::samples::Samples;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::url::{AppRoute, LabRoute, Page, RouteError as ContentError, TrialId, ViewOptions};
+use conclave_formats::url::{AppRoute, LabRoute, Page, RouteError, TrialId, ViewOptions};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::rc::Rc;
 
-/// Results shown per case while an experiment is running. Sorting all of them on every redraw would make the page
-/// stutter.
+/// Results shown per case during an experiment. Sorting all of them on every redraw would make the page stutter.
 const MAX_LIVE_RESULTS: usize = 2_000;
 
 /// A copyable handle to the Lab page's state.
@@ -44,9 +43,9 @@ pub struct LabState {
 }
 
 impl LabState {
-    pub fn new(route: LabRoute, view: ViewOptions, errors: &[ContentError]) -> LabState {
+    pub fn new(route: LabRoute, view: ViewOptions, errors: &[RouteError]) -> LabState {
         let lab = LabState {
-            errors: RwSignal::new(errors.iter().map(ContentError::message_with_fallback).collect()),
+            errors: RwSignal::new(errors.iter().map(RouteError::message_with_fallback).collect()),
             route: RwSignal::new(route),
             view: StoredValue::new(view),
             loaded: RwSignal::new_local(None),
@@ -141,13 +140,10 @@ impl LabState {
         let cached = self.cache.try_update_value(|cache| cache.take(&loaded.document)).flatten();
         let Some(cached) = cached else { return false };
         self.results.set_value(cached.results);
-        self.scheduler.set_value(JobScheduler {
-            first_seed: cached.first_seed,
-            trials: cached.trials,
-            ..JobScheduler::default()
-        });
-        self.first_seed.set(cached.first_seed);
-        self.trials.set(cached.trials);
+        let CachedResults { first_seed, trials, .. } = cached;
+        self.scheduler.set_value(JobScheduler { first_seed, trials, ..JobScheduler::default() });
+        self.first_seed.set(first_seed);
+        self.trials.set(trials);
         self.is_preview.set(cached.seeds.is_none());
         self.route.update(|route| route.seeds = cached.seeds);
         self.update_url();
@@ -155,21 +151,22 @@ impl LabState {
         true
     }
 
+    /// Calls `read` with the loaded experiment, if there is one, and tracks it.
+    pub fn with_experiment<R>(&self, read: impl FnOnce(&Experiment) -> R) -> Option<R> {
+        self.loaded.with(|loaded| loaded.as_ref().map(|loaded| read(&loaded.experiment)))
+    }
+
     pub fn with_results<R>(&self, read: impl FnOnce(&[CaseResults]) -> R) -> R {
         self.results.with_value(|results| read(results))
     }
 
-    /// Calls `read` with the results to display, limited to `MAX_LIVE_RESULTS` per case while the experiment is
-    /// running.
+    /// Calls `read` with the results to display, limited to `MAX_LIVE_RESULTS` per case during an experiment.
     pub fn with_visible_results<R>(&self, read: impl FnOnce(&[CaseResults]) -> R) -> R {
-        let running = self.progress.with_untracked(|progress| progress.phase == Phase::Running);
-        if !running {
+        if self.progress.with_untracked(|progress| progress.phase != Phase::Running) {
             return self.with_results(read);
         }
-        let truncated = self.with_results(|results| {
-            results.iter().map(|results| results.truncated(MAX_LIVE_RESULTS)).collect::<Vec<_>>()
-        });
-        read(&truncated)
+        let truncate = |results: &CaseResults| results.truncated(MAX_LIVE_RESULTS);
+        read(&self.with_results(|results| results.iter().map(truncate).collect::<Vec<_>>()))
     }
 
     /// Returns the results in seed order, up to the first missing seed of each case.

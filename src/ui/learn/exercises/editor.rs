@@ -1,7 +1,7 @@
 //! The exercise editor. A teacher starts from a run that solves the exercise and selects the goals.
 
 use super::page::start_free_play;
-use crate::ui::files::export::save_file as save;
+use crate::ui::files::export::save_file;
 use crate::ui::learn::content_loader::{load_local, render_loaded};
 use crate::ui::learn::guide::Guide;
 use crate::ui::share::common::{CopyField, app_base_url};
@@ -37,12 +37,10 @@ fn ExerciseEditor(run: Recording, guide: Guide) -> impl IntoView {
         (exercise.title, exercise.about) = (title.get(), description.get());
         exercise
     };
-    let goal = move |goal: &'static str| {
-        let said = Goal::parse(goal)
-            .unwrap_or_default()
-            .iter()
-            .map(|alternatives| to_sentence(&Criterion::describe_alternatives(alternatives)))
-            .collect::<String>();
+    let render_goal = move |goal: &'static str| {
+        let clauses = Goal::parse(goal).unwrap_or_default();
+        let text: String =
+            clauses.iter().map(|clause| to_sentence(&Criterion::describe_alternatives(clause))).collect();
         let toggle = move |_| {
             selected.update(|selected| match selected.iter().position(|other| *other == goal) {
                 Some(index) => drop(selected.remove(index)),
@@ -50,11 +48,11 @@ fn ExerciseEditor(run: Recording, guide: Guide) -> impl IntoView {
             });
         };
         let is_selected = move || selected.with(|selected| selected.contains(&goal));
-        view! { <li><label class="point"><input type="checkbox" prop:checked=is_selected on:change=toggle/><span>{said}</span></label></li> }
+        view! { <li><label class="point"><input type="checkbox" prop:checked=is_selected on:change=toggle/><span>{text}</span></label></li> }
     };
     let link =
         Signal::derive(move || format!("{}#/learn/exercises/own?e={}", app_base_url(), exercise().to_url_payload()));
-    let on_export = move |_| save(session, exercise_page::FILE_NAME, &exercise().to_json(), "application/json");
+    let on_export = move |_| save_file(session, exercise_page::FILE_NAME, &exercise().to_json(), "application/json");
     let has_selection = move || selected.with(|selected| !selected.is_empty());
     view! {
         <article class="learn-column exercise">
@@ -69,7 +67,7 @@ fn ExerciseEditor(run: Recording, guide: Guide) -> impl IntoView {
                     <textarea rows="3" maxlength="600" prop:value=description on:input=move |event| description.set(event_target_value(&event))></textarea>
                 </label>
                 <h2>{t!("exercise-new-goals")}</h2>
-                <ul class="points">{goals.into_iter().map(goal).collect_view()}</ul>
+                <ul class="points">{goals.into_iter().map(render_goal).collect_view()}</ul>
                 <div class:away=move || !has_selection()>
                     <h2>{t!("exercise-share")}</h2>
                     <CopyField text=link label=t!("exercise-share-link")/>

@@ -32,12 +32,7 @@ pub fn track_progress(session: Session, exercise: StoredValue<Exercise>) -> RwSi
 #[component]
 pub fn GoalList(exercise: StoredValue<Exercise>, progress: RwSignal<Progress>) -> impl IntoView {
     let clauses: Vec<String> = exercise.with_value(|exercise| {
-        exercise
-            .goal
-            .0
-            .iter()
-            .map(|alternatives| to_sentence(&Criterion::describe_alternatives(alternatives)))
-            .collect()
+        exercise.goal.0.iter().map(|clause| to_sentence(&Criterion::describe_alternatives(clause))).collect()
     });
     let render_clause = move |(index, text): (usize, String)| {
         let state = move || progress.with(|progress| progress.states.get(index).copied().unwrap_or(ClauseState::Open));

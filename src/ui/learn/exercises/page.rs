@@ -12,6 +12,7 @@ use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::{Micros, SECOND};
 use conclave_learn::exercise::Exercise;
 use conclave_learn::exercise::allowance::Allowance;
+use conclave_learn::exercise::evaluator::ClauseState;
 use conclave_learn::exercise::parse::parse_exercise;
 use conclave_learn::exercise::progress::Progress;
 use conclave_text::lookup::Words;
@@ -121,7 +122,7 @@ fn render_feedback(progress: &Progress) -> AnyView {
     let message = match (progress.solved, progress.is_reference_solution) {
         (true, true) => t!("exercise-showing-solution").to_owned(),
         (true, false) => t!("exercise-solved").to_owned(),
-        _ if progress.states.iter().all(|&state| state >= conclave_learn::exercise::evaluator::ClauseState::Holds) => {
+        _ if progress.states.iter().all(|&state| state >= ClauseState::Holds) => {
             exercise_page::keep_running_until(progress.end)
         }
         _ => return ().into_any(),

@@ -1,5 +1,4 @@
-//! Drives playback through a walkthrough: pauses at each stop, plays on to the next, and lets the user take over and
-//! return.
+//! Drives playback through a walkthrough: pauses at each stop, plays on to the next, and lets the user take over.
 
 pub mod scenes;
 
@@ -7,14 +6,14 @@ use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::player::Moment as Exact;
+use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::scenarios::scenario::ScenarioError;
 use conclave_engine::sim::event::EventId;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_formats::setup::{SPEEDS, Setup};
 use conclave_learn::lesson::walkthrough::{Step, Stop, Walkthrough, WalkthroughError};
-use conclave_learn::prediction::{self, Moment, Question};
+use conclave_learn::prediction::{self, Question};
 use conclave_learn::scenes::Scene;
 use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
@@ -158,7 +157,7 @@ impl Guide {
     }
 
     fn recording(&self) -> Option<Recording> {
-        self.walkthrough.with_value(|walkthrough| walkthrough.as_ref().map(|walkthrough| walkthrough.recording.clone()))
+        self.walkthrough.with_value(|walkthrough| Some(walkthrough.as_ref()?.recording.clone()))
     }
 
     pub fn stop(&self, step: usize) -> Option<Stop> {
@@ -167,8 +166,7 @@ impl Guide {
 
     /// Returns a step as the lesson file defines it.
     pub fn step_definition(&self, step: usize) -> Option<Step> {
-        self.walkthrough
-            .with_value(|walkthrough| walkthrough.as_ref().and_then(|walkthrough| walkthrough.steps.get(step).cloned()))
+        self.walkthrough.with_value(|walkthrough| walkthrough.as_ref()?.steps.get(step).cloned())
     }
 
     pub fn last_step(&self) -> usize {
@@ -202,13 +200,11 @@ impl Guide {
 
     /// Plays on to the next step, or jumps there if playback is already under way.
     pub fn next(&self) {
-        let step = self.step.get_untracked();
-        let next = step + 1;
+        let next = self.step.get_untracked() + 1;
         let Some(stop) = self.stop(next) else { return };
         let now = self.session.now.get_untracked();
         let is_ahead = self.mode.get_untracked() == GuideMode::Held && stop.at > now;
-        let should_play = is_ahead && !self.has_scenes() && !prefers_reduced_motion();
-        if !should_play {
+        if !is_ahead || self.has_scenes() || prefers_reduced_motion() {
             return self.jump(next);
         }
         self.play_to(Destination::Stop(next), stop.at - now);
@@ -242,11 +238,7 @@ impl Guide {
         let answered = self.last_outcome.get_value().filter(|_| self.revealed.get_untracked());
         let (from, destination, until) = match answered {
             Some(Destination::Outcome(until, event)) => (seek_target(&stop), Destination::Outcome(until, event), until),
-            _ => (
-                previous.map_or(SeekTarget::At(0), |previous| seek_target(&previous)),
-                Destination::Stop(step),
-                stop.at,
-            ),
+            _ => (previous.as_ref().map_or(SeekTarget::At(0), seek_target), Destination::Stop(step), stop.at),
         };
         self.mode.set(GuideMode::Idle);
         self.session.seek_bounded(from);
@@ -295,9 +287,7 @@ impl Guide {
     pub fn toggle_free_play(&self) {
         match self.mode.get_untracked() {
             GuideMode::Idle => {}
-            GuideMode::Free => {
-                let _ = self.reopen_at(self.step.get_untracked());
-            }
+            GuideMode::Free => drop(self.reopen_at(self.step.get_untracked())),
             GuideMode::Held | GuideMode::Running => self.enter_free_play(),
         }
     }
@@ -313,10 +303,10 @@ impl Guide {
         let kind = self.step_definition(step)?.question_kind?;
         let stop = self.stop(step)?;
         let recording = self.recording()?;
-        prediction::build_question(&recording, Moment { at: stop.at, events: stop.events }, &kind).ok()
+        prediction::build_question(&recording, prediction::Moment { at: stop.at, events: stop.events }, &kind).ok()
     }
 }
 
 fn seek_target(stop: &Stop) -> SeekTarget {
-    SeekTarget::Moment(Exact { at: stop.at, steps: stop.done })
+    SeekTarget::Moment(Moment { at: stop.at, steps: stop.done })
 }

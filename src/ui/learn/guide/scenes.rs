@@ -1,6 +1,7 @@
 //! Presents scenes as the steps of a walkthrough. Each scene opens its own run.
 
 use super::{Guide, GuideError, GuideMode};
+use conclave_engine::playback::player::Moment;
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_learn::scenes::{Scene, Scenes};
 use leptos::prelude::*;
@@ -10,17 +11,9 @@ impl Guide {
     pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), GuideError> {
         let to_stop = |scene: &Scene| {
             let (title, caption) = scene.heading();
-            let moment = scene.link.moment;
             let (title, caption) = (title.to_owned(), caption.to_owned());
-            Stop {
-                at: moment.at,
-                events: 0,
-                done: moment.steps,
-                caption,
-                title,
-                highlighted: Vec::new(),
-                errors: Vec::new(),
-            }
+            let Moment { at, steps } = scene.link.moment;
+            Stop { at, events: 0, done: steps, caption, title, highlighted: Vec::new(), errors: Vec::new() }
         };
         let stops: Vec<Stop> = scenes.scenes.iter().map(to_stop).collect();
         let step = step.min(stops.len().saturating_sub(1));

@@ -17,7 +17,7 @@ use leptos::prelude::*;
 use std::convert::Infallible;
 
 /// A copyable handle to the scenes being edited.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct SceneList {
     pub scenes: RwSignal<Scenes>,
     /// Incremented when the rows must be rebuilt. Typing in a row doesn't change it.
@@ -28,18 +28,12 @@ pub struct SceneList {
 }
 
 impl SceneList {
-    fn new(scenes: Scenes) -> SceneList {
-        SceneList {
-            scenes: RwSignal::new(scenes),
-            revision: RwSignal::new(0),
-            undo_state: RwSignal::new(None),
-            status: RwSignal::new(String::new()),
-        }
+    fn new(scenes: Scenes) -> Self {
+        Self { scenes: RwSignal::new(scenes), ..Self::default() }
     }
 
     fn save(&self) {
-        let is_saved = self.scenes.with_untracked(|scenes| storage::save(&scenes.to_json()));
-        if !is_saved {
+        if !self.scenes.with_untracked(|scenes| storage::save(&scenes.to_json())) {
             self.status.set(t!("scenes-storage-unavailable").into());
         }
     }

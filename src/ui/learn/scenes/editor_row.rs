@@ -8,14 +8,12 @@ use conclave_text::t;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 
+type TextSetter = fn(&mut Scene, String);
+
 #[component]
 pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previews: ScenePreviews) -> impl IntoView {
     let number = index + 1;
-    let text_field = |name: &'static str,
-                      action: &'static str,
-                      value: String,
-                      rows: u32,
-                      set: fn(&mut Scene, String)| {
+    let text_field = |name: &'static str, action: &'static str, value: String, rows: u32, set: TextSetter| {
         let on_input = move |event| list.edit(index, |scene| set(scene, event_target_value(&event)));
         view! {
             <label class="field"><span class="field-name">{name}</span>
@@ -55,8 +53,9 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
 /// Refocuses a moved scene's button after the rows have been rebuilt.
 fn refocus_button(action: &'static str, index: usize) {
     request_animation_frame(move || {
-        let button = document().query_selector(&format!(".scene-row:nth-child({}) [data-act={action}]", index + 1));
-        if let Some(button) = button.ok().flatten().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok())
+        let selector = format!(".scene-row:nth-child({}) [data-act={action}]", index + 1);
+        if let Ok(Some(element)) = document().query_selector(&selector)
+            && let Some(button) = element.dyn_ref::<web_sys::HtmlElement>()
         {
             let _ = button.focus();
         }

@@ -39,8 +39,7 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
         }
     });
     let drop_listener = window_event_listener(leptos::ev::drop, move |event| {
-        let file = event.data_transfer().and_then(|transfer| transfer.files()).and_then(|files| files.get(0));
-        if let Some(file) = file {
+        if let Some(file) = event.data_transfer().and_then(|transfer| transfer.files()?.get(0)) {
             event.prevent_default();
             import_file(file);
         }

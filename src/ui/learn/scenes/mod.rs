@@ -1,5 +1,4 @@
-//! Pages for editing, presenting, printing and sharing scenes (saved moments of a run, each with a caption). The pages
-//! are in a lazily loaded chunk.
+//! Lazily loaded pages for editing, presenting, printing and sharing scenes (captioned moments of a run).
 
 pub mod editor;
 pub mod editor_row;

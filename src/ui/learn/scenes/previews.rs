@@ -22,8 +22,7 @@ impl ScenePreviews {
     pub fn new(theme: Theme) -> ScenePreviews {
         let stylesheets = RwSignal::new(None);
         spawn_local(async move {
-            let loaded = AppStyles::load().await;
-            let _ = stylesheets.try_set(Some(loaded));
+            let _ = stylesheets.try_set(Some(AppStyles::load().await));
         });
         ScenePreviews { stylesheets, cache: StoredValue::new(BTreeMap::new()), theme }
     }

@@ -1,5 +1,4 @@
-//! The spaced repetition trainer. It records what the user has read and answered, and brings missed questions back for
-//! review.
+//! The spaced repetition trainer. It records what the user has read and answered, and schedules missed questions.
 
 pub mod page;
 pub mod rubric;

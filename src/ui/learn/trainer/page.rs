@@ -9,7 +9,6 @@ use conclave_text::messages::trainer;
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
 
@@ -50,8 +49,7 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
     };
     let scheduled_text = move || {
         let (progress, now) = (progress.get(), storage::now_s());
-        let count = progress.scheduled("").filter(|&(at, _)| at > now).count();
-        trainer::due_later(count)
+        trainer::due_later(progress.scheduled("").filter(|&(at, _)| at > now).count())
     };
     let render_row = move |(prefix, name): (&'static str, &'static str)| {
         let totals = move || progress.with(|progress| progress.totals(prefix));
@@ -62,10 +60,8 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
         download_url(&format!("data:application/json,{}", js_sys::encode_uri_component(&text)), trainer::FILE_NAME);
     };
     let on_import = move |event: web_sys::Event| {
-        let input: Option<HtmlInputElement> = event.target().and_then(|target| target.dyn_into().ok());
-        let Some(file) = input.as_ref().and_then(HtmlInputElement::files).and_then(|files| files.get(0)) else {
-            return;
-        };
+        let input: HtmlInputElement = event_target(&event);
+        let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
         spawn_local(async move {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
             match TrainerProgress::parse(&text) {
@@ -78,9 +74,7 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
             }
         });
         // Clear the input so that selecting the same file again fires a change event.
-        if let Some(input) = input {
-            input.set_value("");
-        }
+        input.set_value("");
     };
     let on_delete = move |_| {
         storage::clear();

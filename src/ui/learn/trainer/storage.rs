@@ -1,5 +1,6 @@
 //! Stores trainer progress in local storage. It never leaves the browser.
 
+use crate::ui::app::preferences::{read_setting, write_setting};
 use conclave_learn::trainer_progress::TrainerProgress;
 use leptos::prelude::*;
 
@@ -7,28 +8,20 @@ const STORAGE_KEY: &str = "conclave.trainer";
 
 /// Seconds since the Unix epoch.
 pub fn now_s() -> u64 {
-    let now = js_sys::Date::now() / 1_000.0;
-    if now.is_finite() && now > 0.0 { now as u64 } else { 0 }
-}
-
-fn local_storage() -> Option<web_sys::Storage> {
-    window().local_storage().ok().flatten()
+    (js_sys::Date::now() / 1_000.0) as u64
 }
 
 /// Loads the saved progress, which is empty if storage is blocked or its content is invalid.
 pub fn load() -> TrainerProgress {
-    let stored = local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten());
-    stored.and_then(|text| TrainerProgress::parse(&text).ok()).unwrap_or_default()
+    read_setting(STORAGE_KEY).and_then(|text| TrainerProgress::parse(&text).ok()).unwrap_or_default()
 }
 
 pub fn save(progress: &TrainerProgress) {
-    if let Some(storage) = local_storage() {
-        let _ = storage.set_item(STORAGE_KEY, &progress.to_json());
-    }
+    write_setting(STORAGE_KEY, &progress.to_json());
 }
 
 pub fn clear() {
-    if let Some(storage) = local_storage() {
+    if let Ok(Some(storage)) = window().local_storage() {
         let _ = storage.remove_item(STORAGE_KEY);
     }
 }
