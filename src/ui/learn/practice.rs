@@ -1,14 +1,14 @@
-//! The practice page: generated prediction questions, filtered by algorithm and difficulty. The score is stored
-//! locally.
+//! The practice page: generated prediction questions, filtered by algorithm and difficulty, and a stored score.
 
 use super::content_loader::{fetch, render_loaded};
 use super::guide::Guide;
 use super::prediction::Prediction;
 use super::trainer::storage;
+use crate::ui::app::preferences::{read_setting, write_setting};
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::Moment;
 use conclave_learn::prediction::practice::{
-    PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
+    PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
 };
 use conclave_text::lookup::Words;
 use conclave_text::t;
@@ -39,11 +39,11 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     }
     let situations = StoredValue::new(situations);
     let recent = StoredValue::new(Vec::<String>::new());
-    let current = RwSignal::new(Err(String::new()));
+    let current = RwSignal::new(None);
     Effect::new(move |_| {
         let (algorithm, level, seed) = (algorithm.get(), level.get(), seed.get());
         let next = situations.with_value(|situations| {
-            recent.with_value(|recent| pick_question(situations, (&algorithm, level), seed, recent))
+            recent.with_value(|recent| pick_question(situations, &algorithm, level, seed, recent))
         });
         if let Ok(next) = &next {
             recent.update_value(|recent| {
@@ -51,10 +51,10 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
                 recent.drain(..recent.len().saturating_sub(RECENT_LIMIT));
             });
         }
-        current.set(next);
+        current.set(Some(next));
     });
     Effect::new(move |_| {
-        if let Ok(question) = current.get() {
+        if let Some(Ok(question)) = current.get() {
             let at = SeekTarget::Moment(Moment { at: question.moment.at, steps: question.done });
             guide.open_paused(question.recording, at);
         }
@@ -65,18 +65,18 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
             *total += 1;
         });
         save_score(score.get_untracked());
-        if let Ok(question) = current.get_untracked() {
+        if let Some(Ok(question)) = current.get_untracked() {
             storage::record_answer(&format!("practice/{}", question.id), is_correct);
         }
     });
     let render_question = move || match current.get() {
-        Err(message) if message.is_empty() => ().into_any(),
-        Ok(question) => view! {
+        None => ().into_any(),
+        Some(Ok(question)) => view! {
             <p class="caption">{question.intro.clone()}</p>
             <Prediction guide question=question.question.clone() on_answer=Some(on_answer)/>
         }
         .into_any(),
-        Err(message) => view! { <p role="alert">{message}</p> }.into_any(),
+        Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
     };
     let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
     let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
@@ -120,17 +120,18 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
 /// Picks a missed question that is due for review, or else a new one. Both avoid the `recent` questions.
 fn pick_question(
     situations: &[Situation],
-    (algorithm, level): (&str, u64),
+    algorithm: &str,
+    level: u64,
     seed: u64,
     recent: &[String],
-) -> Result<PracticeQuestion, String> {
+) -> Result<PracticeQuestion, PracticeError> {
     let progress = storage::load();
     let due = progress.due("practice/", storage::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
-    let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| {
-        situations
-            .iter()
-            .any(|situation| id.split('/').next() == Some(situation.id.as_str()) && situation.matches(algorithm, level))
-    });
+    let matches_filter = |id: &str| {
+        let situation_id = id.split('/').next();
+        situations.iter().any(|situation| situation_id == Some(&situation.id) && situation.matches(algorithm, level))
+    };
+    let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| matches_filter(id));
     let review = due.and_then(|id| regenerate(situations, id, seed));
     review.map_or_else(|| generate_unseen(situations, algorithm, level, seed, recent), Ok)
 }
@@ -143,13 +144,11 @@ fn seed_from_clock() -> u64 {
 
 /// Loads the score. If storage is blocked, the score starts at zero on each page load.
 fn load_score() -> (u32, u32) {
-    let stored = window().local_storage().ok().flatten().and_then(|storage| storage.get_item(SCORE_KEY).ok().flatten());
+    let stored = read_setting(SCORE_KEY);
     let parts = stored.as_deref().and_then(|text| text.split_once('/'));
     parts.and_then(|(correct, total)| Some((correct.parse().ok()?, total.parse().ok()?))).unwrap_or((0, 0))
 }
 
 fn save_score((correct, total): (u32, u32)) {
-    if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.set_item(SCORE_KEY, &format!("{correct}/{total}"));
-    }
+    write_setting(SCORE_KEY, &format!("{correct}/{total}"));
 }

@@ -2,6 +2,7 @@
 
 use super::goal_progress::{GoalList, track_progress};
 use crate::ui::app::preferences::prefers_reduced_motion;
+use crate::ui::error_message::ErrorMessage;
 use crate::ui::learn::content_loader::{fetch, load_local, render_loaded};
 use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::trainer::storage;
@@ -11,6 +12,7 @@ use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::{Micros, SECOND};
 use conclave_learn::exercise::Exercise;
 use conclave_learn::exercise::allowance::Allowance;
+use conclave_learn::exercise::evaluator::ClauseState;
 use conclave_learn::exercise::parse::parse_exercise;
 use conclave_learn::exercise::progress::Progress;
 use conclave_text::lookup::Words;
@@ -33,16 +35,15 @@ pub fn ExercisePage(id: String, seed: Option<u64>, guide: Guide) -> impl IntoVie
 /// Shows a custom exercise that is encoded in the URL.
 #[component]
 pub fn SharedExercisePage(exercise: String, guide: Guide) -> impl IntoView {
-    let decode = move || {
-        Exercise::decode_url_payload(&exercise).map_err(|error| error.to_string()).and_then(|text| parse(&text))
-    };
+    let decode =
+        move || parse(&Exercise::decode_url_payload(&exercise).map_err(|error| ErrorMessage(error.to_string()))?);
     render_loaded(load_local(decode), move |exercise| {
         view! { <ExerciseView id=String::new() exercise seed=None guide/> }.into_any()
     })
 }
 
-fn parse(text: &str) -> Result<Exercise, String> {
-    parse_exercise(text).map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())
+fn parse(text: &str) -> Result<Exercise, ErrorMessage> {
+    Ok(parse_exercise(text)?)
 }
 
 /// Opens `run` with the controls unlocked, at a speed that reaches `end` in about `TARGET_PLAYBACK_TIME`.
@@ -121,7 +122,7 @@ fn render_feedback(progress: &Progress) -> AnyView {
     let message = match (progress.solved, progress.is_reference_solution) {
         (true, true) => t!("exercise-showing-solution").to_owned(),
         (true, false) => t!("exercise-solved").to_owned(),
-        _ if progress.states.iter().all(|&state| state >= conclave_learn::exercise::evaluator::ClauseState::Holds) => {
+        _ if progress.states.iter().all(|&state| state >= ClauseState::Holds) => {
             exercise_page::keep_running_until(progress.end)
         }
         _ => return ().into_any(),

@@ -1,30 +1,19 @@
 //! Presents scenes as the steps of a walkthrough. Each scene opens its own run.
 
-use super::{Guide, GuideMode};
+use super::{Guide, GuideError, GuideMode};
+use conclave_engine::playback::player::Moment;
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_learn::scenes::{Scene, Scenes};
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use leptos::prelude::*;
 
 impl Guide {
     /// Starts presenting `scenes` at the zero-based `step`.
-    ///
-    /// # Errors
-    /// Returns a message if there are no scenes or the scene's run can't be opened.
-    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), String> {
+    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), GuideError> {
         let to_stop = |scene: &Scene| {
             let (title, caption) = scene.heading();
-            let moment = scene.link.moment;
             let (title, caption) = (title.to_owned(), caption.to_owned());
-            Stop {
-                at: moment.at,
-                events: 0,
-                done: moment.steps,
-                caption,
-                title,
-                highlighted: Vec::new(),
-                errors: Vec::new(),
-            }
+            let Moment { at, steps } = scene.link.moment;
+            Stop { at, events: 0, done: steps, caption, title, highlighted: Vec::new(), errors: Vec::new() }
         };
         let stops: Vec<Stop> = scenes.scenes.iter().map(to_stop).collect();
         let step = step.min(stops.len().saturating_sub(1));
@@ -41,8 +30,8 @@ impl Guide {
         self.scenes.with_value(|scenes| scenes.get(step).cloned())
     }
 
-    pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), String> {
-        let warnings = self.session.open_link(&scene.link, None).map_err(|error| describe_scenario_error(&error))?;
+    pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), GuideError> {
+        let warnings = self.session.open_link(&scene.link, None).map_err(GuideError::Scenario)?;
         self.record_action_count();
         self.destination.set_value(None);
         self.revealed.set(false);

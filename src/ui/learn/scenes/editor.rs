@@ -14,9 +14,10 @@ use conclave_learn::scenes::{MAX_SCENES, MAX_TITLE_CHARS, Scene, Scenes};
 use conclave_text::messages::scenes;
 use conclave_text::t;
 use leptos::prelude::*;
+use std::convert::Infallible;
 
 /// A copyable handle to the scenes being edited.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct SceneList {
     pub scenes: RwSignal<Scenes>,
     /// Incremented when the rows must be rebuilt. Typing in a row doesn't change it.
@@ -27,18 +28,12 @@ pub struct SceneList {
 }
 
 impl SceneList {
-    fn new(scenes: Scenes) -> SceneList {
-        SceneList {
-            scenes: RwSignal::new(scenes),
-            revision: RwSignal::new(0),
-            undo_state: RwSignal::new(None),
-            status: RwSignal::new(String::new()),
-        }
+    fn new(scenes: Scenes) -> Self {
+        Self { scenes: RwSignal::new(scenes), ..Self::default() }
     }
 
     fn save(&self) {
-        let is_saved = self.scenes.with_untracked(|scenes| storage::save(&scenes.to_json()));
-        if !is_saved {
+        if !self.scenes.with_untracked(|scenes| storage::save(&scenes.to_json())) {
             self.status.set(t!("scenes-storage-unavailable").into());
         }
     }
@@ -86,12 +81,12 @@ pub fn SceneEditorPage(guide: Guide) -> impl IntoView {
     let stored = storage::load().unwrap_or_default();
     let text = stored.clone();
     let parse = move || match text.is_empty() {
-        true => Ok(Ok(Scenes::default())),
-        false => Ok(parse_scenes(&text).map_err(|errors| errors[0].to_string())),
+        true => Ok::<_, Infallible>(Ok(Scenes::default())),
+        false => Ok(parse_scenes(&text)),
     };
     render_loaded(load_local(parse), move |parsed| match parsed {
         Ok(scenes) => view! { <SceneEditor list=SceneList::new(scenes) guide/> }.into_any(),
-        Err(reason) => view! { <UnreadableScenes reason stored=stored.clone()/> }.into_any(),
+        Err(errors) => view! { <UnreadableScenes reason=errors[0].to_string() stored=stored.clone()/> }.into_any(),
     })
 }
 
