@@ -2,6 +2,8 @@
 
 use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom::set_root_attribute;
+use conclave_engine::scenarios::scenario::Scenario;
 use conclave_text::t;
 use leptos::prelude::*;
 use std::cell::RefCell;
@@ -16,10 +18,7 @@ thread_local! {
 pub fn install_panic_hook() {
     std::panic::set_hook(Box::new(|panic| {
         let context = RUN_CONTEXT.with(|text| text.try_borrow().map(|text| text.clone()).unwrap_or_default());
-        let report = format!("{panic}\n{context}");
-        if let Some(root) = document().document_element() {
-            let _ = root.set_attribute("data-failure", &report);
-        }
+        set_root_attribute("data-failure", &format!("{panic}\n{context}"));
         if let Ok(event) = web_sys::Event::new("conclave-failed") {
             let _ = window().dispatch_event(&event);
         }
@@ -31,19 +30,10 @@ pub fn track_run(session: Session) {
     render_effect(move || {
         let time_ms = session.panel_tick.get() / 1_000;
         let text = session.setup.with(|setup| {
-            let scenario = &setup.scenario;
-            t!(
-                "notice-crash-context",
-                algorithm = setup.algorithm().id(),
-                nodes = scenario.nodes,
-                seed = scenario.seed,
-                preset = scenario.preset,
-                ms = time_ms
-            )
+            let (algorithm, Scenario { nodes, seed, preset, .. }) = (setup.algorithm().id(), &setup.scenario);
+            t!("notice-crash-context", algorithm, nodes = *nodes, seed = *seed, preset = *preset, ms = time_ms)
         });
-        if let Some(root) = document().document_element() {
-            let _ = root.set_attribute("data-at", &time_ms.to_string());
-        }
-        RUN_CONTEXT.with(|context| *context.borrow_mut() = text);
+        set_root_attribute("data-at", &time_ms.to_string());
+        RUN_CONTEXT.set(text);
     });
 }

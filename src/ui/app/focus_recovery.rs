@@ -3,12 +3,13 @@
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom::{self, add_listener};
 use conclave_engine::sim::faults::Target;
 use leptos::prelude::*;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, Event, HtmlElement};
+use web_sys::{Element, Event};
 
 /// Excludes input fields, which would open the on-screen keyboard on a phone.
 const FOCUSABLE: &str = "button:not([tabindex='-1']),a[href],[tabindex='0']";
@@ -26,14 +27,12 @@ chunk! { keeping:
             // If the element is still there, the user moved focus away on purpose.
             let is_gone = last_path.borrow().first().is_some_and(|element| !is_focusable(element));
             if is_lost && is_gone {
-                let next = recovery_button(session, &last_path.borrow()).or_else(|| nearest_focusable(&last_path.borrow()));
-                if let Some(next) = next {
-                    let _ = next.unchecked_ref::<HtmlElement>().focus();
-                }
+                let path = last_path.borrow().clone();
+                dom::focus(recovery_button(session, &path).or_else(|| nearest_focusable(&path)));
             }
         });
-        let on_focus = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
-            if let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
+        add_listener(&document(), "focusin", move |event: Event| {
+            if let Some(target) = dom::target_element(&event) {
                 *path.borrow_mut() = ancestors(target);
             }
         });
@@ -44,17 +43,14 @@ chunk! { keeping:
                 request_animation_frame(move || recover());
             }
         };
-        let (deferred, recover_now) = (recover_next_frame.clone(), recover);
-        let on_blur_or_click = Closure::<dyn FnMut()>::new(deferred);
+        for event in ["focusout", "click"] {
+            let recover_next_frame = recover_next_frame.clone();
+            add_listener(&document(), event, move |_: Event| recover_next_frame());
+        }
         // Recover before a key press is handled, so that Tab continues from the right element.
-        let on_keydown = Closure::<dyn FnMut()>::new(move || recover_now());
-        let doc = document();
-        let _ = doc.add_event_listener_with_callback("focusin", on_focus.as_ref().unchecked_ref());
-        let _ = doc.add_event_listener_with_callback("focusout", on_blur_or_click.as_ref().unchecked_ref());
-        let _ = doc.add_event_listener_with_callback("click", on_blur_or_click.as_ref().unchecked_ref());
-        let _ = doc.add_event_listener_with_callback_and_bool("keydown", on_keydown.as_ref().unchecked_ref(), true);
-        on_focus.forget();
-        on_blur_or_click.forget();
+        let on_keydown = Closure::<dyn FnMut()>::new(move || recover());
+        let listener = on_keydown.as_ref().unchecked_ref();
+        let _ = document().add_event_listener_with_callback_and_bool("keydown", listener, true);
         on_keydown.forget();
         // Some elements disappear only after the run has changed.
         render_effect(move || {
@@ -79,7 +75,7 @@ fn recovery_button(session: Session, path: &[Element]) -> Option<Element> {
     path.first().filter(|element| element.matches(".hand *").unwrap_or(false))?;
     let Target::Process(process) = session.undoable_action.get_untracked()?.target()? else { return None };
     let button = format!(".mends[data-of=\"{process}\"] .btn:not([hidden])");
-    document().query_selector(&button).ok().flatten().filter(is_focusable)
+    dom::query(&button).filter(is_focusable)
 }
 
 fn nearest_focusable(path: &[Element]) -> Option<Element> {
@@ -91,5 +87,5 @@ fn nearest_focusable(path: &[Element]) -> Option<Element> {
     containers
         .filter(|ancestor| ancestor.is_connected())
         .find_map(first_focusable)
-        .or_else(|| document().query_selector(".stage [data-slot][tabindex='0']").ok().flatten())
+        .or_else(|| dom::query(".stage [data-slot][tabindex='0']"))
 }

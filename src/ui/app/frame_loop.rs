@@ -3,13 +3,14 @@
 use super::frame_clock::with_frame_time;
 use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom::add_listener;
 use conclave_engine::sim::time::Micros;
 use conclave_render::stage::geometry::clamp;
 use leptos::prelude::*;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{IntersectionObserver, IntersectionObserverEntry, Window};
+use web_sys::{Event, IntersectionObserver, IntersectionObserverEntry, Window};
 
 /// Longer frames are clamped to this duration, so that the run doesn't jump ahead after a stall.
 const MAX_FRAME_MS: f64 = 100.0;
@@ -20,7 +21,7 @@ type FrameCallback = Closure<dyn FnMut(f64)>;
 pub fn start(session: Session, element_id: &'static str) {
     let visible = RwSignal::new(!document().hidden());
     let on_screen = RwSignal::new(true);
-    watch_visibility(visible);
+    add_listener(&document(), "visibilitychange", move |_: Event| visible.set(!document().hidden()));
     watch_intersection(session, element_id, on_screen);
     let running = Rc::new(Cell::new(false));
     let callback: Rc<RefCell<Option<FrameCallback>>> = Rc::new(RefCell::new(None));
@@ -52,12 +53,6 @@ fn request_frame(win: &Window, callback: &Rc<RefCell<Option<FrameCallback>>>) {
     if let Some(callback) = callback.borrow().as_ref() {
         let _ = win.request_animation_frame(callback.as_ref().unchecked_ref());
     }
-}
-
-fn watch_visibility(visible: RwSignal<bool>) {
-    let on_change = Closure::<dyn FnMut()>::new(move || visible.set(!document().hidden()));
-    let _ = document().add_event_listener_with_callback("visibilitychange", on_change.as_ref().unchecked_ref());
-    on_change.forget();
 }
 
 /// Tracks whether the element is on screen. Retries until the element exists, because its page may still be loading.

@@ -1,6 +1,7 @@
 //! Glossary tooltips. Terms in elements marked `data-words` are underlined and show their definition when clicked.
 
 use crate::ui::reactive::render_effect;
+use crate::ui::widgets::dom::{add_listener, target_element};
 use conclave_render::stage::labels::escape_xml;
 use conclave_text::glossary::{Entry, Glossary};
 use leptos::html;
@@ -29,12 +30,11 @@ pub fn GlossaryTooltips(
     let tooltip = NodeRef::<html::Div>::new();
     let shown = RwSignal::new(None::<&'static Entry>);
     let style = RwSignal::new(None::<String>);
-    let on_click = Closure::<dyn FnMut(MouseEvent)>::new(move |event: MouseEvent| {
+    add_listener(&document(), "click", move |event: MouseEvent| {
         shown.set(None);
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         // Read the attribute, because `className` is not a string on SVG elements.
         let is_term = |target: &Element| target.get_attribute("class").as_deref() == Some("word");
-        let Some(term) = target.filter(is_term) else { return };
+        let Some(term) = target_element(&event).filter(is_term) else { return };
         let form = term.text_content().unwrap_or_default();
         let Some(entry) = glossary().and_then(|glossary| glossary.find(&form)) else { return };
         shown.set(Some(entry));
@@ -47,9 +47,7 @@ pub fn GlossaryTooltips(
             event.stop_propagation();
         }
     });
-    let _ = document().add_event_listener_with_callback("click", on_click.as_ref().unchecked_ref());
     let _ = window().add_event_listener_with_callback_and_bool("keydown", on_keydown.as_ref().unchecked_ref(), true);
-    on_click.forget();
     on_keydown.forget();
     let content = |entry: &'static Entry| {
         view! {
@@ -98,7 +96,7 @@ fn underline_all() {
     }
 }
 
-/// The text as HTML, with its first glossary terms as buttons that have these extra attributes. `None` if it has no terms.
+/// The text as HTML, with its first glossary terms as buttons that have `attributes`. `None` if it has no terms.
 fn underline_terms(text: &str, attributes: &str) -> Option<String> {
     let mut done = 0;
     let mut markup = String::new();

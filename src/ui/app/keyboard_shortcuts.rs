@@ -8,21 +8,21 @@ use crate::ui::faults::node_actions::ButtonAction;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::store::fencing::toggle_fencing;
+use crate::ui::widgets::dom::{self, add_listener};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, KeyboardEvent};
+use web_sys::{Event, HtmlElement, HtmlSelectElement, KeyboardEvent};
 
 /// Installs the shortcut handlers for the lifetime of the page. `locked` disables those that change the run.
 pub fn listen(session: Session, overlays: Overlays, preferences: Preferences, locked: bool) {
     // True from the time Space is handled as a shortcut until it is released.
     let is_space_held = Rc::new(Cell::new(false));
     let space_held = is_space_held.clone();
-    let on_keydown = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+    add_listener(&document(), "keydown", move |event: KeyboardEvent| {
         if event.default_prevented() || is_handled_by_target(&event) || overlays.is_dialog_open() {
             return;
         }
@@ -32,12 +32,12 @@ pub fn listen(session: Session, overlays: Overlays, preferences: Preferences, lo
         }
     });
     // Browsers activate the focused button when Space is released.
-    let on_keyup = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+    add_listener(&document(), "keyup", move |event: KeyboardEvent| {
         if event.key() == " " && is_space_held.replace(false) {
             event.prevent_default();
         }
     });
-    let on_change = Closure::<dyn FnMut(Event)>::new(|event: Event| {
+    add_listener(&document(), "change", |event: Event| {
         let select = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
         // After a selection by mouse or touch, drop focus so that shortcuts work again.
         if let Some(select) = select.filter(|select| !select.matches(":focus-visible").unwrap_or(true)) {
@@ -45,21 +45,11 @@ pub fn listen(session: Session, overlays: Overlays, preferences: Preferences, lo
         }
     });
     let is_installed = Cell::new(false);
-    let on_focus = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        if let Some(target) = target.filter(|_| !is_installed.replace(true)) {
+    add_listener(&document(), "focusin", move |event: Event| {
+        if let Some(target) = dom::target_element(&event).filter(|_| !is_installed.replace(true)) {
             spawn_local(async move { drop(install_focus_recovery(session, target).await) });
         }
     });
-    let doc = document();
-    let _ = doc.add_event_listener_with_callback("focusin", on_focus.as_ref().unchecked_ref());
-    let _ = doc.add_event_listener_with_callback("keydown", on_keydown.as_ref().unchecked_ref());
-    let _ = doc.add_event_listener_with_callback("keyup", on_keyup.as_ref().unchecked_ref());
-    let _ = doc.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
-    on_focus.forget();
-    on_keydown.forget();
-    on_keyup.forget();
-    on_change.forget();
 }
 
 /// Whether the focused element needs this key: text fields take every key, sliders take navigation keys, and checkboxes
@@ -85,8 +75,7 @@ fn handle_key(
     locked: bool,
 ) -> bool {
     let key = event.key();
-    let has_command_key = event.ctrl_key() || event.meta_key();
-    if has_command_key {
+    if event.ctrl_key() || event.meta_key() {
         match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
             _ if locked => return false,
             ("z", false) => session.undo(),
@@ -134,11 +123,10 @@ fn handle_escape(session: Session, overlays: Overlays) -> bool {
 
 fn handle_character(key: &str, session: Session, overlays: Overlays, preferences: Preferences, locked: bool) -> bool {
     let key = key.to_ascii_lowercase();
-    let is_page = |class| document().query_selector(class).ok().flatten().is_some();
+    let is_page = |class| dom::query(class).is_some();
     // Embeds have no room for dialogs. Searching a string of keys instead would add kilobytes to the initial download.
-    if is_page(".embed")
-        && matches!(key.as_str(), "a" | "b" | "g" | "l" | "e" | "v" | "o" | "q" | "s" | "u" | "x" | "y" | "?")
-    {
+    let needs_full_app = matches!(&*key, "a" | "b" | "g" | "l" | "e" | "v" | "o" | "q" | "s" | "u" | "x" | "y" | "?");
+    if is_page(".embed") && needs_full_app {
         return false;
     }
     // The Compare page has no fault dialogs, because they would affect only one side.

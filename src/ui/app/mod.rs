@@ -1,4 +1,4 @@
-//! The application shell: the root component, frame loop, keyboard shortcuts, preferences, crash screen and other state that every page shares.
+//! The application shell: the root component, frame loop, shortcuts, preferences and other state that pages share.
 
 pub mod crash_screen;
 pub mod focus_recovery;

@@ -20,15 +20,8 @@ pub enum Panel {
 const STORAGE_KEY: &str = "conclave.panels";
 
 impl Panel {
-    pub const ALL: [Panel; 7] = [
-        Panel::Events,
-        Panel::NodeState,
-        Panel::Invariants,
-        Panel::NodeLogs,
-        Panel::Messages,
-        Panel::Legend,
-        Panel::Settings,
-    ];
+    pub const ALL: [Panel; 7] =
+        [Self::Events, Self::NodeState, Self::Invariants, Self::NodeLogs, Self::Messages, Self::Legend, Self::Settings];
 
     /// The identifier used in local storage.
     pub fn id(self) -> &'static str {
@@ -64,9 +57,8 @@ impl OpenPanels {
     /// Loads the panels that were open on the last visit.
     pub fn load() -> OpenPanels {
         let stored = read_setting(STORAGE_KEY).unwrap_or_default();
-        OpenPanels(RwSignal::new(
-            Panel::ALL.into_iter().filter(|panel| stored.split(' ').any(|id| id == panel.id())).collect(),
-        ))
+        let open = Panel::ALL.into_iter().filter(|panel| stored.split(' ').any(|id| id == panel.id()));
+        OpenPanels(RwSignal::new(open.collect()))
     }
 
     pub fn is_open(&self, panel: Panel) -> bool {
@@ -103,8 +95,7 @@ impl OpenPanels {
     }
 
     fn save(&self) {
-        self.0.with_untracked(|open| {
-            write_setting(STORAGE_KEY, &open.iter().map(|panel| panel.id()).collect::<Vec<_>>().join(" "))
-        });
+        let ids: Vec<_> = self.0.with_untracked(|open| open.iter().map(|panel| panel.id()).collect());
+        write_setting(STORAGE_KEY, &ids.join(" "));
     }
 }

@@ -2,6 +2,7 @@
 
 use super::open_panels::OpenPanels;
 use crate::ui::session::selection::Selection;
+use crate::ui::widgets::dom;
 use conclave_text::t;
 use conclave_text::why::Question;
 use leptos::prelude::*;
@@ -123,19 +124,8 @@ impl Overlays {
 
     /// Whether a dialog is open, which suspends the global shortcuts.
     pub fn is_dialog_open(&self) -> bool {
-        [
-            self.shortcuts,
-            self.event_log,
-            self.network,
-            self.partition,
-            self.rules,
-            self.setup,
-            self.files,
-            self.editor,
-            self.share,
-        ]
-        .iter()
-        .any(|overlay| overlay.get_untracked())
-            || document().query_selector("dialog[open]").ok().flatten().is_some()
+        let OverlayState { shortcuts, event_log, network, partition, rules, setup, files, editor, share, .. } = *self.0;
+        let dialogs = [shortcuts, event_log, network, partition, rules, setup, files, editor, share];
+        dialogs.iter().any(|dialog| dialog.get_untracked()) || dom::query("dialog[open]").is_some()
     }
 }

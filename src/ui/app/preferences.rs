@@ -1,6 +1,7 @@
 //! User preferences, and media queries for system settings and screen size.
 
 use crate::ui::reactive::render_effect;
+use crate::ui::widgets::dom;
 use conclave_render::theme::Theme;
 use leptos::prelude::*;
 
@@ -63,19 +64,14 @@ impl Preferences {
     fn sync_theme(self) {
         let system = self.system_is_dark;
         if let Ok(Some(query)) = window().match_media("(prefers-color-scheme: dark)") {
-            use wasm_bindgen::prelude::*;
-            let on_change = Closure::<dyn FnMut()>::new(move || system.set(prefers_dark()));
-            let _ = query.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
-            on_change.forget();
+            dom::add_listener(&query, "change", move |_: web_sys::Event| system.set(prefers_dark()));
         }
         render_effect(move || {
             let dark = match self.theme.get() {
                 Theme::Auto => system.get(),
                 theme => theme == Theme::Dark,
             };
-            if let Some(root) = document().document_element() {
-                let _ = root.set_attribute("data-theme", if dark { "dark" } else { "light" });
-            }
+            dom::set_root_attribute("data-theme", if dark { "dark" } else { "light" });
         });
     }
 }

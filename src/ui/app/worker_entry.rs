@@ -1,5 +1,4 @@
-//! The entry point for web workers, each of which runs its own instance of the app's module. See
-//! `assets/lab-worker.js`.
+//! The entry point for web workers, each of which runs its own instance of the app. See `assets/lab-worker.js`.
 
 use crate::ui::lab::worker::run_lab_job;
 use crate::ui::loading::catalogs;

@@ -3,6 +3,7 @@
 use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::routing::browser_url;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom::add_window_listener;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::recording::{Recording, UserAction};
 use conclave_engine::sim::cluster::process_id::ProcessId;
@@ -10,17 +11,15 @@ use conclave_engine::sim::faults::descriptions::find_template;
 use conclave_engine::sim::faults::{Fault, Target};
 use conclave_engine::sim::request::ShortText;
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
 
-/// Holds space-separated numbers: the current time, then each action's time, step count within that instant, type and
-/// target.
+/// Space-separated numbers: the current time, then each action's time, step within that instant, type and target.
 const STORAGE_KEY: &str = "conclave.first";
 
 /// Saves actions on the default run when the page is hidden. Returns whether an earlier page load saved any.
 pub fn save_on_unload(session: Session) -> bool {
     let Ok(Some(storage)) = window().session_storage() else { return false };
     let has_saved = storage.get_item(STORAGE_KEY).is_ok_and(|encoded| encoded.is_some());
-    let save = Closure::<dyn FnMut()>::new(move || {
+    let save = move || {
         let actions = session.recording().actions;
         if actions.is_empty() || browser_url::has_active_fragment() || session.generation.get_untracked() > 0 {
             return;
@@ -34,12 +33,10 @@ pub fn save_on_unload(session: Session) -> bool {
             }
         }
         let _ = storage.set_item(STORAGE_KEY, &encoded);
-    });
+    };
     // Mobile browsers may discard a hidden page without firing `pagehide`.
-    for event in ["pagehide", "visibilitychange"] {
-        let _ = window().add_event_listener_with_callback(event, save.as_ref().unchecked_ref());
-    }
-    save.forget();
+    add_window_listener("pagehide", save.clone());
+    add_window_listener("visibilitychange", save);
     has_saved
 }
 

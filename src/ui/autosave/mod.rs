@@ -10,16 +10,16 @@ use super::routing::{browser_url, router};
 use super::session::selection::Selection;
 use super::session::{SavedRun, SavedSession, Session};
 use crate::ui::reactive::render_effect;
+use crate::ui::widgets::dom::{add_window_listener, set_root_attribute};
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::Micros;
 use conclave_formats::link::{LONG_LINK_CHARS, ShareLink};
 use conclave_formats::url::playback_parameters::format_url_time;
-use conclave_formats::url::{PageKind, fits_short_url, short_url as short};
+use conclave_formats::url::{PageKind, fits_short_url, short_url};
 use conclave_text::messages::import_export;
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 use std::cell::RefCell;
-use wasm_bindgen::prelude::*;
 
 const URL_UPDATE_INTERVAL_MS: u32 = 1_000;
 
@@ -53,7 +53,7 @@ pub fn with_history_entry<R>(session: Session, change: impl FnOnce() -> R) -> R 
     let generation = session.generation.get_untracked();
     let result = change();
     if session.generation.get_untracked() != generation {
-        let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short(setup)));
+        let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short_url(setup)));
         let fragment = short_form.filter(|_| session.action_count() == 0).unwrap_or_else(|| url_fragment(session));
         let next = fragment + &APPEARANCE_QUERY.with_borrow(String::clone);
         // Restarting the same run doesn't need a new entry.
@@ -119,10 +119,8 @@ pub fn start(session: Session) {
             return;
         }
         last_key.set_value(Some(key));
-        if previous.is_none_or(|previous| {
-            (previous.generation, previous.run_number, previous.action_count)
-                != (key.generation, key.run_number, key.action_count)
-        }) {
+        let run_of = |key: SaveKey| (key.generation, key.run_number, key.action_count);
+        if previous.map(run_of) != Some(run_of(key)) {
             update_crash_links(session);
             // The tab may close before the next URL update.
             if previous.is_some() {
@@ -164,18 +162,11 @@ pub fn start(session: Session) {
     });
 }
 
-fn add_window_listener(event: &str, handler: impl FnMut() + 'static) {
-    let handler = Closure::<dyn FnMut()>::new(handler);
-    // Document events bubble up to the window.
-    let _ = window().add_event_listener_with_callback(event, handler.as_ref().unchecked_ref());
-    handler.forget();
-}
-
 /// The URL fragment for the current run: `#/play/raft?n=5&seed=17&timing=wide&t=858` if parameters can describe it,
 /// otherwise `#/play/raft?s=1...` with the encoded run.
 pub fn url_fragment(session: Session) -> String {
     let is_paused = !session.playing.get_untracked();
-    let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short(setup)));
+    let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short_url(setup)));
     let is_unmodified = session.action_count() == 0
         && session.is_live()
         && session.selected.get_untracked().is_none()
@@ -202,11 +193,10 @@ fn encoded_fragment(session: Session, payload: &str) -> String {
 /// Stores links to the run, with and without its actions, in DOM attributes for the crash screen. This is not
 /// throttled, because the next step may panic.
 fn update_crash_links(session: Session) {
-    let Some(root) = document().document_element() else { return };
-    let _ = root.set_attribute("data-address", &encoded_fragment(session, &session.link().encode()));
-    let without_actions =
-        ShareLink::from_recording(Recording::new(session.setup.with_untracked(|setup| setup.scenario.clone())), 0);
-    let _ = root.set_attribute("data-start", &encoded_fragment(session, &without_actions.encode()));
+    set_root_attribute("data-address", &encoded_fragment(session, &session.link().encode()));
+    let scenario = session.setup.with_untracked(|setup| setup.scenario.clone());
+    let without_actions = ShareLink::from_recording(Recording::new(scenario), 0);
+    set_root_attribute("data-start", &encoded_fragment(session, &without_actions.encode()));
 }
 
 /// Prefix of the line that holds the redo stack.
@@ -243,13 +233,9 @@ fn serialize(session: Session, fragment: &str) -> String {
     text
 }
 
-fn read_storage() -> Option<String> {
-    window().session_storage().ok().flatten()?.get_item(STORAGE_KEY).ok().flatten()
-}
-
 /// Restores the saved session if the page was reloaded at the same URL. Returns whether it did.
 pub fn restore_after_reload(session: Session) -> bool {
-    let state = read_storage();
+    let state = window().session_storage().ok().flatten().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
     let is_reload = window().performance().is_some_and(|performance| performance.navigation().type_() != 0);
     is_reload && (state.is_some_and(|state| restore(session, &state)) || restore_from_history(session))
 }
@@ -266,10 +252,8 @@ fn restore(session: Session, state: &str) -> bool {
     if lines.next() != Some(hash.as_str()) {
         return false;
     }
-    let (speed, playing) = lines.next().map_or(("", false), |line| match line.strip_suffix(" playing") {
-        Some(speed) => (speed, true),
-        None => (line, false),
-    });
+    let playback = lines.next().unwrap_or_default();
+    let (speed, playing) = playback.strip_suffix(" playing").map_or((playback, false), |speed| (speed, true));
     let undone = lines.clone().find_map(|line| ShareLink::parse(line.strip_prefix(UNDONE_PREFIX)?).ok());
     let saved = SavedSession { runs: lines.filter_map(parse_run).collect(), undone };
     let Some(first) = saved.runs.first() else { return false };

@@ -1,5 +1,4 @@
-//! Fault buttons for the Compare page. Each injects the same fault into both runs, targeting a role or the selected
-//! node.
+//! Fault buttons for the Compare page. Each injects one fault into both runs, targeting a role or the selected node.
 
 use super::session_pair::SessionPair;
 use crate::ui::session::Session;
@@ -22,11 +21,8 @@ fn selected_node(pair: SessionPair) -> Option<ProcessId> {
 
 fn first_with_status(sim: &dyn Simulation, status: Status) -> Option<Target> {
     let kernel = sim.kernel();
-    kernel
-        .topology
-        .nodes()
-        .find(|&process| kernel.statuses[kernel.topology.slot(process)] == status)
-        .map(Target::Process)
+    let has_status = |&node: &ProcessId| kernel.statuses[kernel.topology.slot(node)] == status;
+    kernel.topology.nodes().find(has_status).map(Target::Process)
 }
 
 #[component]

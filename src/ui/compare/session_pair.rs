@@ -1,5 +1,6 @@
 //! Two sessions on a shared clock: advancing or seeking one also moves the other.
 
+use crate::ui::reactive::SetIfChanged;
 use crate::ui::routing::{browser_url, navigation};
 use crate::ui::session::Session;
 use conclave_engine::playback::bounded_seek::SeekTarget;
@@ -49,9 +50,8 @@ impl SessionPair {
         let at = request.view.start;
         if let Some(link) = &request.link {
             for (side, session) in pair.sides.iter().enumerate() {
-                notices.extend(
-                    session.open_side(link, side, at).unwrap_or_else(|error| vec![describe_scenario_error(&error)]),
-                );
+                let opened = session.open_side(link, side, at);
+                notices.extend(opened.unwrap_or_else(|error| vec![describe_scenario_error(&error)]));
             }
             right.select(None);
             notices.dedup();
@@ -72,16 +72,8 @@ impl SessionPair {
         left.subscribe(move |sim, _| right.sync_to(sim.now()));
         right.subscribe(move |sim, _| left.sync_to(sim.now()));
         // A session throttles its updates only while playing, so mirror the playing state.
-        Effect::new(move |_| {
-            let playing = left.playing.get();
-            if right.playing.get_untracked() != playing {
-                right.playing.set(playing);
-            }
-        });
-        Effect::new(move |_| {
-            let speed = left.speed.get();
-            right.set_speed(speed);
-        });
+        Effect::new(move |_| right.playing.set_if_changed(left.playing.get()));
+        Effect::new(move |_| right.set_speed(left.speed.get()));
         (pair, notices)
     }
 
@@ -110,8 +102,7 @@ impl SessionPair {
     /// Injects a fault into both runs. A side on which `fault` finds no target shows `no_target_note` instead.
     pub fn inject(&self, no_target_note: &'static str, fault: impl Fn(&dyn Simulation) -> Option<Fault>) {
         for (session, note) in self.sides.iter().zip(self.notes) {
-            let applicable = session.with_sim(|sim| fault(sim).filter(|fault| has_target(sim, fault)));
-            match applicable {
+            match session.with_sim(|sim| fault(sim).filter(|fault| has_target(sim, fault))) {
                 Some(fault) => {
                     note.set(String::new());
                     session.apply_action(fault);
@@ -147,10 +138,8 @@ impl SessionPair {
                 AppRoute::new(Page::Compare(comparison, Some(link)))
             }
             _ => {
-                let view = ViewOptions {
-                    start: Some(SeekTarget::At(at / MILLISECOND * MILLISECOND)),
-                    ..ViewOptions::default()
-                };
+                let start = Some(SeekTarget::At(at / MILLISECOND * MILLISECOND));
+                let view = ViewOptions { start, ..ViewOptions::default() };
                 AppRoute { view, ..AppRoute::new(Page::Compare(comparison, None)) }
             }
         };
@@ -159,9 +148,9 @@ impl SessionPair {
 }
 
 fn has_target(sim: &dyn Simulation, fault: &Fault) -> bool {
-    let targets: Vec<Target> = match fault {
-        Fault::Partition(groups) => groups.iter().flatten().copied().collect(),
-        fault => fault.target().into_iter().collect(),
-    };
-    targets.into_iter().all(|target| sim.kernel().resolve(target).is_some())
+    let exists = |target: Target| sim.kernel().resolve(target).is_some();
+    match fault {
+        Fault::Partition(groups) => groups.iter().flatten().copied().all(exists),
+        fault => fault.target().is_none_or(exists),
+    }
 }

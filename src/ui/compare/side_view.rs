@@ -40,8 +40,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
         let name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
         view! { <option value=algorithm.id()>{name}</option> }
     };
-    let side_id = if side == 0 { "left" } else { "right" };
-    let stage_id = if side == 0 { "stage" } else { "stage-right" };
+    let (side_id, stage_id) = if side == 0 { ("left", "stage") } else { ("right", "stage-right") };
     let side_label = if side == 0 { t!("compare-left") } else { t!("compare-right") };
     let note = pair.notes[side];
     let panels = Overlays::from_context().panels;

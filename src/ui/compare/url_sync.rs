@@ -4,6 +4,7 @@
 use super::session_pair::SessionPair;
 use crate::ui::routing::browser_url;
 use crate::ui::share::common::write_clipboard;
+use crate::ui::widgets::dom::add_window_listener;
 use conclave_engine::sim::time::Micros;
 use conclave_formats::link::LONG_LINK_CHARS;
 use conclave_text::messages::links;
@@ -11,7 +12,6 @@ use conclave_text::t;
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use wasm_bindgen::prelude::*;
 
 /// Minimum time between URL updates.
 const MIN_UPDATE_INTERVAL_MS: u32 = 1_000;
@@ -26,11 +26,9 @@ pub fn copy_url_on_share(overlay: RwSignal<bool>, pair: SessionPair) {
         browser_url::replace(&pair.url_fragment());
         let url = window().location().href().unwrap_or_default();
         spawn_local(async move {
-            let is_copied = write_clipboard(&url).await.is_ok();
-            let notice = if is_copied {
-                links::comparison_link_copied(url.len(), LONG_LINK_CHARS)
-            } else {
-                t!("url-copy-blocked").into()
+            let notice = match write_clipboard(&url).await {
+                Ok(_) => links::comparison_link_copied(url.len(), LONG_LINK_CHARS),
+                Err(_) => t!("url-copy-blocked").into(),
             };
             pair.sides[0].show_notice(notice);
         });
@@ -39,13 +37,11 @@ pub fn copy_url_on_share(overlay: RwSignal<bool>, pair: SessionPair) {
 
 pub fn sync_url(pair: SessionPair) {
     browser_url::claim_entry();
-    let on_page_hide = Closure::<dyn FnMut()>::new(move || {
+    add_window_listener("pagehide", move || {
         if pair.sides.iter().any(|side| side.action_count() > 0) {
             browser_url::defer_state(&pair.url_fragment());
         }
     });
-    let _ = window().add_event_listener_with_callback("pagehide", on_page_hide.as_ref().unchecked_ref());
-    on_page_hide.forget();
     let last_state = StoredValue::new(None::<([usize; 2], Option<Micros>)>);
     let timer = StoredValue::new_local(None::<Timeout>);
     let [left, right] = pair.sides;

@@ -1,5 +1,4 @@
-//! The advanced settings dialog, generated from the settings' field metadata. Changes apply immediately and can be
-//! undone.
+//! The advanced settings dialog, generated from field metadata. Changes apply immediately and can be undone.
 
 use super::setup_panel::start_run;
 use super::timing_check::{TimingCheck, check_timing};
@@ -32,10 +31,10 @@ const SLIDER_STEPS: u32 = 200;
 pub fn AdvancedSettingsDialog(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
     let scope = RwSignal::new(SettingScope::Protocol);
-    let disable_rule_button = move |door: RulesDialogState| {
+    let disable_rule_button = move |dialog: RulesDialogState| {
         let on_click = move |_| {
             overlays.rules.set(false);
-            door.0.set(true);
+            dialog.0.set(true);
         };
         view! { <button class="btn" data-act="TakeOutInstead" on:click=on_click>{t!("search-disable-rule")}</button> }
     };
@@ -78,8 +77,7 @@ fn ScopeSelect(session: Session, scope: RwSignal<SettingScope>) -> impl IntoView
         let process = event_target_value(&event).parse().ok().map(ProcessId::Node);
         scope.set(process.map_or(SettingScope::Protocol, SettingScope::Node));
     };
-    let option =
-        |process: ProcessId| view! { <option value=process.number().to_string()>{process.to_string()}</option> };
+    let option = |node: ProcessId| view! { <option value=node.number().to_string()>{node.to_string()}</option> };
     view! {
         <label class="field">
             {t!("settings-scope")}" "
@@ -95,8 +93,8 @@ fn ScopeSelect(session: Session, scope: RwSignal<SettingScope>) -> impl IntoView
 fn TimingStatus(session: Session) -> impl IntoView {
     let check = Memo::new(move |_| session.with_sim_tracked(check_timing));
     let message = move || {
-        check.get().map(|TimingCheck { text, is_warning: warns }| {
-            view! { <p class="timing-rule" class:warns=warns role="status">{if warns { t!("settings-warning-prefix") } else { "" }}{text}</p> }
+        check.get().map(|TimingCheck { text, is_warning }| {
+            view! { <p class="timing-rule" class:warns=is_warning role="status">{if is_warning { t!("settings-warning-prefix") } else { "" }}{text}</p> }
         })
     };
     view! { <div class="timing-room">{message}</div> }
@@ -182,8 +180,8 @@ fn SettingRow(session: Session, scope: SettingScope, field: &'static Field) -> i
             .into_any()
         }
         FieldKind::Range { .. } => view! {
-            <Slider name=t!("settings-range-minimum", setting = name) field value set=Callback::new(move |number| apply(with_range_end(value.get_untracked(), Some(number), None))) role=SliderRole::Low/>
-            <Slider name=t!("settings-range-maximum", setting = name) field value set=Callback::new(move |number| apply(with_range_end(value.get_untracked(), None, Some(number)))) role=SliderRole::High/>
+            <Slider name=t!("settings-range-minimum", setting = name) field value set=Callback::new(move |number| apply(with_low(value.get_untracked(), number))) role=SliderRole::Low/>
+            <Slider name=t!("settings-range-maximum", setting = name) field value set=Callback::new(move |number| apply(with_high(value.get_untracked(), number))) role=SliderRole::High/>
         }
         .into_any(),
         _ => view! { <Slider name=name.clone() field value set=Callback::new(move |number| apply(scalar_value(field.kind, number))) role=SliderRole::Single/> }.into_any(),
@@ -279,21 +277,21 @@ fn scalar_value(kind: FieldKind, number: u64) -> Value {
     }
 }
 
-/// Sets one end of a range, moving the other end if needed to keep the range valid.
-fn with_range_end(current: Value, low: Option<Micros>, high: Option<Micros>) -> Value {
-    let Value::Range(old_low, old_high) = current else { return current };
-    match (low, high) {
-        (Some(low), _) => Value::Range(low, old_high.max(low)),
-        (_, Some(high)) => Value::Range(old_low.min(high), high),
-        _ => current,
-    }
+/// Sets a range's lower bound, raising the upper bound if needed.
+fn with_low(range: Value, low: Micros) -> Value {
+    if let Value::Range(_, high) = range { Value::Range(low, high.max(low)) } else { range }
+}
+
+/// Sets a range's upper bound, lowering the lower bound if needed.
+fn with_high(range: Value, high: Micros) -> Value {
+    if let Value::Range(low, _) = range { Value::Range(low.min(high), high) } else { range }
 }
 
 /// The slider's range: the setting's valid range, capped at 60 seconds if it reaches an hour.
 fn slider_bounds(kind: FieldKind) -> (u64, u64) {
     match kind {
         FieldKind::Duration { low, high } | FieldKind::Range { low, high } => {
-            (low, high.min(if high >= HOUR { 60 * SECOND } else { high }))
+            (low, if high >= HOUR { 60 * SECOND } else { high })
         }
         FieldKind::Count { low, high } => (low, high),
         _ => (0, 1_000_000),

@@ -1,5 +1,4 @@
-//! Fast-forwards through idle time after a fault, until shortly before the next role change. Repeats until a new leader
-//! is elected.
+//! Fast-forwards through idle time after a fault, to just before each role change, until a new leader is elected.
 
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::Session;
@@ -37,15 +36,12 @@ pub fn FastForwardIndicator(sessions: Vec<Session>) -> impl IntoView {
             awaiting_leader.set_value(sessions.clone());
             next_check.set_value(Some(now + to_sim_time(NORMAL_SPEED_HOLD, SPEEDS[speed])));
         }
-        let is_due =
-            next_check.get_value().is_some_and(|next_check| now >= next_check) && session.playing.get_untracked();
-        if !is_due {
+        if next_check.get_value().is_none_or(|due| now < due) || !session.playing.get_untracked() {
             return;
         }
         next_check.set_value(None);
-        let change =
-            awaiting_leader.try_update_value(next_role_change).flatten().filter(|_| speed == default_speed.get_value());
-        let Some(change) = change else { return };
+        let change = awaiting_leader.try_update_value(next_role_change).flatten();
+        let Some(change) = change.filter(|_| speed == default_speed.get_value()) else { return };
         if let Some(plan) = FastForward::plan(now, change, SPEEDS[speed]) {
             idle_range.set_value(now..plan.until);
             session.fast_forward.set_if_changed(plan.factor);
@@ -79,11 +75,9 @@ fn fault_count(session: &Session) -> usize {
 
 /// Time of the earliest upcoming role change in any session. Removes that session if the change gives it a new leader.
 fn next_role_change(awaiting_leader: &mut Vec<Session>) -> Option<Micros> {
-    let changes = awaiting_leader
-        .iter()
-        .enumerate()
-        .filter_map(|(index, session)| Some((session.next_leadership_event()?, index)));
-    let (change, index) = changes.min()?;
+    let sessions = awaiting_leader.iter().enumerate();
+    let (change, index) =
+        sessions.filter_map(|(index, session)| Some((session.next_leadership_event()?, index))).min()?;
     if change.has_new_leader {
         awaiting_leader.remove(index);
     }

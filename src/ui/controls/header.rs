@@ -2,10 +2,10 @@
 
 use super::nav::PageNav;
 use crate::ui::app::overlays::Overlays;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::icon::{Glyph, Icon, Logo};
 use conclave_text::t;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
 use web_sys::MouseEvent;
 
 #[component]
@@ -89,8 +89,5 @@ pub fn Brand(
 /// Handles the skip link by moving focus directly, because the URL fragment encodes the run.
 fn focus_stage(event: MouseEvent) {
     event.prevent_default();
-    let first = document().query_selector(".stage [data-slot][tabindex='0']").ok().flatten();
-    if let Some(node) = first.and_then(|node| node.dyn_into::<web_sys::SvgElement>().ok()) {
-        let _ = node.focus();
-    }
+    dom::focus(dom::query(".stage [data-slot][tabindex='0']"));
 }

@@ -8,6 +8,7 @@ use crate::ui::loading::languages;
 use crate::ui::routing::router;
 use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
+use crate::ui::widgets::dom::focus;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::key_cap::KeyCap;
 use crate::ui::widgets::roving_focus::move_roving_focus;
@@ -15,8 +16,7 @@ use conclave_formats::url::PageKind;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent};
+use web_sys::KeyboardEvent;
 
 /// A drop-down menu that closes on an outside click, Escape or Tab.
 #[component]
@@ -24,9 +24,7 @@ fn Dropdown(open: RwSignal<bool>, class: &'static str, label: &'static str, chil
     let opener = document().active_element();
     let close = move || {
         open.set(false);
-        if let Some(opener) = &opener {
-            let _ = opener.unchecked_ref::<HtmlElement>().focus();
-        }
+        focus(opener.clone());
     };
     let on_key = move |event: KeyboardEvent| match event.key().as_str() {
         "Escape" => {
@@ -39,11 +37,7 @@ fn Dropdown(open: RwSignal<bool>, class: &'static str, label: &'static str, chil
         _ => move_roving_focus(&event, "button", false),
     };
     let menu = NodeRef::<html::Nav>::new();
-    menu.on_load(|menu| {
-        if let Some(first) = menu.first_element_child() {
-            let _ = first.unchecked_ref::<HtmlElement>().focus();
-        }
-    });
+    menu.on_load(|menu| focus(menu.first_element_child()));
     view! {
         <div class="menu-back" on:pointerdown=move |_| open.set(false)></div>
         <nav node_ref=menu class=class aria-label=label on:keydown=on_key>{children()}</nav>

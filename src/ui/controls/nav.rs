@@ -5,7 +5,7 @@ use conclave_formats::url::PageKind;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The ID, label and URL of each top-level page.
+/// The kind, label and URL of each top-level page.
 fn links() -> [(PageKind, &'static str, &'static str); 4] {
     [
         (PageKind::Play, t!("nav-play"), "#/play/raft"),

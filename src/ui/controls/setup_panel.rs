@@ -50,13 +50,8 @@ pub fn SetupSummary(session: Session) -> impl IntoView {
     let open = move |_| if is_narrow() { overlays.setup.set(true) } else { panels.toggle(Panel::Settings) };
     let summary = move || {
         let words = session.words();
-        session.setup.with(|setup| {
-            t!(
-                "settings-cluster-summary",
-                algorithm = words.algorithm_name(setup.algorithm().id()),
-                nodes = setup.scenario.nodes
-            )
-        })
+        let (algorithm, nodes) = session.setup.with(|setup| (setup.algorithm(), setup.scenario.nodes));
+        t!("settings-cluster-summary", algorithm = words.algorithm_name(algorithm.id()), nodes)
     };
     view! {
         <div class="setup">
@@ -146,10 +141,8 @@ pub fn NodeCountSelect(session: Session) -> impl IntoView {
             sizes.push(current);
             insertion_sort_by_key(&mut sizes, |&size| size);
         }
-        sizes
-            .into_iter()
-            .map(|size| view! { <option value=size.to_string()>{size.to_string()}</option> })
-            .collect_view()
+        let option = |size: u8| view! { <option value=size.to_string()>{size.to_string()}</option> };
+        sizes.into_iter().map(option).collect_view()
     };
     view! {
         <label class="field" title=move || session.setup.with(Setup::fault_tolerance_note)>

@@ -3,6 +3,7 @@
 use crate::ui::app::overlays::Overlays;
 use crate::ui::app::preferences::Preferences;
 use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::dom;
 use conclave_text::messages::shortcuts;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -15,7 +16,7 @@ pub fn ShortcutsDialog() -> impl IntoView {
         view! { <div class="key-row"><dt><kbd>{*key}</kbd></dt><dd>{*description}</dd></div> }
     };
     // The Compare page has no dialogs or per-run actions, so it supports fewer shortcuts.
-    let is_compare_page = document().query_selector(".compare").ok().flatten().is_some();
+    let is_compare_page = dom::query(".compare").is_some();
     let is_available = move |(key, _): &&(&str, &str)| !is_compare_page || shortcuts::compare_page_keys().contains(key);
     view! {
         <Dialog open=overlays.shortcuts title=t!("menu-keyboard-shortcuts") class="narrow">

@@ -49,10 +49,8 @@ fn evaluate(timeout: Micros, heartbeat_gap: Micros, round_trip: Micros, loss: u3
     if loss > 0 && heartbeat_gap * 2 > timeout {
         return warn(t!("settings-timing-lost-heartbeat", timeout = timeout_text));
     }
-    TimingCheck {
-        text: t!("settings-timing-ok", round_trip = round_trip_text, timeout = timeout_text),
-        is_warning: false,
-    }
+    let text = t!("settings-timing-ok", round_trip = round_trip_text, timeout = timeout_text);
+    TimingCheck { text, is_warning: false }
 }
 
 fn setting_value(sim: &dyn Simulation, id: &str) -> Option<Value> {

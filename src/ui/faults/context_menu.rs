@@ -7,6 +7,7 @@ use super::node_actions::ButtonAction;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
+use crate::ui::widgets::dom::focus;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
 use conclave_engine::sim::cluster::process_id::ProcessId;
@@ -16,7 +17,7 @@ use conclave_engine::sim::simulation::Simulation;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::JsValue;
 use web_sys::HtmlElement;
 
 /// Actions that only a leader can perform.
@@ -28,6 +29,7 @@ const PRIMARY_ACTIONS: [ButtonAction; 5] = [
     ButtonAction::TimeOutNow,
     ButtonAction::Write,
 ];
+
 #[component]
 pub fn ContextMenu(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
@@ -43,9 +45,7 @@ fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> im
     let menu_ref: NodeRef<html::Div> = NodeRef::new();
     let opener = StoredValue::new_local(document().active_element());
     let set_aria_expanded = move |is_open: &str| {
-        opener.try_with_value(|opener| {
-            opener.as_ref().map(|opener| opener.set_attribute("aria-expanded", is_open));
-        });
+        opener.try_with_value(|opener| opener.as_ref().map(|opener| opener.set_attribute("aria-expanded", is_open)));
     };
     set_aria_expanded("true");
     on_cleanup(move || set_aria_expanded("false"));
@@ -54,9 +54,7 @@ fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> im
         let (is_expanded, Some(menu)) = (expanded.get(), menu_ref.get()) else { return };
         let position_and_focus = move || {
             position_menu(&menu, position);
-            if let Ok(Some(first)) = menu.query_selector("button") {
-                let _ = first.unchecked_ref::<HtmlElement>().focus();
-            }
+            focus(menu.query_selector("button").ok().flatten());
         };
         // The expanded list renders after this effect, so wait one frame.
         if is_expanded { request_animation_frame(position_and_focus) } else { position_and_focus() }
@@ -71,12 +69,7 @@ fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> im
     });
     let close = move || {
         overlays.context_menu.set(None);
-        opener.with_value(|opener| {
-            // Stage nodes are SVG elements, but they also have `focus`.
-            if let Some(opener) = opener {
-                let _ = opener.unchecked_ref::<HtmlElement>().focus();
-            }
-        });
+        focus(opener.get_value());
     };
     let on_key = move |event: web_sys::KeyboardEvent| match event.key().as_str() {
         "Escape" => {
@@ -206,8 +199,7 @@ fn link_items(
 fn position_menu(menu: &HtmlElement, position: (i32, i32)) {
     const MARGIN_PX: f64 = 8.0;
     let bounds = menu.get_bounding_client_rect();
-    let size =
-        |length: Result<wasm_bindgen::JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or(800.0);
+    let size = |length: Result<JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or(800.0);
     let (width, height) = (size(window().inner_width()), size(window().inner_height()));
     let left = f64::from(position.0).min(width - bounds.width() - MARGIN_PX).max(MARGIN_PX);
     let top = f64::from(position.1).min(height - bounds.height() - MARGIN_PX).max(MARGIN_PX);

@@ -24,14 +24,8 @@ pub enum LinkAction {
 }
 
 impl LinkAction {
-    pub const ALL: [LinkAction; 6] = [
-        LinkAction::CutBoth,
-        LinkAction::CutThere,
-        LinkAction::CutBack,
-        LinkAction::Slow,
-        LinkAction::Lossy,
-        LinkAction::Restore,
-    ];
+    pub const ALL: [LinkAction; 6] =
+        [Self::CutBoth, Self::CutThere, Self::CutBack, Self::Slow, Self::Lossy, Self::Restore];
 
     pub fn label(self, a: ProcessId, b: ProcessId) -> String {
         match self {
@@ -63,11 +57,8 @@ impl LinkAction {
 
 /// Every pair of processes, excluding the store, with the lower ID first.
 pub fn all_links(sim: &dyn Simulation) -> Vec<(ProcessId, ProcessId)> {
-    let processes: Vec<ProcessId> =
-        sim.kernel().topology.all().filter(|process| *process != ProcessId::Store).collect();
-    let pairs =
-        processes.iter().enumerate().flat_map(|(index, &a)| processes[index + 1..].iter().map(move |&b| (a, b)));
-    pairs.collect()
+    let all: Vec<ProcessId> = sim.kernel().topology.all().filter(|&process| process != ProcessId::Store).collect();
+    all.iter().enumerate().flat_map(|(index, &a)| all[index + 1..].iter().map(move |&b| (a, b))).collect()
 }
 
 /// Describes a link as cut, slow, lossy or healthy.

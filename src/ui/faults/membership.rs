@@ -34,16 +34,11 @@ fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) 
         _ if members.learners.contains(process) => &[MembershipChange::Promote],
         _ => &[MembershipChange::Add, MembershipChange::AddLearner],
     };
-    let label = |step: MembershipChange| {
-        if step == MembershipChange::Remove && !may_leave {
-            t!("faults-demote")
-        } else {
-            fault_controls::membership_change(step)
-        }
+    let label = |step| match step {
+        MembershipChange::Remove if !may_leave => t!("faults-demote"),
+        _ => fault_controls::membership_change(step),
     };
-    let to_change = |&to_change: &MembershipChange| {
-        (label(to_change).into(), Fault::ChangeMember(to_change, Target::Process(process), Target::Leader))
-    };
+    let to_change = |&step| (label(step).into(), Fault::ChangeMember(step, Target::Process(process), Target::Leader));
     let mut changes: Vec<(String, Fault)> = steps.iter().map(to_change).collect();
     // Offer to replace a voter through joint consensus: one that is not up, or else the last non-leader.
     let leader = kernel.resolve(Target::Leader);
@@ -52,17 +47,13 @@ fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) 
         && let Some(replaced) = others().find(|node| !is_up(node)).or_else(|| others().last())
     {
         let voters = (members.voters - replaced.into()) | process.into();
-        changes.push((
-            t!("faults-replace-member", node = replaced),
-            Fault::SetVoters(MembershipChange::Replace, voters, Target::Leader),
-        ));
+        let fault = Fault::SetVoters(MembershipChange::Replace, voters, Target::Leader);
+        changes.push((t!("faults-replace-member", node = replaced), fault));
     }
     let survivors: NodeSet = members.voters.nodes().filter(is_up).collect();
     if may_leave && !members.is_majority(survivors) && survivors.contains(process) {
-        changes.push((
-            t!("faults-force-reconfigure").into(),
-            Fault::SetVoters(MembershipChange::ForceReplace, survivors, Target::Process(process)),
-        ));
+        let fault = Fault::SetVoters(MembershipChange::ForceReplace, survivors, Target::Process(process));
+        changes.push((t!("faults-force-reconfigure").into(), fault));
     }
     changes
 }

@@ -22,8 +22,7 @@ pub enum MessageAction {
 }
 
 impl MessageAction {
-    pub const ALL: [MessageAction; 4] =
-        [MessageAction::Drop, MessageAction::Delay, MessageAction::Duplicate, MessageAction::Deliver];
+    pub const ALL: [MessageAction; 4] = [Self::Drop, Self::Delay, Self::Duplicate, Self::Deliver];
 
     pub fn label(self) -> &'static str {
         match self {
@@ -61,9 +60,8 @@ pub fn pending_messages(sim: &dyn Simulation) -> Vec<Flight> {
 /// Looks up a message that is pending or was recently lost.
 pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
     let kernel = sim.kernel();
-    let all =
-        kernel.flights.iter().filter(|flight| flight.state != FlightState::Free).chain(kernel.recently_lost.iter());
-    all.into_iter().find(|flight| message_id(flight) == id).copied()
+    let pending = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free);
+    pending.chain(kernel.recently_lost.iter()).find(|flight| message_id(flight) == id).copied()
 }
 
 /// One button for each `MessageAction`.

@@ -9,7 +9,7 @@ use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::MessageId;
 use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::network::in_flight::{Flight, FlightState};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_text::event_text::message_kind;
 use conclave_text::formatting::format_duration;
@@ -66,7 +66,7 @@ fn LinkRow(session: Session, a: ProcessId, b: ProcessId) -> impl IntoView {
 /// The text shown for one message.
 #[derive(Clone, PartialEq, Eq)]
 struct MessageRow {
-    name: MessageId,
+    id: MessageId,
     title: String,
     route: String,
     arrival: String,
@@ -74,7 +74,7 @@ struct MessageRow {
 
 fn message_rows(words: &Words, sim: &dyn Simulation) -> Vec<MessageRow> {
     let now = sim.now();
-    let row = |flight: &conclave_engine::sim::network::in_flight::Flight| {
+    let row = |flight: &Flight| {
         let kind =
             message_kind(sim, flight.message.kind).map_or_else(String::new, |kind| words.name("message", kind.id));
         let arrival = match flight.state {
@@ -85,7 +85,7 @@ fn message_rows(words: &Words, sim: &dyn Simulation) -> Vec<MessageRow> {
             _ => t!("faults-message-queued").into(),
         };
         MessageRow {
-            name: message_id(flight),
+            id: message_id(flight),
             title: sentence_case(&kind),
             route: t!("panel-message-route", from = flight.message.from, to = flight.message.to),
             arrival,
@@ -99,10 +99,10 @@ fn message_rows(words: &Words, sim: &dyn Simulation) -> Vec<MessageRow> {
 pub fn MessageRows(session: Session) -> impl IntoView {
     let list = Memo::new(move |_| session.with_sim_tracked(|sim| message_rows(&session.words(), sim)));
     let row = move |row: MessageRow| {
-        let name = row.name;
+        let id = row.id;
         let button = move |action: MessageAction| {
-            let accessible_name = t!("faults-message-action", action = action.label(), from = name.from, to = name.to);
-            let on_click = move |_| session.apply_action(action.fault(name));
+            let accessible_name = t!("faults-message-action", action = action.label(), from = id.from, to = id.to);
+            let on_click = move |_| session.apply_action(action.fault(id));
             view! { <button class="btn" data-message-act=format!("{action:?}") aria-label=accessible_name on:click=on_click>{action.label()}</button> }
         };
         view! {
@@ -120,8 +120,6 @@ pub fn MessageRows(session: Session) -> impl IntoView {
             <button class="btn" on:click=move |_| session.pause()>{t!("playback-pause-tooltip")}</button>
             {t!("faults-messages-pause-hint")}
         </p>
-        <ul class="rows">
-            <For each=move || list.get() key=|row| (row.name, row.arrival.clone()) children=row/>
-        </ul>
+        <ul class="rows"><For each=move || list.get() key=|row| (row.id, row.arrival.clone()) children=row/></ul>
     }
 }

@@ -89,10 +89,8 @@ impl ButtonAction {
     /// The selected node, or else the leader. With no node selected, pause/resume prefers a paused stale leader.
     pub fn target(self, session: Session) -> Option<ProcessId> {
         let is_selected = matches!(session.selected.get_untracked(), Some(Selection::Process(_)));
-        let stale_leader = (self == ButtonAction::PauseOrResume && !is_selected)
-            .then(|| session.with_sim(paused_stale_leader))
-            .flatten();
-        stale_leader.or_else(|| session.target())
+        let prefers_stale_leader = self == ButtonAction::PauseOrResume && !is_selected;
+        prefers_stale_leader.then(|| session.with_sim(paused_stale_leader)).flatten().or_else(|| session.target())
     }
 
     /// Explains why the protocol lacks this action: election-only protocols have no reads or writes.
@@ -102,12 +100,10 @@ impl ButtonAction {
 
     pub fn perform(self, session: Session, target: Option<ProcessId>) {
         if let Some(reason) = self.unsupported_reason(&session.words()) {
-            session.show_notice(t!("notice-no-effect", reason));
-            return;
+            return session.show_notice(t!("notice-no-effect", reason));
         }
         if target.is_none() && self != ButtonAction::Heal {
-            session.show_notice(t!("faults-select-node-first").into());
-            return;
+            return session.show_notice(t!("faults-select-node-first").into());
         }
         let fault = session.with_sim(|sim| self.fault(sim, target));
         session.apply_action(fault);
@@ -129,16 +125,15 @@ fn meets_condition(sim: &dyn Simulation, process: ProcessId, condition: ButtonCo
     if !sim.kernel().topology.contains(process) {
         return false;
     }
-    let status = sim.kernel().statuses[sim.kernel().topology.slot(process)];
+    let slot = sim.kernel().topology.slot(process);
+    let status = sim.kernel().statuses[slot];
     match condition {
         ButtonCondition::Always => true,
         ButtonCondition::Up => status == Status::Up,
         ButtonCondition::Paused => status == Status::Paused,
         ButtonCondition::Down => status == Status::Down,
         ButtonCondition::Alive => status != Status::Down,
-        ButtonCondition::CustomDisk => {
-            sim.kernel().runtimes[sim.kernel().topology.slot(process)].disk != DiskConfig::default()
-        }
+        ButtonCondition::CustomDisk => sim.kernel().runtimes[slot].disk != DiskConfig::default(),
         ButtonCondition::Isolated => is_isolated(sim, process),
     }
 }
@@ -165,9 +160,7 @@ fn glyph_for(label_id: &str) -> Glyph {
 /// A paused leader that has been replaced without knowing it.
 fn paused_stale_leader(sim: &dyn Simulation) -> Option<ProcessId> {
     let kernel = sim.kernel();
-    kernel
-        .resolve(Target::OldLeader)
-        .filter(|&stale_leader| kernel.statuses[kernel.topology.slot(stale_leader)] == Status::Paused)
+    kernel.resolve(Target::OldLeader).filter(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Paused)
 }
 
 /// Whether the links between `process` and all other nodes are cut in both directions.

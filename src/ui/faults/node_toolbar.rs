@@ -1,5 +1,4 @@
-//! A floating toolbar beside the selected node, or else the leader. If there is no space, it docks in the network
-//! toolbar.
+//! A floating toolbar beside the selected node, or else the leader. Without space, it docks in the network toolbar.
 
 use super::action_bar::{ActionButton, LabelStyle};
 use super::node_actions::ButtonAction;
@@ -51,11 +50,8 @@ fn find_toolbar_rect(layout: &Layout, slot: usize, overlays: Overlays, extra_wid
     let top = label.map_or(0.0, |(label, _)| label.bottom() + 2.0).max(spot.center.y - 22.0);
     let rect_for_size = |(width, height)| {
         let width = width + extra_width;
-        let x = if is_right {
-            spot.center.x + spot.outer_radius() + NODE_GAP
-        } else {
-            spot.center.x - spot.outer_radius() - NODE_GAP - width
-        };
+        let (center_x, radius) = (spot.center.x, spot.outer_radius());
+        let x = if is_right { center_x + radius + NODE_GAP } else { center_x - radius - NODE_GAP - width };
         Rect::new(x, top, width, height)
     };
     let is_free = |rect: &Rect| {
@@ -79,8 +75,7 @@ pub fn NodeToolbar(session: Session, signals: StageSignals) -> impl IntoView {
     };
     let is_left =
         move || signals.layout.with(|layout| toolbar_rect().is_some_and(|rect| rect.right() < layout.center.x));
-    let name =
-        move || toolbar_node(session).map_or_else(|| t!("faults-no-leader").into(), |process| process.to_string());
+    let name = move || toolbar_node(session).map_or_else(|| t!("faults-no-leader").into(), |node| node.to_string());
     let open_menu = move |_| {
         if let Some(process) = toolbar_node(session) {
             overlays.open_context_menu(Selection::Process(process));

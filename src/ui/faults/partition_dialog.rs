@@ -15,10 +15,8 @@ use leptos::prelude::*;
 
 /// All nodes, followed by the coordination service's servers.
 fn all_processes(session: Session) -> Vec<ProcessId> {
-    session.with_sim(|sim| {
-        let topology = sim.kernel().topology;
-        (0..topology.process_count()).map(|slot| topology.process_at(slot)).collect()
-    })
+    let topology = session.with_sim(|sim| sim.kernel().topology);
+    (0..topology.process_count()).map(|slot| topology.process_at(slot)).collect()
 }
 
 /// Partitions `first` from all other processes. If `store_with_first` is `None`, both sides can reach the store.
@@ -26,8 +24,7 @@ pub fn apply_partition(session: Session, first: &[ProcessId], store_with_first: 
     let (mut first, mut second): (Vec<ProcessId>, Vec<ProcessId>) =
         all_processes(session).into_iter().partition(|process| first.contains(process));
     if first.is_empty() || second.is_empty() {
-        session.show_notice(t!("faults-partition-empty").into());
-        return;
+        return session.show_notice(t!("faults-partition-empty").into());
     }
     if let Some(is_with_first) = store_with_first {
         if is_with_first { &mut first } else { &mut second }.push(ProcessId::Store);
@@ -88,9 +85,8 @@ fn PartitionForm(session: Session) -> impl IntoView {
     };
     let processes = StoredValue::new(all.clone());
     let summary = move || {
-        let right = processes.with_value(|all| {
-            all.iter().copied().filter(|process| left.with(|left| !left.contains(process))).collect::<Vec<_>>()
-        });
+        let mut right = processes.get_value();
+        left.with(|left| right.retain(|process| !left.contains(process)));
         t!("faults-partition-summary", first = left.with(|left| format_nodes(left)), second = format_nodes(&right))
     };
     let store_with_first = RwSignal::new(None::<bool>);

@@ -6,22 +6,19 @@ use super::suggestion::next_suggestion;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::stage::{StageSignals, position_style};
+use crate::ui::widgets::dom;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_learn::suggestion::Suggestion;
 use conclave_render::stage::placement::recovery_button_rect;
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsCast;
-use web_sys::SvgElement;
 
 #[component]
 pub fn RecoveryButtons(session: Session, signals: StageSignals) -> impl IntoView {
     let slots = move || 0..signals.layout.with(|layout| usize::from(layout.config.nodes));
     view! {
         <div class="held">
-            <For each=slots key=|slot| *slot let:node_slot>
-                <NodeRecoveryButtons session signals node_slot/>
-            </For>
+            <For each=slots key=|slot| *slot let:node_slot><NodeRecoveryButtons session signals node_slot/></For>
         </div>
     }
 }
@@ -48,12 +45,7 @@ fn NodeRecoveryButtons(session: Session, signals: StageSignals, node_slot: usize
         view! { <ActionButton session action target label_style=LabelStyle::Verb action_id="Mend" suggested hidden/> }
     };
     // The button disappears when clicked, so move focus to the node.
-    let focus_node = move |_| {
-        let element = document().query_selector(&format!("#stage [data-slot=\"{node_slot}\"]")).ok().flatten();
-        if let Some(element) = element {
-            let _ = element.unchecked_ref::<SvgElement>().focus();
-        }
-    };
+    let focus_node = move |_| dom::focus(dom::query(&format!("#stage [data-slot=\"{node_slot}\"]")));
     view! {
         <div
             class="mends"

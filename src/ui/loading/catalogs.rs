@@ -1,10 +1,10 @@
 //! Fetches the Fluent catalogs that a code chunk needs, in the page and in workers.
 
 use super::chunk_macro::ChunkLoadError;
+use crate::ui::widgets::dom;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_text::catalog;
 use js_sys::{Promise, Reflect};
-use leptos::prelude::document;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -51,7 +51,7 @@ pub fn request(chunk: &str) {
         for name in catalogs_for(chunk) {
             if catalogs.iter().all(|(known, _)| *known != name) {
                 let response = fetch(&format!("{}/{name}.txt", folder()));
-                // Attaches a handler now. Otherwise a request that fails before `load` awaits it is an unhandled rejection.
+                // Attach a handler now, or a request that fails before `load` awaits it is an unhandled rejection.
                 drop(JsFuture::from(response.clone()));
                 catalogs.push((name, CatalogState::Requested(response)));
             }
@@ -106,15 +106,12 @@ fn settle(name: &'static str, source: Option<String>) -> Result<(), ChunkLoadErr
     })
 }
 
-/// Where the catalogs are: `catalogs/LANGUAGE/HASH`, as scripts/site.mjs wrote it into the page. A worker cannot see the page,
-/// so it is started with this folder as its name.
+/// The catalogs' folder, `catalogs/LANGUAGE/HASH`, which scripts/site.mjs writes into the page. A worker cannot see
+/// the page, so it is started with this folder as its name.
 pub fn folder() -> String {
     if !crate::ui::lab::worker::is_main_thread() {
-        return Reflect::get(&js_sys::global(), &"name".into())
-            .ok()
-            .and_then(|name| name.as_string())
-            .unwrap_or_default();
+        let name = Reflect::get(&js_sys::global(), &"name".into());
+        return name.ok().and_then(|name| name.as_string()).unwrap_or_default();
     }
-    let meta = document().query_selector("meta[name=catalogs]").ok().flatten();
-    meta.and_then(|meta| meta.get_attribute("content")).unwrap_or_default()
+    dom::query("meta[name=catalogs]").and_then(|meta| meta.get_attribute("content")).unwrap_or_default()
 }

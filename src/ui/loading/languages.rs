@@ -1,4 +1,4 @@
-//! Switching languages. Each language has its own folder of the site, which `<link rel="alternate">` tags in the page list.
+//! Switches languages. Each has its own folder on the site, listed in the page's `<link rel="alternate">` tags.
 
 use crate::ui::autosave;
 use crate::ui::routing::browser_url;
@@ -44,10 +44,6 @@ pub fn switch_to(language: &Language, session: Session) {
 pub fn redirect_to(code: &str) {
     let Some(language) = alternatives().into_iter().find(|language| language.code == code) else { return };
     let location = window().location();
-    let _ = location.replace(&format!(
-        "{}{}{}",
-        language.folder,
-        location.search().unwrap_or_default(),
-        browser_url::hash()
-    ));
+    let search = location.search().unwrap_or_default();
+    let _ = location.replace(&format!("{}{search}{}", language.folder, browser_url::hash()));
 }

@@ -4,16 +4,16 @@
 
 use super::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::session::Session;
+use crate::ui::widgets::dom;
 use conclave_engine::scenarios::algorithm_registry::{self, Algorithm};
 use conclave_render::stage::layout::row;
 use conclave_text::t;
 use js_sys::{Promise, Reflect};
-use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::pin::Pin;
 use wasm_bindgen_futures::JsFuture;
 
-macro_rules! engines {
+macro_rules! protocol_chunks {
     ($first:ident $first_key:literal $first_module:ident::$first_process:ident;
      $($id:ident $key:literal $module:ident::$process:ident;)*) => {
         $(chunk! { $id:
@@ -33,7 +33,7 @@ macro_rules! engines {
         }
     };
 }
-conclave_engine::for_all_protocols!(engines);
+conclave_engine::for_all_protocols!(protocol_chunks);
 
 /// Calls `on_ready` once the protocol has loaded. Shows a notice if loading fails.
 pub fn with_protocol(session: Session, algorithm: Algorithm, on_ready: impl FnOnce() + 'static) {
@@ -62,7 +62,7 @@ pub async fn load_all_protocols() -> Result<(), ChunkLoadError> {
 /// Activates a deferred style sheet (`LATER` in scripts/parts.mjs). Also resolves if loading fails, because an unstyled
 /// page is better than none.
 pub fn load_style(sheet: &str) -> Pin<Box<dyn Future<Output = ()>>> {
-    let link = document().query_selector(&format!("link[href^='./{sheet}-']")).ok().flatten();
+    let link = dom::query(&format!("link[href^='./{sheet}-']"));
     // In a build without code splitting, the sheet is already active.
     let pending_link = link.filter(|link| Reflect::get(link, &"sheet".into()).is_ok_and(|sheet| sheet.is_null()));
     let loaded = pending_link.map(|link| {

@@ -42,18 +42,17 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     Alerts::from_context().page.update(|lines| lines.extend(warnings));
     url_sync::sync_url(pair);
     url_sync::copy_url_on_share(Overlays::from_context().share, pair);
-    let on_plan_change = move |event| {
-        if let Some(plan) = FaultSchedule::by_id(&event_target_value(&event)) {
-            pair.restart(Comparison { schedule: Some(plan), ..pair.comparison.get_untracked() });
+    let on_schedule_change = move |event| {
+        if let Some(schedule) = FaultSchedule::by_id(&event_target_value(&event)) {
+            pair.restart(Comparison { schedule: Some(schedule), ..pair.comparison.get_untracked() });
         }
     };
-    // A shared link can bring its own faults instead of a preset plan.
+    // A shared link can bring its own faults instead of a preset schedule.
     let custom_option = move || {
         let is_custom = pair.comparison.with(|comparison| comparison.schedule.is_none());
         is_custom.then(|| view! { <option value="">{t!("compare-scenario-from-link")}</option> })
     };
-    let option =
-        |plan: &FaultSchedule| view! { <option value=plan.id>{compare_page::scenario_label(plan.id)}</option> };
+    let option = |&FaultSchedule { id, .. }| view! { <option value=id>{compare_page::scenario_label(id)}</option> };
     let panels = Overlays::from_context().panels;
     let scrubber_row = move |side: usize| {
         let label = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
@@ -79,8 +78,8 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
                         <select
                             class="pick"
                             data-act="Ordeal"
-                            prop:value=move || pair.comparison.with(|comparison| comparison.schedule.map_or("", |plan| plan.id))
-                            on:change=on_plan_change
+                            prop:value=move || pair.comparison.with(|comparison| comparison.schedule.map_or("", |schedule| schedule.id))
+                            on:change=on_schedule_change
                         >
                             {custom_option}
                             {FAULT_SCHEDULES.iter().map(option).collect_view()}

@@ -68,15 +68,11 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
     let (caption, locked) = (view.caption.clone(), view.locked);
     let title = Memo::new(move |_| {
         let default_title = session.setup.with(|setup| {
-            let scenario = &setup.scenario;
-            match scenario.title.is_empty() {
-                true => t!(
-                    "settings-cluster-summary",
-                    algorithm = session.words().algorithm_name(setup.algorithm().id()),
-                    nodes = scenario.nodes
-                ),
-                false => scenario.title.clone(),
+            if !setup.scenario.title.is_empty() {
+                return setup.scenario.title.clone();
             }
+            let algorithm = session.words().algorithm_name(setup.algorithm().id());
+            t!("settings-cluster-summary", algorithm, nodes = setup.scenario.nodes)
         });
         caption.clone().unwrap_or(default_title) + &session.disabled_rules_suffix()
     });
@@ -103,25 +99,10 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
     let (controls, shows) = (view.controls, move |panel: &str, default: bool| view.shows(panel, default));
     let (show_store, show_log, show_headline) = (shows("store", true), shows("log", false), shows("say", true));
     signals.headline_min_width.set(if show_headline { 0.0 } else { f64::MAX });
-    render_effect(move || {
-        let (width, height) = size.get();
-        signals
-            .force_legend
-            .set_if_changed(show_legend[usize::from(width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1)]);
-    });
-    let show_timeline = Memo::new(move |_| {
-        let (width, height) = size.get();
-        shows("timeline", width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1)
-    });
-    let class = format!(
-        "embed controls-{} {}",
-        match controls {
-            Controls::Full => "full",
-            Controls::Minimal => "minimal",
-            Controls::None => "none",
-        },
-        if show_store { "" } else { "no-store" },
-    );
+    let is_large = move || size.with(|&(width, height)| width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1);
+    render_effect(move || signals.force_legend.set_if_changed(show_legend[usize::from(is_large())]));
+    let show_timeline = Memo::new(move |_| shows("timeline", is_large()));
+    let class = format!("embed controls-{} {}", controls.name(), if show_store { "" } else { "no-store" });
     let lane_style = move || format!("--lanes:{}", session.setup.with(lane_count));
     view! {
         <div class=class style=lane_style>

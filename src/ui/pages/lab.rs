@@ -12,12 +12,12 @@ use crate::ui::loading::lazy_chunks::load_all_protocols;
 use crate::ui::routing::browser_url;
 use crate::ui::routing::reload::reload_if_online;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_formats::url::{LabRoute, Page, TrialId};
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use wasm_bindgen::prelude::*;
 
 chunk! { lab: pub fn load_page() -> ViewFn { ViewFn::from(LabPage) } }
 chunk! { lab:
@@ -41,14 +41,17 @@ fn LabPage() -> impl IntoView {
     browser_url::mark_active();
     let Page::Lab(lab) = route.page else { return ().into_any() };
     provide_context(Preferences::load(route.view.theme, false, false));
-    load_style_sheet();
-    reload_on_hashchange();
-    let bench = LabState::new(lab, route.view, &route.errors);
+    if dom::query("head link[href='lab.css']").is_none() {
+        dom::add_style_sheet("lab.css");
+    }
+    // A link, Back or Forward can switch to another experiment.
+    dom::add_window_listener("hashchange", reload_if_online);
+    let lab = LabState::new(lab, route.view, &route.errors);
     view! {
         <div class="lab">
             <LabHeader/>
-            <LabControls lab=bench/>
-            <ResultsPane lab=bench/>
+            <LabControls lab/>
+            <ResultsPane lab/>
         </div>
     }
     .into_any()
@@ -60,11 +63,7 @@ fn LabHeader() -> impl IntoView {
     let theme_label = move || t!("learn-theme", name = preferences.theme.get().name());
     let skip_to_results = move |event: web_sys::MouseEvent| {
         event.prevent_default();
-        let main =
-            document().get_element_by_id("lab-main").and_then(|main| main.dyn_into::<web_sys::HtmlElement>().ok());
-        if let Some(main) = main {
-            let _ = main.focus();
-        }
+        dom::focus(document().get_element_by_id("lab-main"));
     };
     view! {
         <header class="top">
@@ -76,25 +75,5 @@ fn LabHeader() -> impl IntoView {
                 <Icon glyph=Glyph::Theme/>
             </button>
         </header>
-    }
-}
-
-/// Reloads the page when a link, Back or Forward switches to another experiment.
-fn reload_on_hashchange() {
-    let on_hashchange = Closure::<dyn FnMut()>::new(reload_if_online);
-    let _ = window().add_event_listener_with_callback("hashchange", on_hashchange.as_ref().unchecked_ref());
-    on_hashchange.forget();
-}
-
-fn load_style_sheet() {
-    const STYLE_SHEET: &str = "lab.css";
-    let Some(head) = document().head() else { return };
-    if head.query_selector("link[href='lab.css']").ok().flatten().is_some() {
-        return;
-    }
-    if let Ok(link) = document().create_element("link") {
-        let _ = link.set_attribute("rel", "stylesheet");
-        let _ = link.set_attribute("href", STYLE_SHEET);
-        let _ = head.append_child(&link);
     }
 }

@@ -16,7 +16,7 @@ use crate::ui::learn::lesson::LessonPage;
 use crate::ui::learn::mock_interview::MockInterviewPage;
 use crate::ui::learn::practice::PracticePage;
 use crate::ui::learn::real_systems::{SystemListPage, SystemPage};
-use crate::ui::learn::route::{self, LearnRoute};
+use crate::ui::learn::route;
 use crate::ui::learn::scenes::page::LazyScenesPage;
 use crate::ui::learn::shortcuts;
 use crate::ui::learn::stage_pane::StagePane;
@@ -31,7 +31,7 @@ use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::setup::Setup;
-use conclave_formats::url::LearnPage;
+use conclave_formats::url::{LearnPage, ViewOptions};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -43,20 +43,19 @@ fn LearnApp() -> impl IntoView {
         return view! { <p class="empty">{t!("learn-no-algorithms")}</p> }.into_any();
     };
     let route = route::watch();
-    let options =
-        route.with_untracked(|route: &LearnRoute| (route.view.theme, route.view.presentation, route.view.locked));
+    let ViewOptions { theme, presentation, locked, .. } = route.with_untracked(|route| route.view.clone());
     let setup = Setup { scenario: conclave_engine::scenarios::scenario::Scenario::new(algorithm), builtin: None };
     // Start paused at time zero, so that nothing is announced. Each lesson loads its own run.
     let session = Session::new(setup, true);
     session.playing.set(false);
-    let preferences = Preferences::load(options.0, options.1, true);
+    let preferences = Preferences::load(theme, presentation, true);
     let overlays = Overlays::new();
     let guide = Guide::new(session);
     provide_context(overlays);
     provide_context(Alerts::new());
     provide_context(preferences);
     shortcuts::listen(guide, route);
-    keyboard_shortcuts::listen(session, overlays, preferences, options.2);
+    keyboard_shortcuts::listen(session, overlays, preferences, locked);
     crash_screen::track_run(session);
     header::sync_full_screen(session, preferences);
     // Watch the whole page rather than the stage, because a lesson waits on the run even when the stage is out of view.
@@ -81,7 +80,7 @@ fn LearnApp() -> impl IntoView {
     });
     let page = move || match location.get() {
         LearnPage::Index => view! { <IndexPage/> }.into_any(),
-        LearnPage::Lesson(id) => view! { <LessonPage id guide route locked=options.2/> }.into_any(),
+        LearnPage::Lesson(id) => view! { <LessonPage id guide route locked/> }.into_any(),
         LearnPage::TeachingNotes(id) => view! { <TeacherNotesPage id/> }.into_any(),
         LearnPage::Practice => view! { <PracticePage guide/> }.into_any(),
         LearnPage::Questions => view! { <InterviewIndexPage/> }.into_any(),
@@ -112,7 +111,7 @@ fn LearnApp() -> impl IntoView {
         <div class="learn" id="learn" data-shape=layout data-controls=move || route.with(|route| route.view.controls.name()) class:projecting=move || preferences.presentation.get() class:free=move || guide.mode.get() == GuideMode::Free>
             <LearnHeader/>
             <main class="learn-text" id="learn-text" tabindex="-1">{page}</main>
-            <StagePane session guide locked=options.2 is_lesson/>
+            <StagePane session guide locked is_lesson/>
         </div>
         <LiveRegions announcer=session.announcer/>
     }

@@ -14,6 +14,7 @@ use crate::ui::logs::start_screen::{ParseProgress, StartScreen};
 use crate::ui::logs::state::{LoadState, LogViewer};
 use crate::ui::logs::timeline::LeadershipTimeline;
 use crate::ui::routing::browser_url;
+use crate::ui::widgets::dom::add_style_sheet;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -33,7 +34,7 @@ pub fn LazyLogsPage() -> impl IntoView {
 fn LogsPage() -> impl IntoView {
     let preferences = Preferences::load(browser_url::current_route().view.theme, false, false);
     provide_context(preferences);
-    load_style_sheet();
+    add_style_sheet("logs.css");
     document().set_title(t!("logs-page-title"));
     let is_embedded = embed::is_embedded();
     let viewer = LogViewer::new(is_embedded);
@@ -91,14 +92,5 @@ fn LogsPage() -> impl IntoView {
             {content}
             <div class="drop-veil" aria-hidden="true" hidden=move || !is_dragging.get()><p>{t!("logs-drop")}</p></div>
         </div>
-    }
-}
-
-fn load_style_sheet() {
-    let Some(head) = document().head() else { return };
-    if let Ok(link) = document().create_element("link") {
-        let _ = link.set_attribute("rel", "stylesheet");
-        let _ = link.set_attribute("href", "logs.css");
-        let _ = head.append_child(&link);
     }
 }

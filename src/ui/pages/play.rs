@@ -31,12 +31,12 @@ use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::timeline::{Scrubber, Timeline, lane_count};
+use crate::ui::widgets::dom::add_window_listener;
 use conclave_text::headline::Severity;
 use conclave_text::t;
 use leptos::either::Either;
 use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;
-use wasm_bindgen::prelude::*;
 
 #[component]
 pub fn PlayPage(
@@ -177,11 +177,9 @@ chunk! { controls:
         autosave::set_appearance_query(appearance_query);
         // The untouched default run needs no autosave, so load it at the first sign of interaction.
         let needs_autosave = RwSignal::new(!is_default_route || early_actions::save_on_unload(session));
-        let on_interaction = Closure::<dyn FnMut()>::new(move || needs_autosave.set_if_changed(true));
         for event in ["pointerover", "keydown", "click"] {
-            let _ = window().add_event_listener_with_callback(event, on_interaction.as_ref().unchecked_ref());
+            add_window_listener(event, move || needs_autosave.set_if_changed(true));
         }
-        on_interaction.forget();
         RulesDialogState::provide();
         let search = SearchDialogState::provide();
         Callback::new(move |region| match region {

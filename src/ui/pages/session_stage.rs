@@ -64,20 +64,12 @@ pub fn SessionStage(
         // In a margin, the prompt avoids the leader's action buttons. It is hidden while side panels are open.
         let is_in_lower_half = |process: ProcessId| {
             let slot = usize::from(process.number()).saturating_sub(1);
-            signals
-                .layout
-                .with(|layout| layout.spots.get(slot).is_some_and(|position| position.center.y > layout.center.y))
+            signals.layout.with(|layout| layout.spots.get(slot).is_some_and(|spot| spot.center.y > layout.center.y))
         };
-        let y = if view.has_margins() && !session.target().is_some_and(is_in_lower_half) {
-            view.height - 212.0
-        } else {
-            70.0
-        };
-        let show_offer = !has_workload()
-            && ctx.movable
-            && has_failed_over()
-            && !preferences.presentation.get()
-            && !panels.any_side_panel();
+        let is_at_bottom = view.has_margins() && !session.target().is_some_and(is_in_lower_half);
+        let y = if is_at_bottom { view.height - 212.0 } else { 70.0 };
+        let is_relevant = !has_workload() && ctx.movable && has_failed_over();
+        let show_offer = is_relevant && !preferences.presentation.get() && !panels.any_side_panel();
         show_offer.then(|| Rect::new(view.width - 246.0, y, legend.w, 200.0))
     };
     view! {

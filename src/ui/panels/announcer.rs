@@ -62,8 +62,7 @@ impl Announcer {
 
     fn flush(self) {
         let Some(sentence) = self.queue.with_value(|queue| merge_announcements(queue)) else {
-            self.timer.set_value(None);
-            return;
+            return self.timer.set_value(None);
         };
         self.queue.update_value(Vec::clear);
         let duration_ms = MIN_ANNOUNCEMENT_MS.max(MS_PER_CHAR * sentence.len() as u32);

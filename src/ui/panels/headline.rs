@@ -1,5 +1,4 @@
-//! The headline: a run's state in one sentence, with a one-line explanation. Used for simulations and for imported
-//! logs.
+//! The headline: the state of a simulation or of imported logs in one sentence, with a one-line explanation.
 
 use super::hint::LazyHint;
 use super::why_buttons::WhyHeadlineButton;

@@ -185,13 +185,11 @@ fn status_badge(words: &Words, sim: &dyn Simulation, process: ProcessId) -> (&'s
     let slot = kernel.topology.slot(process);
     let role_state = kernel.role_states[slot];
     let term = role_state.term.map_or_else(String::new, |term| format!(", {}", words.term(term)));
+    let (class, role) = (term_class(role_state.term), role_title(words, &role_state));
     match kernel.statuses[slot] {
         Status::Down => ("rn", t!("panel-crashed").into()),
-        Status::Paused => (
-            term_class(role_state.term),
-            format!("{}{term}", t!("panel-paused", role = role_title(words, &role_state))),
-        ),
-        Status::Up => (term_class(role_state.term), format!("{}{term}", role_title(words, &role_state))),
+        Status::Paused => (class, format!("{}{term}", t!("panel-paused", role))),
+        Status::Up => (class, format!("{role}{term}")),
     }
 }
 
@@ -203,17 +201,12 @@ fn node_details(words: &Words, sim: &dyn Simulation, process: ProcessId) -> Vec<
     if let Some(ring) = inspection.timer_progress {
         let timer = sim.timer_names().get(usize::from(ring.timer)).copied().unwrap_or("timer");
         let remaining = format_duration(ring.due_at.saturating_sub(kernel.now));
-        details.push((
-            sentence_case(&words.name("timer", timer)),
-            t!("panel-time-left-of", time = remaining, total = format_duration(ring.due_at - ring.set_at)),
-            false,
-        ));
+        let time_left = t!("panel-time-left-of", time = remaining, total = format_duration(ring.due_at - ring.set_at));
+        details.push((sentence_case(&words.name("timer", timer)), time_left, false));
     }
-    let rows = inspection.rows.iter().chain(&inspection.card);
-    details.extend(
-        rows.map(|row| (words.name("row", row.id), format_value(words, &row.value), row.durable))
-            .map(|(name, value, durable)| (sentence_case(&name), value, durable)),
-    );
+    for row in inspection.rows.iter().chain(&inspection.card) {
+        details.push((sentence_case(&words.name("row", row.id)), format_value(words, &row.value), row.durable));
+    }
     if kernel.drift(slot) != 0 {
         details.push((t!("panel-clock").into(), format_drift(kernel.drift(slot)), false));
     }
@@ -253,10 +246,8 @@ fn MessageCard(session: Session, id: MessageId) -> impl IntoView {
     });
     let kind = move || {
         let kind = flight().and_then(|flight| session.with_sim(|sim| message_kind(sim, flight.message.kind)));
-        kind.map_or_else(
-            || t!("panel-message-delivered").into(),
-            |kind| sentence_case(&session.words().name("message", kind.id)),
-        )
+        let name = kind.map(|kind| sentence_case(&session.words().name("message", kind.id)));
+        name.unwrap_or_else(|| t!("panel-message-delivered").into())
     };
     let is_over = move || flight().is_none_or(|flight| matches!(flight.state, FlightState::Lost(_)));
     let sent_event = move || flight().map(|flight| flight.sent_event);
@@ -274,25 +265,21 @@ fn MessageCard(session: Session, id: MessageId) -> impl IntoView {
 
 fn message_details(words: &Words, sim: &dyn Simulation, flight: &Flight) -> Vec<DetailRow> {
     let mut details = vec![(t!("panel-message-sent").into(), format!("{} ms", format_instant(flight.sent_at)), false)];
-    details.push(match flight.state {
+    let (name, value) = match flight.state {
         FlightState::InFlight => {
             let remaining = format_duration(flight.arrives_at.saturating_sub(sim.now()));
-            (t!("panel-message-arrives").into(), panels::arrival_time(flight.arrives_at, &remaining), false)
+            (t!("panel-message-arrives"), panels::arrival_time(flight.arrives_at, &remaining))
         }
-        FlightState::Stalled => {
-            (t!("panel-message-arrives").into(), t!("panel-message-arrives-after-heal").into(), false)
-        }
-        FlightState::InInbox => {
-            (t!("panel-message-arrives").into(), t!("panel-message-arrives-after-resume").into(), false)
-        }
-        FlightState::Lost(reason) => (t!("panel-message-lost").into(), words.name("loss", loss_id(reason)), false),
-        FlightState::Free => (t!("panel-message-arrived").into(), String::new(), false),
-    });
+        FlightState::Stalled => (t!("panel-message-arrives"), t!("panel-message-arrives-after-heal").into()),
+        FlightState::InInbox => (t!("panel-message-arrives"), t!("panel-message-arrives-after-resume").into()),
+        FlightState::Lost(reason) => (t!("panel-message-lost"), words.name("loss", loss_id(reason))),
+        FlightState::Free => (t!("panel-message-arrived"), String::new()),
+    };
+    details.push((name.into(), value, false));
     if let Some(kind) = message_kind(sim, flight.message.kind) {
-        let fields = kind.fields.iter().zip(flight.message.values).filter(|(_, number)| *number != ABSENT);
-        details.extend(
-            fields.map(|(field, number)| (sentence_case(&words.name("field", field)), format_number(number), false)),
-        );
+        for (field, number) in kind.fields.iter().zip(flight.message.values).filter(|(_, number)| *number != ABSENT) {
+            details.push((sentence_case(&words.name("field", field)), format_number(number), false));
+        }
     }
     details
 }

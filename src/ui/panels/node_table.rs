@@ -77,16 +77,13 @@ fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
         let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
             t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(kernel.now)))
         });
-        let joint_tally = notes::joint_tally(&inspection);
-        let tally_text = joint_tally
-            .unwrap_or_else(|| inspection.quorum.map_or_else(String::new, |tally| format_tally(words, &tally)));
-        let disk = inspection.rows.iter().filter(|row| row.durable);
-        let disk = disk
-            .map(|row| format!("{} {}", words.name("row", row.id), format_value(words, &row.value)))
-            .collect::<Vec<_>>();
+        let tally = notes::joint_tally(&inspection).or_else(|| Some(format_tally(words, &inspection.quorum?)));
+        let durable = inspection.rows.iter().filter(|row| row.durable);
+        let disk: Vec<_> =
+            durable.map(|row| format!("{} {}", words.name("row", row.id), format_value(words, &row.value))).collect();
         let term = role_state.term.map_or_else(String::new, |term| term.to_string());
         let follows = role_state.leader.map_or_else(String::new, |leader| leader.to_string());
-        NodeRow { process, cells: [state, term, follows, timer, tally_text, disk.join("; ")] }
+        NodeRow { process, cells: [state, term, follows, timer, tally.unwrap_or_default(), disk.join("; ")] }
     };
     (0..kernel.topology.process_count()).map(row).collect()
 }

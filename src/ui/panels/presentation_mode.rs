@@ -3,9 +3,9 @@
 use super::recent_events::recent_event_lines;
 use crate::ui::app::preferences::Preferences;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom::add_listener;
 use conclave_text::formatting::format_instant;
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
 use web_sys::PointerEvent;
 
 /// The latest non-routine event, in large type below the stage.
@@ -29,20 +29,15 @@ pub fn Subtitle(session: Session) -> impl IntoView {
 pub fn PointerRing() -> impl IntoView {
     let preferences = Preferences::from_context();
     let position = RwSignal::new(None::<(i32, i32)>);
-    let on_pointer_move = Closure::<dyn FnMut(PointerEvent)>::new(move |event: PointerEvent| {
+    add_listener(&document(), "pointermove", move |event: PointerEvent| {
         if preferences.presentation.get_untracked() {
             let is_mouse = event.pointer_type() == "mouse";
             position.set(is_mouse.then(|| (event.client_x(), event.client_y())));
         }
     });
-    let on_pointer_leave = Closure::<dyn FnMut()>::new(move || position.set(None));
-    let document = document();
-    let _ = document.add_event_listener_with_callback("pointermove", on_pointer_move.as_ref().unchecked_ref());
-    if let Some(root) = document.document_element() {
-        let _ = root.add_event_listener_with_callback("pointerleave", on_pointer_leave.as_ref().unchecked_ref());
+    if let Some(root) = document().document_element() {
+        add_listener(&root, "pointerleave", move |_: PointerEvent| position.set(None));
     }
-    on_pointer_move.forget();
-    on_pointer_leave.forget();
     let style = move || position.get().map_or_else(String::new, |(x, y)| format!("transform:translate({x}px,{y}px)"));
     let is_shown = Memo::new(move |_| preferences.presentation.get() && position.with(Option::is_some));
     move || is_shown.get().then(|| view! { <div class="pointer-ring" aria-hidden="true" style=style></div> })

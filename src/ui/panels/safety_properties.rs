@@ -34,17 +34,15 @@ pub struct PropertyRow {
 pub fn SessionSafetyProperties(session: Session) -> impl IntoView {
     let rows = Memo::new(move |_| {
         let words = session.words();
-        let mut rows: Vec<PropertyRow> = session.with_sim_tracked(|sim| {
-            sim.invariants()
-                .iter()
-                .enumerate()
-                .map(|(index, invariant)| PropertyRow { index, ..property_row(&words, invariant) })
-                .collect()
-        });
+        let to_row =
+            |(index, invariant): (usize, &InvariantStatus)| PropertyRow { index, ..property_row(&words, invariant) };
+        let mut rows: Vec<_> =
+            session.with_sim_tracked(|sim| sim.invariants().iter().enumerate().map(to_row).collect());
         insertion_sort_by_key(&mut rows, |row| row.sort_key);
         rows
     });
-    let assumptions = session.words().find("algorithm.assumes").unwrap_or_default();
+    let words = move || Words::for_algorithm(session.setup.with(|setup| setup.algorithm().id()));
+    let assumptions = Signal::derive(move || words().find("algorithm.assumes").unwrap_or_default());
     view! { <SafetyProperties run=SimulatedRun::new(session) rows assumptions/> }
 }
 
@@ -54,7 +52,8 @@ pub fn SafetyProperties<A: EventSource>(
     run: A,
     rows: Memo<Vec<PropertyRow>>,
     /// The fault model that the guarantees depend on.
-    assumptions: &'static str,
+    #[prop(into)]
+    assumptions: Signal<&'static str>,
 ) -> impl IntoView {
     let summary = move || {
         rows.with(|rows| {
@@ -71,7 +70,7 @@ pub fn SafetyProperties<A: EventSource>(
             <h2 id="promises-title">{t!("menu-safety-properties")}</h2>
             <span class="aside">{summary}</span>
         </header>
-        <p class="assumes">{assumptions}</p>
+        <p class="assumes">{move || assumptions.get()}</p>
         <ul class="prom" tabindex="0" aria-labelledby="promises-title">
             <For each=move || 0..rows.with(Vec::len) key=|index| *index children=item/>
         </ul>
@@ -138,14 +137,14 @@ fn property_row(words: &Words, invariant: &InvariantStatus) -> PropertyRow {
             event: Some(event_and_time(violation)),
             ..base_row("broken", Glyph::Alarm, t!("panel-safety-violated").into(), 0)
         },
-        Verdict::Voided { process, violation: later_violation, .. } => PropertyRow {
-            detail: later_violation.and_then(|_| describe_violation(words, invariant)),
-            event: later_violation.map(event_and_time),
+        Verdict::Voided { process, violation, .. } => PropertyRow {
+            detail: violation.and_then(|_| describe_violation(words, invariant)),
+            event: violation.map(event_and_time),
             ..base_row("no", Glyph::DashedCircle, t!("panel-safety-disk-lost", node = process), 1)
         },
-        Verdict::Suspended { reason, violation: later_violation, .. } => PropertyRow {
+        Verdict::Suspended { reason, violation, .. } => PropertyRow {
             detail: Some(words.suspension_reason(reason)),
-            event: later_violation.map(event_and_time),
+            event: violation.map(event_and_time),
             ..base_row("no", Glyph::DashedCircle, t!("panel-safety-suspended").into(), 1)
         },
         Verdict::NotGuaranteed => base_row("no", Glyph::DashedCircle, t!("panel-safety-not-guaranteed").into(), 4),

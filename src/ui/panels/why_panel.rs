@@ -7,6 +7,7 @@ use crate::ui::autosave;
 use crate::ui::search::dialog_state::SearchDialogState;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
+use crate::ui::widgets::dom::focus;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::playback::bounded_seek::SeekTarget;
@@ -55,18 +56,10 @@ pub fn ExplanationPanel<A: EventSource>(
 fn CausalChain<A: EventSource>(run: A, explanation: Explanation, footer: AnyView) -> impl IntoView {
     let title: NodeRef<html::H2> = NodeRef::new();
     let opener = StoredValue::new_local(document().active_element());
-    Effect::new(move |_| {
-        if let Some(title) = title.get() {
-            let _ = title.focus();
-        }
-    });
+    Effect::new(move |_| focus(title.get().map(Into::into)));
     let close = move || {
         run.set_question(None);
-        use wasm_bindgen::JsCast;
-        let element = opener.get_value().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
-        if let Some(element) = element.filter(|element| element.is_connected()) {
-            let _ = element.focus();
-        }
+        focus(opener.get_value().filter(|element| element.is_connected()));
     };
     let on_key = move |event: web_sys::KeyboardEvent| {
         if event.key() == "Escape" {

@@ -1,4 +1,4 @@
-//! URL handling: reads the route from the URL fragment, opens the page and run that it names, and manages the browser history.
+//! URL handling: reads the route from the fragment, opens the page and run that it names, and manages the history.
 
 pub mod browser_url;
 pub mod deep_link;

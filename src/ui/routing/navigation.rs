@@ -6,6 +6,7 @@ use crate::ui::autosave;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom::add_window_listener;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::sim::time::Micros;
 use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec, ViewOptions};
@@ -13,7 +14,6 @@ use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use wasm_bindgen::prelude::*;
 
 /// Error messages to show to the user, one per line.
 #[derive(Clone, Copy)]
@@ -35,8 +35,7 @@ impl Alerts {
     }
 }
 
-/// Applies a route's shared run, start time, speed and stop time to a session that already has its setup. Returns error
-/// messages.
+/// Applies a route's shared run, start time, speed and stop time to a session with its setup. Returns error messages.
 pub fn apply_route(session: Session, route: &AppRoute) -> Vec<String> {
     let mut errors: Vec<String> = route.errors.iter().map(RouteError::message_with_fallback).collect();
     let view = &route.view;
@@ -47,11 +46,10 @@ pub fn apply_route(session: Session, route: &AppRoute) -> Vec<String> {
     match (run, view.start) {
         (RunSpec::Shared(link), at) => match session.open_link(link, at) {
             Ok(warnings) => errors.extend(warnings),
-            Err(error) => errors.push(format!(
-                "{} {}",
-                t!("url-invalid-run", reason = describe_scenario_error(&error)),
-                t!("url-showing-default")
-            )),
+            Err(error) => {
+                let problem = t!("url-invalid-run", reason = describe_scenario_error(&error));
+                errors.push(format!("{problem} {}", t!("url-showing-default")));
+            }
         },
         (_, Some(at)) if !session.seek_bounded(at) => errors.push(t!("url-seek-too-far").into()),
         _ => {}
@@ -89,7 +87,7 @@ pub fn pause_at(session: Session, stop: Micros) {
 
 /// Opens the new route whenever the URL fragment changes.
 pub fn listen(session: Session, alerts: Alerts, is_play: bool) {
-    let on_hashchange = Closure::<dyn FnMut()>::new(move || {
+    add_window_listener("hashchange", move || {
         spawn_local(async move {
             if browser_url::load_engines().await.is_err() || navigate(session, alerts, is_play).await.is_err() {
                 browser_url::revert();
@@ -97,14 +95,10 @@ pub fn listen(session: Session, alerts: Alerts, is_play: bool) {
             }
         });
     });
-    let _ = window().add_event_listener_with_callback("hashchange", on_hashchange.as_ref().unchecked_ref());
-    on_hashchange.forget();
 }
 
 chunk! { address:
-    fn navigate(session: Session, alerts: Alerts, is_play: bool) -> () {
-        open_current_url(session, alerts, is_play);
-    }
+    fn navigate(session: Session, alerts: Alerts, is_play: bool) -> () { open_current_url(session, alerts, is_play); }
 }
 
 fn open_current_url(session: Session, alerts: Alerts, is_play: bool) {

@@ -5,12 +5,11 @@ use super::reload::reload_if_online;
 use crate::ui::files::log_detection;
 use crate::ui::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::loading::languages;
+use crate::ui::widgets::dom::add_window_listener;
 use conclave_formats::url::PageKind;
 use conclave_formats::url::parser::Url;
-use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::cell::Cell;
-use wasm_bindgen::prelude::*;
 
 thread_local! {
     static CURRENT_PAGE: Cell<PageKind> = const { Cell::new(PageKind::Play) };
@@ -46,19 +45,16 @@ chunk! { address:
     }
 }
 
-/// Returns the page to mount and starts watching the URL. Switching pages reloads the app, so each starts with clean
-/// state.
+/// Returns the page to mount and starts watching the URL. Switching pages reloads the app, to start with clean state.
 pub async fn start() -> Result<PageKind, ChunkLoadError> {
     let page = if browser_url::is_default_route() { PageKind::Play } else { resolve_page(None).await? };
     CURRENT_PAGE.set(page);
-    let on_hashchange = Closure::<dyn FnMut()>::new(move || {
+    add_window_listener("hashchange", move || {
         spawn_local(async move {
             if page != PageKind::Play || !browser_url::is_default_route() {
                 drop(resolve_page(Some(page)).await);
             }
         });
     });
-    let _ = window().add_event_listener_with_callback("hashchange", on_hashchange.as_ref().unchecked_ref());
-    on_hashchange.forget();
     Ok(page)
 }

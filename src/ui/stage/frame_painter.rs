@@ -1,5 +1,4 @@
-//! Per-frame painting of timer rings and in-flight messages. Writes directly to the DOM, and only attributes that
-//! changed.
+//! Paints timer rings and in-flight messages on every frame, writing only changed attributes directly to the DOM.
 
 use super::svg_motion::{Movable, Trail};
 use crate::ui::app::frame_clock::frame_tenth;
@@ -75,9 +74,7 @@ impl FramePainter {
 
     pub fn set_layout(&mut self, layout: Layout) {
         self.layout = Some(layout);
-        for sprite in &mut self.sprites {
-            sprite.hide();
-        }
+        self.sprites.iter_mut().for_each(Sprite::hide);
         self.messages_changed = true;
     }
 
@@ -114,7 +111,7 @@ impl FramePainter {
             self.assign_sprites();
         }
         let selected = match self.selected {
-            Some(Selection::Message(name)) => Some(name),
+            Some(Selection::Message(id)) => Some(id),
             _ => None,
         };
         for sprite in &mut self.sprites {
@@ -157,11 +154,8 @@ impl FramePainter {
             a.id == b.id && a.copy == b.copy && a.delivery == b.delivery && a.arrives_at == b.arrives_at
         };
         for sprite in &mut self.sprites {
-            if sprite
-                .current
-                .as_ref()
-                .is_some_and(|current| !self.messages.iter().any(|message| is_same(current, message)))
-            {
+            let is_gone = |current| !self.messages.iter().any(|message| is_same(current, message));
+            if sprite.current.as_ref().is_some_and(is_gone) {
                 sprite.hide();
             }
         }
@@ -169,11 +163,7 @@ impl FramePainter {
             layout.is_service_collapsed() && !message.id.from.is_node() && matches!(message.id.to, ProcessId::Server(_))
         };
         for message in self.messages.iter().filter(|message| !is_inside_service(message)) {
-            if self
-                .sprites
-                .iter()
-                .any(|sprite| sprite.current.as_ref().is_some_and(|current| is_same(current, message)))
-            {
+            if self.sprites.iter().flat_map(|sprite| &sprite.current).any(|current| is_same(current, message)) {
                 continue;
             }
             let occupied: Vec<Rect> = self.sprites.iter().filter_map(|sprite| sprite.label).collect();
@@ -188,10 +178,8 @@ impl FramePainter {
             let index = match reusable {
                 Some(index) => index,
                 None => {
-                    let Some(sprite) = self.layer.as_ref().and_then(|layer| Sprite::new(layer, self.sprites.len()))
-                    else {
-                        return;
-                    };
+                    let sprite = self.layer.as_ref().and_then(|layer| Sprite::new(layer, self.sprites.len()));
+                    let Some(sprite) = sprite else { return };
                     self.sprites.push(sprite);
                     self.sprites.len() - 1
                 }
@@ -275,16 +263,14 @@ impl Sprite {
 
     fn update(&mut self, now: Micros, selected: Option<MessageId>, reduced_motion: bool) {
         let Some(message) = &self.current else { return };
-        let mut fraction = message.progress(now).min(self.max_fraction);
-        if reduced_motion && message.delivery == Delivery::Arrives {
-            fraction = 0.5;
-        }
+        let is_static = reduced_motion && message.delivery == Delivery::Arrives;
+        let fraction = if is_static { 0.5 } else { message.progress(now).min(self.max_fraction) };
         let x = (fraction * self.track.length * 2.0).round() / 2.0;
         let is_over = message.has_been_lost(now);
         let is_selected = selected == Some(message.id);
         if x != self.x {
             self.x = x;
-            let trail_fraction = if reduced_motion && message.delivery == Delivery::Arrives { 1.0 } else { fraction };
+            let trail_fraction = if is_static { 1.0 } else { fraction };
             let glyph_fraction = clamp(fraction, self.bubble_range.0, self.bubble_range.1);
             if let Some((glyph, trail)) = &self.moving_parts {
                 glyph.move_to(self.track.local_point(glyph_fraction));

@@ -4,6 +4,7 @@ use super::pointer_input::{StageContext, pointer_position};
 use crate::ui::app::font_size::root_font_size;
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::selection::Selection;
+use crate::ui::widgets::dom::target_element;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_render::stage::geometry::{Point, fmt_num};
@@ -14,8 +15,7 @@ use conclave_render::stage::node_body::render_node_body;
 use conclave_render::stage::node_details::render_details;
 use leptos::prelude::*;
 use leptos::svg;
-use leptos::wasm_bindgen::JsCast;
-use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
+use web_sys::{Event, KeyboardEvent, MouseEvent, PointerEvent};
 
 /// Distance that Alt plus an arrow key moves a node, in layout units.
 const NUDGE_DISTANCE: f64 = 16.0;
@@ -69,8 +69,7 @@ pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId, model: R
                 return;
             }
             dragged.set_value(true);
-            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            if let Some(target) = target {
+            if let Some(target) = target_element(&event) {
                 let _ = target.set_pointer_capture(event.pointer_id());
             }
         }
@@ -114,11 +113,8 @@ pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId, model: R
         event.stop_propagation();
     };
 
-    let transform = move || {
-        spot().map_or_else(String::new, |spot| {
-            format!("translate({} {})", fmt_num(spot.center.x), fmt_num(spot.center.y))
-        })
-    };
+    let translate = |spot: NodeSpot| format!("translate({} {})", fmt_num(spot.center.x), fmt_num(spot.center.y));
+    let transform = move || spot().map_or_else(String::new, translate);
     let is_mini = move || spot().is_some_and(|spot| spot.radius <= MINI_SERVER_RADIUS_PX);
     let is_disconnected =
         move || model.with(|model| matches!(model.role_state.label_id, "disconnected" | "without_session"));

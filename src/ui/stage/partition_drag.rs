@@ -51,8 +51,7 @@ fn DragSurface(ctx: StageContext) -> impl IntoView {
     };
     let on_pointer_move = move |event: PointerEvent| {
         let point = to_stage_point(&event);
-        let is_far = line.with_untracked(|line| line.last().is_some_and(|last| last.distance(point) > 5.0));
-        if is_far {
+        if line.with_untracked(|line| line.last().is_some_and(|last| last.distance(point) > 5.0)) {
             line.update(|line| line.push(point));
         }
     };
@@ -99,24 +98,16 @@ fn DragSurface(ctx: StageContext) -> impl IntoView {
 /// Groups the processes by side of `line`. Returns one group if the line separates nothing.
 fn partition_groups(signals: StageSignals, line: &[Point]) -> Vec<Vec<ProcessId>> {
     let points: Vec<Point> = signals.layout.with(|layout| {
-        layout
-            .spots
-            .iter()
-            .take(usize::from(layout.config.nodes) + usize::from(layout.config.servers))
-            .map(|spot| spot.center)
-            .collect()
+        let count = usize::from(layout.config.nodes) + usize::from(layout.config.servers);
+        layout.spots.iter().take(count).map(|spot| spot.center).collect()
     });
     let processes: Vec<ProcessId> = signals
         .nodes
         .with(|nodes| nodes.iter().filter_map(|node| node.with_untracked(|model| model.process)).collect());
     let is_far_side = classify_sides(line, &points);
     let side = |far_side: bool| -> Vec<ProcessId> {
-        processes
-            .iter()
-            .zip(&is_far_side)
-            .filter(|(_, is_far_side)| **is_far_side == far_side)
-            .map(|(process, _)| *process)
-            .collect()
+        let sides = processes.iter().zip(&is_far_side);
+        sides.filter(|(_, is_far)| **is_far == far_side).map(|(process, _)| *process).collect()
     };
     [side(false), side(true)].into_iter().filter(|group| !group.is_empty()).collect()
 }

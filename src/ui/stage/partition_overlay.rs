@@ -32,9 +32,7 @@ fn is_partitioned(ctx: StageContext) -> Signal<bool> {
 
 chunk! { parted: fn load_line(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <Line ctx/> }) } }
 chunk! { parted:
-    fn load_heal_button(ctx: StageContext) -> ViewFn {
-        ViewFn::from(move || view! { <HealButton ctx/> })
-    }
+    fn load_heal_button(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <HealButton ctx/> }) }
 }
 
 fn partition_line(ctx: StageContext) -> PartitionLine {

@@ -4,12 +4,13 @@ use super::signals::StageSignals;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
+use crate::ui::widgets::dom::{focus, target_element};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::Fault;
 use conclave_render::stage::geometry::Point;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, MouseEvent, PointerEvent, SvgElement};
+use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
 /// State and input handlers shared by all layers of one stage.
 #[derive(Clone, Copy)]
@@ -44,7 +45,7 @@ impl StageContext {
     /// Selects an item and opens its context menu to the right of it.
     pub fn select_and_open_menu(&self, selection: Selection, event: &Event) {
         self.select(Some(selection));
-        let Some(element) = as_element(event.current_target()) else { return };
+        let Some(element) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok()) else { return };
         let shape = element.query_selector(".hit").ok().flatten().unwrap_or(element);
         let rect = shape.get_bounding_client_rect();
         self.open_menu(selection, ((rect.right() + 8.0) as i32, (rect.top() + rect.height() / 2.0) as i32));
@@ -53,9 +54,7 @@ impl StageContext {
     /// Selects the clicked link and opens its menu. One listener on the link layer serves all links.
     pub fn on_link_click(&self, event: &MouseEvent) {
         event.stop_propagation();
-        let Some(link) = as_element(event.target()).and_then(|target| target.closest("[data-a]").ok().flatten()) else {
-            return;
-        };
+        let Some(link) = target_element(event).and_then(|target| target.closest("[data-a]").ok()?) else { return };
         let endpoint =
             |name: &str| link.get_attribute(name).and_then(|code| code.parse().ok()).and_then(ProcessId::from_code);
         if let (Some(a), Some(b)) = (endpoint("data-a"), endpoint("data-b")) {
@@ -66,11 +65,11 @@ impl StageContext {
     }
 
     pub fn on_message_press(&self, event: &PointerEvent) {
-        let target = as_element(event.target());
-        let name = target.and_then(|target| self.signals.frame.with_value(|frame| frame.painter.message_at(&target)));
-        if let Some(name) = name {
+        let target = target_element(event);
+        let id = target.and_then(|target| self.signals.frame.with_value(|frame| frame.painter.message_at(&target)));
+        if let Some(id) = id {
             event.stop_propagation();
-            self.select(Some(Selection::Message(name)));
+            self.select(Some(Selection::Message(id)));
         }
     }
 
@@ -82,28 +81,18 @@ impl StageContext {
 
     /// Moves focus and selection `step` nodes around the ring, within the stage that received `event`.
     pub fn move_focus(&self, event: &Event, slot: usize, step: isize) {
-        let processes: Vec<Option<ProcessId>> = self
-            .signals
-            .nodes
-            .with_untracked(|nodes| nodes.iter().map(|node| node.with_untracked(|model| model.process)).collect());
-        if processes.is_empty() {
+        let nodes = self.signals.nodes.get_untracked();
+        if nodes.is_empty() {
             return;
         }
-        let next = (slot as isize + step).rem_euclid(processes.len() as isize) as usize;
+        let next = (slot as isize + step).rem_euclid(nodes.len() as isize) as usize;
         self.tab_stop_slot.set(next);
-        let stage = as_element(event.target()).and_then(|target| target.closest(".stage").ok().flatten());
-        let node = stage.and_then(|stage| stage.query_selector(&format!("[data-slot=\"{next}\"]")).ok().flatten());
-        if let Some(node) = node {
-            let _ = node.unchecked_ref::<SvgElement>().focus();
-        }
-        if let Some(process) = processes[next] {
+        let stage = target_element(event).and_then(|target| target.closest(".stage").ok().flatten());
+        focus(stage.and_then(|stage| stage.query_selector(&format!("[data-slot=\"{next}\"]")).ok()?));
+        if let Some(process) = nodes[next].with_untracked(|model| model.process) {
             self.select(Some(Selection::Process(process)));
         }
     }
-}
-
-fn as_element(target: Option<web_sys::EventTarget>) -> Option<Element> {
-    target?.dyn_into().ok()
 }
 
 /// Pointer position in viewport pixels.

@@ -1,5 +1,4 @@
-//! Draws the coordination service that some protocols depend on: its client queue and ensemble box. Loaded only for
-//! those protocols.
+//! Draws the coordination service: its client queue and ensemble box. Loaded only for protocols that depend on one.
 
 use super::pointer_input::StageContext;
 use super::positioning::position_style;

@@ -58,6 +58,7 @@ pub struct SignalsInner {
 pub(super) type TallyUpdater = Box<dyn Fn(&dyn Simulation, &[Inspection])>;
 
 /// Non-reactive state that is carried from frame to frame.
+#[derive(Default)]
 pub(super) struct FrameState {
     pub painter: FramePainter,
     tally_updater: Option<TallyUpdater>,
@@ -75,14 +76,8 @@ impl Default for StageSignals {
 
 impl StageSignals {
     pub fn new() -> StageSignals {
-        let config = StageConfig {
-            width: 936.0,
-            height: 488.0,
-            nodes: 5,
-            store: true,
-            headline: true,
-            ..StageConfig::default()
-        };
+        let (width, height) = (936.0, 488.0);
+        let config = StageConfig { width, height, nodes: 5, store: true, headline: true, ..StageConfig::default() };
         StageSignals(Box::leak(Box::new(SignalsInner {
             topology: RwSignal::new((5, 0)),
             nodes: RwSignal::new(Vec::new()),
@@ -95,13 +90,7 @@ impl StageSignals {
             force_legend: RwSignal::new(false),
             layout: RwSignal::new(Layout::new(config)),
             node_offsets: RwSignal::new(Vec::new()),
-            frame: StoredValue::new_local(FrameState {
-                painter: FramePainter::default(),
-                tally_updater: None,
-                inspections: Vec::new(),
-                grants_hash: 0,
-                action_count: 0,
-            }),
+            frame: StoredValue::new_local(FrameState::default()),
         })))
     }
 

@@ -2,6 +2,7 @@
 //! a run starts, so they load after the first paint.
 
 use super::pointer_input::StageContext;
+use super::signals::TallyUpdater;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::reactive::{SetIfChanged, render_effect};
@@ -43,12 +44,9 @@ fn TermRegions(ctx: StageContext) -> impl IntoView {
 fn TallyLayer(ctx: StageContext) -> impl IntoView {
     let signals = ctx.signals;
     let tally_model = RwSignal::new(None::<Tallies>);
-    ctx.session.with_sim(|sim| {
-        signals.set_tally_updater(
-            sim,
-            Box::new(move |sim, inspections| tally_model.set_if_changed(select_tallies(sim, inspections))),
-        );
-    });
+    let update: TallyUpdater =
+        Box::new(move |sim, inspections| tally_model.set_if_changed(select_tallies(sim, inspections)));
+    ctx.session.with_sim(|sim| signals.set_tally_updater(sim, update));
     render_effect(move || {
         let rects = signals.layout.with(|layout| {
             let to_rects =

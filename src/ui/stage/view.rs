@@ -205,8 +205,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>, presentation: RwS
     render_effect(move || {
         let (width, height) = size.get();
         let (nodes, servers) = signals.topology.get();
-        let (ensemble_expanded, store, presentation) =
-            (signals.ensemble_expanded.get(), with_store.get(), presentation.get());
+        let (expanded, store, presentation) = (signals.ensemble_expanded.get(), with_store.get(), presentation.get());
         // The Play page has its own layout for landscape phones. In presentation mode, the headline needs a margin or
         // goes above the stage.
         let has_column = width >= MARGINS_BREAKPOINT_PX || !(presentation || ctx.movable && is_landscape_phone());
@@ -222,7 +221,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>, presentation: RwS
             height,
             nodes,
             servers,
-            expanded: ensemble_expanded,
+            expanded,
             store,
             legend,
             headline,

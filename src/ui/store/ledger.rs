@@ -17,8 +17,8 @@ use conclave_render::stage::geometry::{Point, Rect};
 use conclave_render::stage::glyphs::{render_seal, seal_overflow_text};
 use conclave_render::stage::work_icons::{WorkStatus, job_icon, render_work_item};
 use conclave_text::formatting::format_number;
-use conclave_text::messages::{self, store_panel};
-use conclave_text::store_writes::{self, WriteStatus};
+use conclave_text::messages::{store_panel, store_writes};
+use conclave_text::store_writes::{WriteStatus, display_number};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -105,22 +105,22 @@ pub fn Ledger(
             aria-label=name
         >
             <header class="ledger-head">
-                <h2>{text(|model| messages::store_writes::panel_title(model.workload).into())}</h2>
+                <h2>{text(|model| store_writes::panel_title(model.workload).into())}</h2>
                 <FencingSwitch session model locked/>
             </header>
             {move || is_notable().then(|| view! { <p class="ledger-guard">{text(|model| model.fencing_summary.into())}</p> })}
             <IssueTokensSwitch session model locked/>
             <p class="ledger-high">
                 <svg class="ledger-sign" viewBox="0 0 20 20" aria-hidden="true" inner_html=text(|model| job_icon(model.workload).into())></svg>
-                <span>{move || highest_token.get().map_or_else(|| t!("store-no-token").into(), messages::store_writes::highest_token_label)}</span>
+                <span>{move || highest_token.get().map_or_else(|| t!("store-no-token").into(), store_writes::highest_token_label)}</span>
                 {move || seal_overflow_text(highest_token.get()).map(|number| view! { <b>{number}</b> })}
                 {move || highest_token.get().map(|token| view! { <TokenBadge token=Some(token) size=20.0/> })}
             </p>
-            {move || is_empty().then(|| view! { <p class="ledger-empty">{text(|model| messages::store_writes::workload_description(model.workload).into())}{t!("store-no-writes")}</p> })}
+            {move || is_empty().then(|| view! { <p class="ledger-empty">{text(|model| store_writes::workload_description(model.workload).into())}{t!("store-no-writes")}</p> })}
             <ol class="ledger-rows" tabindex="0" aria-label=t!("store-writes-label")>{rows}</ol>
             {move || model.with(|model| {
                 let model = model.as_ref()?;
-                let description = messages::store_writes::describe_corruption(model.workload, model.last_corruption.as_ref()?)?;
+                let description = store_writes::describe_corruption(model.workload, model.last_corruption.as_ref()?)?;
                 Some(view! { <p class="ledger-damage"><Icon glyph=Glyph::Alarm/><span>{description}</span></p> })
             })}
             <footer class="ledger-foot">
@@ -155,18 +155,13 @@ pub fn ReplayButton(session: Session, replay: Memo<Option<FencingReplay>>) -> im
 /// Formats the ledger's footer: accepted and rejected writes, corruption, and the longest stale leader.
 fn format_summary(model: &LedgerModel) -> String {
     let stats = &model.stats;
-    let corruption_text = messages::store_writes::summarize_corruption(model.workload, stats);
+    let corruption_text = store_writes::summarize_corruption(model.workload, stats);
     let corruption = if corruption_text.is_empty() { t!("store-no-corruption").into() } else { corruption_text };
     let stale_leader = model.stale_leader.map_or_else(String::new, |(process, duration)| {
-        format!(" {}", messages::store_writes::stale_leader_duration(process, duration))
+        format!(" {}", store_writes::stale_leader_duration(process, duration))
     });
-    t!(
-        "store-summary",
-        accepted = format_number(stats.accepted),
-        rejected = format_number(stats.rejected),
-        damage = corruption,
-        stale_leader = stale_leader
-    )
+    let (accepted, rejected) = (format_number(stats.accepted), format_number(stats.rejected));
+    t!("store-summary", accepted, rejected, damage = corruption, stale_leader)
 }
 
 #[component]
@@ -225,14 +220,14 @@ fn LedgerRow(
     redone_by: Option<ProcessId>,
 ) -> impl IntoView {
     let write_status = WriteStatus::from_row(&row);
-    let verdict = match (messages::store_writes::describe_outcome(&row), redone_by) {
+    let verdict = match (store_writes::describe_outcome(&row), redone_by) {
         (verdict, None) if status == WorkStatus::Abandoned && verdict.is_empty() => t!("ledger-unfinished").into(),
         (verdict, None) => verdict,
-        (verdict, Some(other)) if verdict.is_empty() => messages::store_writes::overwritten_note(workload, other),
-        (verdict, Some(other)) => format!("{verdict}; {}", messages::store_writes::overwritten_note(workload, other)),
+        (verdict, Some(other)) if verdict.is_empty() => store_writes::overwritten_note(workload, other),
+        (verdict, Some(other)) => format!("{verdict}; {}", store_writes::overwritten_note(workload, other)),
     };
-    let work_label = (status != WorkStatus::Skipped)
-        .then(|| format!("{} ", format_number(store_writes::display_number(workload, row.number))));
+    let work_label =
+        (status != WorkStatus::Skipped).then(|| format!("{} ", format_number(display_number(workload, row.number))));
     let icon = match write_status {
         WriteStatus::Rejected => Glyph::Close,
         WriteStatus::Stale | WriteStatus::Conflict => Glyph::Alarm,
@@ -245,7 +240,7 @@ fn LedgerRow(
             <button title=t!("store-jump-to-write") on:click=move |_| session.go_to_event(row.event)>
                 <svg class="ledger-work" viewBox="-16 -11 32 22" aria-hidden="true" inner_html=render_work_item(workload, &row, status)></svg>
                 <TokenBadge token=row.token size=9.5/>
-                <span class="ledger-what"><span class="sr">{work_label}</span><b>{row.writer.to_string()}</b>" "{messages::store_writes::describe_write(workload, &row)}{seal_overflow_text(row.token).map(|number| view! { <small>{number}</small> })}</span>
+                <span class="ledger-what"><span class="sr">{work_label}</span><b>{row.writer.to_string()}</b>" "{store_writes::describe_write(workload, &row)}{seal_overflow_text(row.token).map(|number| view! { <small>{number}</small> })}</span>
                 <Icon glyph=icon/>
                 <span class="sr">{token}{verdict.is_empty().then_some(t!("store-spoken-accepted"))}</span>
                 {(!verdict.is_empty()).then(|| view! { <span class="ledger-verdict">{verdict}</span> })}

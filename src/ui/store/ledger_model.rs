@@ -1,6 +1,6 @@
 //! The data that the ledger displays, extracted from a simulation.
 
-use conclave_engine::sim::checks::leadership_metrics::Metrics;
+use conclave_engine::sim::checks::leadership_metrics::{Metrics, Status};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
 use conclave_engine::sim::fencing::store::{FencingMode, Job, LedgerEntry, StoreConfig, WriteStats};
@@ -48,8 +48,7 @@ impl LedgerModel {
             stats: store.stats,
             last_corruption: store.last_corruption,
             fencing_summary: messages::store_writes::describe_fencing(store, kernel.has_fencing_tokens),
-            is_up: kernel.statuses[kernel.topology.slot(ProcessId::Store)]
-                == conclave_engine::sim::checks::leadership_metrics::Status::Up,
+            is_up: kernel.statuses[kernel.topology.slot(ProcessId::Store)] == Status::Up,
             is_exposed: kernel.metrics.has_multiple_leaders() && (config.fencing == FencingMode::Off || !can_fence),
             stale_leader: longest_stale_leader(&kernel.metrics, kernel.now),
         }
@@ -61,8 +60,8 @@ impl LedgerModel {
     }
 }
 
-fn longest_stale_leader(measures: &Metrics, now: Micros) -> Option<(ProcessId, Micros)> {
+fn longest_stale_leader(metrics: &Metrics, now: Micros) -> Option<(ProcessId, Micros)> {
     let overlaps =
-        (0..measures.tenures.len()).map(|index| (measures.tenure_overlap(index, now), measures.tenures[index].process));
+        (0..metrics.tenures.len()).map(|index| (metrics.tenure_overlap(index, now), metrics.tenures[index].process));
     overlaps.filter(|&(duration, _)| duration > 0).max().map(|(duration, process)| (process, duration))
 }

@@ -1,5 +1,4 @@
-//! The timeline component: a canvas that acts as a seek slider, and a slim scrubber for narrow screens and small
-//! embeds.
+//! The timeline: a canvas that acts as a seek slider, and a slim scrubber for narrow screens and small embeds.
 
 use super::canvas::{Palette, drawing_surface, paint};
 use super::client_lane::LazyClientLane;
@@ -94,16 +93,17 @@ fn Diagram(session: Session, viewport: Viewport) -> impl IntoView {
         let is_playing = session.playing.get();
         viewport.update_value(|viewport| {
             let wall_ms = wall_clock_ms();
-            let is_pressed = viewport.press.is_some();
+            let is_throttled = is_playing && viewport.press.is_none();
+            let elapsed_ms = wall_ms - viewport.painted_at_ms;
             if viewport.size.0 < 40.0
                 || viewport.palette.rem < 1.0
-                || is_playing && !is_pressed && wall_ms - viewport.painted_at_ms < MIN_REPAINT_INTERVAL_MS
+                || is_throttled && elapsed_ms < MIN_REPAINT_INTERVAL_MS
             {
                 return;
             }
             viewport.update_window(session);
             // Zoomed out on a long run, the timeline takes seconds to move one pixel, so skip identical repaints.
-            let may_skip = is_playing && !is_pressed && wall_ms - viewport.painted_at_ms < MAX_REPAINT_INTERVAL_MS;
+            let may_skip = is_throttled && elapsed_ms < MAX_REPAINT_INTERVAL_MS;
             let before = viewport.paint_key;
             let list = session.with_timeline_scene(&viewport.layout(session), |scene| {
                 viewport.paint_key = PaintKey::new(scene, current_revision);
@@ -261,8 +261,7 @@ fn Diagram(session: Session, viewport: Viewport) -> impl IntoView {
             viewport.update_value(|viewport| viewport.follows_playhead = true);
         }
     });
-    // Screen readers announce every change to a focused slider, so during playback update it only when the headline
-    // changes.
+    // Screen readers announce every change to a focused slider, so during playback update it only with the headline.
     let announced = RwSignal::new((0, String::new()));
     render_effect(move || {
         let title = session.headline.with(|headline| headline.title.clone());

@@ -121,15 +121,8 @@ impl Viewport {
             lanes.push(Lane::Clients);
         }
         let ((width, height), rem) = (self.size, self.palette.rem);
-        TimelineLayout {
-            width,
-            height,
-            rem,
-            window: self.window,
-            label_width: lane_label_width(&lanes, rem),
-            lanes,
-            slim: self.slim,
-        }
+        let label_width = lane_label_width(&lanes, rem);
+        TimelineLayout { width, height, rem, window: self.window, label_width, lanes, slim: self.slim }
     }
 
     /// Applies auto-zoom and playhead following. Call before each repaint.
@@ -141,27 +134,25 @@ impl Viewport {
         }
         let (speed, run) = (session.speed.get_untracked(), session.generation.get_untracked());
         let fitted_for = (if self.side_by_side { speed } else { 0 }, run);
-        let is_new = self.fitted_for != Some(fitted_for);
         let at = now as f64;
         let is_pressed = self.press.is_some() || self.pointers.len() > 1;
-        let moved = now != self.last_now;
-        self.last_now = now;
+        let moved = std::mem::replace(&mut self.last_now, now) != now;
+        let is_new = self.fitted_for != Some(fitted_for);
+        self.follows_playhead |= is_new;
+        let is_following = session.playing.get_untracked() && self.follows_playhead && !is_pressed;
         if is_new {
             self.fitted_for = Some(fitted_for);
-            self.follows_playhead = true;
             let length = self.auto_length(session, 0.0);
             self.target_length = Some(length);
             self.window = TimeWindow { from: at - length * PLAYHEAD_ANCHOR, length };
-        } else if let Some(target_length) =
-            self.target_length.filter(|_| session.playing.get_untracked() && self.follows_playhead && !is_pressed)
-        {
+        } else if let Some(target_length) = self.target_length.filter(|_| is_following) {
             let target_length = self.auto_length(session, target_length);
             self.target_length = Some(target_length);
             let remaining = target_length - self.window.length;
             let is_near = remaining.abs() < target_length * 0.01 || prefers_reduced_motion();
             self.window.length = if is_near { target_length } else { self.window.length + remaining * ZOOM_EASING };
         }
-        if session.playing.get_untracked() && self.follows_playhead && !is_pressed {
+        if is_following {
             self.window.from = at - self.window.length * PLAYHEAD_ANCHOR;
         } else if moved && !is_pressed && !self.window.contains(now) && self.follows_playhead {
             self.window.from = at - self.window.length * 0.5;
@@ -172,8 +163,7 @@ impl Viewport {
     /// The window length that auto-zoom picks, given the current length.
     fn auto_length(&self, session: Session, current_length: f64) -> f64 {
         let (numerator, denominator) = SPEEDS[session.speed.get_untracked()];
-        let to_sim_time =
-            |to_sim_time: Micros| (to_sim_time * u64::from(numerator) / u64::from(denominator)).max(MIN_AUTO_WINDOW);
+        let to_sim_time = |span: Micros| (span * u64::from(numerator) / u64::from(denominator)).max(MIN_AUTO_WINDOW);
         if self.side_by_side {
             return to_sim_time(SIDE_BY_SIDE_WALL_SPAN) as f64;
         }

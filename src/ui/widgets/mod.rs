@@ -1,6 +1,7 @@
 //! Small reusable UI elements.
 
 pub mod dialog;
+pub mod dom;
 pub mod full_screen;
 pub mod icon;
 pub mod key_cap;

@@ -16,8 +16,7 @@ pub fn move_roving_focus(event: &KeyboardEvent, selector: &str, activate: bool) 
     };
     let Some(group) = event.current_target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return };
     let Ok(list) = group.query_selector_all(selector) else { return };
-    let members: Vec<HtmlElement> =
-        (0..list.length()).filter_map(|index| list.get(index)?.dyn_into::<HtmlElement>().ok()).collect();
+    let members: Vec<HtmlElement> = (0..list.length()).filter_map(|index| list.get(index)?.dyn_into().ok()).collect();
     let active = document().active_element();
     let current = members.iter().position(|member| active.as_ref() == Some(member.as_ref()));
     let (Some(current), count) = (current, members.len() as i32) else { return };
