@@ -35,7 +35,7 @@ const TOGETHER = {
   learn: ["learn", "class", "scenes"],
   narrow: ["narrow"],
 };
-/** Sheets that wait until their part is wanted (`load_style` in src/ui/parts.rs). */
+/** Sheets that wait until their part is wanted (`load_style` in src/ui/loading/lazy_chunks.rs). */
 const LATER = ["controls", "compare", "embed", "learn", "share", "text"];
 
 const [dist] = process.argv.slice(2);
@@ -44,10 +44,16 @@ binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
 // The far end of the stack lies there: addresses may be added up into loads and stores.
 binaryen.setLowMemoryUnused(true);
+// Large functions compress better if they are not inlined.
+binaryen.setOneCallerInlineMaxSize(30);
 
 /** The same module in fewer bytes. */
 function shrink(bytes) {
-  return changed(withoutNames(bytes), (module) => module.optimize());
+  return changed(bytes, (module) => {
+    module.optimize();
+    // Puts the instances of a generic function next to each other, where they compress well.
+    module.runPasses(["reorder-functions-by-name"]);
+  });
 }
 
 function changed(bytes, change) {
@@ -172,7 +178,7 @@ let page = readFileSync(index, "utf8");
 const links = [...page.matchAll(/<link rel="stylesheet" href="\.\/(([a-z]+)-[0-9a-f]+\.css)"[^>]*>\n?/g)];
 for (const [name, sheets] of Object.entries(TOGETHER)) {
   const ours = sheets.map((sheet) => links.find((link) => link[2] === sheet) ?? fail(`the style sheet ${sheet} is missing`));
-  // Each after a line with its name (src/ui/share/page_sheets.rs).
+  // Each after a line with its name (src/ui/share/style_sheets.rs).
   const css = ours.map(([, file, sheet]) => `/*@${sheet}*/\n${withoutNotes(readFileSync(join(dist, file), "utf8"))}`).join("");
   const file = `${name}-${createHash("sha256").update(css).digest("hex").slice(0, 16)}.css`;
   ours.forEach(([link, old], place) => {

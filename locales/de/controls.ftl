@@ -1,19 +1,8 @@
 ## Header and navigation
 
-nav-skip-to-stage = Zur Simulation springen
-nav-pages = Hauptnavigation
-# The name of the simulator page, not the playback button.
-nav-play = Spielen
-nav-compare = Vergleichen
-nav-learn = Lernen
-nav-lab = Labor
-nav-share = Teilen
-nav-share-tooltip = Teilen oder einbetten
-nav-settings-and-more = Einstellungen und mehr
 
 ## Main menu
 
-menu-title = Menü
 menu-import-export = Import und Export
 menu-edit-as-text = Als Text bearbeiten
 menu-analyze-logs = Cluster-Logs analysieren
@@ -28,7 +17,6 @@ menu-theme =
 
 ## Inspect menu
 
-menu-inspect = Untersuchen
 menu-events = Ereignisse
 menu-node-state = Knotenzustand
 menu-safety-properties = Sicherheitseigenschaften
@@ -165,9 +153,6 @@ settings-timing-ok = Die Timing-Bedingung ist erfüllt. Eine Wahlrunde dauert bi
 panel-sidebar = Detailbereiche
 panel-tabs = Bereiche
 panel-close = Bereich „{ $panel }“ schließen
-panel-badge-split-brain = Split Brain
-panel-badge-corruption = Daten beschädigt
-panel-badge-violation = Sicherheitsverletzung
 
 ## Events panel and event log
 
@@ -250,7 +235,6 @@ panel-logs-missing =
 
 ## Explanations
 
-panel-why = Warum?
 panel-why-label = Warum? { $subject }
 panel-why-leader = Warum ist er Leader?
 panel-why-not-leader = Warum ist er nicht Leader?
@@ -285,9 +269,6 @@ panel-safety-checks-thousands = { $count } Tsd. Prüfungen
 
 ## Screen reader announcements
 
-# $in_term is empty or a phrase such as " in term 3" or " with lease 3".
-announce-leader = { $node } ist Leader{ $in_term }.
-announce-election = { $node } startet{ $in_term } eine Wahl.
 announce-playing = Wiedergabe mit { $speed }.
 announce-speed-multiple =
     { $factor ->
@@ -295,7 +276,6 @@ announce-speed-multiple =
        *[other] { $factor }-fachem Echtzeittempo
     }
 announce-speed-fraction = { $numerator }/{ $denominator } des Echtzeittempos
-announce-paused = Angehalten bei { $ms } ms.
 announce-event = { $ms } ms: { $event }
 # $action is in the past tense: "crashed N1".
 announce-user-action = Du hast { $action }.
@@ -303,14 +283,12 @@ announce-live = Zurück beim aktuellen Stand des Laufs.
 announce-undone = Aktion rückgängig gemacht.
 announce-redone = Aktion wiederholt.
 announce-new-run = Neuer Lauf gestartet.
-announce-warning = Warnung: { $title }. { $detail }
 
 ## Notices
 
 notice-no-milestone = Kein passender Meilenstein gefunden. Conclave sucht bis zu zwei Minuten voraus.
 notice-no-effect = Die Aktion hatte keine Wirkung: { $reason }.
 notice-run-branched = Du hast die Vergangenheit geändert, daher verzweigt der Lauf hier. Das Original bleibt als { $name } erhalten.
-notice-load-failed = Ein Teil der App konnte nicht geladen werden. Prüfe deine Verbindung und versuche es erneut. Ist sie in Ordnung, lade die Seite neu, um die aktuelle Version zu erhalten.
 notice-full-screen-blocked = Der Browser hat den Vollbildmodus blockiert.
 notice-server-unreachable = Der Server antwortet nicht, deshalb wurde die Seite nicht neu geladen. Prüfe deine Verbindung und versuche es erneut.
 # Completes "using ..." after an invalid speed in a URL.

@@ -716,3 +716,28 @@ number-word-6 = Sechs
 number-word-7 = Sieben
 number-word-8 = Acht
 number-word-9 = Neun
+
+## The header, the headline and announcements, which appear before the controls load
+
+nav-skip-to-stage = Zur Simulation springen
+nav-pages = Hauptnavigation
+# The name of the simulator page, not the playback button.
+nav-play = Spielen
+nav-compare = Vergleichen
+nav-learn = Lernen
+nav-lab = Labor
+nav-share = Teilen
+nav-share-tooltip = Teilen oder einbetten
+nav-settings-and-more = Einstellungen und mehr
+menu-title = Menü
+menu-inspect = Untersuchen
+panel-badge-split-brain = Split Brain
+panel-badge-corruption = Daten beschädigt
+panel-badge-violation = Sicherheitsverletzung
+panel-why = Warum?
+# $in_term is empty or a phrase such as " in term 3" or " with lease 3".
+announce-leader = { $node } ist Leader{ $in_term }.
+announce-election = { $node } startet{ $in_term } eine Wahl.
+announce-paused = Angehalten bei { $ms } ms.
+announce-warning = Warnung: { $title }. { $detail }
+notice-load-failed = Ein Teil der App konnte nicht geladen werden. Prüfe deine Verbindung und versuche es erneut. Ist sie in Ordnung, lade die Seite neu, um die aktuelle Version zu erhalten.

@@ -1,19 +1,8 @@
 ## Header and navigation
 
-nav-skip-to-stage = Skip to the simulation
-nav-pages = Main navigation
-# The name of the simulator page, not the playback button.
-nav-play = Play
-nav-compare = Compare
-nav-learn = Learn
-nav-lab = Lab
-nav-share = Share
-nav-share-tooltip = Share or embed
-nav-settings-and-more = Settings and more
 
 ## Main menu
 
-menu-title = Menu
 menu-import-export = Import or export
 menu-edit-as-text = Edit as text
 menu-analyze-logs = Analyze cluster logs
@@ -28,7 +17,6 @@ menu-theme =
 
 ## Inspect menu
 
-menu-inspect = Inspect
 menu-events = Events
 menu-node-state = Node state
 menu-safety-properties = Safety properties
@@ -170,9 +158,6 @@ settings-timing-ok = These settings meet the timing requirement. Collecting vote
 panel-sidebar = Inspector panels
 panel-tabs = Panels
 panel-close = Close the { $panel } panel
-panel-badge-split-brain = Split brain
-panel-badge-corruption = Data corrupted
-panel-badge-violation = Safety violation
 
 ## Events panel and event log
 
@@ -254,7 +239,6 @@ panel-logs-missing =
 
 ## Explanations
 
-panel-why = Why?
 panel-why-label = Why? { $subject }
 panel-why-leader = Why is it the leader?
 panel-why-not-leader = Why isn't it the leader?
@@ -289,9 +273,6 @@ panel-safety-checks-thousands = { $count }k checks
 
 ## Screen reader announcements
 
-# $in_term is empty or a phrase such as " in term 3" or " with lease 3".
-announce-leader = { $node } is the leader{ $in_term }.
-announce-election = { $node } starts an election{ $in_term }.
 announce-playing = Playing at { $speed }.
 announce-speed-multiple =
     { $factor ->
@@ -299,7 +280,6 @@ announce-speed-multiple =
        *[other] { $factor } times real-time speed
     }
 announce-speed-fraction = { $numerator }/{ $denominator } of real-time speed
-announce-paused = Paused at { $ms } ms.
 announce-event = { $ms } ms: { $event }
 # $action is in the past tense: "crashed N1".
 announce-user-action = You { $action }.
@@ -307,14 +287,12 @@ announce-live = Back at the latest point in the run.
 announce-undone = Action undone.
 announce-redone = Action redone.
 announce-new-run = Started a new run.
-announce-warning = Warning: { $title }. { $detail }
 
 ## Notices
 
 notice-no-milestone = No matching milestone was found. The search covers only the next two minutes of the run.
 notice-no-effect = The action had no effect: { $reason }.
 notice-run-branched = You took an action after rewinding, which started a new run from this point. The original run is saved as { $name }.
-notice-load-failed = Part of the app failed to load. Check your connection and try again. If the connection is fine, reload the page to get the latest version.
 notice-full-screen-blocked = The browser blocked full-screen mode.
 notice-server-unreachable = The server is not responding, so the page was not reloaded. Check your connection and try again.
 # Completes "using ..." after an invalid speed in a URL.

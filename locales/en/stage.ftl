@@ -752,3 +752,28 @@ number-word-6 = Six
 number-word-7 = Seven
 number-word-8 = Eight
 number-word-9 = Nine
+
+## The header, the headline and announcements, which appear before the controls load
+
+nav-skip-to-stage = Skip to the simulation
+nav-pages = Main navigation
+# The name of the simulator page, not the playback button.
+nav-play = Play
+nav-compare = Compare
+nav-learn = Learn
+nav-lab = Lab
+nav-share = Share
+nav-share-tooltip = Share or embed
+nav-settings-and-more = Settings and more
+menu-title = Menu
+menu-inspect = Inspect
+panel-badge-split-brain = Split brain
+panel-badge-corruption = Data corrupted
+panel-badge-violation = Safety violation
+panel-why = Why?
+# $in_term is empty or a phrase such as " in term 3" or " with lease 3".
+announce-leader = { $node } is the leader{ $in_term }.
+announce-election = { $node } starts an election{ $in_term }.
+announce-paused = Paused at { $ms } ms.
+announce-warning = Warning: { $title }. { $detail }
+notice-load-failed = Part of the app failed to load. Check your connection and try again. If the connection is fine, reload the page to get the latest version.

@@ -6,7 +6,8 @@ use conclave_engine::scenarios::scenario::Scenario;
 
 /// The title and summary of the built-in scenario with this id.
 pub fn title_and_summary(id: &str) -> Option<(&'static str, &'static str)> {
-    let part = |part: &str| catalog::find(&format!("scenario-{id}-{part}")).map(Message::text);
+    // Not `format!`: the linker merges format strings into the first load, which hides this prefix from the catalog check.
+    let part = |part: &str| catalog::find(&["scenario-", id, "-", part].concat()).map(Message::text);
     Some((part("title")?, part("summary")?))
 }
 

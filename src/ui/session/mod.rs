@@ -10,6 +10,7 @@ pub use runs::{RunSummary, SavedRun, SavedSession};
 
 use super::app::frame_clock::{FrameThrottle, Refresh};
 use super::panels::announcer::Announcer;
+use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::reactive::SetIfChanged;
 use conclave_engine::playback::milestone_navigation::MilestoneFilter;
 use conclave_engine::playback::milestones::Milestone;
@@ -25,11 +26,12 @@ use conclave_formats::setup::Setup;
 use conclave_render::timeline::draw::TimelineScene;
 use conclave_render::timeline::layout::TimelineLayout;
 use conclave_text::action_text::describe_fault;
-use conclave_text::headline::{Headline, Severity, headline};
+use conclave_text::headline::{Headline, ReadNote, Severity, headline_with, notes};
 use conclave_text::lookup::Words;
 use conclave_text::messages::run_status;
 use conclave_text::t;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use selection::Selection;
 use std::ops::Deref;
 
@@ -57,6 +59,8 @@ pub struct SessionState {
     subscribers: StoredValue<Vec<Subscriber>, LocalStorage>,
     /// Makes a player index its run for the timeline. `None` until a timeline is shown.
     timeline_indexer: StoredValue<Option<fn(&mut Player)>>,
+    /// Describes client reads in the headline. `None` until the first read, and a no-op while its chunk loads.
+    read_note: StoredValue<Option<ReadNote>>,
     /// Milestones before this event have been announced.
     announced_until: StoredValue<EventId>,
     throttle: StoredValue<FrameThrottle, LocalStorage>,
@@ -98,6 +102,7 @@ impl Session {
             player: StoredValue::new_local(player),
             subscribers: StoredValue::new_local(Vec::new()),
             timeline_indexer: StoredValue::new(None),
+            read_note: StoredValue::new(None),
             announced_until: StoredValue::new(0),
             throttle: StoredValue::new_local(FrameThrottle::default()),
             announcer: Announcer::new(),
@@ -331,7 +336,7 @@ impl Session {
     fn update_panels(&self, player: &Player) {
         let sim = player.sim();
         let before = self.headline.with_untracked(|before| before.severity);
-        let next = headline(&self.words(), sim);
+        let next = headline_with(&self.words(), sim, self.read_note(sim));
         if next.severity > before {
             self.announcer.alert(&t!("announce-warning", title = next.title, detail = next.details));
             if next.severity == Severity::Violation {
@@ -343,6 +348,20 @@ impl Session {
         self.undoable_action.set_if_changed(player.last_action().cloned());
         self.can_redo.set_if_changed(player.can_redo());
         self.panel_tick.set(sim.now());
+    }
+
+    /// The function that describes client reads. Starts loading it when the run has its first read.
+    fn read_note(self, sim: &dyn Simulation) -> ReadNote {
+        let no_note: ReadNote = |_, _| None;
+        if self.read_note.get_value().is_none() && notes::has_checked_reads(sim) {
+            self.read_note.set_value(Some(no_note));
+            spawn_local(async move {
+                let Ok(read_note) = load_read_note().await else { return };
+                self.read_note.set_value(Some(read_note));
+                self.player.with_value(|player| self.update_panels(player));
+            });
+        }
+        self.read_note.get_value().unwrap_or(no_note)
     }
 
     /// Announces each new election and leader to screen readers once.
@@ -363,6 +382,12 @@ impl Session {
     fn rewind_announcements(&self) {
         let events = self.with_sim(|sim| sim.event_count());
         self.announced_until.update_value(|announced_until| *announced_until = events.min(*announced_until));
+    }
+}
+
+chunk! { clients:
+    fn load_read_note() -> ReadNote {
+        notes::read_note as ReadNote
     }
 }
 

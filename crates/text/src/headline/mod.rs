@@ -38,6 +38,15 @@ pub struct Headline {
 
 /// The headline shown above a run. If several apply, the most severe one wins.
 pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
+    headline_with(words, sim, notes::read_note)
+}
+
+/// The type of `notes::read_note`.
+pub type ReadNote = fn(&Words, &dyn Simulation) -> Option<String>;
+
+/// A headline whose note about reads comes from the caller, so that the web app can load the linearizability checker
+/// on demand.
+pub fn headline_with(words: &Words, sim: &dyn Simulation, read_note: ReadNote) -> Headline {
     let cluster = ClusterView::new(words, sim);
     let mut result = cluster
         .invariant_violation()
@@ -52,7 +61,8 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         result.details = format!("{rejection} {}", result.details);
     }
     if result.severity < Severity::Corruption {
-        append_sentence(&mut result.details, &notes::cluster_notes(words, sim, &cluster.inspections));
+        append_sentence(&mut result.details, &notes::cluster_notes(sim, &cluster.inspections));
+        append_sentence(&mut result.details, &read_note(words, sim).unwrap_or_default());
     }
     append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
     if result.severity < Severity::Corruption && sim.kernel().store.stats.corrupted > 0 {

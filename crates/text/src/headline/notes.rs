@@ -55,8 +55,8 @@ pub fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
     }
 }
 
-/// Describes membership, snapshot installation, and a stale or recent read. Empty if there is nothing to report.
-pub fn cluster_notes(words: &Words, sim: &dyn Simulation, inspections: &[Inspection]) -> String {
+/// Describes membership and snapshot installation. Empty if there is nothing to report.
+pub fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String {
     let kernel = sim.kernel();
     let members = kernel.members;
     let format_set = |nodes: NodeSet| format_nodes(&nodes.nodes().collect::<Vec<ProcessId>>());
@@ -86,24 +86,29 @@ pub fn cluster_notes(words: &Words, sim: &dyn Simulation, inspections: &[Inspect
             &t!("headline-installing-snapshot", nodes = format_nodes(&loading), count = loading.len()),
         );
     }
-    if kernel.clients.count() > MAX_CHECKED_REQUESTS {
-        return text;
-    }
-    if let Some(stale) = check_linearizability(&kernel.clients).stale_reads.first() {
-        append_sentence(&mut text, &describe_stale_read(&kernel.clients, stale));
-    } else if let Some((_, read)) = kernel.clients.all().filter(|(_, request)| request.is_read).last()
-        && let Some((at, event)) = read.completed
-        && at + RECENT_READ_WINDOW >= kernel.now
-    {
-        let kind = sim.history().event(event).map(|event| event.kind);
-        if let Some(value) = read_value(read) {
-            append_sentence(&mut text, &t!("headline-read-returned", node = read.process, value));
-        } else if let Some(EventKind::ClientResponse { response: Response::Rejected(reason), .. }) = kind {
-            append_sentence(
-                &mut text,
-                &t!("headline-read-rejected", node = read.process, reason = words.name("reason", reason.0)),
-            );
-        }
-    }
     text
+}
+
+/// Whether `read_note` may have anything to say about this run.
+pub fn has_checked_reads(sim: &dyn Simulation) -> bool {
+    let clients = &sim.kernel().clients;
+    clients.count() <= MAX_CHECKED_REQUESTS && clients.all().any(|(_, request)| request.is_read)
+}
+
+/// Describes the first stale read, or else the result of a recent read.
+pub fn read_note(words: &Words, sim: &dyn Simulation) -> Option<String> {
+    let clients = Some(&sim.kernel().clients).filter(|_| has_checked_reads(sim))?;
+    if let Some(stale) = check_linearizability(clients).stale_reads.first() {
+        return Some(describe_stale_read(clients, stale));
+    }
+    let (_, read) = clients.all().filter(|(_, request)| request.is_read).last()?;
+    let (_, event) = read.completed.filter(|(at, _)| at + RECENT_READ_WINDOW >= sim.now())?;
+    if let Some(value) = read_value(read) {
+        return Some(t!("headline-read-returned", node = read.process, value));
+    }
+    let EventKind::ClientResponse { response: Response::Rejected(reason), .. } = sim.history().event(event)?.kind
+    else {
+        return None;
+    };
+    Some(t!("headline-read-rejected", node = read.process, reason = words.name("reason", reason.0)))
 }
