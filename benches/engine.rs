@@ -4,10 +4,7 @@
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and prints")]
 
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{Fault, Initiator, MILLISECOND, SECOND, Simulation, Target, World, WorldConfig};
 use std::hint::black_box;
 use std::time::Instant;
 
@@ -32,7 +29,7 @@ fn new_world(history: bool, invariants: bool) -> World<Raft> {
     config.network.latency = (10 * MILLISECOND, 20 * MILLISECOND);
     let mut world = World::new(config);
     if history {
-        world.enable_history(conclave_engine::sim::history::DEFAULT_CAPACITY);
+        world.enable_history(conclave_engine::sim::DEFAULT_CAPACITY);
     }
     world.set_invariant_checks(invariants);
     world

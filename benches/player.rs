@@ -1,11 +1,11 @@
 //! Measures how fast the player seeks backward: `cargo bench --no-default-features --bench player`.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and prints")]
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::time::{MINUTE, SECOND};
+use conclave_engine::sim::{MINUTE, SECOND};
 use std::time::Instant;
 
 fn main() {

@@ -2,11 +2,9 @@
 //! disables each safety-critical rule in turn and searches for a violation, then searches with all rules enabled.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and prints")]
 
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::search::explore::Search;
-use conclave_engine::search::goal::Goal;
-use conclave_formats::document::parse_scenario;
-use conclave_formats::document::scenario::disabled_rules::find_rule_mask;
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::search::{Goal, Search};
+use conclave_formats::document::{find_rule_mask, parse_scenario};
 use std::time::{Duration, Instant};
 
 /// Time limit for the search with one rule disabled.

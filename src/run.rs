@@ -1,17 +1,15 @@
 //! The public API for running scenarios from Rust.
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::time::{END_OF_TIME, Micros};
+use conclave_engine::sim::{END_OF_TIME, Micros};
 use conclave_formats::document::DocumentError;
-use conclave_formats::report::event_log::{export_json_lines, replay_to};
 use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::run_source::{RunSource, RunSourceError};
-use conclave_formats::syntax::json_compact::to_json_line;
-use conclave_render::export::snapshot::export_snapshot;
-use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::theme::Theme;
+use conclave_formats::report::{export_json_lines, replay_to};
+use conclave_formats::syntax::to_json_line;
+use conclave_formats::{RunSource, RunSourceError};
+use conclave_render::Theme;
+use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, export_snapshot};
 use std::fmt;
 use std::time::Duration;
 
@@ -90,8 +88,7 @@ impl Run {
 
     /// The final state of the cluster as a self-contained SVG image.
     pub fn picture(&self) -> String {
-        let simulation =
-            replay_to(&self.recording, self.until, conclave_engine::sim::history::DEFAULT_CAPACITY).expect(CHECKED);
+        let simulation = replay_to(&self.recording, self.until, conclave_engine::sim::DEFAULT_CAPACITY).expect(CHECKED);
         let context = ExportContext::new(&self.recording, &self.url, BUNDLED_STYLESHEETS, Theme::Auto);
         export_snapshot(simulation.as_ref(), &context)
     }

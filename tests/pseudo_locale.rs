@@ -2,42 +2,30 @@
 //! plain ASCII did not come from a catalog. This is its own test binary because catalogs are global.
 #![allow(clippy::disallowed_methods, reason = "reads catalogs and content files")]
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::config::settings::disabled_rule_ids;
-use conclave_engine::sim::faults::Fault;
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{Fault, Job, MILLISECOND, SECOND, Simulation, disabled_rule_ids};
 use conclave_formats::document::parse_scenario;
 use conclave_learn::lesson::walkthrough::Walkthrough;
 use conclave_learn::prediction::practice;
 use conclave_learn::{interview, lesson, real_systems};
 #[cfg(feature = "logs")]
-use conclave_logs::analyze::tenure_inference::find_tenures;
+use conclave_logs::analyze::find_tenures;
 #[cfg(feature = "logs")]
 use conclave_logs::pipeline::{LogFile, parse_logs};
 #[cfg(feature = "logs")]
-use conclave_logs::report::text::build_report;
-use conclave_render::export::animation::export_animation;
-use conclave_render::export::mermaid::export_mermaid;
-use conclave_render::export::sequence::export_sequence;
-use conclave_render::export::snapshot::export_snapshot;
-use conclave_render::export::spacetime_diagram::export_spacetime;
-use conclave_render::export::span::TimeSpan;
-use conclave_render::export::stylesheet::Stylesheets;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::export::transcript::export_transcript;
-use conclave_render::theme::Theme;
-use conclave_text::builtin_scenarios::localized_scenario;
-use conclave_text::event_text::describe_event;
+use conclave_logs::report::build_report;
+use conclave_render::Theme;
+use conclave_render::export::{
+    ExportContext, Stylesheets, TimeSpan, export_animation, export_mermaid, export_sequence, export_snapshot,
+    export_spacetime, export_transcript,
+};
 use conclave_text::headline::headline;
-use conclave_text::lookup::Words;
 use conclave_text::why::{Question, explain, node_questions, run_question};
-use conclave_text::{catalog, inspector};
+use conclave_text::{Words, catalog, describe_event, inspector, localized_scenario};
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -2,8 +2,8 @@
 
 use crate::input::{format_problem, format_warning, read_text, report_errors};
 use crate::output::print_stderr;
+use conclave_formats::RunSource;
 use conclave_formats::document::DocumentError;
-use conclave_formats::run_source::RunSource;
 use conclave_learn::validate::validate;
 use std::process::ExitCode;
 

@@ -3,20 +3,14 @@
 use crate::input::report_errors;
 use crate::output::print_text;
 use crate::source::load_source;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_formats::RunSource;
 use conclave_formats::document::parse_duration;
-use conclave_formats::run_source::RunSource;
-use conclave_render::export::animation::export_animation;
-use conclave_render::export::image_size::ImageSize;
-use conclave_render::export::mermaid::export_mermaid;
-use conclave_render::export::sequence::export_sequence;
-use conclave_render::export::snapshot::export_snapshot;
-use conclave_render::export::spacetime_diagram::export_spacetime;
-use conclave_render::export::span::TimeSpan;
-use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::export::transcript::export_transcript;
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
+use conclave_render::export::{
+    BUNDLED_STYLESHEETS, ExportContext, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
+    export_snapshot, export_spacetime, export_transcript,
+};
 use std::error::Error;
 use std::process::ExitCode;
 

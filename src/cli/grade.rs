@@ -3,9 +3,8 @@
 use crate::input::{FileError, read_bytes, read_text, report_errors};
 use crate::output::{exit_code, print_stderr, print_text};
 use crate::submissions::{Submission, TableError, parse_submissions};
-use conclave_engine::playback::recording::Recording;
-use conclave_learn::exercise::parse::parse_exercise;
-use conclave_learn::exercise::{Exercise, submission};
+use conclave_engine::playback::Recording;
+use conclave_learn::exercise::{Exercise, parse_exercise, submission};
 use conclave_text::messages::exercise_goals;
 use conclave_text::t;
 use std::io;

@@ -2,10 +2,8 @@
 
 use crate::input::{format_problem, format_warning, read_text, report_errors};
 use crate::output::{print_stderr, print_text};
-use conclave_formats::document::DocumentError;
-use conclave_formats::document::warnings::validate_scenario;
-use conclave_formats::embed_snippets::element_with_fallback;
-use conclave_formats::run_source::RunSource;
+use conclave_formats::document::{DocumentError, validate_scenario};
+use conclave_formats::{RunSource, element_with_fallback};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

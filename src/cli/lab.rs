@@ -2,14 +2,10 @@
 
 use crate::input::{FileError, read_text, read_utf8, report_errors};
 use crate::output::exit_code;
-use conclave_engine::lab::batch::run_seeds;
-use conclave_engine::lab::experiment::{Experiment, MAX_TRIALS};
-use conclave_engine::lab::samples::Samples;
-use conclave_engine::lab::trial::TrialRunner;
+use conclave_engine::lab::{Experiment, MAX_TRIALS, Samples, TrialRunner, run_seeds};
 use conclave_formats::document::parse_experiment;
-use conclave_formats::report::lab_csv::{csv_header, parse_csv, write_csv_rows};
-use conclave_formats::report::lab_json::LabSummaryLine;
-use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::report::{LabSummaryLine, csv_header, parse_csv, write_csv_rows};
+use conclave_formats::syntax::to_json_line;
 use rayon::prelude::*;
 use std::io;
 use std::io::{BufWriter, Write};

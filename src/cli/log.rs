@@ -2,18 +2,13 @@
 
 use crate::input::{read_bytes, report_errors};
 use crate::output::exit_code;
-use conclave_formats::syntax::json_compact::to_json_line;
-use conclave_logs::analyze::cluster_log::ClusterLog;
-use conclave_logs::analyze::tenure::Tenure;
-use conclave_logs::analyze::tenure_inference::find_tenures;
+use conclave_formats::syntax::to_json_line;
+use conclave_logs::analyze::{ClusterLog, Tenure, find_tenures};
 use conclave_logs::pipeline::{LogError, LogFile, parse_logs};
-use conclave_logs::replay::ObservedRun;
-use conclave_logs::replay::invariants::ObservedInvariant;
-use conclave_logs::report::summary::LogSummary;
-use conclave_logs::report::text::{Report, build_report};
-use conclave_logs::report::trace::{format_trace, trace_lines};
-use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
-use conclave_render::theme::Theme;
+use conclave_logs::replay::{ObservedInvariant, ObservedRun};
+use conclave_logs::report::{LogSummary, Report, build_report, format_trace, trace_lines};
+use conclave_render::Theme;
+use conclave_render::export::BUNDLED_STYLESHEETS;
 use conclave_text::messages::log_report;
 use conclave_text::t;
 use std::io;

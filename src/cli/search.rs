@@ -3,22 +3,18 @@
 use crate::input::{FileError, read_text, report_errors};
 use crate::output::{print_stderr, print_text};
 use crate::source::{SourceError, load_source, load_source_and_faults};
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::search::explore::{MAX_RUN_TIME, Search};
-use conclave_engine::search::goal::Goal;
-use conclave_engine::search::minimize::time_to_goal;
+use conclave_engine::playback::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::turning_point::{Likelihood, estimate_likelihoods, turning_point};
-use conclave_engine::sim::time::Micros;
-use conclave_formats::document::scenario::disabled_rules::{find_rule_mask, unknown_rule_message};
-use conclave_formats::document::search_goal::{SearchGoalError, parse_search_goal, why_unreachable};
-use conclave_formats::document::{format_scenario_json, parse_duration};
-use conclave_formats::report::counterexample::CounterexampleReport;
-use conclave_text::formatting::format_instant;
-use conclave_text::lookup::Words;
-use conclave_text::messages::search;
-use conclave_text::messages::validation_errors::describe_scenario_error;
-use conclave_text::t;
+use conclave_engine::search::{Goal, MAX_RUN_TIME, Search, time_to_goal};
+use conclave_engine::sim::Micros;
+use conclave_formats::document::{
+    SearchGoalError, find_rule_mask, format_scenario_json, parse_duration, parse_search_goal, unknown_rule_message,
+    why_unreachable,
+};
+use conclave_formats::report::CounterexampleReport;
+use conclave_text::messages::{describe_scenario_error, search};
+use conclave_text::{Words, format_instant, t};
 use rayon::prelude::*;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};

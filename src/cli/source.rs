@@ -1,8 +1,8 @@
 //! Resolves a command's input: a file, standard input, a link, or the name of a built-in scenario.
 
 use crate::input::{FileError, read_text};
-use conclave_formats::document::search_goal::parse_search_faults;
-use conclave_formats::run_source::{RunSource, RunSourceError};
+use conclave_formats::document::parse_search_faults;
+use conclave_formats::{RunSource, RunSourceError};
 use std::path::Path;
 
 #[derive(Debug, thiserror::Error)]

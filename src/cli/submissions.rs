@@ -3,7 +3,7 @@
 use crate::submission_columns::Columns;
 use conclave_formats::document::DocumentError;
 use conclave_formats::syntax::encoding_and_file_type::{self, DecodeError};
-use conclave_formats::url::parser::is_invisible;
+use conclave_formats::url::is_invisible;
 use conclave_learn::exercise::submission::looks_like_run;
 use conclave_text::t;
 use std::io;

@@ -1,9 +1,8 @@
 //! An error that has already been formatted for the user.
 
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_formats::document::DocumentError;
-use conclave_formats::document::error::first_message;
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_engine::scenarios::ScenarioError;
+use conclave_formats::document::{DocumentError, first_message};
+use conclave_text::messages::describe_scenario_error;
 use wasm_bindgen::JsValue;
 
 /// The text of an error that leaves a worker or a code chunk. The receiver may not have the catalogs to format it.

@@ -2,7 +2,7 @@
 
 use crate::run_check_link::{cli, stdout_lines};
 use conclave_formats::document::{DocumentError, format_scenario_json, parse_experiment, parse_scenario};
-use conclave_learn::exercise::parse::parse_exercise;
+use conclave_learn::exercise::parse_exercise;
 
 /// Expands every `<standard|original>` in a template, and returns the standard and the original text.
 fn spellings(template: &str) -> [String; 2] {

@@ -2,14 +2,12 @@
 #![allow(clippy::disallowed_methods, reason = "runs the CLI on files")]
 
 use crate::run_check_link::cli;
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::time::SECOND;
+use conclave_engine::playback::{Recording, UserAction};
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::sim::{Fault, SECOND, Target};
 use conclave_formats::document::{format_scenario_json, parse_scenario};
 use conclave_formats::link::ShareLink;
-use conclave_learn::exercise::Exercise;
-use conclave_learn::exercise::parse::parse_exercise;
+use conclave_learn::exercise::{Exercise, parse_exercise};
 use std::fs;
 
 const EXERCISE_FILE: &str = "assets/exercises/two-leaders.en.json";

@@ -49,16 +49,15 @@ fn cli_and_web_app_compute_the_same_samples() {
     // The web app calls `run_case` with its own batch sizes.
     let document = std::fs::read_to_string(MESSAGES_EXPERIMENT).expect("a document");
     let experiment = conclave_formats::document::parse_experiment(&document).expect("a valid experiment");
-    let mut samples = conclave_engine::lab::samples::Samples::empty(&experiment, 1);
+    let mut samples = conclave_engine::lab::Samples::empty(&experiment, 1);
     for case in 0..experiment.cases.len() {
         for (first, count) in [(1, 3), (4, 5), (9, 2)] {
-            let batch =
-                conclave_engine::lab::batch::run_case(&experiment, case, first, count).expect("a valid scenario");
+            let batch = conclave_engine::lab::run_case(&experiment, case, first, count).expect("a valid scenario");
             batch.chunks(experiment.metrics.len()).for_each(|row| samples.push(case, row));
         }
     }
-    let mut rows = conclave_formats::report::lab_csv::csv_header(&experiment) + "\n";
-    (1..=10).for_each(|seed| conclave_formats::report::lab_csv::write_csv_rows(&experiment, &samples, seed, &mut rows));
+    let mut rows = conclave_formats::report::csv_header(&experiment) + "\n";
+    (1..=10).for_each(|seed| conclave_formats::report::write_csv_rows(&experiment, &samples, seed, &mut rows));
     assert_eq!(stdout(&cli(&["lab", MESSAGES_EXPERIMENT, "--seeds", "1..10", "--csv"], "")), rows);
 }
 

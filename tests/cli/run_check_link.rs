@@ -1,15 +1,14 @@
 //! Output and error handling of the `run`, `check` and `link` subcommands, and helpers for invoking the CLI.
 #![allow(clippy::disallowed_methods, reason = "runs the CLI")]
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::{Fault, MILLISECOND, Target};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::event_log::{export_json_lines, export_shiviz};
+use conclave_formats::report::{export_json_lines, export_shiviz};
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 

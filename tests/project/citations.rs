@@ -2,12 +2,11 @@
 #![allow(clippy::disallowed_methods, reason = "reads asset files")]
 
 use conclave_formats::document::parse_experiment;
-use conclave_learn::incidents::parse_incidents;
 use conclave_learn::interview::{parse_card, parse_index, parse_trade_offs};
 use conclave_learn::lesson::{self, parse_lesson};
 use conclave_learn::real_systems::{self, parse_system};
-use conclave_learn::text_links::{link_citations, split_links};
-use conclave_text::messages::lab_metrics::CITATION_URLS;
+use conclave_learn::{link_citations, parse_incidents, split_links};
+use conclave_text::messages::CITATION_URLS;
 use std::fs;
 
 /// A statement that names one of these algorithms also needs a source.

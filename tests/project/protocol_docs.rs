@@ -1,9 +1,8 @@
 //! docs/protocols documents every rule that the web app or the code cites, in the same words as the catalogs.
 #![allow(clippy::disallowed_methods, reason = "reads source files")]
 
-use conclave_engine::sim::rule::Rule;
-use conclave_text::catalog;
-use conclave_text::rule_text::RuleText;
+use conclave_engine::sim::Rule;
+use conclave_text::{RuleText, catalog};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;

@@ -7,18 +7,15 @@ use conclave_engine::protocols::paxos::Paxos;
 use conclave_engine::protocols::ring::Ring;
 use conclave_engine::protocols::zab::Zab;
 use conclave_engine::protocols::{kafka, lease, zookeeper};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::checks::invariants::InvariantChecker;
-use conclave_engine::sim::config::settings::{FieldKind, Settings};
-use conclave_engine::sim::faults::Target;
 use conclave_engine::sim::network::message::Message;
 use conclave_engine::sim::protocol::{Protocol, Timer};
-use conclave_engine::sim::time::SECOND;
-use conclave_render::stage::labels::{node_subtitle, stage_message};
+use conclave_engine::sim::{FieldKind, InvariantChecker, SECOND, Settings, Target};
 use conclave_render::stage::scene::Scene;
+use conclave_render::stage::{node_subtitle, stage_message};
+use conclave_text::Words;
 use conclave_text::headline::headline;
-use conclave_text::lookup::Words;
 use std::fs;
 
 /// The string literals that directly follow `marker` in a protocol's source files.
@@ -165,7 +162,7 @@ fn synchronous_protocols_have_text_for_every_broken_assumption() {
 
 #[test]
 fn every_rule_has_text() {
-    use conclave_engine::sim::rule::Rule;
+    use conclave_engine::sim::Rule;
     for (protocol, prefix, last) in [
         ("bully", 'B', 9),
         ("paxos", 'P', 17),

@@ -3,9 +3,9 @@
 
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::document::{aliases, setting_to_json};
-use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::syntax::to_json_line;
 use conclave_test_support::golden::assert_golden;
-use conclave_text::lookup::Words;
+use conclave_text::Words;
 
 const INTRO: &str = "# Settings
 

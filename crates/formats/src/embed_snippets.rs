@@ -2,13 +2,10 @@
 
 use crate::run_source::RunSource;
 use crate::setup::Setup;
-use crate::url::parser::percent_encode;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_render::export::error::ReplayError;
-use conclave_render::export::snapshot::export_snapshot;
-use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::theme::Theme;
+use crate::url::percent_encode;
+use conclave_engine::sim::MILLISECOND;
+use conclave_render::Theme;
+use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, ReplayError, export_snapshot};
 use std::fmt::Write;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

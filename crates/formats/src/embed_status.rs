@@ -1,11 +1,7 @@
 //! The status that an embedded player reports to its host page, for a simulated run or for the logs of a real cluster.
 
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::fencing::store::{LedgerEntry, WriteOutcome};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{LedgerEntry, Micros, ProcessId, Simulation, Status, WriteOutcome};
 
 /// A read-only view of a run at the current playback position.
 pub trait RunStatus {

@@ -1,19 +1,13 @@
 //! Loads a run from any supported input: a scenario file, a share link, a URL or the id of a built-in scenario.
 
-use crate::document::DocumentError;
-use crate::document::warnings::validate_scenario;
+use crate::document::{DocumentError, validate_scenario};
 use crate::link::ShareLink;
-use crate::url::error::RouteError;
-use crate::url::parser::Url;
-use crate::url::{AppRoute, Page, RunSpec, ViewOptions};
-use conclave_engine::playback::bounded_seek::SeekTarget;
+use crate::url::{AppRoute, Page, RouteError, RunSpec, Url, ViewOptions};
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::sim::time::{Micros, SECOND};
-use conclave_render::export::error::ReplayError;
-use conclave_render::export::span::{default_time, replay_until};
-use conclave_render::export::svg_document::safe_link;
+use conclave_engine::sim::{Micros, SECOND};
+use conclave_render::export::{ReplayError, default_time, replay_until, safe_link};
 use conclave_text::t;
 
 /// Scenario files don't specify how long to run.

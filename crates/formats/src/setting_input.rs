@@ -1,8 +1,7 @@
 //! Parses the values that users type next to a settings slider: `500`, `1.5 s`, `150-300 ms`, `5 %`, `1 MB`.
 
 use crate::url::playback_parameters::parse_time;
-use conclave_engine::sim::config::settings::{FieldKind, Value};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{FieldKind, Micros, Value};
 use conclave_text::t;
 
 /// `None` if the text is malformed or the value is out of bounds for the setting.
@@ -75,8 +74,8 @@ fn parse_percent(text: &str) -> Option<u32> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::time::{MILLISECOND, SECOND};
-    use conclave_text::formatting::{format_duration, format_percent};
+    use conclave_engine::sim::{MILLISECOND, SECOND};
+    use conclave_text::{format_duration, format_percent};
 
     const SPAN: FieldKind = FieldKind::Duration { low: MILLISECOND, high: 60 * SECOND };
     const RANGE: FieldKind = FieldKind::Range { low: MILLISECOND, high: 60 * SECOND };

@@ -1,16 +1,12 @@
 //! The configuration of a run before any user action, as chosen in the setup bar or in a URL.
 
 use conclave_engine::playback::headless::run;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::playback::{Recording, Scheduler};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_text::builtin_scenarios::localized_scenario;
+use conclave_engine::scenarios::{Entry, Scenario, Trigger};
+use conclave_engine::sim::{Job, MILLISECOND, Micros, SECOND, Simulation};
+use conclave_text::localized_scenario;
 use conclave_text::messages::run_status;
 
 /// The playback speeds: ratios of simulated time to real time, as fractions.

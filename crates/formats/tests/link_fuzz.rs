@@ -1,21 +1,18 @@
 //! Fuzzes share links: no corrupted or malicious link may cause a panic, or use excessive time or memory.
 #![allow(clippy::disallowed_methods, reason = "measures its own time and memory use")]
 
-use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::playback::{Recording, SeekTarget, UserAction};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, MessageSelector, ResumeOrder, Target};
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::time::{END_OF_TIME, MILLISECOND, SECOND};
+use conclave_engine::sim::{
+    END_OF_TIME, Fault, MILLISECOND, MessageSelector, Pcg, ProcessId, ResumeOrder, SECOND, Target, Value,
+};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::link::base64_checksum::{decode_envelope, encode_envelope};
 use conclave_formats::link::{ShareLink, SharedRun};
-use conclave_text::builtin_scenarios::localized_scenario;
+use conclave_text::localized_scenario;
 use std::time::{Duration, Instant};
 
 const ITERATIONS: u64 = 300_000;
@@ -149,10 +146,10 @@ fn seeking_in_worst_case_links_aborts_in_time() {
     scenario.nodes = 25;
     scenario.network.latency = (60 * SECOND, 60 * SECOND);
     for field in scenario.algorithm.fields() {
-        if let conclave_engine::sim::config::settings::FieldKind::Range { low, .. } = field.kind {
+        if let conclave_engine::sim::FieldKind::Range { low, .. } = field.kind {
             scenario.settings.push((field.key, Value::Range(low, low)));
         }
-        if let conclave_engine::sim::config::settings::FieldKind::Duration { low, .. } = field.kind {
+        if let conclave_engine::sim::FieldKind::Duration { low, .. } = field.kind {
             scenario.settings.push((field.key, Value::Duration(low)));
         }
     }

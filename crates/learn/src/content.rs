@@ -1,7 +1,6 @@
 //! Parsing helpers for the built-in content files.
 
-use conclave_formats::document::error::first_message;
-use conclave_formats::document::{DocumentError, deserialize_content};
+use conclave_formats::document::{DocumentError, deserialize_content, first_message};
 use conclave_formats::syntax::parser::{self, Json, SyntaxError};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};

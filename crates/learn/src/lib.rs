@@ -5,14 +5,18 @@
 
 pub mod content;
 pub mod exercise;
-pub mod facts;
-pub mod incidents;
+mod facts;
+mod incidents;
 pub mod interview;
 pub mod lesson;
 pub mod prediction;
 pub mod real_systems;
 pub mod scenes;
 pub mod suggestion;
-pub mod text_links;
-pub mod trainer_progress;
+mod text_links;
+mod trainer_progress;
 pub mod validate;
+
+pub use incidents::{Incident, IncidentSource, Remedy, parse_incident_source, parse_incidents};
+pub use text_links::{link_citations, split_links};
+pub use trainer_progress::TrainerProgress;

@@ -1,15 +1,12 @@
 //! Suggests what the user should try next in a run. The web app offers the suggestion as its primary button.
 
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::fencing::store::{FencingMode, Job, WriteOutcome};
-use conclave_engine::sim::fencing::workload::WorkerStage;
-use conclave_engine::sim::network::in_flight::{Flight, FlightState};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{
+    Fault, FencingMode, Flight, FlightState, Job, ProcessId, ResumeOrder, Simulation, Status, Target, WorkerStage,
+    WriteOutcome,
+};
+use conclave_text::Words;
 use conclave_text::headline::{is_isolated_candidate, reachable_voters};
-use conclave_text::lookup::Words;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Suggestion {

@@ -1,7 +1,7 @@
 //! A learner's progress in the trainer, with spaced repetition of missed items. Times are in seconds from any epoch.
 
 use crate::content::{ContentError, parse_content};
-use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::syntax::to_json_line;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

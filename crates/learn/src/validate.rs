@@ -1,15 +1,11 @@
 //! Validates a document of any kind: scenario, experiment, exercise or scene list.
 
-use crate::exercise::parse::exercise_from_json;
-use crate::scenes::Scenes;
-use crate::scenes::parse::scenes_from_json;
-use conclave_engine::playback::recording::Recording;
-use conclave_formats::document::error::DocumentError;
-use conclave_formats::document::experiment::experiment_from_json;
-use conclave_formats::document::kind::DocumentKind;
-use conclave_formats::document::parse::parse_document_with;
-use conclave_formats::document::scenario::scenario_from_json;
-use conclave_formats::document::warnings::collect_warnings;
+use crate::exercise::exercise_from_json;
+use crate::scenes::{Scenes, scenes_from_json};
+use conclave_engine::playback::Recording;
+use conclave_formats::document::{
+    DocumentError, DocumentKind, collect_warnings, experiment_from_json, parse_document_with, scenario_from_json,
+};
 
 pub enum Document {
     Scenario(Box<Recording>),

@@ -13,13 +13,13 @@
 //! modules (`file_names`, `progress`, `strings` and `time`) import no stage. `tests/logs/stage_order.rs` checks this.
 
 pub mod analyze;
-pub mod decode;
-pub mod file_names;
-pub mod parse;
+mod decode;
+mod file_names;
+mod parse;
 pub mod pipeline;
-pub mod progress;
+mod progress;
 pub mod replay;
 pub mod report;
 pub mod split;
-pub mod strings;
-pub mod time;
+mod strings;
+mod time;

@@ -1,17 +1,11 @@
 //! Runs the stages in order. `parse_logs` turns files into a `ClusterLog`, and `render_trace` turns that into a trace.
 
-use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::merge::merge_logs;
-use crate::analyze::tenure_inference::find_tenures;
-use crate::decode::encoding::decode_file;
-use crate::decode::exports::unwrap_export;
-use crate::parse::parsed_logs::ParsedLogs;
-use crate::parse::registry::detect_system;
+use crate::analyze::{ClusterLog, find_tenures, merge_logs};
+use crate::decode::{decode_file, unwrap_export};
+use crate::parse::{ParsedLogs, detect_system};
 use crate::progress::Progress;
-use crate::report::text::build_report;
-use crate::report::trace::format_trace;
-use crate::split::ordering::ordered_lines;
-use crate::split::rotation::group_rotations;
+use crate::report::{build_report, format_trace};
+use crate::split::{group_rotations, ordered_lines};
 use crate::time::LogTime;
 
 pub struct LogFile<'a> {

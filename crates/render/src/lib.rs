@@ -3,5 +3,7 @@
 pub mod export;
 #[doc(hidden)]
 pub mod stage;
-pub mod theme;
+mod theme;
 pub mod timeline;
+
+pub use theme::Theme;

@@ -1,15 +1,10 @@
 //! Injects seeded random faults and client requests into a world.
 
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{
+    Fault, Initiator, MILLISECOND, MessageSelector, Micros, Pcg, ProcessId, ResumeOrder, SECOND, ShortText, Simulation,
+    Status, Target, Verdict, World, WorldConfig,
+};
 
 /// The optional kinds of fault. `Chaos` always injects network faults and resignations, and never wipes a disk.
 #[derive(Clone, Copy)]

@@ -1,18 +1,12 @@
 //! A test cluster for any protocol: `let old = cluster.wait_for_leader(); cluster.isolate(old);`. The protocol's
 //! invariants are checked after every event.
 
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::request::{Response, ShortText};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{
+    Event, EventKind, Fault, Initiator, LinkConfig, MILLISECOND, MessageSelector, Micros, ProcessId, Response,
+    ResumeOrder, SECOND, SettingScope, ShortText, Simulation, Status, Target, Value, Verdict, World, WorldConfig,
+};
 
 /// How long `step_until` waits, in simulated time, before it fails the test.
 pub const MAX_WAIT: Micros = 600 * SECOND;

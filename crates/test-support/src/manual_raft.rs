@@ -2,9 +2,7 @@
 
 use crate::cluster::{TestCluster, n, target};
 use conclave_engine::protocols::raft::{Disk, Raft, Settings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, MessageSelector};
-use conclave_engine::sim::time::{HOUR, MILLISECOND};
+use conclave_engine::sim::{Fault, HOUR, MILLISECOND, MessageSelector, ProcessId};
 
 pub type ManualRaft = TestCluster<Raft>;
 

@@ -1,7 +1,7 @@
 //! Builds Paxos ballots and disks.
 
 use conclave_engine::protocols::paxos::{Acceptance, Ballot, PaxosDisk, Value};
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::ShortText;
 
 pub fn ballot(number: u64, proposer: u8) -> Ballot {
     Ballot { number, node: proposer }

@@ -5,11 +5,8 @@ use crate::cluster::n;
 use conclave_engine::protocols::raft::{
     AppendEntries, AppendEntriesReply, Command, Disk, Entry, Log, Message, Raft, Record, RequestVote, Settings, Timer,
 };
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
-use conclave_engine::sim::effects::{Effect, Effects};
 use conclave_engine::sim::protocol::{Disk as _, Protocol, Timer as _, WriteId};
-use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
-use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::{AdminCommand, Effect, Effects, Pcg, ProcessId, Request, RequestId, Response, Topology};
 use std::collections::VecDeque;
 
 /// One no-op entry for each of `terms`.

@@ -1,14 +1,12 @@
 //! Plays a scenario file and queries the JSON summary that `conclave-cli run` would print.
 
-use conclave_engine::playback::headless;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::playback::{Scheduler, headless};
+use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::document::parse_scenario;
-use conclave_formats::report::event_log::export_json_lines;
-use conclave_formats::report::run_summary;
-use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::report::{export_json_lines, run_summary};
 use conclave_formats::syntax::parser::{self, Json, Value};
+use conclave_formats::syntax::to_json_line;
 
 /// The JSON summary of a run.
 pub struct SummaryJson(Json);

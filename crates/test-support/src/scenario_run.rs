@@ -1,20 +1,10 @@
 //! Plays a scenario and exposes its state for assertions.
 
-use conclave_engine::playback::headless;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::playback::{Recording, Scheduler, headless};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Tenure;
-use conclave_engine::sim::cluster::membership::Members;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::inspection::DisplayValue;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{DisplayValue, EventKind, Members, Micros, ProcessId, Simulation, Tenure, Value, Verdict};
 
 pub use crate::cluster::{ms, n};
 

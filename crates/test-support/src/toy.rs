@@ -3,19 +3,14 @@
 
 use crate::cluster::ms;
 use conclave_engine::scenarios::algorithm_registry::{Algorithm, Registration};
-use conclave_engine::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
-use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
-use conclave_engine::sim::config::validation_error::ValidationError;
-use conclave_engine::sim::effects::Effects;
-use conclave_engine::sim::inspection::{DisplayValue, Inspect, Inspection};
 use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
-use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
-use conclave_engine::sim::rule::{Reason, Rule};
-use conclave_engine::sim::time::{HOUR, Micros};
+use conclave_engine::sim::{
+    AdminCommand, DataValue, DisplayValue, Effects, Field, FieldKind, HOUR, Inspect, Inspection, Invariant,
+    InvariantChecker, Micros, ProcessId, Reason, Request, RequestId, Response, Rule, Settings, Topology,
+    ValidationError, Value, Verdicts, WorldView,
+};
 
 pub static TOY: Registration = Registration::new::<Toy>("toy", 250);
 

@@ -1,12 +1,9 @@
 //! Builds Zab test clusters with preloaded disks.
 
 use crate::cluster::{TestCluster, n};
-use conclave_engine::protocols::zab::disk::Disk;
-use conclave_engine::protocols::zab::{Zab, ZabSettings};
-use conclave_engine::sim::cluster::process_id::Topology;
-use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::protocols::zab::{Disk, Zab, ZabSettings};
 use conclave_engine::sim::protocol::Disk as _;
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{DataValue, Topology, WorldConfig};
 
 pub type ZabEnsemble = TestCluster<Zab>;
 

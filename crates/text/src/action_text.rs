@@ -4,19 +4,12 @@ use crate::event_text::message_kind;
 use crate::formatting::{format_duration, format_nodes, format_percent};
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::config::settings::{
-    DISABLED_RULES_KEY, Field, FieldKind, Settings, Value, disabled_rule_ids,
-};
 use conclave_engine::sim::faults::descriptions::FieldRef;
-use conclave_engine::sim::faults::random_pauses::PauseConfig;
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, MessageSelector, SettingScope, Target};
-use conclave_engine::sim::fencing::store::StoreConfig;
-use conclave_engine::sim::fencing::workload::WorkloadConfig;
-use conclave_engine::sim::history::Action;
-use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{
+    Action, DISABLED_RULES_KEY, DiskConfig, Fault, Field, FieldKind, Initiator, LinkConfig, MembershipChange,
+    MessageSelector, NetworkConfig, PauseConfig, SettingScope, Settings, Simulation, StoreConfig, Target, Value,
+    WorkloadConfig, disabled_rule_ids,
+};
 
 /// Describes an action in one sentence: `You crashed N1.`
 pub fn describe_action(words: &Words, sim: &dyn Simulation, action: &Action) -> String {

@@ -1,8 +1,8 @@
 //! Titles and summaries of the built-in scenarios (`locales/*/scenarios.ftl`).
 
 use crate::catalog::{self, Message};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::scenario::Scenario;
 
 /// The title and summary of the built-in scenario with this id.
 pub fn title_and_summary(id: &str) -> Option<(&'static str, &'static str)> {

@@ -2,9 +2,7 @@
 
 use crate::formatting::format_duration;
 use crate::t;
-use conclave_engine::sim::checks::client_history::{ClientHistory, ClientRequest, RequestOutcome};
-use conclave_engine::sim::checks::linearizability::StaleRead;
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::{ClientHistory, ClientRequest, RequestOutcome, ShortText, StaleRead};
 
 /// The value that a read returned, formatted for display. `None` if the value is unknown.
 pub fn read_value(request: &ClientRequest) -> Option<String> {

@@ -1,12 +1,10 @@
 //! Measurements and a short summary for two runs shown side by side.
 
 use crate::lookup::Words;
-use crate::messages::compare_results::{compare_leaderless, compare_split_brain, describe_store};
+use crate::messages::{compare_leaderless, compare_split_brain, describe_store};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::fencing::store::{FencingMode, Job};
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{FencingMode, Job, Micros, Simulation};
 
 /// The measurements of a run so far.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -76,7 +74,7 @@ pub fn summarize_comparison(left: &Side<'_>, right: &Side<'_>) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::messages::compare_results::table_rows;
+    use crate::messages::table_rows;
 
     fn side(name: &str, stats: ComparisonStats) -> Side<'_> {
         Side { name, words: Words::for_algorithm("none"), stats }

@@ -5,15 +5,12 @@ use crate::client_reads::read_value;
 use crate::formatting::format_number;
 use crate::lookup::{Words, fallback_name, sentence_case};
 use crate::t;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::event::{Event, EventId, EventKind, LossReason, MessageRef};
-use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
-use conclave_engine::sim::fencing::workload::WorkerStage;
 use conclave_engine::sim::network::message::{ABSENT, MessageKind, Purpose};
-use conclave_engine::sim::request::{Response, ShortText};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    Event, EventId, EventKind, FIRST_STORE_KIND, LossReason, MessageRef, Micros, ProcessId, Response, STORE_KINDS,
+    ShortText, Simulation, WorkerStage,
+};
 
 /// The category of an event, used to filter the event log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

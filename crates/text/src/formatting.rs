@@ -1,8 +1,7 @@
 //! Formats numbers, durations, percentages and lists of nodes in the current language.
 
 use crate::{catalog, t};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND};
 
 /// Formats an integer with the language's thousands separator: `1,046`.
 pub fn format_number(number: u64) -> String {

@@ -2,7 +2,7 @@
 
 use crate::catalog::{self, Message};
 use crate::t;
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
+use conclave_engine::sim::insertion_sort_by_key;
 use std::ops::Range;
 
 /// One term and its definition.

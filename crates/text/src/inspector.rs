@@ -3,7 +3,7 @@
 use crate::formatting::{format_nodes, format_number};
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::inspection::{DisplayValue, QuorumCount, VoterStatus};
+use conclave_engine::sim::{DisplayValue, QuorumCount, VoterStatus};
 
 /// Formats a node's quorum tally: `5 of 5 nodes responding, 3 needed`.
 pub fn format_tally(words: &Words, tally: &QuorumCount) -> String {
@@ -34,7 +34,7 @@ pub fn format_value(words: &Words, value: &DisplayValue) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::cluster::process_id::ProcessId;
+    use conclave_engine::sim::ProcessId;
 
     #[test]
     fn tally_shows_count_total_and_quorum() {

@@ -4,19 +4,33 @@
 //! messages: it names the ids that the engine emits, describes events and actions, summarizes the state of a run
 //! (`headline`) and explains its causes (`why`).
 
-pub mod action_text;
-pub mod builtin_scenarios;
+mod action_text;
+mod builtin_scenarios;
 pub mod catalog;
-pub mod client_reads;
-pub mod comparison;
-pub mod event_text;
-pub mod formatting;
-pub mod glossary;
+mod client_reads;
+mod comparison;
+mod event_text;
+mod formatting;
+mod glossary;
 pub mod headline;
 pub mod inspector;
-pub mod lookup;
+mod lookup;
 pub mod messages;
-pub mod rule_text;
-pub mod screen_reader;
-pub mod store_writes;
+mod rule_text;
+mod screen_reader;
+mod store_writes;
 pub mod why;
+
+pub use action_text::{
+    describe_disabled_rules, describe_fault, format_disk, format_drift, format_setting, rule_effects,
+};
+pub use builtin_scenarios::{localized_scenario, title_and_summary};
+pub use client_reads::{describe_stale_read, read_value};
+pub use comparison::{ComparisonStats, Side, summarize_comparison};
+pub use event_text::{EventLine, Topic, describe_event, loss_id, message_kind, role_title};
+pub use formatting::{format_duration, format_instant, format_nodes, format_number, format_percent};
+pub use glossary::{Entry, Glossary};
+pub use lookup::{Words, fallback_name, fill_template, sentence_case};
+pub use rule_text::RuleText;
+pub use screen_reader::{merge_announcements, to_speech};
+pub use store_writes::{WriteStatus, display_number};

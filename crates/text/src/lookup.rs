@@ -7,10 +7,8 @@ use crate::catalog::{self, Message};
 use crate::rule_text::RuleText;
 use crate::{messages, t};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::request::ELECTION_ONLY_REASONS;
-use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::{ELECTION_ONLY_REASONS, ProcessId, Rule};
 
 /// The vocabulary of one algorithm.
 #[derive(Clone, Copy, Debug)]
@@ -67,7 +65,7 @@ impl Words {
     /// A suffix that names a term: ` in term 8` or ` with token 8`. Empty for `None`.
     pub fn in_term(&self, term: Option<Term>) -> String {
         let preposition = self.find("term.held");
-        term.map_or_else(String::new, |term| messages::leadership::in_term(preposition, &self.term(term)))
+        term.map_or_else(String::new, |term| messages::in_term(preposition, &self.term(term)))
     }
 
     /// Names the leader and its term: `N1 leads term 8` or `N1 leads with token 8`.

@@ -1,7 +1,7 @@
 //! The one-sentence summary of a protocol rule.
 
 use crate::catalog;
-use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::Rule;
 
 /// A rule in one sentence, and its source ("Raft paper, §5.2").
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,8 +1,6 @@
 //! Classifies writes to the store by outcome.
 
-use conclave_engine::sim::fencing::store::{Job, LedgerEntry, WriteOutcome};
-use conclave_engine::sim::kernel::Kernel;
-use conclave_engine::sim::time::SECOND;
+use conclave_engine::sim::{Job, Kernel, LedgerEntry, SECOND, WriteOutcome};
 
 /// The outcome of a write as the store panel displays it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

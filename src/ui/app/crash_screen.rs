@@ -3,7 +3,7 @@
 use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
 use crate::ui::widgets::dom::set_root_attribute;
-use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::scenarios::Scenario;
 use conclave_text::t;
 use leptos::prelude::*;
 use std::cell::RefCell;

@@ -4,7 +4,7 @@ use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
 use crate::ui::widgets::dom::{self, add_listener};
-use conclave_engine::sim::faults::Target;
+use conclave_engine::sim::Target;
 use leptos::prelude::*;
 use std::cell::RefCell;
 use std::rc::Rc;

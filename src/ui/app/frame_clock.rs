@@ -1,6 +1,6 @@
 //! Converts wall-clock time to simulated time and throttles UI updates.
 
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use leptos::prelude::window;
 use std::sync::atomic::{AtomicU64, Ordering};
 

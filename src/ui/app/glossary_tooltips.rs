@@ -2,8 +2,8 @@
 
 use crate::ui::reactive::render_effect;
 use crate::ui::widgets::dom::{add_listener, target_element};
-use conclave_render::stage::labels::escape_xml;
-use conclave_text::glossary::{Entry, Glossary};
+use conclave_render::stage::escape_xml;
+use conclave_text::{Entry, Glossary};
 use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;

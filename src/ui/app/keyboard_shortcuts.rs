@@ -9,7 +9,7 @@ use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::store::fencing::toggle_fencing;
 use crate::ui::widgets::dom::{self, add_listener};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::ProcessId;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::cell::Cell;

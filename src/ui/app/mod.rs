@@ -1,7 +1,7 @@
 //! The application shell: the root component, frame loop, shortcuts, preferences and other state that pages share.
 
 pub mod crash_screen;
-pub mod focus_recovery;
+mod focus_recovery;
 pub mod font_size;
 pub mod frame_clock;
 pub mod frame_loop;
@@ -10,8 +10,8 @@ pub mod keyboard_shortcuts;
 pub mod open_panels;
 pub mod overlays;
 pub mod preferences;
-pub mod root;
-pub mod worker_entry;
+mod root;
+mod worker_entry;
 
 use super::lab::worker::is_main_thread;
 use leptos::prelude::*;

@@ -2,7 +2,7 @@
 
 use crate::ui::reactive::render_effect;
 use crate::ui::widgets::dom;
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
 use leptos::prelude::*;
 
 #[derive(Clone, Copy)]

@@ -12,7 +12,7 @@ use crate::ui::routing::navigation::Alerts;
 use crate::ui::routing::{browser_url, deep_link, router};
 use crate::ui::session::Session;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::setup::Setup;
+use conclave_formats::Setup;
 use conclave_formats::url::PageKind;
 use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;

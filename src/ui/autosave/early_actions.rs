@@ -4,12 +4,9 @@ use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::routing::browser_url;
 use crate::ui::session::Session;
 use crate::ui::widgets::dom::add_window_listener;
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::playback::{Recording, SeekTarget, UserAction};
 use conclave_engine::sim::faults::descriptions::find_template;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::{Fault, ProcessId, ShortText, Target};
 use leptos::prelude::*;
 
 /// Space-separated numbers: the current time, then each action's time, step within that instant, type and target.

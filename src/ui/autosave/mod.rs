@@ -6,13 +6,13 @@
 pub mod early_actions;
 
 use super::app::preferences::prefers_reduced_motion;
+use super::reactive::render_effect;
 use super::routing::{browser_url, router};
 use super::session::selection::Selection;
 use super::session::{SavedRun, SavedSession, Session};
-use crate::ui::reactive::render_effect;
-use crate::ui::widgets::dom::{add_window_listener, set_root_attribute};
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::time::Micros;
+use super::widgets::dom::{add_window_listener, set_root_attribute};
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::Micros;
 use conclave_formats::link::{LONG_LINK_CHARS, ShareLink};
 use conclave_formats::url::playback_parameters::format_url_time;
 use conclave_formats::url::{PageKind, fits_short_url, short_url};

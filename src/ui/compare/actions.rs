@@ -4,10 +4,7 @@ use super::session_pair::SessionPair;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, MessageId, MessageSelector, ResumeOrder, Target};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Fault, MessageId, MessageSelector, ProcessId, ResumeOrder, Simulation, Status, Target};
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -1,10 +1,8 @@
 //! A table that compares the metrics of both runs so far, with a written summary.
 
 use super::session_pair::SessionPair;
-use conclave_text::comparison::{ComparisonStats, Side, summarize_comparison};
-use conclave_text::lookup::Words;
-use conclave_text::messages::compare_results::table_rows;
-use conclave_text::t;
+use conclave_text::messages::table_rows;
+use conclave_text::{ComparisonStats, Side, Words, summarize_comparison, t};
 use leptos::prelude::*;
 
 #[component]

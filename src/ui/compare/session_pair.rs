@@ -3,15 +3,12 @@
 use crate::ui::reactive::SetIfChanged;
 use crate::ui::routing::{browser_url, navigation};
 use crate::ui::session::Session;
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::playback::SeekTarget;
+use conclave_engine::sim::{Fault, MILLISECOND, Micros, Simulation, Target};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Comparison, Page, ViewOptions};
-use conclave_text::lookup::Words;
-use conclave_text::messages::validation_errors::describe_scenario_error;
-use conclave_text::t;
+use conclave_text::messages::describe_scenario_error;
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 /// Start time when playback begins paused (reduced motion), late enough for the faults to have had an effect.

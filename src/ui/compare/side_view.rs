@@ -10,8 +10,7 @@ use crate::ui::stage::StageSignals;
 use crate::ui::timeline::Timeline;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_text::headline::Severity;
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 #[component]

@@ -5,7 +5,7 @@ use super::session_pair::SessionPair;
 use crate::ui::routing::browser_url;
 use crate::ui::share::common::write_clipboard;
 use crate::ui::widgets::dom::add_window_listener;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use conclave_formats::link::LONG_LINK_CHARS;
 use conclave_text::messages::links;
 use conclave_text::t;

@@ -7,20 +7,13 @@ use crate::ui::search::dialog_state::RulesDialogState;
 use crate::ui::session::Session;
 use crate::ui::store::workload_picker::WorkloadSelect;
 use crate::ui::widgets::dialog::Dialog;
-use conclave_engine::protocols::aliases::upstream_name;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
-use conclave_engine::sim::faults::random_pauses::PauseConfig;
-use conclave_engine::sim::faults::{Fault, SettingScope};
-use conclave_engine::sim::fencing::store::{Job, StoreConfig};
-use conclave_engine::sim::fencing::workload::WorkloadConfig;
-use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
-use conclave_formats::setting_input::parse_setting_input;
-use conclave_formats::setup::Setup;
-use conclave_text::action_text::format_setting;
-use conclave_text::t;
+use conclave_engine::protocols::upstream_name;
+use conclave_engine::sim::{
+    Fault, Field, FieldKind, HOUR, Job, MILLISECOND, Micros, NetworkConfig, PauseConfig, ProcessId, SECOND,
+    SettingScope, Settings, Simulation, StoreConfig, Value, WorkloadConfig,
+};
+use conclave_formats::{Setup, parse_setting_input};
+use conclave_text::{format_setting, t};
 use leptos::prelude::*;
 use web_sys::HtmlInputElement;
 
@@ -253,9 +246,9 @@ fn Slider(
 
 fn format_value(kind: FieldKind, number: u64) -> String {
     match kind {
-        FieldKind::Probability => conclave_text::formatting::format_percent(number as u32),
+        FieldKind::Probability => conclave_text::format_percent(number as u32),
         FieldKind::Count { .. } => number.to_string(),
-        _ => conclave_text::formatting::format_duration(number),
+        _ => conclave_text::format_duration(number),
     }
 }
 

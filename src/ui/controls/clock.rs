@@ -1,9 +1,8 @@
 //! Displays the simulated time. Clicking it opens an input for seeking to a specific time.
 
 use crate::ui::session::Session;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_text::formatting::format_instant;
-use conclave_text::t;
+use conclave_engine::sim::MILLISECOND;
+use conclave_text::{format_instant, t};
 use leptos::html;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;

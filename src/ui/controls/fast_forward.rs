@@ -2,9 +2,9 @@
 
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::Session;
-use conclave_engine::playback::fast_forward::{FastForward, NORMAL_SPEED_HOLD, to_sim_time};
-use conclave_engine::sim::time::Micros;
-use conclave_formats::setup::SPEEDS;
+use conclave_engine::playback::{FastForward, NORMAL_SPEED_HOLD, to_sim_time};
+use conclave_engine::sim::Micros;
+use conclave_formats::SPEEDS;
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -1,7 +1,7 @@
 //! A drop-down list that limits the previous and next milestone buttons to one kind of event.
 
 use crate::ui::session::Session;
-use conclave_engine::playback::milestone_navigation::MilestoneFilter;
+use conclave_engine::playback::MilestoneFilter;
 use conclave_text::t;
 use leptos::prelude::*;
 

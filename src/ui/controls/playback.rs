@@ -6,7 +6,7 @@ use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_formats::setup::SPEEDS;
+use conclave_formats::SPEEDS;
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -10,7 +10,7 @@ use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
 use crate::ui::store::workload_picker::WorkloadSelect;
 use crate::ui::widgets::dialog::Dialog;
-use conclave_formats::setup::Setup;
+use conclave_formats::Setup;
 use conclave_text::t;
 use leptos::prelude::*;
 

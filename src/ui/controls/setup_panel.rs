@@ -9,18 +9,14 @@ use crate::ui::loading::lazy_chunks::with_protocol;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::{
     BuiltinScenario, ELECTION_SCENARIOS, FENCING_SCENARIOS, MEMBERSHIP_AND_READ_SCENARIOS,
 };
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::{FieldKind, Value};
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_formats::setup::{CLUSTER_SIZES, Setup};
-use conclave_text::builtin_scenarios::localized_scenario;
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use conclave_engine::sim::{FieldKind, ProcessId, Value, insertion_sort_by_key};
+use conclave_formats::{CLUSTER_SIZES, Setup};
+use conclave_text::{Words, localized_scenario, t};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

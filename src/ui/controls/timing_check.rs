@@ -1,11 +1,7 @@
 //! Checks the settings against the timing requirement: broadcast time must be much shorter than the election timeout.
 
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
-use conclave_text::formatting::format_duration;
-use conclave_text::t;
+use conclave_engine::sim::{Micros, ProcessId, Simulation, Value};
+use conclave_text::{format_duration, t};
 
 /// The result of the timing check, shown in the advanced settings dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -61,7 +57,7 @@ fn setting_value(sim: &dyn Simulation, id: &str) -> Option<Value> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::time::MILLISECOND;
+    use conclave_engine::sim::MILLISECOND;
 
     fn check_ms(timeout: u64, heartbeat_gap: u64, round_trip: u64, loss: u32) -> (bool, String) {
         let ms = |millis| millis * MILLISECOND;

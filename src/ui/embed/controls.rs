@@ -5,11 +5,9 @@ use crate::ui::reactive::SetIfChanged;
 use crate::ui::session::Session;
 use crate::ui::widgets::full_screen;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::MILLISECOND;
 use conclave_formats::url::ViewOptions;
-use conclave_text::event_text::{Topic, describe_event};
-use conclave_text::formatting::format_instant;
-use conclave_text::t;
+use conclave_text::{Topic, describe_event, format_instant, t};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 

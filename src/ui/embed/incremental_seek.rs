@@ -3,10 +3,9 @@
 
 use super::post_message::post_event;
 use crate::ui::session::Session;
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::time::{Micros, SECOND};
-use conclave_formats::embed::protocol::{Event, MAX_SEEK_TIME};
+use conclave_engine::playback::SeekTarget;
+use conclave_engine::sim::{EventId, Micros, SECOND};
+use conclave_formats::embed::{Event, MAX_SEEK_TIME};
 use conclave_text::t;
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;

@@ -2,6 +2,6 @@
 //! `pages::embed`. `docs/embedding.md` is the guide for authors.
 
 pub mod controls;
-pub mod incremental_seek;
+mod incremental_seek;
 pub mod post_message;
 pub mod suggestion_button;

@@ -10,18 +10,17 @@ use crate::ui::loading::lazy_chunks;
 use crate::ui::routing::browser_url::{self, MissingEngine};
 use crate::ui::routing::navigation;
 use crate::ui::session::Session;
-use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_formats::document::warnings::validate_scenario;
-use conclave_formats::embed::event_tracker::EventTracker;
-use conclave_formats::embed::frame_height::preferred_height;
-use conclave_formats::embed::protocol::{
-    Command, CommandMessage, Event, FIELDS, MAX_COMMANDS_PER_SECOND, MAX_SEEK_TIME, NAMESPACE, VERSION,
+use conclave_formats::document::validate_scenario;
+use conclave_formats::embed::{
+    Command, CommandMessage, Event, EventTracker, FIELDS, MAX_COMMANDS_PER_SECOND, MAX_SEEK_TIME, NAMESPACE, VERSION,
+    preferred_height,
 };
-use conclave_formats::setup::{SPEEDS, Setup};
 use conclave_formats::url::{AppRoute, Controls, Page, RouteError, RunSpec};
-use conclave_render::theme::Theme;
+use conclave_formats::{SPEEDS, Setup};
+use conclave_render::Theme;
 use conclave_text::t;
 use js_sys::{Array, JSON, Object, Reflect};
 use leptos::prelude::*;

@@ -7,9 +7,8 @@ use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::key_cap::KeyCap;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_text::action_text::describe_fault;
-use conclave_text::t;
+use conclave_engine::sim::ProcessId;
+use conclave_text::{describe_fault, t};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

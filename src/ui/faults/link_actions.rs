@@ -1,9 +1,6 @@
 //! Faults that apply to one network link, and a description of the link's state.
 
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, LinkConfig, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::{Fault, LinkConfig, MILLISECOND, ProcessId, Simulation, Target};
 use conclave_text::t;
 
 /// One-way latency of a slow link, in microseconds.

@@ -2,12 +2,7 @@
 
 use crate::ui::search::dialog_state::RulesDialogState;
 use crate::ui::session::Session;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::node_set::NodeSet;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Fault, MembershipChange, NodeSet, ProcessId, Simulation, Status, Target};
 use conclave_text::messages::fault_controls;
 use conclave_text::t;
 use leptos::prelude::*;

@@ -1,11 +1,9 @@
 //! Faults that apply to one in-flight message.
 
 use crate::ui::session::Session;
-use conclave_engine::sim::faults::{Fault, MessageId, MessageSelector};
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_engine::sim::network::in_flight::{Flight, FlightState};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::{
+    Fault, Flight, FlightState, MILLISECOND, MessageId, MessageSelector, Simulation, insertion_sort_by_key,
+};
 use conclave_text::t;
 use leptos::prelude::*;
 

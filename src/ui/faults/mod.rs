@@ -3,12 +3,12 @@
 pub mod action_bar;
 pub mod context_menu;
 pub mod link_actions;
-pub mod membership;
+mod membership;
 pub mod message_actions;
 pub mod network_dialog;
 pub mod network_toolbar;
 pub mod node_actions;
-pub mod node_toolbar;
+mod node_toolbar;
 pub mod partition_dialog;
 pub mod recovery_buttons;
 pub mod suggestion;

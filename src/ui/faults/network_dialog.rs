@@ -6,15 +6,8 @@ use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dialog::Dialog;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::MessageId;
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_engine::sim::network::in_flight::{Flight, FlightState};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_text::event_text::message_kind;
-use conclave_text::formatting::format_duration;
-use conclave_text::lookup::{Words, sentence_case};
-use conclave_text::t;
+use conclave_engine::sim::{Flight, FlightState, MessageId, ProcessId, Simulation, insertion_sort_by_key};
+use conclave_text::{Words, format_duration, message_kind, sentence_case, t};
 use leptos::prelude::*;
 
 const MAX_MESSAGE_ROWS: usize = 40;

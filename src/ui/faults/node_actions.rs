@@ -3,17 +3,10 @@
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::icon::Glyph;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::descriptions::{self, ACTIONS, ButtonCondition};
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{DiskConfig, Fault, Job, ProcessId, ShortText, Simulation, Status, Target};
 use conclave_learn::suggestion::adapt_for_store;
-use conclave_text::lookup::{Words, fill_template};
-use conclave_text::t;
+use conclave_text::{Words, fill_template, t};
 use leptos::prelude::*;
 
 /// An action button, identified by its name in `ACTIONS`. Its effect depends on the node's state.

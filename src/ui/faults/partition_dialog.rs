@@ -4,13 +4,8 @@ use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dialog::Dialog;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_text::formatting::format_nodes;
-use conclave_text::t;
+use conclave_engine::sim::{Fault, Job, ProcessId, Status, Target, insertion_sort_by_key};
+use conclave_text::{format_nodes, t};
 use leptos::prelude::*;
 
 /// All nodes, followed by the coordination service's servers.

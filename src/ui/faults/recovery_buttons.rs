@@ -7,10 +7,9 @@ use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::dom;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::{ProcessId, Status};
 use conclave_learn::suggestion::Suggestion;
-use conclave_render::stage::placement::recovery_button_rect;
+use conclave_render::stage::recovery_button_rect;
 use leptos::prelude::*;
 
 #[component]

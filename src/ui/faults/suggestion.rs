@@ -2,7 +2,7 @@
 
 use crate::ui::session::Session;
 use conclave_learn::suggestion::{self, StoreSuggester, Suggestion};
-use conclave_text::lookup::Words;
+use conclave_text::Words;
 use leptos::prelude::*;
 use std::cell::Cell;
 

@@ -3,8 +3,8 @@
 use crate::ui::autosave;
 use crate::ui::reactive::render_effect;
 use crate::ui::session::{SavedSession, Session};
-use conclave_engine::playback::recording::Recording;
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_engine::playback::Recording;
+use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
 use std::cell::RefCell;

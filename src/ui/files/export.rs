@@ -2,7 +2,7 @@
 
 use crate::ui::session::Session;
 use conclave_formats::document::format_scenario_json;
-use conclave_formats::report::event_log::{EventLog, export_json_lines, export_shiviz};
+use conclave_formats::report::{EventLog, export_json_lines, export_shiviz};
 use conclave_text::t;
 use leptos::prelude::*;
 use std::time::Duration;

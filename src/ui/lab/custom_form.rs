@@ -1,14 +1,12 @@
 //! The form for a custom experiment: up to two algorithms, a fault, a parameter to vary and a metric.
 
 use super::state::LabState;
-use conclave_engine::lab::metric::Metric;
+use conclave_engine::lab::Metric;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::config::settings::FieldKind;
-use conclave_formats::document::experiment::custom::{AlgorithmPreset, CustomExperiment, series_name};
-use conclave_text::lookup::Words;
-use conclave_text::messages::lab_metrics::metric_name;
-use conclave_text::messages::lab_page;
-use conclave_text::t;
+use conclave_engine::sim::FieldKind;
+use conclave_formats::document::{AlgorithmPreset, CustomExperiment, series_name};
+use conclave_text::messages::{lab_page, metric_name};
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 #[component]

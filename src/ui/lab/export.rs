@@ -3,7 +3,7 @@
 use super::state::LabState;
 use crate::ui::files::export::download;
 use crate::ui::share::common::download_url;
-use conclave_formats::report::lab_csv::{csv_header, write_csv_rows};
+use conclave_formats::report::{csv_header, write_csv_rows};
 use leptos::prelude::*;
 
 /// Downloads all results in the same CSV format that the CLI prints.

@@ -1,7 +1,7 @@
 //! Loads times measured on real clusters, to plot next to the simulated ones.
 
 use super::fetch::{FetchError, fetch_text};
-use conclave_engine::lab::display_config::{DisplayConfig, ReferencePoints};
+use conclave_engine::lab::{DisplayConfig, ReferencePoints};
 use std::collections::BTreeMap;
 
 /// Returns the sorted times for each reference, in order. References that aren't measurements get an empty list.

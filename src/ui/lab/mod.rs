@@ -2,23 +2,23 @@
 //!
 //! The URL holds the experiment, its changed settings and the seeds, so a link reproduces the results exactly.
 
-pub mod case_results;
+mod case_results;
 pub mod controls;
-pub mod custom_form;
-pub mod export;
+mod custom_form;
+mod export;
 pub mod fetch;
-pub mod job_scheduler;
-pub mod loader;
-pub mod measurements;
+mod job_scheduler;
+mod loader;
+mod measurements;
 pub mod open_trial;
-pub mod plot_view;
-pub mod plots;
-pub mod result_cache;
+mod plot_view;
+mod plots;
+mod result_cache;
 pub mod results;
-pub mod setting_field;
-pub mod setting_values;
-pub mod slider_value;
+mod setting_field;
+mod setting_values;
+mod slider_value;
 pub mod state;
-pub mod table;
+mod table;
 pub mod worker;
 pub mod worker_pool;

@@ -3,13 +3,11 @@
 use super::loader::load_experiment;
 use crate::ui::routing::browser_url;
 use crate::ui::session::Session;
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_engine::scenarios::script::Trigger;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::{ScenarioError, Trigger};
+use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::url::{LabRoute, TrialId};
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::task::spawn_local;
 

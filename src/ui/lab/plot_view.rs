@@ -4,7 +4,7 @@ use super::plots::canvas::PlotCanvas;
 use super::plots::{Hotspot, cdf, line_chart, trade_off};
 use super::state::LabState;
 use crate::ui::app::preferences::Preferences;
-use conclave_engine::lab::display_config::Plot;
+use conclave_engine::lab::Plot;
 use conclave_formats::url::TrialId;
 use conclave_text::messages::lab_page;
 use leptos::html;

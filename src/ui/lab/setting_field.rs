@@ -3,8 +3,8 @@
 use super::setting_values::{FieldValue, current_value, input_to_json};
 use super::slider_value::{MAX_POSITION, SliderValue};
 use super::state::LabState;
-use conclave_engine::lab::display_config::AdjustableSetting;
-use conclave_text::messages::lab_metrics::slider_name;
+use conclave_engine::lab::AdjustableSetting;
+use conclave_text::messages::slider_name;
 use leptos::prelude::*;
 
 #[component]

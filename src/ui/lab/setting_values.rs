@@ -1,11 +1,11 @@
 //! Converts an experiment's adjustable settings to and from the text in their input fields.
 
-use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::sim::config::settings::{Settings, Value};
+use conclave_engine::lab::Experiment;
+use conclave_engine::sim::{Settings, Value};
 use conclave_formats::document::{aliases, field_path};
-use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_formats::syntax::parser::{self, Json};
-use conclave_text::formatting::{format_duration, format_percent};
+use conclave_formats::syntax::to_json_line;
+use conclave_text::{format_duration, format_percent};
 
 /// A setting's value as its input field displays it.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,15 +4,12 @@ use super::case_results::CaseResults;
 use super::loader::LoadedExperiment;
 use super::plots::{line_chart, trade_off};
 use super::state::LabState;
-use conclave_engine::lab::display_config::{Plot, Reference, ReferencePoints};
-use conclave_engine::lab::metric::{CENSORED, Metric, Unit};
-use conclave_engine::lab::summary::{Summary, sorted_values};
-use conclave_engine::lab::{formulas, statistics};
+use conclave_engine::lab::{
+    CENSORED, Metric, Plot, Reference, ReferencePoints, Summary, Unit, formulas, sorted_values, statistics,
+};
 use conclave_formats::url::TrialId;
-use conclave_text::formatting::{format_duration, format_number};
-use conclave_text::messages::lab_metrics::{format_mean, format_metric, format_share, metric_hint, metric_name};
-use conclave_text::messages::lab_page;
-use conclave_text::t;
+use conclave_text::messages::{format_mean, format_metric, format_share, lab_page, metric_hint, metric_name};
+use conclave_text::{format_duration, format_number, t};
 use leptos::prelude::*;
 
 struct Cell {

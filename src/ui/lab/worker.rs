@@ -2,10 +2,7 @@
 
 use crate::ui::error_message::ErrorMessage;
 use crate::ui::loading::chunk_macro::chunk;
-use conclave_engine::lab::batch::run_seeds;
-use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::lab::metric::{CENSORED, NOT_STARTED};
-use conclave_engine::lab::trial::TrialRunner;
+use conclave_engine::lab::{CENSORED, Experiment, NOT_STARTED, TrialRunner, run_seeds};
 use conclave_formats::document::parse_experiment;
 use conclave_text::t;
 use js_sys::{Float64Array, Reflect};

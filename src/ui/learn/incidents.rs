@@ -4,7 +4,7 @@ use super::content_loader::{LoadState, fetch, render_loaded, render_not_found};
 use super::guide::Guide;
 use super::linked_text::render_linked;
 use super::step_navigation::{Pager, StepCount, StepPanel};
-use conclave_learn::incidents::{Incident, IncidentSource, Remedy, parse_incident_source, parse_incidents};
+use conclave_learn::{Incident, IncidentSource, Remedy, parse_incident_source, parse_incidents};
 use conclave_text::messages::incidents;
 use conclave_text::t;
 use leptos::prelude::*;

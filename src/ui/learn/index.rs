@@ -5,9 +5,8 @@ use super::incidents::IncidentList;
 use super::thumbnail::LessonThumbnail;
 use crate::ui::loading::languages;
 use conclave_learn::lesson::{LessonSummary, parse_index};
-use conclave_text::lookup::Words;
 use conclave_text::messages::learn;
-use conclave_text::t;
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 fn columns() -> [(&'static str, &'static str); 3] {

@@ -1,6 +1,6 @@
 //! Renders text that contains links to sources. The links open in a new tab.
 
-use conclave_learn::text_links::split_links;
+use conclave_learn::split_links;
 use leptos::prelude::*;
 
 pub fn render_linked(text: &str) -> AnyView {

@@ -3,7 +3,7 @@
 //! All of its pages share one simulation pane, which a `Guide` drives through walkthroughs.
 
 pub mod cheat_sheet;
-pub mod content_loader;
+mod content_loader;
 pub mod exercises;
 pub mod guide;
 pub mod header;
@@ -14,16 +14,16 @@ pub mod lesson;
 pub mod linked_text;
 pub mod mock_interview;
 pub mod practice;
-pub mod prediction;
+mod prediction;
 pub mod real_systems;
 pub mod route;
 pub mod scenes;
 pub mod shortcuts;
 pub mod stage_pane;
-pub mod step_caption;
-pub mod step_navigation;
+mod step_caption;
+mod step_navigation;
 pub mod tab_title;
 pub mod teacher_notes;
-pub mod thumbnail;
+mod thumbnail;
 pub mod trainer;
 pub mod worksheet;

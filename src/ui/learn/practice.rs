@@ -5,13 +5,12 @@ use super::guide::Guide;
 use super::prediction::Prediction;
 use super::trainer::storage;
 use crate::ui::app::preferences::{read_setting, write_setting};
-use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::Moment;
 use conclave_learn::prediction::practice::{
     PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
 };
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 /// Local storage key for the score, stored as correct/total (`3/5`).

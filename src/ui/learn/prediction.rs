@@ -2,7 +2,7 @@
 
 use super::guide::Guide;
 use crate::ui::widgets::rule_link::RuleLink;
-use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::EventId;
 use conclave_learn::prediction::{Choice, Question};
 use conclave_text::t;
 use leptos::html;

@@ -6,7 +6,7 @@ use super::guide::{Guide, GuideMode};
 use crate::ui::panels::headline::HeadlineBox;
 use crate::ui::stage::StageSignals;
 use conclave_learn::lesson::walkthrough::Stop;
-use conclave_render::stage::labels::escape_xml;
+use conclave_render::stage::escape_xml;
 use conclave_text::t;
 use leptos::prelude::*;
 

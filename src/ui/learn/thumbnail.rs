@@ -1,8 +1,7 @@
 //! The thumbnail on a lesson card: a ring of nodes with the same shapes and term colors as on the stage.
 
-use conclave_learn::lesson::thumbnail::{NodeState, Thumbnail};
-use conclave_render::stage::geometry::{Point, fmt_num, seal_path};
-use conclave_render::stage::labels::term_class;
+use conclave_learn::lesson::{NodeState, Thumbnail};
+use conclave_render::stage::{Point, fmt_num, seal_path, term_class};
 use leptos::prelude::*;
 
 const CENTER: Point = Point::new(44.0, 44.0);

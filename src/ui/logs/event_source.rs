@@ -3,13 +3,11 @@
 
 use super::state::LogViewer;
 use crate::ui::panels::event_source::{EventFilter, EventPage, EventSource, PAGE_SIZE};
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{EventId, Micros};
 use conclave_logs::replay::{ObservedEvent, ObservedRun};
-use conclave_text::event_text::Topic;
 use conclave_text::messages::log_page;
-use conclave_text::t;
 use conclave_text::why::{Explanation, Question};
+use conclave_text::{Topic, t};
 use leptos::prelude::*;
 
 impl EventSource for LogViewer {

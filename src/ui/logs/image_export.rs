@@ -4,7 +4,7 @@ use super::state::{Incident, LogViewer};
 use crate::ui::share::common::{download_url, svg_data_url, write_clipboard};
 use crate::ui::share::png_export::save_svg_as_png;
 use crate::ui::share::style_sheets::AppStyles;
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

@@ -2,8 +2,8 @@
 //! Logs are parsed in a web worker.
 
 pub mod embed;
-pub mod event_source;
-pub mod image_export;
+mod event_source;
+mod image_export;
 pub mod import;
 pub mod playback;
 pub mod sidebar;
@@ -11,6 +11,6 @@ pub mod stage;
 pub mod start_screen;
 pub mod state;
 pub mod timeline;
-pub mod what_if;
-pub mod worker_client;
+mod what_if;
+mod worker_client;
 pub mod worker_task;

@@ -4,7 +4,7 @@ use super::state::{Incident, LogViewer};
 use super::timeline::is_shortcut_allowed;
 use crate::ui::app::frame_clock::wall_clock_ms;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use conclave_text::t;
 use leptos::prelude::*;
 use std::sync::Arc;

@@ -2,10 +2,9 @@
 
 use super::worker_client::{ParseUpdate, parse_logs};
 use crate::ui::panels::event_source::EventFilter;
-use conclave_engine::playback::timeline::lanes::Lanes;
-use conclave_engine::sim::time::Micros;
-use conclave_logs::replay::timeline::TimeRange;
-use conclave_logs::replay::{MemberState, ObservedRun};
+use conclave_engine::playback::timeline::Lanes;
+use conclave_engine::sim::Micros;
+use conclave_logs::replay::{MemberState, ObservedRun, TimeRange};
 use conclave_text::t;
 use conclave_text::why::Question;
 use js_sys::Array;

@@ -18,7 +18,7 @@ use crate::ui::panels::toast::Toast;
 use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use crate::ui::timeline::Scrubber;
-use conclave_engine::scenarios::comparison::{FAULT_SCHEDULES, FaultSchedule};
+use conclave_engine::scenarios::{FAULT_SCHEDULES, FaultSchedule};
 use conclave_formats::url::Comparison;
 use conclave_text::messages::compare_page;
 use conclave_text::t;

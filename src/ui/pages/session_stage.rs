@@ -7,8 +7,8 @@ use crate::ui::stage::{Stage, StageContext, StageSignals, position_style};
 use crate::ui::store::ledger::{LazyLedger, has_workload};
 use crate::ui::store::ledger_strip::LazyLedgerStrip;
 use crate::ui::store::workload_picker::LazyWorkloadCard;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_render::stage::geometry::Rect;
+use conclave_engine::sim::ProcessId;
+use conclave_render::stage::Rect;
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -1,9 +1,7 @@
 //! Screen reader announcements through ARIA live regions. Updates are queued, and alerts interrupt.
 
-use conclave_engine::playback::milestones::{Milestone, MilestoneKind};
-use conclave_text::lookup::Words;
-use conclave_text::screen_reader::{merge_announcements, to_speech};
-use conclave_text::t;
+use conclave_engine::playback::{Milestone, MilestoneKind};
+use conclave_text::{Words, merge_announcements, t, to_speech};
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 

@@ -5,9 +5,8 @@ use super::simulated_run::SimulatedRun;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
-use conclave_text::event_text::{EventLine, Topic};
-use conclave_text::t;
 use conclave_text::why::Question;
+use conclave_text::{EventLine, Topic, t};
 use leptos::html;
 use leptos::prelude::*;
 

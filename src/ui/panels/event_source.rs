@@ -1,9 +1,8 @@
 //! The interface through which the event log, the "Why?" panel and the safety property panel read a run.
 
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::time::Micros;
-use conclave_text::event_text::{EventLine, Topic};
+use conclave_engine::sim::{EventId, Micros};
 use conclave_text::why::{Explanation, Question};
+use conclave_text::{EventLine, Topic};
 use leptos::prelude::*;
 
 /// A run that the panels can display: either a simulation or a real cluster's logs.

@@ -5,7 +5,7 @@ use super::why_buttons::WhyHeadlineButton;
 use crate::ui::session::Session;
 use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_render::stage::labels::escape_xml;
+use conclave_render::stage::escape_xml;
 use conclave_render::stage::layout::Layout;
 use conclave_text::headline::{Headline, Severity};
 use conclave_text::t;

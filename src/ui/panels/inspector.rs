@@ -13,20 +13,14 @@ use crate::ui::session::selection::Selection;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
 use crate::ui::widgets::term_color::term_class;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::MessageId;
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::network::in_flight::{Flight, FlightState};
 use conclave_engine::sim::network::message::ABSENT;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_text::action_text::{format_disk, format_drift};
-use conclave_text::event_text::{loss_id, message_kind, role_title};
-use conclave_text::formatting::{format_duration, format_instant, format_number};
+use conclave_engine::sim::{DiskConfig, Flight, FlightState, MessageId, ProcessId, Simulation, Status};
 use conclave_text::inspector::format_value;
-use conclave_text::lookup::{Words, sentence_case};
 use conclave_text::messages::panels;
-use conclave_text::t;
+use conclave_text::{
+    Words, format_disk, format_drift, format_duration, format_instant, format_number, loss_id, message_kind,
+    role_title, sentence_case, t,
+};
 use leptos::prelude::*;
 
 /// One row of details: its name, its value, and whether it survives a crash.

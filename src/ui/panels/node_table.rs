@@ -3,15 +3,10 @@
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_text::event_text::role_title;
-use conclave_text::formatting::format_duration;
+use conclave_engine::sim::{ProcessId, Simulation, Status};
 use conclave_text::headline::notes;
 use conclave_text::inspector::{format_tally, format_value};
-use conclave_text::lookup::{Words, sentence_case};
-use conclave_text::t;
+use conclave_text::{Words, format_duration, role_title, sentence_case, t};
 use leptos::prelude::*;
 
 #[derive(Clone, PartialEq, Eq)]

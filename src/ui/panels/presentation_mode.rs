@@ -4,7 +4,7 @@ use super::recent_events::recent_event_lines;
 use crate::ui::app::preferences::Preferences;
 use crate::ui::session::Session;
 use crate::ui::widgets::dom::add_listener;
-use conclave_text::formatting::format_instant;
+use conclave_text::format_instant;
 use leptos::prelude::*;
 use web_sys::PointerEvent;
 

@@ -4,10 +4,8 @@ use super::why_buttons::WhyEventButton;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::rule_link::RuleLink;
-use conclave_text::event_text::{EventLine, describe_event};
-use conclave_text::formatting::format_instant;
 use conclave_text::messages::panels;
-use conclave_text::t;
+use conclave_text::{EventLine, describe_event, format_instant, t};
 use leptos::prelude::*;
 
 /// Number of lines that fit in the sidebar.

@@ -2,8 +2,7 @@
 
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
-use conclave_render::stage::labels::term_class;
-use conclave_render::stage::log_table::{LogRow, LogTable, build_log_table};
+use conclave_render::stage::{LogRow, LogTable, build_log_table, term_class};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -36,7 +35,7 @@ fn LogComparison(table: LogTable) -> impl IntoView {
     let row = move |row: LogRow| {
         let cell = move |(column, cell): (usize, Option<_>)| {
             let class = if is_committed(column as u64) { "in" } else { "out" };
-            let entry = cell.map(|(cell, is_conflicting): (conclave_engine::sim::inspection::LogCell, bool)| {
+            let entry = cell.map(|(cell, is_conflicting): (conclave_engine::sim::LogCell, bool)| {
                 let class = format!("entry {}{}", term_class(Some(cell.term)), if cell.settled { "" } else { " open" });
                 let conflict_marker = is_conflicting.then(
                     || view! { <i aria-hidden="true">"×"</i><span class="sr">{t!("panel-logs-overwritten")}</span> },

@@ -5,14 +5,11 @@ use super::event_source::EventSource;
 use super::simulated_run::SimulatedRun;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict, Violation};
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
+use conclave_engine::sim::{EventId, InvariantStatus, Verdict, Violation, insertion_sort_by_key};
 use conclave_text::headline::describe_violation;
-use conclave_text::lookup::Words;
 use conclave_text::messages::panels;
-use conclave_text::t;
 use conclave_text::why::Question;
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 /// One row of the safety property panel.

@@ -4,13 +4,10 @@ use super::event_source::{EventFilter, EventPage, EventSource};
 use crate::ui::app::overlays::Overlays;
 use crate::ui::reactive::SetIfChanged;
 use crate::ui::session::Session;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::time::Micros;
-use conclave_text::event_text::{EventLine, Topic, describe_event};
-use conclave_text::formatting::format_instant;
+use conclave_engine::sim::{EventId, Micros};
 use conclave_text::messages::panels;
-use conclave_text::t;
 use conclave_text::why::{Explanation, Question, explain};
+use conclave_text::{EventLine, Topic, describe_event, format_instant, t};
 use leptos::prelude::*;
 
 #[derive(Clone, Copy)]

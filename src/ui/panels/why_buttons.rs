@@ -2,9 +2,8 @@
 
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{ProcessId, Status};
 use conclave_text::t;
 use conclave_text::why::Question;
 use leptos::prelude::*;

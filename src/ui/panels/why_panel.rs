@@ -10,10 +10,9 @@ use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dom::focus;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::rule_link::RuleLink;
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_text::rule_text::RuleText;
-use conclave_text::t;
+use conclave_engine::playback::SeekTarget;
 use conclave_text::why::{Explanation, Question, Step, node_questions, question_text, run_question};
+use conclave_text::{RuleText, t};
 use leptos::html;
 use leptos::prelude::*;
 

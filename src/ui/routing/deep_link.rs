@@ -16,7 +16,7 @@ use crate::ui::pages::play::PlayPage;
 use crate::ui::panels::announcer::LiveRegions;
 use crate::ui::session::Session;
 use conclave_formats::url::{AppRoute, Page, RunSpec};
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
 use leptos::prelude::*;
 
 chunk! { address:

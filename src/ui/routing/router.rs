@@ -6,8 +6,7 @@ use crate::ui::files::log_detection;
 use crate::ui::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::loading::languages;
 use crate::ui::widgets::dom::add_window_listener;
-use conclave_formats::url::PageKind;
-use conclave_formats::url::parser::Url;
+use conclave_formats::url::{PageKind, Url};
 use leptos::task::spawn_local;
 use std::cell::Cell;
 

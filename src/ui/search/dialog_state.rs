@@ -1,7 +1,7 @@
 //! Open/closed state of the search and rules dialogs, shared through context.
 
 use conclave_engine::search::turning_point::Likelihood;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use leptos::prelude::*;
 
 /// Whether the dialog for disabling rules is open.

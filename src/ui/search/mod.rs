@@ -7,5 +7,5 @@ pub mod dialog_state;
 pub mod rules_dialog;
 pub mod saved_result;
 pub mod search_dialog;
-pub mod state;
+mod state;
 pub mod worker;

@@ -4,10 +4,7 @@ use super::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::rule_link::RuleLink;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Value};
-use conclave_engine::sim::faults::{Fault, SettingScope};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{DISABLED_RULES_KEY, DisableableRule, Fault, ProcessId, SettingScope, Simulation, Value};
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -3,16 +3,14 @@
 use super::dialog_state::{Counterexample, CounterexampleStep, SearchDialogState};
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::session::Session;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::ScenarioError;
+use conclave_engine::playback::Recording;
+use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::search::turning_point::Likelihood;
-use conclave_formats::document::error::{DocumentError, first_message};
-use conclave_formats::document::parse_scenario;
+use conclave_formats::document::{DocumentError, first_message, parse_scenario};
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::counterexample::CounterexampleReport;
-use conclave_text::event_text::EventLine;
-use conclave_text::messages::validation_errors::describe_scenario_error;
-use conclave_text::t;
+use conclave_formats::report::CounterexampleReport;
+use conclave_text::messages::describe_scenario_error;
+use conclave_text::{EventLine, t};
 use leptos::prelude::*;
 use web_sys::Storage;
 

@@ -2,11 +2,10 @@
 
 use crate::ui::error_message::ErrorMessage;
 use crate::ui::loading::chunk_macro::chunk;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::search::explore::Search;
+use conclave_engine::playback::Recording;
+use conclave_engine::search::Search;
 use conclave_engine::search::turning_point::estimate_likelihoods;
-use conclave_formats::document::search_goal::{parse_search_faults, parse_search_goal};
-use conclave_formats::document::{format_scenario_json, parse_scenario};
+use conclave_formats::document::{format_scenario_json, parse_scenario, parse_search_faults, parse_search_goal};
 use js_sys::{Date, Function, Reflect};
 use std::cell::Cell;
 use std::fmt::Write;

@@ -2,34 +2,25 @@
 //!
 //! Components copy the `Session` handle, read its signals and call its methods.
 
-pub mod playback;
-pub mod runs;
+mod playback;
+mod runs;
 pub mod selection;
 
 pub use runs::{RunSummary, SavedRun, SavedSession};
 
 use super::app::frame_clock::{FrameThrottle, Refresh};
+use super::loading::chunk_macro::chunk;
 use super::panels::announcer::Announcer;
-use crate::ui::loading::chunk_macro::chunk;
-use crate::ui::reactive::SetIfChanged;
-use conclave_engine::playback::milestone_navigation::MilestoneFilter;
-use conclave_engine::playback::milestones::Milestone;
+use super::reactive::SetIfChanged;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::sim::changes::Changes;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::faults::{Fault, SettingScope, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
-use conclave_formats::setup::Setup;
-use conclave_render::timeline::draw::TimelineScene;
+use conclave_engine::playback::{Milestone, MilestoneFilter, Recording, UserAction};
+use conclave_engine::sim::{Changes, EventId, Fault, Micros, ProcessId, SettingScope, Simulation, Target};
+use conclave_formats::Setup;
+use conclave_render::timeline::TimelineScene;
 use conclave_render::timeline::layout::TimelineLayout;
-use conclave_text::action_text::describe_fault;
 use conclave_text::headline::{Headline, ReadNote, Severity, headline_with, notes};
-use conclave_text::lookup::Words;
 use conclave_text::messages::run_status;
-use conclave_text::t;
+use conclave_text::{Words, describe_fault, t};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use selection::Selection;

@@ -2,13 +2,10 @@
 
 use super::Session;
 use crate::ui::loading::chunk_macro::chunk;
-use conclave_engine::sim::changes::Changes;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_formats::setup::{SPEEDS, Setup};
-use conclave_text::event_text::describe_event;
+use conclave_engine::sim::{Changes, EventId, MILLISECOND, Micros};
+use conclave_formats::{SPEEDS, Setup};
 use conclave_text::messages::run_status;
-use conclave_text::t;
+use conclave_text::{describe_event, t};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

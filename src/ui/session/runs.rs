@@ -2,18 +2,13 @@
 
 use super::Session;
 use super::selection::Selection;
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::branches::Branch;
-use conclave_engine::playback::fast_forward::RoleChange;
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_engine::sim::changes::Changes;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::playback::{Branch, Recording, RoleChange, SeekTarget};
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::{Changes, Micros, ProcessId};
 use conclave_formats::link::{ShareLink, SharedRun, SharedSelection};
-use conclave_formats::setup::{SPEEDS, Setup};
 use conclave_formats::url::playback_parameters::nearest_speed;
+use conclave_formats::{SPEEDS, Setup};
 use conclave_text::messages::captions::disabled_rules_note;
 use conclave_text::messages::run_status::run_name;
 use conclave_text::t;

@@ -1,7 +1,6 @@
 //! The user's selection: one process, link or message at a time.
 
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::MessageId;
+use conclave_engine::sim::{MessageId, ProcessId};
 
 /// The selected object, shared by the stage, sidebar, lists and menus.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

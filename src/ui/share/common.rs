@@ -1,8 +1,8 @@
 //! Helpers for the Share dialog's tabs: copying text, downloading files and building URLs.
 
 use crate::ui::session::Session;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_formats::embed_snippets::EmbedConfig;
+use conclave_engine::sim::MILLISECOND;
+use conclave_formats::EmbedConfig;
 use conclave_formats::url::playback_parameters::format_url_time;
 use conclave_formats::url::{fits_short_url, short_url};
 use conclave_text::messages::share_dialog;

@@ -5,18 +5,12 @@ use super::common::{CopyButton, download_url, file_stem, now_ms, svg_data_url};
 use super::png_export::save_svg_as_png;
 use super::style_sheets::AppStyles;
 use crate::ui::session::Session;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_render::export::animation::export_animation;
-use conclave_render::export::error::ExportError;
-use conclave_render::export::image_size::ImageSize;
-use conclave_render::export::mermaid::export_mermaid;
-use conclave_render::export::sequence::export_sequence;
-use conclave_render::export::snapshot::export_snapshot;
-use conclave_render::export::spacetime_diagram::export_spacetime;
-use conclave_render::export::span::TimeSpan;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::export::transcript::export_transcript;
-use conclave_render::theme::Theme;
+use conclave_engine::sim::MILLISECOND;
+use conclave_render::Theme;
+use conclave_render::export::{
+    ExportContext, ExportError, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
+    export_snapshot, export_spacetime, export_transcript,
+};
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

@@ -2,10 +2,9 @@
 
 use super::common::{default_embed, time_parameter};
 use crate::ui::session::Session;
-use conclave_formats::embed_snippets::EmbedConfig;
-use conclave_render::export::stylesheet::Stylesheets;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::theme::Theme;
+use conclave_formats::EmbedConfig;
+use conclave_render::Theme;
+use conclave_render::export::{ExportContext, Stylesheets};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;

@@ -3,16 +3,11 @@
 use super::svg_motion::{Movable, Trail};
 use crate::ui::app::frame_clock::frame_tenth;
 use crate::ui::session::selection::Selection;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::MessageId;
-use conclave_engine::sim::inspection::TimerProgress;
 use conclave_engine::sim::network::message::MessageKind;
-use conclave_engine::sim::time::Micros;
-use conclave_render::stage::geometry::{Rect, Track, clamp};
-use conclave_render::stage::labels::term_class;
+use conclave_engine::sim::{MessageId, Micros, ProcessId, TimerProgress};
 use conclave_render::stage::layout::Layout;
-use conclave_render::stage::message_sprite::{MessageSprite, is_blocked_by_partition};
 use conclave_render::stage::motion::{Delivery, RING_STEPS, VisibleMessage, ring_dasharray, ring_remaining};
+use conclave_render::stage::{MessageSprite, Rect, Track, clamp, is_blocked_by_partition, term_class};
 use leptos::prelude::document;
 use web_sys::Element;
 

@@ -1,8 +1,7 @@
 //! The legend that explains the stage's shapes and symbols.
 
 use crate::ui::loading::chunk_macro::chunk;
-use conclave_render::stage::features::StageFeatures;
-use conclave_render::stage::legend::legend_entries;
+use conclave_render::stage::{StageFeatures, legend_entries};
 use conclave_text::t;
 use leptos::prelude::*;
 

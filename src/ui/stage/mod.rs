@@ -4,18 +4,18 @@
 //! parent element must give `.stage` a width and a height. One layout unit is 1/16 rem. Styles are in
 //! `style/stage.css`.
 
-pub mod frame_painter;
-pub mod legend_panel;
-pub mod node_control;
-pub mod partition_drag;
-pub mod partition_overlay;
-pub mod pointer_input;
-pub mod positioning;
-pub mod service_layer;
-pub mod signals;
-pub mod svg_motion;
-pub mod tally_layers;
-pub mod view;
+mod frame_painter;
+mod legend_panel;
+mod node_control;
+mod partition_drag;
+mod partition_overlay;
+mod pointer_input;
+mod positioning;
+mod service_layer;
+mod signals;
+mod svg_motion;
+mod tally_layers;
+mod view;
 
 pub use pointer_input::StageContext;
 pub use positioning::position_style;

@@ -5,7 +5,7 @@ use super::positioning::position_style;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::reactive::{SetIfChanged, render_effect};
-use conclave_render::stage::partition_line::{PartitionLine, layout_partition};
+use conclave_render::stage::{PartitionLine, layout_partition};
 use leptos::prelude::*;
 
 /// The SVG layer with the line.

@@ -5,8 +5,7 @@ use super::positioning::position_style;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::reactive::{SetIfChanged, render_effect};
-use conclave_render::stage::geometry::{Rect, fmt_num};
-use conclave_render::stage::znode_queue::{ServiceModel, render_countdown, render_service, service_model};
+use conclave_render::stage::{Rect, ServiceModel, fmt_num, render_countdown, render_service, service_model};
 use conclave_text::t;
 use leptos::prelude::*;
 

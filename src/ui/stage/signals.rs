@@ -2,19 +2,11 @@
 
 use super::frame_painter::FramePainter;
 use crate::ui::reactive::SetIfChanged;
-use conclave_engine::sim::changes::Changes;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::inspection::{Inspection, TimerProgress};
-use conclave_engine::sim::network::in_flight::FlightState;
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
-use conclave_render::stage::features::StageFeatures;
-use conclave_render::stage::geometry::{Point, Rect, fmt_num};
+use conclave_engine::sim::{Changes, FlightState, Inspection, Micros, Simulation, Status, TimerProgress};
 use conclave_render::stage::layout::{Layout, StageConfig};
-use conclave_render::stage::model::{LinkModel, NodeModel, PartitionModel};
-use conclave_render::stage::motion;
 use conclave_render::stage::scene::{all_processes, link_models, node_model, partition_model};
+use conclave_render::stage::{LinkModel, NodeModel, PartitionModel, Point, Rect, StageFeatures, fmt_num, motion};
 use leptos::prelude::*;
 use std::ops::Deref;
 

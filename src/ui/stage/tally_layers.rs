@@ -7,10 +7,9 @@ use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::selection::Selection;
-use conclave_render::stage::tally::{Tallies, select_tallies};
-use conclave_render::stage::tally_view::{render_tallies, tally_rects};
-use conclave_render::stage::term_regions::{active_terms, render_term_regions};
-use conclave_render::stage::vote_table::render_vote_table;
+use conclave_render::stage::{
+    Tallies, active_terms, render_tallies, render_term_regions, render_vote_table, select_tallies, tally_rects,
+};
 use leptos::prelude::*;
 
 #[component]

@@ -3,12 +3,9 @@
 use super::ledger_model::LedgerModel;
 use crate::ui::autosave;
 use crate::ui::session::Session;
-use conclave_engine::playback::fast_forward::to_sim_time;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, SettingScope};
-use conclave_engine::sim::fencing::store::{FencingMode, Job, WriteOutcome};
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_formats::setup::{SPEEDS, Setup};
+use conclave_engine::playback::to_sim_time;
+use conclave_engine::sim::{Fault, FencingMode, Job, MILLISECOND, Micros, SettingScope, Value, WriteOutcome};
+use conclave_formats::{SPEEDS, Setup};
 use conclave_text::t;
 use leptos::prelude::*;
 

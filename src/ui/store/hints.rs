@@ -3,8 +3,7 @@
 use crate::ui::faults::suggestion::register_store_guide;
 use crate::ui::session::Session;
 use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, suggest_for_store};
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use conclave_text::{Words, t};
 
 pub fn register_store_hints(session: Session) {
     let hint_text = |words: &Words, suggestion| match suggestion {

@@ -9,17 +9,12 @@ use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::fencing::store::{FencingMode, Job, LedgerEntry};
+use conclave_engine::sim::{FencingMode, Job, LedgerEntry, ProcessId};
 use conclave_learn::suggestion::Suggestion;
-use conclave_render::stage::geometry::{Point, Rect};
-use conclave_render::stage::glyphs::{render_seal, seal_overflow_text};
-use conclave_render::stage::work_icons::{WorkStatus, job_icon, render_work_item};
-use conclave_text::formatting::format_number;
+use conclave_render::stage::{Point, Rect, WorkStatus, job_icon, render_seal, render_work_item, seal_overflow_text};
 use conclave_text::messages::{store_panel, store_writes};
-use conclave_text::store_writes::{WriteStatus, display_number};
-use conclave_text::t;
+use conclave_text::{WriteStatus, display_number, format_number, t};
 use leptos::prelude::*;
 
 /// The session's ledger model, updated at the panel refresh rate. `None` while the run has no workload.

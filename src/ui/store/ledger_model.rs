@@ -1,12 +1,10 @@
 //! The data that the ledger displays, extracted from a simulation.
 
-use conclave_engine::sim::checks::leadership_metrics::{Metrics, Status};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::fencing::store::{FencingMode, Job, LedgerEntry, StoreConfig, WriteStats};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
-use conclave_render::stage::work_icons::{WorkStatus, work_statuses};
+use conclave_engine::sim::{
+    FencingMode, Job, LedgerEntry, Metrics, Micros, ProcessId, Simulation, Status, StoreConfig, WriteStats,
+};
+use conclave_render::stage::{WorkStatus, work_statuses};
 use conclave_text::messages;
 
 /// Maximum number of writes listed, newest first.

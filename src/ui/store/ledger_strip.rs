@@ -11,8 +11,7 @@ use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use conclave_learn::suggestion::Suggestion;
-use conclave_text::store_writes::WriteStatus;
-use conclave_text::{messages, t};
+use conclave_text::{WriteStatus, messages, t};
 use leptos::prelude::*;
 
 /// Whether the run has a workload but the ledger does not fit on the stage.

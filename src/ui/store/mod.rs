@@ -1,8 +1,8 @@
 //! UI for the external store that leaders write to: the ledger of writes, the workload picker and the fencing controls.
 
 pub mod fencing;
-pub mod hints;
+mod hints;
 pub mod ledger;
-pub mod ledger_model;
+mod ledger_model;
 pub mod ledger_strip;
 pub mod workload_picker;

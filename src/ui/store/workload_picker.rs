@@ -9,7 +9,7 @@ use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use conclave_engine::sim::fencing::store::{FencingMode, Job};
+use conclave_engine::sim::{FencingMode, Job};
 use conclave_learn::suggestion::Suggestion;
 use conclave_text::{messages, t};
 use leptos::prelude::*;

@@ -1,7 +1,7 @@
 //! Paints a timeline display list on a canvas, in the current theme's colors.
 
 use crate::ui::app::font_size::root_font_size;
-use conclave_render::timeline::display_list::{Anchor, Color, DisplayList, Paint, Shape, Text};
+use conclave_render::timeline::{Anchor, Color, DisplayList, Paint, Shape, Text};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};

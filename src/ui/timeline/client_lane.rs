@@ -3,8 +3,7 @@
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
-use conclave_render::timeline::client_lane::CLIENT_LANE;
-use conclave_render::timeline::client_lane_registry::register_client_lane;
+use conclave_render::timeline::{CLIENT_LANE, register_client_lane};
 use leptos::prelude::*;
 
 /// Loads the client lane's renderer after the first client request. If loading fails, the lane is omitted.

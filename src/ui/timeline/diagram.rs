@@ -8,18 +8,18 @@ use crate::ui::app::preferences::Preferences;
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_formats::setup::Setup;
-use conclave_render::timeline::draw::draw_timeline;
+use conclave_engine::sim::{Job, MILLISECOND, Micros};
+use conclave_formats::Setup;
+use conclave_render::timeline::draw_timeline;
 use conclave_render::timeline::hit_test::{Hit, describe_hit, hit_test};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::MouseEvent;
-use web_sys::{HtmlCanvasElement, KeyboardEvent, PointerEvent, ResizeObserver, ResizeObserverEntry, WheelEvent};
+use web_sys::{
+    HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent, ResizeObserver, ResizeObserverEntry, WheelEvent,
+};
 
 /// Minimum wall-clock time between repaints during playback.
 const MIN_REPAINT_INTERVAL_MS: f64 = 190.0;

@@ -1,10 +1,10 @@
 //! The timeline: a space-time diagram of every node's role and every message, painted on a canvas. It is also the
 //! playback slider, which the user can drag, zoom and click.
 
-pub mod canvas;
-pub mod client_lane;
-pub mod diagram;
-pub mod viewport;
+mod canvas;
+mod client_lane;
+mod diagram;
+mod viewport;
 
 pub use canvas::{Palette, paint};
 pub use diagram::{Scrubber, Timeline, lane_count};

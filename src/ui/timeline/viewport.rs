@@ -3,13 +3,11 @@
 use super::canvas::Palette;
 use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::session::Session;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_formats::setup::SPEEDS;
-use conclave_render::timeline::auto_zoom::AutoZoom;
-use conclave_render::timeline::client_lane_registry::client_lane_renderer;
-use conclave_render::timeline::draw::TimelineScene;
+use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_formats::SPEEDS;
 use conclave_render::timeline::hit_test::Hit;
 use conclave_render::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
+use conclave_render::timeline::{AutoZoom, TimelineScene, client_lane_renderer};
 use leptos::prelude::*;
 use web_sys::HtmlCanvasElement;
 

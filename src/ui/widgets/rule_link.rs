@@ -1,7 +1,6 @@
 //! A citation that links to a protocol rule in the rule book.
 
-use conclave_text::rule_text::RuleText;
-use conclave_text::t;
+use conclave_text::{RuleText, t};
 use leptos::prelude::*;
 
 /// A link such as `Raft paper 5.2 · rule R-5`. Opens in a new tab, so that the run is preserved.

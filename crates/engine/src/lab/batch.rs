@@ -3,7 +3,7 @@
 use super::experiment::Experiment;
 use super::samples::Samples;
 use super::trial::TrialRunner;
-use crate::scenarios::scenario::ScenarioError;
+use crate::scenarios::ScenarioError;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Progress {

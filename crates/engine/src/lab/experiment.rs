@@ -2,9 +2,9 @@
 
 use super::display_config::DisplayConfig;
 use super::metric::Metric;
-use crate::playback::recording::Recording;
-use crate::scenarios::scenario::Scenario;
-use crate::sim::time::{Micros, SECOND};
+use crate::playback::Recording;
+use crate::scenarios::Scenario;
+use crate::sim::{Micros, SECOND};
 
 /// Keeps an experiment file from requesting an infeasible amount of work.
 pub const MAX_TRIALS: u64 = 10_000_000;

@@ -2,12 +2,22 @@
 //!
 //! The web app, the CLI and the tests share this code, so the same seeds give the same numbers everywhere.
 
-pub mod batch;
-pub mod display_config;
-pub mod experiment;
+mod batch;
+mod display_config;
+mod experiment;
 pub mod formulas;
-pub mod metric;
-pub mod samples;
+mod metric;
+mod samples;
 pub mod statistics;
-pub mod summary;
-pub mod trial;
+mod summary;
+mod trial;
+
+pub use batch::{Batch, run_case, run_seeds};
+pub use display_config::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints};
+pub use experiment::{
+    Case, Experiment, MAX_CASES, MAX_TRIALS, MeasureFrom, MeasureUntil, MeasurementPlan, Point, Series,
+};
+pub use metric::{CENSORED, Metric, NOT_STARTED, Unit};
+pub use samples::Samples;
+pub use summary::{QUANTILES, Summary, sorted_values};
+pub use trial::TrialRunner;

@@ -2,18 +2,12 @@
 
 use super::experiment::{Case, MeasureFrom, MeasureUntil, MeasurementPlan};
 use super::metric::{CENSORED, Metric, NOT_STARTED};
-use crate::playback::recording::Recording;
-use crate::playback::scheduler::{NextStep, Scheduler};
-use crate::scenarios::scenario::ScenarioError;
-use crate::sim::checks::client_history::WriteCounts;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::checks::linearizability::check_linearizability;
+use crate::playback::{NextStep, Recording, Scheduler};
+use crate::scenarios::ScenarioError;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::fencing::leader_writes::STORE_KINDS;
-use crate::sim::fencing::store::WriteOutcome;
-use crate::sim::kernel::Kernel;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::{MINUTE, Micros};
+use crate::sim::{
+    Kernel, MINUTE, Micros, STORE_KINDS, Simulation, Status, WriteCounts, WriteOutcome, check_linearizability,
+};
 
 /// How long a trial waits for measurement to start.
 pub const MAX_WARMUP: Micros = 10 * MINUTE;

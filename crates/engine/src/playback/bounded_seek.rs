@@ -2,10 +2,8 @@
 
 use super::player::{Moment, Player};
 use super::recording::Recording;
-use crate::scenarios::script::Trigger;
-use crate::sim::event::EventId;
-use crate::sim::kernel::Kernel;
-use crate::sim::time::{END_OF_TIME, MILLISECOND, Micros};
+use crate::scenarios::Trigger;
+use crate::sim::{END_OF_TIME, EventId, Kernel, MILLISECOND, Micros};
 
 /// The position at which to open a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

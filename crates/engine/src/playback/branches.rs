@@ -2,8 +2,7 @@
 
 use super::player::{Moment, Player};
 use super::recording::UserAction;
-use crate::sim::changes::Changes;
-use crate::sim::time::Micros;
+use crate::sim::{Changes, Micros};
 
 /// The oldest branch is evicted beyond this limit.
 const MAX_BRANCHES: usize = 26;

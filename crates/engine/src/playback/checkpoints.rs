@@ -2,10 +2,7 @@
 
 use super::recording::UserAction;
 use super::scheduler::Scheduler;
-use crate::sim::event::EventId;
-use crate::sim::history::Action;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::sim::{Action, EventId, Micros, Simulation};
 
 const MAX_CHECKPOINTS: usize = 64;
 

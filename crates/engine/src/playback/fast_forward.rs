@@ -3,8 +3,7 @@
 use super::headless::run;
 use super::player::Player;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::{MILLISECOND, Micros, SECOND};
+use crate::sim::{MILLISECOND, Micros, SECOND, Simulation};
 
 /// The longest wall-clock wait that is not fast-forwarded.
 const MAX_WAIT: Micros = 4_000 * MILLISECOND;

@@ -3,9 +3,7 @@
 use super::player::Moment;
 use super::recording::UserAction;
 use super::scheduler::Scheduler;
-use crate::sim::changes::Changes;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::sim::{Changes, Micros, Simulation};
 
 /// Executes all steps due by `until` and advances the clock to it, unless `should_continue` is false after a step.
 pub fn run(

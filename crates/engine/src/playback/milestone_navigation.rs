@@ -2,8 +2,7 @@
 
 use super::milestones::{Milestone, MilestoneKind};
 use super::player::Player;
-use crate::sim::event::EventId;
-use crate::sim::time::{END_OF_TIME, MINUTE, Micros};
+use crate::sim::{END_OF_TIME, EventId, MINUTE, Micros};
 
 /// How far to search beyond the furthest moment played. A lock delay alone can last a minute.
 const MAX_LOOKAHEAD: Micros = 2 * MINUTE;

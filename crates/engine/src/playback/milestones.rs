@@ -1,16 +1,12 @@
 //! Index of the notable events in a run, such as elections, faults and violations.
 
 use super::timeline::find_flight;
-use crate::sim::checks::invariants::{Verdict, Violation};
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, Term};
-use crate::sim::event::{Event, EventId, EventKind};
-use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, is_store_rejection};
-use crate::sim::fencing::store::WriteOutcome;
 use crate::sim::network::message::Shape;
-use crate::sim::request::{ELECTION_ONLY_REASONS, Response};
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::sim::{
+    ELECTION_ONLY_REASONS, Event, EventId, EventKind, FIRST_STORE_KIND, Micros, ProcessId, Response, Simulation,
+    Verdict, Violation, WriteOutcome, is_store_rejection,
+};
 
 /// Limit per list. The oldest milestones are evicted first.
 const MAX_MILESTONES: usize = 4_096;

@@ -3,17 +3,27 @@
 //! `Scheduler` orders simulation events, script entries and user actions for the web app, the CLI and the lab. `Player`
 //! adds seeking, rewind, undo and branching by restoring checkpoints and replaying from them.
 
-pub mod bounded_seek;
-pub mod branches;
-pub mod checkpoints;
-pub mod fast_forward;
+mod bounded_seek;
+mod branches;
+mod checkpoints;
+mod fast_forward;
 pub mod headless;
-pub mod milestone_navigation;
-pub mod milestones;
+mod milestone_navigation;
+mod milestones;
 pub mod player;
-pub mod recording;
-pub mod replay_digests;
-pub mod scheduler;
-pub mod seek_and_rewind;
+mod recording;
+mod replay_digests;
+mod scheduler;
+mod seek_and_rewind;
 pub mod timeline;
-pub mod undo;
+mod undo;
+
+pub use bounded_seek::{SeekTarget, is_overloaded, last_action_time, step_budget};
+pub use branches::Branch;
+pub use fast_forward::{FastForward, NORMAL_SPEED_HOLD, RoleChange, to_sim_time};
+pub use milestone_navigation::MilestoneFilter;
+pub use milestones::{Milestone, MilestoneKind};
+pub use recording::{Recording, UserAction};
+pub use replay_digests::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, matches_until};
+pub(crate) use scheduler::NextStep;
+pub use scheduler::Scheduler;

@@ -7,12 +7,8 @@ use super::recording::{Recording, UserAction};
 use super::replay_digests::{DigestSample, DigestTrail};
 use super::scheduler::Scheduler;
 use super::timeline::TimelineIndex;
-use crate::scenarios::scenario::ScenarioError;
-use crate::sim::changes::Changes;
-use crate::sim::event::EventId;
-use crate::sim::history::DEFAULT_CAPACITY;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::{END_OF_TIME, Micros};
+use crate::scenarios::ScenarioError;
+use crate::sim::{Changes, DEFAULT_CAPACITY, END_OF_TIME, EventId, Micros, Simulation};
 
 /// An exact position in a run: the time and the number of scheduler steps executed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]

@@ -1,9 +1,7 @@
 //! A recording fully determines a run: it holds the scenario and the user's timestamped actions.
 
-use crate::scenarios::scenario::{Scenario, ScenarioError};
-use crate::sim::config::settings::{DISABLED_RULES_KEY, Settings, Value, disabled_rule_ids};
-use crate::sim::faults::{Fault, SettingScope};
-use crate::sim::time::Micros;
+use crate::scenarios::{Scenario, ScenarioError};
+use crate::sim::{DISABLED_RULES_KEY, Fault, Micros, SettingScope, Settings, Value, disabled_rule_ids};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct UserAction {

@@ -5,9 +5,7 @@ use super::bounded_seek::{is_overloaded, step_budget};
 use super::headless;
 use super::recording::Recording;
 use super::scheduler::Scheduler;
-use crate::sim::event::EventId;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::{END_OF_TIME, Micros};
+use crate::sim::{END_OF_TIME, EventId, Micros, Simulation};
 
 /// Stored in share links. Increment it whenever a fix changes how a recording plays. If a preset changes, keep the old
 /// value in `scenarios/legacy_presets.rs`.

@@ -2,11 +2,8 @@
 //! that order, except that an entry runs immediately after the event that satisfies its condition.
 
 use super::recording::{Recording, UserAction};
-use crate::scenarios::script_runner::ScriptRunner;
-use crate::sim::changes::Changes;
-use crate::sim::faults::Initiator;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::scenarios::ScriptRunner;
+use crate::sim::{Changes, Initiator, Micros, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NextStep {

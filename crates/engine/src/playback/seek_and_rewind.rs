@@ -3,10 +3,7 @@
 use super::checkpoints::Checkpoint;
 use super::player::Player;
 use super::scheduler::NextStep;
-use crate::sim::changes::Changes;
-use crate::sim::event::EventId;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::{END_OF_TIME, Micros};
+use crate::sim::{Changes, END_OF_TIME, EventId, Micros, Simulation};
 
 /// Number of past events that the log must hold after a rewind, if the run has that many.
 const MIN_LOG_EVENTS: EventId = 4_096;

@@ -3,10 +3,7 @@
 use super::checkpoints::Checkpoint;
 use super::player::Player;
 use super::recording::UserAction;
-use crate::sim::changes::Changes;
-use crate::sim::event::EventKind;
-use crate::sim::faults::{Fault, Initiator, Target};
-use crate::sim::rule::Reason;
+use crate::sim::{Changes, EventKind, Fault, Initiator, Reason, Target};
 
 const MAX_REDO: usize = 200;
 

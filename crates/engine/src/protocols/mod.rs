@@ -2,16 +2,20 @@
 //! To add one, implement `sim::protocol::Protocol` in a new directory here, then add a catalog in `locales/` and a line
 //! in `for_all_protocols!`.
 
-pub mod aliases;
+mod aliases;
 pub mod bully;
 pub mod kafka;
 pub mod lease;
 pub mod paxos;
 pub mod raft;
 pub mod ring;
-pub mod rule_switches;
+mod rule_switches;
 pub mod zab;
 pub mod zookeeper;
+
+pub use aliases::{
+    ALGORITHM_ALIASES, SETTING_ALIASES, SETTING_PREFIXES, SYSTEMS, UNSUPPORTED_SYSTEMS, URL_ALIASES, upstream_name,
+};
 
 use crate::sim::network::message::Shape;
 

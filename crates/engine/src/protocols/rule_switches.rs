@@ -5,7 +5,7 @@
 /// the end.
 macro_rules! switches {
     ($settings:ident: $($(#[$doc:meta])* $name:ident = $id:literal, $rule:expr $(, $relevance:expr)?;)*) => {
-        use $crate::sim::config::settings::DisableableRule;
+        use crate::sim::DisableableRule;
 
         /// Disables one rule. Each variant is named after the behavior without that rule.
         #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -5,16 +5,12 @@
 
 use super::scenario::{Scenario, ScenarioError};
 use crate::protocols::SHORT_IDS;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, Settings, Value};
-use crate::sim::config::validation_error::ValidationError;
-use crate::sim::faults::slow_disk::DiskConfig;
-use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
 use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{Disk, Protocol, ProtocolSettings};
-use crate::sim::simulation::Simulation;
-use crate::sim::world::{World, WorldConfig};
+use crate::sim::{
+    DISABLED_RULES_KEY, DataValue, DisableableRule, DiskConfig, FIRST_STORE_KIND, Field, ProcessId, STORE_KINDS,
+    Settings, Simulation, Topology, ValidationError, Value, World, WorldConfig,
+};
 use std::fmt;
 use std::sync::OnceLock;
 

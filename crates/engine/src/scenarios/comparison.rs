@@ -1,14 +1,11 @@
 //! Scenarios for comparing two algorithms side by side under the same faults.
 
 use super::algorithm_registry::Algorithm;
-use super::builtin::builders::{ms, partition_off};
+use super::builtin::{ms, partition_off};
 use super::condition::Condition;
 use super::scenario::Scenario;
 use super::script::Entry;
-use crate::sim::faults::{Fault, ResumeOrder, Target};
-use crate::sim::fencing::store::{FencingMode, Job};
-use crate::sim::fencing::workload::WorkloadConfig;
-use crate::sim::time::Micros;
+use crate::sim::{Fault, FencingMode, Job, Micros, ResumeOrder, Target, WorkloadConfig};
 
 /// Faults injected into both sides of a comparison. They target roles or links, which each side resolves separately.
 #[derive(Clone, Copy, Debug)]

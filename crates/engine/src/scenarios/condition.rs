@@ -1,15 +1,7 @@
 //! Conditions that a script entry can wait for. They are evaluated after every event.
 
-use crate::sim::checks::invariants::Verdict;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, Term};
-use crate::sim::faults::Target;
-use crate::sim::fencing::workload::WorkerStage;
-use crate::sim::inspection::VoterStatus;
-use crate::sim::kernel::Kernel;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::sim::{Kernel, Micros, ProcessId, Simulation, Status, Target, Verdict, VoterStatus, WorkerStage};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Condition {

@@ -4,8 +4,7 @@
 //! to `LEGACY_VALUES`.
 
 use super::scenario::Scenario;
-use crate::sim::config::settings::{Value, field_by_id};
-use crate::sim::time::SECOND;
+use crate::sim::{SECOND, Value, field_by_id};
 
 struct LegacyValue {
     algorithm: &'static str,

@@ -4,10 +4,17 @@
 
 pub mod algorithm_registry;
 pub mod builtin;
-pub mod comparison;
-pub mod condition;
-pub mod legacy_presets;
-pub mod scenario;
-pub mod script;
-pub mod script_runner;
-pub mod target_names;
+mod comparison;
+mod condition;
+mod legacy_presets;
+mod scenario;
+mod script;
+mod script_runner;
+mod target_names;
+
+pub use comparison::{FAULT_SCHEDULES, FaultSchedule, NO_FAULTS, comparison_scenario};
+pub use condition::{Condition, NAMED_CONDITIONS};
+pub use scenario::{InitialState, MAX_NODES, Scenario, ScenarioError};
+pub use script::{Entry, Trigger};
+pub(crate) use script_runner::ScriptRunner;
+pub use target_names::{ROLES, normalize_name, parse_process, parse_target, process_key};

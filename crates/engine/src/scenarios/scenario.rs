@@ -2,18 +2,10 @@
 
 use super::algorithm_registry::Algorithm;
 use super::script::Entry;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, Settings, Value};
-use crate::sim::config::validation_error::ValidationError;
-use crate::sim::faults::LinkConfig;
-use crate::sim::faults::random_pauses::PauseConfig;
-use crate::sim::faults::slow_disk::DiskConfig;
-use crate::sim::fencing::store::{FencingMode, StoreConfig};
-use crate::sim::fencing::workload::WorkloadConfig;
-use crate::sim::network::delay_and_loss::NetworkConfig;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::MILLISECOND;
+use crate::sim::{
+    DISABLED_RULES_KEY, DataValue, DiskConfig, FencingMode, LinkConfig, MILLISECOND, NetworkConfig, PauseConfig,
+    ProcessId, Settings, Simulation, StoreConfig, Topology, ValidationError, Value, WorkloadConfig,
+};
 
 pub const MAX_NODES: u8 = 25;
 

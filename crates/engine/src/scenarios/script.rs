@@ -1,8 +1,7 @@
 //! Scripts: actions that are scheduled before the run starts.
 
 use super::condition::Condition;
-use crate::sim::faults::Fault;
-use crate::sim::time::Micros;
+use crate::sim::{Fault, Micros};
 
 /// When a script entry runs. Times are drawn uniformly from an inclusive range, using the entry's own random stream.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

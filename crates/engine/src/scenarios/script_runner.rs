@@ -2,11 +2,7 @@
 
 use super::condition::Condition;
 use super::script::{Entry, Trigger};
-use crate::sim::changes::Changes;
-use crate::sim::faults::Initiator;
-use crate::sim::rng::{StreamKind, process_stream};
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::sim::{Changes, Initiator, Micros, Simulation, StreamKind, process_stream};
 use std::sync::Arc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

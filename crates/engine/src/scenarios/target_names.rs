@@ -1,7 +1,6 @@
 //! Parses and formats the target of an action: a process ID, or a role that is resolved when the action runs.
 
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::faults::Target;
+use crate::sim::{ProcessId, Target};
 
 /// Role targets, as spelled in scenario files.
 pub const ROLES: &[(&str, Target)] = &[

@@ -6,16 +6,9 @@ use super::fingerprint::{Fingerprint, fingerprint};
 use super::goal::Goal;
 use super::minimize::{LONG_SCRIPT, time_to_goal};
 use super::monitored_run::MonitoredRun;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::cluster::membership::Members;
-use crate::sim::config::settings::{DisableableRule, Relevance};
-use crate::sim::faults::Fault;
+use crate::scenarios::{Entry, Scenario};
 use crate::sim::faults::descriptions::ACTIONS;
-use crate::sim::fencing::store::Job;
-use crate::sim::fencing::workload::WorkloadConfig;
-use crate::sim::rng::Pcg;
-use crate::sim::time::{MILLISECOND, Micros, SECOND};
+use crate::sim::{DisableableRule, Fault, Job, MILLISECOND, Members, Micros, Pcg, Relevance, SECOND, WorkloadConfig};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Expansions in the shortest round. Longer rounds use a multiple from the Luby sequence.

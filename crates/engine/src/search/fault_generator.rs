@@ -1,16 +1,10 @@
 //! Generates the random faults that a search injects, singly or in combinations.
 
 use super::target_selection::{pick, pick_in_flight, pick_leaders, pick_node, pick_process, pick_subset, pick_victim};
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::membership::MembershipChange;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::faults::slow_disk::DiskConfig;
-use crate::sim::faults::{Fault, MessageSelector, ResumeOrder, Target};
-use crate::sim::kernel::Kernel;
-use crate::sim::network::in_flight::FlightState;
-use crate::sim::request::ShortText;
-use crate::sim::rng::Pcg;
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::sim::{
+    DiskConfig, Fault, FlightState, Kernel, MILLISECOND, MembershipChange, MessageSelector, Micros, Pcg, ProcessId,
+    ResumeOrder, ShortText, Status, Target,
+};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Pattern {

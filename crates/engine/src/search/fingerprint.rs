@@ -1,13 +1,7 @@
 //! Hashes a simulation state so that the search can recognize it. Terms are reduced to ranks, and times are ignored.
 
-use crate::sim::checks::invariants::Verdict;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, Term};
-use crate::sim::inspection::{Inspection, LogCell};
-use crate::sim::kernel::Kernel;
-use crate::sim::network::in_flight::FlightState;
-use crate::sim::simulation::Simulation;
+use crate::sim::{FlightState, Inspection, Kernel, LogCell, ProcessId, Simulation, Status, Verdict};
 
 /// Number of trailing log entries hashed per process.
 const LOG_TAIL_LEN: usize = 5;

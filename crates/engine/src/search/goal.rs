@@ -1,16 +1,11 @@
 //! Search goals, and the monitor that detects when a run reaches one.
 
-use crate::scenarios::condition::Condition;
-use crate::sim::changes::Changes;
-use crate::sim::checks::client_history::{ClientRequest, RequestOutcome};
-use crate::sim::checks::invariants::Verdict;
-use crate::sim::checks::leadership_metrics::Tenure;
-use crate::sim::checks::linearizability::check_linearizability;
+use crate::scenarios::Condition;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::fencing::store::WriteOutcome;
-use crate::sim::kernel::Kernel;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::sim::{
+    Changes, ClientRequest, Kernel, Micros, RequestOutcome, Simulation, Tenure, Verdict, WriteOutcome,
+    check_linearizability,
+};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Goal {

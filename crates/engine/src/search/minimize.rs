@@ -4,13 +4,9 @@ use super::explore::{Search, luby};
 use super::fault_generator::random_duration;
 use super::goal::Goal;
 use super::monitored_run::MonitoredRun;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::{Entry, Trigger};
-use crate::sim::cluster::process_id::ProcessId;
+use crate::scenarios::{Entry, Scenario, Trigger};
 use crate::sim::faults::descriptions::FieldRef;
-use crate::sim::faults::{Fault, MessageSelector, Target};
-use crate::sim::rng::Pcg;
-use crate::sim::time::{MILLISECOND, Micros, SECOND};
+use crate::sim::{Fault, MILLISECOND, MessageSelector, Micros, Pcg, ProcessId, SECOND, Target};
 
 /// Variations of seed, timing and targets to try before concluding that every remaining entry is needed.
 const MAX_MUTATIONS: usize = 1_500;

@@ -2,11 +2,15 @@
 //!
 //! Each round depends only on the seed and the round number, so a search finds the same run on any number of cores.
 
-pub mod explore;
-pub mod fault_generator;
-pub mod fingerprint;
-pub mod goal;
-pub mod minimize;
-pub mod monitored_run;
-pub mod target_selection;
+mod explore;
+mod fault_generator;
+mod fingerprint;
+mod goal;
+mod minimize;
+mod monitored_run;
+mod target_selection;
 pub mod turning_point;
+
+pub use explore::{MAX_RUN_TIME, Search};
+pub use goal::Goal;
+pub use minimize::time_to_goal;

@@ -1,13 +1,9 @@
 //! A run that stops when it reaches a search goal.
 
 use super::goal::{Goal, GoalMonitor};
-use crate::playback::recording::Recording;
-use crate::playback::scheduler::Scheduler;
-use crate::scenarios::scenario::{Scenario, ScenarioError};
-use crate::sim::changes::Changes;
-use crate::sim::faults::{Fault, Initiator};
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::playback::{Recording, Scheduler};
+use crate::scenarios::{Scenario, ScenarioError};
+use crate::sim::{Changes, Fault, Initiator, Micros, Simulation};
 
 pub struct MonitoredRun {
     pub simulation: Box<dyn Simulation>,

@@ -1,11 +1,7 @@
 //! Picks random targets for faults, with a bias toward leaders and candidates.
 
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::faults::{MessageSelector, Target};
-use crate::sim::kernel::Kernel;
-use crate::sim::network::in_flight::FlightState;
-use crate::sim::rng::Pcg;
+use crate::sim::{FlightState, Kernel, MessageSelector, Pcg, ProcessId, Target};
 
 pub(super) fn pick<T: Copy>(candidates: &[T], rng: &mut Pcg) -> Option<T> {
     let last = candidates.len().checked_sub(1)?;

@@ -2,11 +2,9 @@
 
 use super::goal::Goal;
 use super::monitored_run::MonitoredRun;
-use crate::playback::recording::Recording;
-use crate::playback::scheduler::Scheduler;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Trigger;
-use crate::sim::time::{Micros, SECOND};
+use crate::playback::{Recording, Scheduler};
+use crate::scenarios::{Scenario, Trigger};
+use crate::sim::{Micros, SECOND};
 
 /// Number of continuations simulated from each point.
 pub const ROLLOUTS: u32 = 16;

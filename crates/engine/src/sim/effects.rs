@@ -1,11 +1,11 @@
 //! The side effects that a process can request while it handles an event.
 
-use super::cluster::process_id::{ProcessId, Topology};
 use super::protocol::{Disk, Protocol, Timer, WriteId};
 use super::request::{RequestId, Response};
 use super::rng::Pcg;
 use super::rule::{Reason, Rule};
 use super::time::Micros;
+use super::{ProcessId, Topology};
 
 /// A notable protocol event other than a message or role change, such as `("committed", [index, term, 0])`. `id`
 /// selects its text in the catalog.

@@ -1,13 +1,12 @@
 //! The events that a run records in its history.
 
-use super::cluster::process_id::ProcessId;
 use super::cluster::term_and_role::RoleState;
 use super::effects::Note;
-use super::fencing::workload::WorkerStage;
 use super::network::message::FieldValues;
 use super::request::{RequestId, Response};
 use super::rule::{Reason, Rule};
 use super::time::Micros;
+use super::{ProcessId, WorkerStage};
 
 /// An event's position in the run, starting at 0. Events are numbered even if history is disabled.
 pub type EventId = u64;

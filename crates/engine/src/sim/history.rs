@@ -1,6 +1,6 @@
 //! A bounded log of a run's events. The player recomputes evicted events from a checkpoint on demand.
 
-use super::cluster::process_id::ProcessId;
+use super::ProcessId;
 use super::event::{Event, EventId, EventKind, MessageRef};
 use super::faults::{Fault, Initiator};
 use super::rule::{Reason, Rule};

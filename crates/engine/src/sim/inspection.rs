@@ -1,6 +1,6 @@
 //! The state that a process exposes for rendering and for the inspector. Text is referenced by catalog ID.
 
-use super::cluster::process_id::ProcessId;
+use super::ProcessId;
 use super::cluster::term_and_role::{RoleState, Term};
 use super::protocol::Protocol;
 use super::time::Micros;

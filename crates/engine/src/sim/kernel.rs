@@ -2,25 +2,21 @@
 //! generic, so it is compiled once for all protocols.
 
 use super::changes::Changes;
-use super::checks::client_history::ClientHistory;
-use super::checks::leadership_metrics::{Metrics, Status};
-use super::cluster::membership::Members;
-use super::cluster::process_id::{ProcessId, Topology};
 use super::cluster::term_and_role::{Role, RoleState};
 use super::event::{Event, EventId, EventKind};
 use super::event_queue::EventQueue;
-use super::faults::random_pauses::PauseConfig;
-use super::faults::slow_disk::DiskConfig;
-use super::fencing::leader_writes::STORE_KINDS;
-use super::fencing::store::{Store, StoreMessage};
-use super::fencing::workload::{LeaderWorker, WorkloadConfig};
+use super::fencing::workload::LeaderWorker;
 use super::history::History;
-use super::network::delay_and_loss::{Network, NetworkConfig};
-use super::network::in_flight::{DelayFilter, Disruption, DropFilter, Flight, MessageCounts};
+use super::network::delay_and_loss::Network;
+use super::network::in_flight::{DelayFilter, Disruption, DropFilter};
 use super::rng::{Pcg, StreamKind, process_stream};
 use super::rule::{Reason, Rule};
 use super::time::{END_OF_TIME, Micros};
 use super::timers::Timers;
+use super::{
+    ClientHistory, DiskConfig, Flight, Members, MessageCounts, Metrics, NetworkConfig, PauseConfig, ProcessId,
+    STORE_KINDS, Status, Store, StoreMessage, Topology, WorkloadConfig,
+};
 use std::collections::VecDeque;
 
 /// The simulator's bookkeeping for one process, apart from its protocol state.

@@ -4,25 +4,66 @@
 //! Each algorithm implements `Protocol`, `World` runs one instance of it per process, and `Simulation` is the
 //! type-erased interface to a world.
 
-pub mod changes;
-pub mod checks;
+mod changes;
+mod checks;
 pub mod cluster;
-pub mod config;
-pub mod effects;
-pub mod event;
-pub mod event_queue;
+mod config;
+mod effects;
+mod event;
+mod event_queue;
 pub mod faults;
-pub mod fencing;
-pub mod history;
-pub mod insertion_sort;
-pub mod inspection;
-pub mod kernel;
+mod fencing;
+mod history;
+mod insertion_sort;
+mod inspection;
+mod kernel;
 pub mod network;
 pub mod protocol;
-pub mod request;
-pub mod rng;
-pub mod rule;
-pub mod simulation;
-pub mod time;
-pub mod timers;
-pub mod world;
+mod request;
+mod rng;
+mod rule;
+mod simulation;
+mod time;
+mod timers;
+mod world;
+
+pub use changes::Changes;
+pub use checks::client_history::{ClientHistory, ClientRequest, RequestOutcome};
+pub(crate) use checks::client_history::{WriteCounts, WriteDigest};
+pub use checks::invariants::{Invariant, InvariantChecker, InvariantStatus, Verdict, Verdicts, Violation, WorldView};
+pub use checks::leadership_metrics::{Metrics, Status, Tenure};
+pub use checks::linearizability::{LinearizabilityReport, StaleRead, check_linearizability};
+pub use cluster::membership::{Members, MembershipChange};
+pub use cluster::node_set::NodeSet;
+pub use cluster::process_id::{ProcessId, Topology};
+pub use config::data_value::DataValue;
+pub(crate) use config::settings::Relevance;
+pub use config::settings::{
+    DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value, disabled_rule_ids, field_by_id,
+};
+pub use config::validation_error::ValidationError;
+pub use effects::{Effect, EffectOf, Effects};
+pub use event::{Event, EventId, EventKind, LossReason, MessageRef};
+pub use faults::random_pauses::PauseConfig;
+pub use faults::slow_disk::{DISK_LATENCY_RANGE, DiskConfig};
+pub use faults::{Fault, Initiator, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
+pub use fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS, is_store_rejection};
+pub use fencing::store::config::{FENCING_MODE_IDS, FencingMode, JOB_IDS, Job, StoreConfig};
+pub use fencing::store::{Conflict, LedgerEntry, Store, StoreMessage, WriteOutcome, WriteStats};
+pub use fencing::workload::{WorkerStage, WorkloadConfig};
+pub use history::{Action, DEFAULT_CAPACITY};
+pub use insertion_sort::insertion_sort_by_key;
+pub use inspection::{
+    CastVote, DisplayValue, Inspect, Inspection, InspectorRow, LogCell, QuorumCount, ReceivedVote, TimerProgress,
+    VoterStatus,
+};
+pub use kernel::Kernel;
+pub use network::delay_and_loss::NetworkConfig;
+pub use network::in_flight::{Flight, FlightState, MessageCounts};
+pub use request::{AdminCommand, ELECTION_ONLY_REASONS, Request, RequestId, Response, ShortText};
+pub use rng::Pcg;
+pub(crate) use rng::{StreamKind, process_stream};
+pub use rule::{Reason, Rule};
+pub use simulation::Simulation;
+pub use time::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};
+pub use world::{World, WorldConfig};

@@ -1,20 +1,16 @@
 //! The `Protocol` trait that every election algorithm implements, and its supporting types.
 
-use super::checks::client_history::WriteDigest;
-use super::checks::invariants::InvariantChecker;
-use super::cluster::membership::{Members, MembershipChange};
-use super::cluster::node_set::NodeSet;
-use super::cluster::process_id::{ProcessId, Topology};
 use super::cluster::term_and_role::RoleState;
-use super::config::data_value::DataValue;
-use super::config::settings::Settings;
-use super::config::validation_error::ValidationError;
 use super::effects::Effects;
 use super::inspection::Inspect;
 use super::network::message::Message;
 use super::request::{AdminCommand, Request, RequestId, Response};
 use super::rule::Reason;
 use super::time::Micros;
+use super::{
+    DataValue, InvariantChecker, Members, MembershipChange, NodeSet, ProcessId, Settings, Topology, ValidationError,
+    WriteDigest,
+};
 use std::fmt::Debug;
 use std::hash::Hash;
 

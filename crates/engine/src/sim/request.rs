@@ -1,6 +1,6 @@
 //! Client requests, their responses and admin commands.
 
-use super::cluster::process_id::ProcessId;
+use super::ProcessId;
 use super::cluster::term_and_role::FencingToken;
 use super::rule::Reason;
 use std::fmt;

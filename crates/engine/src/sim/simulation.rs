@@ -1,9 +1,6 @@
 //! The protocol-independent interface to a running simulation.
 
 use super::changes::Changes;
-use super::checks::invariants::InvariantStatus;
-use super::cluster::process_id::ProcessId;
-use super::config::settings::{DisableableRule, Field, Value};
 use super::event::EventId;
 use super::faults::{Fault, Initiator};
 use super::history::History;
@@ -11,6 +8,7 @@ use super::inspection::Inspection;
 use super::kernel::Kernel;
 use super::network::message::MessageKind;
 use super::time::Micros;
+use super::{DisableableRule, Field, InvariantStatus, ProcessId, Value};
 
 /// An object-safe interface to `World`, used by the player, the web app, the lab and the CLI.
 pub trait Simulation {

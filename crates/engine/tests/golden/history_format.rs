@@ -1,11 +1,9 @@
 //! Formats a history as text, one event per line. Events within a step are indented below the event that started it.
 
-use conclave_engine::sim::event::{Event, EventKind, LossReason, MessageRef};
-use conclave_engine::sim::faults::{Fault, Initiator};
 use conclave_engine::sim::network::message::{ABSENT, MessageKind};
-use conclave_engine::sim::request::{Response, ShortText};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    Event, EventKind, Fault, Initiator, LossReason, MessageRef, Micros, Response, ShortText, Simulation,
+};
 use std::fmt::{Debug, Write};
 
 pub fn format_history(world: &dyn Simulation) -> String {

@@ -8,7 +8,7 @@ mod raft;
 mod readable_traces;
 mod zookeeper;
 
-use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::Pcg;
 
 #[test]
 fn rng_output_is_the_same_on_every_platform() {

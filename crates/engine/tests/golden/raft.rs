@@ -2,14 +2,10 @@
 
 use crate::history_format::format_history;
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::node_set::NodeSet;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{
+    Fault, Initiator, MILLISECOND, MembershipChange, Micros, NodeSet, ProcessId, ResumeOrder, ShortText, Simulation,
+    Target, World, WorldConfig,
+};
 
 fn n(number: u8) -> Target {
     Target::Process(ProcessId::Node(number))

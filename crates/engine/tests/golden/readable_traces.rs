@@ -4,15 +4,11 @@ use conclave_engine::protocols::bully::{Bully, BullySettings};
 use conclave_engine::protocols::kafka::{self, KafkaSettings};
 use conclave_engine::protocols::lease::{self, LeaseSettings};
 use conclave_engine::protocols::paxos::{Mode, Paxos, PaxosSettings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::HOUR;
+use conclave_engine::sim::{EventKind, HOUR, ProcessId, Simulation};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::golden::assert_golden;
-use conclave_text::event_text::describe_event;
-use conclave_text::lookup::Words;
+use conclave_text::{Words, describe_event};
 
 /// Describes every event except heartbeats, followed by its reason or rule.
 fn format_trace<P: Protocol>(protocol: &str, cluster: &TestCluster<P>) -> String {

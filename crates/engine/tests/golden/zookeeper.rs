@@ -3,13 +3,10 @@
 use crate::history_format::format_history;
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{
+    Fault, Initiator, MILLISECOND, ProcessId, ShortText, Simulation, Target, World, WorldConfig,
+};
 
 fn n(number: u8) -> Target {
     Target::Process(ProcessId::Node(number))

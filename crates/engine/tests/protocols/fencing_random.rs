@@ -8,15 +8,12 @@ use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
 use conclave_engine::protocols::raft::{Raft, Settings};
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::protocols::zookeeper::{self, RecipeSettings};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
-use conclave_engine::sim::fencing::store::{FencingMode, Job, StoreConfig, WriteOutcome};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{
+    Fault, FencingMode, Initiator, Job, MILLISECOND, Micros, ProcessId, Simulation, StoreConfig, Target, Verdict,
+    WorldConfig, WriteOutcome,
+};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use std::collections::BTreeMap;
 

@@ -1,12 +1,7 @@
 //! Kafka partition leadership: failover, the ISR, unclean election and random faults.
 
 use conclave_engine::protocols::kafka::{KafkaSettings, Process};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{MILLISECOND, ProcessId, Response, SECOND, Simulation, Verdict, WorldConfig};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 

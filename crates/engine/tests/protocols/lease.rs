@@ -1,12 +1,9 @@
 //! Leader election with a compare-and-set lease: expiry, release, clock drift and random faults.
 
 use conclave_engine::protocols::lease::{LeaseSettings, Process};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{
+    Fault, MILLISECOND, ProcessId, ResumeOrder, SECOND, Simulation, Target, Verdict, WorldConfig,
+};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 

@@ -8,12 +8,8 @@
 use conclave_engine::protocols::raft::{self, Raft};
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::ResumeOrder;
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::time::Micros;
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{Micros, Pcg, ProcessId, ResumeOrder, WorldConfig};
 use conclave_test_support::cluster::{TestCluster, ms};
 
 const TRIALS: u64 = 200;

@@ -3,15 +3,10 @@
 use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
 use conclave_engine::protocols::raft::{self, Raft};
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::node_set::NodeSet;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{
+    Fault, Initiator, MILLISECOND, MembershipChange, NodeSet, Pcg, ProcessId, SECOND, Simulation, Target, WorldConfig,
+};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::run_summary::{SummaryJson, event_lines, play};
 

@@ -3,11 +3,8 @@
 
 use conclave_engine::protocols::raft::{Raft, Settings};
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::ResumeOrder;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{Micros, Pcg, ProcessId, ResumeOrder};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 type Servers = TestCluster<Raft>;

@@ -1,19 +1,12 @@
 //! Read consistency as clients see it, for ReadIndex, lease and local reads.
 
-use conclave_engine::lab::metric::Metric;
-use conclave_engine::lab::trial::TrialRunner;
+use conclave_engine::lab::{Metric, TrialRunner};
 use conclave_engine::protocols::raft::{Raft, ReadMode, Settings};
-use conclave_engine::search::explore::Search;
-use conclave_engine::search::goal::Goal;
-use conclave_engine::sim::checks::client_history::RequestOutcome;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_engine::sim::world::WorldConfig;
-use conclave_formats::document::search_goal::parse_search_goal;
-use conclave_formats::document::{parse_experiment, parse_scenario};
+use conclave_engine::search::{Goal, Search};
+use conclave_engine::sim::{
+    Fault, Initiator, MILLISECOND, ProcessId, RequestOutcome, Simulation, Target, WorldConfig, check_linearizability,
+};
+use conclave_formats::document::{parse_experiment, parse_scenario, parse_search_goal};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::run_summary::{SummaryJson, event_lines, play};
 

@@ -1,12 +1,7 @@
 //! Ring election: message complexity, skipping crashed nodes and behavior under faults.
 
 use conclave_engine::protocols::ring::{Direction, Ring, RingSettings, State};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::ResumeOrder;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{HOUR, SECOND};
+use conclave_engine::sim::{HOUR, Pcg, ProcessId, ResumeOrder, SECOND, Simulation, Verdict};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::scenario_run::ScenarioRun;
 

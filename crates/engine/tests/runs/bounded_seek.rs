@@ -1,12 +1,10 @@
 //! Seeking to a `SeekTarget` gives the same state as playing up to it, and stops if the target is too far away.
 
-use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::playback::{Recording, SeekTarget, UserAction};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::time::{END_OF_TIME, MILLISECOND, SECOND};
+use conclave_engine::sim::{END_OF_TIME, Fault, MILLISECOND, SECOND, Target};
 
 fn recording() -> Recording {
     let mut recording = Recording::new(Scenario::new(Algorithm::by_id("raft").unwrap()));

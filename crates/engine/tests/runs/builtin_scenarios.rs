@@ -1,24 +1,17 @@
 //! Each built-in scenario shows what its title describes.
 
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::{BuiltinScenario, FENCING_SCENARIOS};
-use conclave_engine::scenarios::comparison::{FAULT_SCHEDULES, NO_FAULTS, comparison_scenario};
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Tenure;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::scenarios::{Condition, FAULT_SCHEDULES, NO_FAULTS, Scenario, comparison_scenario};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::fencing::store::FencingMode;
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::SECOND;
-use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario, ms, n, with_setting};
-use conclave_text::builtin_scenarios::localized_scenario;
+use conclave_engine::sim::{
+    Event, EventKind, Fault, FencingMode, Response, SECOND, Simulation, Target, Tenure, Value, Verdict,
+    check_linearizability,
+};
+use conclave_test_support::cluster::{ms, n};
+use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario, with_setting};
+use conclave_text::localized_scenario;
 
 #[test]
 fn comparison_faults_hit_a_leader_and_cause_failover_in_every_protocol() {

@@ -1,12 +1,11 @@
 //! A visible change follows each fault within a few seconds of wall time, at the default speed or by fast-forwarding.
 
-use conclave_engine::playback::fast_forward::{FastForward, NORMAL_SPEED_HOLD};
 use conclave_engine::playback::player::Player;
+use conclave_engine::playback::{FastForward, NORMAL_SPEED_HOLD};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_formats::setup::{SPEEDS, Setup};
+use conclave_engine::sim::{Fault, MILLISECOND, Micros, SECOND, Target};
+use conclave_formats::{SPEEDS, Setup};
 
 /// Duration of one animation frame.
 const FRAME: Micros = 16 * MILLISECOND;

@@ -1,21 +1,16 @@
 //! Each built-in fencing scenario shows the damage that its title describes, and correct fencing prevents that damage.
 
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::builtin::{BuiltinScenario, ELECTION_SCENARIOS, FENCING_SCENARIOS};
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Tenure;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::event::Event;
-use conclave_engine::sim::fencing::store::{FencingMode, LedgerEntry, WriteOutcome, WriteStats};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_formats::report::event_lines::EventLine;
-use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_engine::sim::{
+    Event, FencingMode, LedgerEntry, MILLISECOND, Micros, ProcessId, SECOND, Simulation, Tenure, Verdict, WriteOutcome,
+    WriteStats,
+};
+use conclave_formats::report::EventLine;
+use conclave_formats::syntax::to_json_line;
 use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario};
-use conclave_text::comparison::ComparisonStats;
-use conclave_text::event_text::describe_event;
-use conclave_text::lookup::Words;
+use conclave_text::{ComparisonStats, Words, describe_event};
 
 const RUN_TIME: Micros = 25 * SECOND;
 

@@ -1,16 +1,12 @@
 //! Lab experiments are reproducible, and the built-in ones reproduce published results.
 #![allow(clippy::disallowed_methods, reason = "reads the built-in experiment files")]
 
-use conclave_engine::lab::batch::{Batch, run_case};
-use conclave_engine::lab::display_config::ReferencePoints;
-use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::lab::metric::Metric;
-use conclave_engine::lab::samples::Samples;
-use conclave_engine::lab::summary::{Summary, sorted_values};
-use conclave_engine::lab::{formulas, statistics};
-use conclave_engine::sim::time::SECOND;
+use conclave_engine::lab::{
+    Batch, Experiment, Metric, ReferencePoints, Samples, Summary, formulas, run_case, sorted_values, statistics,
+};
+use conclave_engine::sim::SECOND;
 use conclave_formats::document::parse_experiment;
-use conclave_formats::report::lab_csv::{csv_header, parse_csv, write_csv_rows};
+use conclave_formats::report::{csv_header, parse_csv, write_csv_rows};
 use conclave_test_support::repo;
 
 fn load_experiment(name: &str) -> Experiment {

@@ -1,29 +1,19 @@
 //! The player produces the same run from a recording, regardless of step sizes, seeking and undo.
 
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::headless;
-use conclave_engine::playback::milestone_navigation::MilestoneFilter;
-use conclave_engine::playback::milestones::MilestoneKind;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::playback::{
+    MilestoneFilter, MilestoneKind, Recording, Scheduler, SeekTarget, UserAction, headless,
+};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict};
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::request::{ELECTION_ONLY_REASONS, Response, ShortText};
-use conclave_engine::sim::rule::Reason;
-use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_engine::scenarios::{Condition, Entry, Scenario, Trigger};
+use conclave_engine::sim::{
+    ELECTION_ONLY_REASONS, Event, EventKind, Fault, InvariantStatus, MILLISECOND, MINUTE, MembershipChange, Micros,
+    ProcessId, Reason, Response, ResumeOrder, SECOND, ShortText, Target, Value, Verdict,
+};
 use conclave_test_support::cluster::{ms, target};
 use conclave_test_support::scenario_run::builtin_scenario;
 use conclave_test_support::toy::toy;
-use conclave_text::lookup::Words;
+use conclave_text::Words;
 use proptest::prelude::*;
 
 /// A scenario with every kind of script trigger, an unreliable network and random pauses.

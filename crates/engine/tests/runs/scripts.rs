@@ -1,18 +1,13 @@
 //! Script entries run at the right time, and a world starts in the state that its scenario specifies.
 
 use conclave_engine::playback::headless;
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::scenario::{InitialState, Scenario};
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::scenarios::{Condition, Entry, InitialState, Scenario, Trigger};
 use conclave_engine::sim::cluster::term_and_role::RoleState;
-use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, ResumeOrder, Target};
-use conclave_engine::sim::inspection::DisplayValue;
-use conclave_engine::sim::time::SECOND;
-use conclave_test_support::scenario_run::{ScenarioRun, ms, n, raft_scenario, with_setting};
+use conclave_engine::sim::{
+    DataValue, DisplayValue, Event, EventKind, Fault, Initiator, LinkConfig, ResumeOrder, SECOND, Status, Target, Value,
+};
+use conclave_test_support::cluster::{ms, n};
+use conclave_test_support::scenario_run::{ScenarioRun, raft_scenario, with_setting};
 use conclave_test_support::toy::toy;
 
 #[test]

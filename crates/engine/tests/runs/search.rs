@@ -1,15 +1,12 @@
 //! Search results are deterministic, can be replayed, and violate an invariant only when a rule is disabled.
 
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::search::explore::Search;
-use conclave_engine::search::goal::Goal;
-use conclave_engine::search::minimize::time_to_goal;
+use conclave_engine::playback::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::turning_point::{ROLLOUTS, estimate_likelihoods, turning_point};
-use conclave_engine::sim::time::{MINUTE, SECOND};
-use conclave_formats::document::search_goal::{parse_search_faults, parse_search_goal};
-use conclave_formats::document::{format_scenario_json, parse_scenario};
-use conclave_formats::report::counterexample::CounterexampleReport;
+use conclave_engine::search::{Goal, Search, time_to_goal};
+use conclave_engine::sim::{MINUTE, SECOND};
+use conclave_formats::document::{format_scenario_json, parse_scenario, parse_search_faults, parse_search_goal};
+use conclave_formats::report::CounterexampleReport;
 
 fn scenario_from(document: &str) -> Scenario {
     parse_scenario(document).expect("a scenario").scenario

@@ -6,22 +6,13 @@ mod network;
 mod process_faults;
 mod store;
 
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventKind, LossReason, MessageRef};
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::faults::{
-    Fault, Initiator, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target,
-};
-use conclave_engine::sim::network::in_flight::{Flight, FlightState};
 use conclave_engine::sim::protocol::LinkChange;
-use conclave_engine::sim::rule::Reason;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{HOUR, Micros, SECOND};
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{
+    DiskConfig, Event, EventKind, Fault, Flight, FlightState, HOUR, Initiator, LinkConfig, LossReason, MessageId,
+    MessageRef, MessageSelector, Micros, ProcessId, Reason, ResumeOrder, SECOND, SettingScope, Simulation, Status,
+    Target, Value, Verdict, World, WorldConfig,
+};
 use conclave_test_support::cluster::{ms, n, target};
 use conclave_test_support::toy::{CONNECTED, HEARTBEAT, Toy, ToySettings};
 use proptest::prelude::*;

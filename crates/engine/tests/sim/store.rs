@@ -1,8 +1,7 @@
 //! The store in isolation: which fencing tokens it accepts and what it counts as damage (docs/protocols/fencing.md).
 
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::fencing::store::{FencingMode, Job, Store, StoreConfig, StoreMessage, WriteOutcome};
+use conclave_engine::sim::{FencingMode, Job, ProcessId, Store, StoreConfig, StoreMessage, WriteOutcome};
 
 const A: ProcessId = ProcessId::Node(1);
 const B: ProcessId = ProcessId::Node(2);

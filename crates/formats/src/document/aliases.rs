@@ -5,7 +5,7 @@
 
 use super::error::{ErrorList, Located};
 use crate::syntax::parser::{Json, Member, Value};
-use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::scenarios::normalize_name;
 use conclave_text::messages::file_errors;
 
 /// Pairs of a standard name and the original name it stands for.

@@ -6,7 +6,7 @@ use super::error::{ErrorList, Located};
 use super::from_json::FieldHint;
 use super::value_error::ValueError;
 use crate::syntax::parser::{Json, Member, Value};
-use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::scenarios::normalize_name;
 use conclave_text::t;
 use serde::{Deserialize, Serialize};
 

@@ -7,8 +7,8 @@ use super::from_json::field_names;
 use super::kind;
 use super::schema::{ExerciseDocument, ExperimentDocument, ScenarioDocument};
 use crate::syntax::encoding_and_file_type::detect_text_format;
+use crate::syntax::extract_fenced_block;
 use crate::syntax::parser::{self, Json, ParseOutput, Value};
-use crate::syntax::pasted_text::extract_fenced_block;
 use conclave_text::t;
 
 /// Parses `text` and passes the tree to `convert`. Syntax errors and conversion errors are reported together.

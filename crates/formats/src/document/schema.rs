@@ -4,8 +4,8 @@ use super::experiment::{AxisValue, Overrides};
 use super::fields::BoundedInt;
 use super::units::DurationValue;
 use crate::syntax::parser::Json;
-use conclave_engine::lab::experiment::MAX_TRIALS;
-use conclave_engine::scenarios::scenario::MAX_NODES;
+use conclave_engine::lab::MAX_TRIALS;
+use conclave_engine::scenarios::MAX_NODES;
 use serde::{Deserialize, Serialize};
 
 /// A scenario file. Fields that depend on the algorithm or the topology stay untyped and are parsed later.

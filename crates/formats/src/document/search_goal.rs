@@ -1,19 +1,17 @@
 //! Parses the goal of a counterexample search, such as `leaderless for 5s`, and the faults that it may inject.
 
-use super::aliases;
 use super::error::{DocumentError, ErrorList, Located};
 use super::fields::{expect_list, expect_str, unknown_name_message};
 use super::parse::parse_document_with;
-use super::scenario::script::{ConditionError, condition_names, parse_condition};
+use super::scenario::script::condition_names;
 use super::units::parse_duration;
 use super::value_error::ValueError;
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::search::goal::Goal;
+use super::{ConditionError, aliases, parse_condition};
+use conclave_engine::scenarios::{Condition, normalize_name};
+use conclave_engine::search::Goal;
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_text::lookup::Words;
 use conclave_text::messages::search::impossible_goal;
-use conclave_text::t;
+use conclave_text::{Words, t};
 
 /// The scenario file field that lists the faults a search may inject.
 pub const FAULTS_KEY: &str = "faults";

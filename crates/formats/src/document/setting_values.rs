@@ -5,9 +5,8 @@ use super::error::{ErrorList, Located};
 use super::fields::{expect_bool, expect_fields, expect_integer, expect_list, expect_str, unknown_name_message};
 use super::units::{duration_to_string, parse_duration, parse_probability, probability_to_string};
 use crate::syntax::parser::{Json, Value as JsonValue};
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value, field_by_id};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::scenarios::normalize_name;
+use conclave_engine::sim::{Field, FieldKind, Micros, Settings, Value, field_by_id};
 use conclave_text::t;
 
 pub fn expect_duration(input: &Located<'_>, errors: &mut ErrorList) -> Option<Micros> {

@@ -2,7 +2,7 @@
 
 use super::value_error::ValueError;
 use crate::syntax::parser::{Json, Value};
-use conclave_engine::sim::time::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_engine::sim::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};
 use serde::{Deserialize, Serialize};
 
 /// Largest first, for formatting. The parser also accepts `µs`.

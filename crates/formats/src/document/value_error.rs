@@ -1,7 +1,7 @@
 //! The reasons why a single value, such as a number or a duration, is invalid.
 
 use super::units::duration_to_string;
-use conclave_engine::sim::time::END_OF_TIME;
+use conclave_engine::sim::END_OF_TIME;
 use conclave_text::t;
 
 /// A value has the wrong type, syntax or range. `found` is the value's `Json::type_name`.

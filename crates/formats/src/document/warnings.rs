@@ -8,11 +8,9 @@ use super::scenario::{line_at_path, scenario_from_json};
 use super::units::duration_to_string;
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::playback::headless::run;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::sim::time::{MINUTE, Micros, SECOND};
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use conclave_engine::playback::{Recording, Scheduler};
+use conclave_engine::sim::{MINUTE, Micros, SECOND};
+use conclave_text::{Words, t};
 
 /// Parses a scenario file, and returns it with any warnings.
 ///

@@ -41,11 +41,9 @@ impl EventTracker {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::playback::headless;
-    use conclave_engine::playback::recording::Recording;
-    use conclave_engine::playback::scheduler::Scheduler;
+    use conclave_engine::playback::{Recording, Scheduler, headless};
     use conclave_engine::scenarios::builtin::BuiltinScenario;
-    use conclave_engine::sim::time::SECOND;
+    use conclave_engine::sim::SECOND;
 
     #[test]
     fn reports_each_leader_and_split_brain_once() {

@@ -1,9 +1,9 @@
 //! The `postMessage` protocol between an embed and its host page. Messages are untrusted, so only exact matches of a
 //! command have any effect. `docs/embedding.md` lists them for authors.
 
-use crate::syntax::json_compact::to_json_line;
+use crate::syntax::to_json_line;
 use crate::url::playback_parameters::parse_speed;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_text::t;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize, Serializer};

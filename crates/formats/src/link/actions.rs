@@ -5,13 +5,12 @@ use super::values::{
     read_duration, read_process, read_range, read_target, read_value, write_duration, write_process, write_range,
     write_target, write_value,
 };
-use conclave_engine::scenarios::scenario::MAX_NODES;
-use conclave_engine::sim::cluster::node_set::NodeSet;
-use conclave_engine::sim::config::settings::Value;
+use conclave_engine::scenarios::MAX_NODES;
 use conclave_engine::sim::faults::descriptions::{FieldRef, MAX_CONCURRENT_WRITES, find_template};
-use conclave_engine::sim::faults::slow_disk::{DISK_LATENCY_RANGE, DiskConfig};
-use conclave_engine::sim::faults::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope};
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::{
+    DISK_LATENCY_RANGE, DiskConfig, Fault, LinkConfig, MessageId, MessageSelector, NodeSet, ResumeOrder, SettingScope,
+    ShortText, Value,
+};
 
 /// Limits both the number of groups in a partition and the size of each group.
 const MAX_GROUP_LEN: usize = 64;
@@ -139,7 +138,7 @@ pub fn read_link_config(decoder: &mut Decoder<'_>) -> LinkConfig {
     let latency = read_optional(read_range, decoder);
     let loss = read_optional(|decoder| decoder.read_varint_up_to(1_000_000) as u32, decoder);
     // Enforce the same bounds as the UI. In particular, latency can't be zero.
-    if latency.is_some_and(|(low, high)| low == 0 || high > 60 * conclave_engine::sim::time::SECOND) {
+    if latency.is_some_and(|(low, high)| low == 0 || high > 60 * conclave_engine::sim::SECOND) {
         decoder.fail();
     }
     LinkConfig { latency, loss }

@@ -4,28 +4,21 @@
 //! Links from every past version must keep replaying the same run. Omitted settings take the values that their preset
 //! had when the link was created. The files in `tests/golden` guard against changes to keys and tags.
 
-pub mod actions;
+mod actions;
 pub mod base64_checksum;
-pub mod codec;
-pub mod pair;
-pub mod scenario;
-pub mod values;
+mod codec;
+mod pair;
+mod scenario;
+mod values;
 
-pub use base64_checksum::{MAX_LINK_CHARS, VERSION};
-
-use crate::url::parser::Url;
+use crate::url::Url;
+use base64_checksum::{MAX_LINK_CHARS, VERSION};
 use codec::{Decoder, Encoder};
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::playback::replay_digests::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, matches_until};
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::faults::MessageId;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{END_OF_TIME, Micros};
-use conclave_text::messages::links;
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_engine::playback::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, Recording, UserAction, matches_until};
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::sim::{END_OF_TIME, EventId, MessageId, Micros, ProcessId, Simulation};
+use conclave_text::messages::{describe_scenario_error, links};
 use conclave_text::t;
 use values::{read_process, write_process};
 

@@ -1,9 +1,9 @@
 //! Combines the two runs of a comparison into one share link.
 
 use super::{ShareLink, SharedRun};
+use conclave_engine::playback::UserAction;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::playback::recording::UserAction;
-use conclave_engine::sim::faults::{Fault, MessageSelector};
+use conclave_engine::sim::{Fault, MessageSelector};
 
 impl ShareLink {
     /// A link to both runs at the left run's time. `is_settled` means that both have processed every event due by then,

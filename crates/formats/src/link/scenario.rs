@@ -6,15 +6,12 @@ use super::values::{
     apply_settings, changed_settings, read_duration, read_pairs, read_process, read_range, read_settings,
     write_duration, write_pairs, write_process, write_range, write_settings,
 };
-use conclave_engine::playback::recording::UserAction;
+use conclave_engine::playback::UserAction;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::scenario::{InitialState, Scenario};
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::time::END_OF_TIME;
-use conclave_text::builtin_scenarios::title_and_summary;
+use conclave_engine::scenarios::{Condition, Entry, InitialState, Scenario, Trigger};
+use conclave_engine::sim::{DiskConfig, END_OF_TIME};
+use conclave_text::title_and_summary;
 
 /// Limits the number of script entries, link overrides and initial states.
 const MAX_ENTRIES: usize = 10_000;

@@ -1,11 +1,7 @@
 //! The binary encoding of settings, targets and untyped data.
 
 use super::codec::{Decoder, Encoder};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::config::settings::{Settings, Value};
-use conclave_engine::sim::faults::Target;
-use conclave_engine::sim::time::{END_OF_TIME, Micros};
+use conclave_engine::sim::{DataValue, END_OF_TIME, Micros, ProcessId, Settings, Target, Value};
 
 /// The limit applies to each group of settings.
 const MAX_SETTINGS: usize = 64;

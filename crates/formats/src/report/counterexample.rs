@@ -1,17 +1,13 @@
 //! A step-by-step report of a counterexample that the search found.
 
 use super::event_log::replay_to;
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::{Scenario, ScenarioError};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::time::Micros;
-use conclave_text::event_text::{EventLine, Topic, describe_event};
+use conclave_engine::scenarios::{Scenario, ScenarioError};
+use conclave_engine::sim::{DEFAULT_CAPACITY, Micros, Verdict};
 use conclave_text::headline::{Headline, headline};
-use conclave_text::lookup::Words;
 use conclave_text::messages::search;
-use conclave_text::t;
+use conclave_text::{EventLine, Topic, Words, describe_event, t};
 
 pub struct CounterexampleReport {
     pub recording: Recording,

@@ -3,16 +3,13 @@
 use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, read_result};
 use crate::document::action_to_json;
 use crate::syntax::parser::Json;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::checks::client_history::RequestOutcome;
-use conclave_engine::sim::event::{Event, EventId, EventKind, LossReason, MessageRef};
-use conclave_engine::sim::faults::Initiator;
 use conclave_engine::sim::network::message::ABSENT;
-use conclave_engine::sim::request::{RequestId, Response, ShortText};
-use conclave_engine::sim::rule::Rule;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    Event, EventId, EventKind, Initiator, LossReason, MessageRef, Micros, RequestId, RequestOutcome, Response, Rule,
+    ShortText, Simulation,
+};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 

@@ -2,15 +2,12 @@
 
 use super::event_lines::{DisabledRulesLine, EventLine};
 use super::shiviz::ShivizWriter;
-use crate::syntax::json_compact::append_json_line;
+use crate::syntax::append_json_line;
 use conclave_engine::playback::headless::{run_fast, run_to};
 use conclave_engine::playback::player::Moment;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_engine::sim::event::Event;
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::playback::{Recording, Scheduler};
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::{DEFAULT_CAPACITY, Event, Simulation};
 
 /// Limits an export to about 200 MB.
 pub const MAX_EXPORTED_EVENTS: u64 = 1_000_000;

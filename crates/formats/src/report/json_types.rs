@@ -1,9 +1,8 @@
 //! The JSON representations of processes, terms and roles that all reports share.
 
-use conclave_engine::scenarios::target_names::process_key;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::scenarios::process_key;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::{ProcessId, ShortText};
 use serde::{Serialize, Serializer};
 use std::fmt;
 

@@ -2,9 +2,7 @@
 //! can be concatenated.
 
 use crate::document::DocumentError;
-use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::lab::metric::{CENSORED, NOT_STARTED, Unit};
-use conclave_engine::lab::samples::Samples;
+use conclave_engine::lab::{CENSORED, Experiment, NOT_STARTED, Samples, Unit};
 use conclave_text::t;
 use std::fmt::Write;
 

@@ -1,10 +1,7 @@
 //! Lab statistics as JSON, with one object per case and metric.
 
-use crate::syntax::json_compact::{OrderedMap, RawNumber};
-use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::lab::metric::{Metric, Unit};
-use conclave_engine::lab::samples::Samples;
-use conclave_engine::lab::summary::{QUANTILES, Summary};
+use crate::syntax::{OrderedMap, RawNumber};
+use conclave_engine::lab::{Experiment, Metric, QUANTILES, Samples, Summary, Unit};
 use serde::Serialize;
 
 /// One line of output, with times in microseconds: `{"kind":"lab","point":"150–300","metric":"new_leader", ...}`.

@@ -1,10 +1,17 @@
 //! Output that describes runs and experiments: JSON summaries, event logs, lab results and counterexample reports.
 
-pub mod counterexample;
-pub mod event_lines;
-pub mod event_log;
-pub mod json_types;
-pub mod lab_csv;
-pub mod lab_json;
+mod counterexample;
+mod event_lines;
+mod event_log;
+mod json_types;
+mod lab_csv;
+mod lab_json;
 pub mod run_summary;
-pub mod shiviz;
+mod shiviz;
+
+pub use counterexample::CounterexampleReport;
+pub use event_lines::{DisabledRulesLine, EventLine};
+pub use event_log::{EventLog, export_json_lines, export_shiviz, replay_events, replay_to};
+pub use lab_csv::{csv_header, parse_csv, write_csv_rows};
+pub use lab_json::LabSummaryLine;
+pub use shiviz::ShivizWriter;

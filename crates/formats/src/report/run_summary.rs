@@ -1,23 +1,14 @@
 //! Summarizes a run as one JSON object: leaders, availability, message counts, violations and each process's state.
 
 use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, TermJson, read_result};
-use crate::syntax::json_compact::OrderedMap;
+use crate::syntax::OrderedMap;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::checks::client_history::{ClientHistory, RequestOutcome};
-use conclave_engine::sim::checks::invariants::{Verdict, Violation};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::checks::linearizability::{LinearizabilityReport, StaleRead, check_linearizability};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::disabled_rule_ids;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
-use conclave_engine::sim::fencing::store::{Job, WriteStats};
-use conclave_engine::sim::inspection::DisplayValue;
-use conclave_engine::sim::kernel::Kernel;
-use conclave_engine::sim::request::{RequestId, ShortText};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
-use conclave_text::client_reads::describe_stale_read;
+use conclave_engine::sim::{
+    ClientHistory, DisplayValue, EventId, FIRST_STORE_KIND, Job, Kernel, LinearizabilityReport, Micros, ProcessId,
+    RequestId, RequestOutcome, STORE_KINDS, ShortText, Simulation, StaleRead, Status, Verdict, Violation, WriteStats,
+    check_linearizability, disabled_rule_ids,
+};
+use conclave_text::describe_stale_read;
 use serde::{Serialize, Serializer};
 
 type Counts = OrderedMap<&'static str, u64>;

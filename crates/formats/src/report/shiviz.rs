@@ -1,13 +1,9 @@
 //! Writes logs for ShiViz (<https://bestchai.bitbucket.io/shiviz/>), in which every event has a vector clock. Each
 //! event merges the clock of the event that caused it.
 
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
-use conclave_engine::sim::event::Event;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_text::action_text::describe_disabled_rules;
-use conclave_text::event_text::describe_event;
-use conclave_text::lookup::Words;
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::{Event, ProcessId, Simulation, Topology};
+use conclave_text::{Words, describe_disabled_rules, describe_event};
 use std::fmt::Write;
 
 /// This is already more than ShiViz can draw.

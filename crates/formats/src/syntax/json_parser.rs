@@ -4,11 +4,11 @@ use super::error_recovery;
 use super::parser::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
-use jsonc_parser::ast::{self, ObjectPropName};
+use jsonc_parser::ast::ObjectPropName;
 use jsonc_parser::common::Ranged;
 use jsonc_parser::errors::{ParseError, ParseErrorKind};
 use jsonc_parser::tokens::Token;
-use jsonc_parser::{CollectOptions, ParseOptions, ParseStringErrorKind, Scanner, ScannerOptions, parse_to_ast};
+use jsonc_parser::{CollectOptions, ParseOptions, ParseStringErrorKind, Scanner, ScannerOptions, ast, parse_to_ast};
 use std::collections::BTreeSet;
 
 const PARSE_OPTIONS: ParseOptions = ParseOptions {

@@ -1,13 +1,18 @@
 //! Text decoding, and JSON and YAML parsing and writing. Both formats parse into the same tree, with line numbers.
 
 pub mod encoding_and_file_type;
-pub mod error_recovery;
-pub mod json_compact;
-pub mod json_conversions;
-pub mod json_parser;
+mod error_recovery;
+mod json_compact;
+mod json_conversions;
+mod json_parser;
 pub mod json_pretty;
 pub mod parser;
-pub mod pasted_text;
-pub mod yaml_parser;
-pub mod yaml_scalar;
-pub mod yaml_writer;
+mod pasted_text;
+mod yaml_parser;
+mod yaml_scalar;
+mod yaml_writer;
+
+pub(crate) use json_compact::OrderedMap;
+pub use json_compact::{RawNumber, append_json_line, to_json_line};
+pub(crate) use pasted_text::extract_fenced_block;
+pub(crate) use yaml_writer::to_yaml;

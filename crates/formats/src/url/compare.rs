@@ -1,14 +1,14 @@
 //! The route of the Compare page: `#/compare/raft+bully/minority?fencing=on,off`.
 
+use super::error::RouteError;
+use super::find_algorithm;
 use super::parser::Url;
-use super::{RouteError, find_algorithm};
 use crate::link::ShareLink;
 use crate::setup::Setup;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::DEFAULT_COMPARISON;
-use conclave_engine::scenarios::comparison::{FAULT_SCHEDULES, FaultSchedule, NO_FAULTS, comparison_scenario};
-use conclave_engine::scenarios::scenario::{MAX_NODES, Scenario};
-use conclave_engine::sim::fencing::store::FencingMode;
+use conclave_engine::scenarios::{FAULT_SCHEDULES, FaultSchedule, MAX_NODES, NO_FAULTS, Scenario, comparison_scenario};
+use conclave_engine::sim::FencingMode;
 
 /// Two algorithms that face the same faults, each with fencing on or off.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,9 +1,8 @@
 //! The route of the Lab page: an experiment, its overrides and a range of seeds. The same URL gives the same results.
 
-use super::RouteError;
-use super::error::truncate_value;
+use super::error::{RouteError, truncate_value};
 use super::parser::{Url, percent_encode};
-use crate::document::experiment::custom::CustomExperiment;
+use crate::document::CustomExperiment;
 
 /// The id of the experiment that the user configures in a form.
 pub const CUSTOM_EXPERIMENT_ID: &str = "own";

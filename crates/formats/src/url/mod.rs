@@ -1,26 +1,27 @@
 //! The web app's routes and URL parameters: the page, the run, the playback position and the display options.
 //! The web app, the embedded player and the CLI all use this module. See `docs/links.md` and `docs/embedding.md`.
 
-pub mod compare;
-pub mod error;
-pub mod lab;
-pub mod learn;
-pub mod parser;
+mod compare;
+mod error;
+mod lab;
+mod learn;
+mod parser;
 pub mod playback_parameters;
-pub mod run_spec;
-pub mod view_options;
+mod run_spec;
+mod view_options;
 
 pub use compare::Comparison;
 pub use error::RouteError;
-pub use lab::{CUSTOM_EXPERIMENT_ID, DEFAULT_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
+pub use lab::{CUSTOM_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
 pub use learn::LearnPage;
+pub(crate) use parser::percent_encode;
+pub use parser::{Url, is_invisible};
 pub use run_spec::{RunSpec, fits_short_url, short_url};
-pub use view_options::{Controls, EMBED_PANELS, ViewOptions};
+pub use view_options::{Controls, ViewOptions};
 
 use crate::link::{ShareLink, SharedRun, link_payload};
-use conclave_engine::protocols::aliases::URL_ALIASES;
+use conclave_engine::protocols::URL_ALIASES;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use parser::Url;
 use std::fmt;
 
 /// A parsed URL of the web app.
@@ -162,7 +163,7 @@ impl fmt::Display for AppRoute {
         };
         for (key, value) in self.view.parameters() {
             query += if query.is_empty() { "" } else { "&" };
-            query += &format!("{key}={}", parser::percent_encode(&value));
+            query += &format!("{key}={}", percent_encode(&value));
         }
         let separator = if query.is_empty() { "" } else { "?" };
         write!(f, "#/{path}{separator}{query}")

@@ -1,9 +1,9 @@
 //! Parses and formats the playback parameters of a URL, such as `t=2.5s` and `speed=1/20`. See `docs/links.md`.
 
 use crate::document::parse_duration;
-use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::sim::time::{END_OF_TIME, MILLISECOND, Micros};
+use conclave_engine::sim::{END_OF_TIME, MILLISECOND, Micros};
 
 /// Parses `2.5s`, `800ms` or a bare number of milliseconds.
 pub fn parse_time(text: &str) -> Option<Micros> {

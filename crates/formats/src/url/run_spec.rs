@@ -1,14 +1,15 @@
 //! How a URL specifies a run: with short parameters, as a share link or as a lab trial.
 
+use super::error::RouteError;
+use super::find_algorithm;
+use super::lab::{LabRoute, TrialId};
 use super::parser::Url;
-use super::{LabRoute, RouteError, TrialId, find_algorithm};
 use crate::link::ShareLink;
 use crate::setup::Setup;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::scenario::{MAX_NODES, Scenario};
-use conclave_engine::sim::config::settings::{Settings, Value};
-use conclave_engine::sim::fencing::store::{FENCING_MODE_IDS, JOB_IDS, Job, StoreConfig};
+use conclave_engine::scenarios::{MAX_NODES, Scenario};
+use conclave_engine::sim::{FENCING_MODE_IDS, JOB_IDS, Job, Settings, StoreConfig, Value};
 use conclave_text::t;
 
 #[derive(Clone, PartialEq, Debug)]

@@ -1,11 +1,12 @@
 //! URL parameters that control how a run is displayed: start position, speed, theme, controls and panels.
 
+use super::PageKind;
+use super::error::RouteError;
 use super::parser::Url;
 use super::playback_parameters::{format_position, format_url_time, parse_position, parse_speed, parse_time};
-use super::{PageKind, RouteError};
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::sim::time::Micros;
-use conclave_render::theme::Theme;
+use conclave_engine::playback::SeekTarget;
+use conclave_engine::sim::Micros;
+use conclave_render::Theme;
 use conclave_text::t;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

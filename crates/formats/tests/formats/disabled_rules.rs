@@ -1,19 +1,16 @@
 //! Disabled rules are preserved in scenario files and links, and labeled in every kind of output.
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Value};
-use conclave_engine::sim::faults::{Fault, SettingScope};
-use conclave_engine::sim::time::SECOND;
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::sim::{DISABLED_RULES_KEY, Fault, SECOND, SettingScope, Value};
 use conclave_formats::document::{format_scenario_json, parse_scenario};
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::event_log::{export_json_lines, export_shiviz, replay_to};
 use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::syntax::json_compact::to_json_line;
-use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::theme::Theme;
+use conclave_formats::report::{export_json_lines, export_shiviz, replay_to};
+use conclave_formats::syntax::to_json_line;
+use conclave_render::Theme;
+use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext};
 
 const END: Moment = Moment { at: SECOND, steps: u64::MAX };
 

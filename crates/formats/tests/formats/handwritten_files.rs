@@ -1,9 +1,8 @@
 //! Handwritten and pasted scenario files either parse like the canonical form, or get an error that suggests a fix.
 
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::document::warnings::validate_scenario;
-use conclave_formats::document::{parse_experiment, parse_scenario};
+use conclave_formats::document::{parse_experiment, parse_scenario, validate_scenario};
 
 const CANONICAL: &str = r#"{ "algorithm": "raft", "nodes": 3, "title": "A split",
   "settings": { "preset": "etcd", "pre_vote": false }, "store": { "fencing": "off" }, "initial": { "2": { "term": 4 } },

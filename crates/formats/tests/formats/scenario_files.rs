@@ -1,23 +1,17 @@
 //! Scenario files: every field is parsed, serialization round-trips, and the format reference is complete.
 
-use conclave_engine::playback::headless;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::playback::{Recording, Scheduler, headless};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::script::Trigger;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
+use conclave_engine::scenarios::{Condition, Trigger};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::faults::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{
+    DiskConfig, Fault, HOUR, LinkConfig, MILLISECOND, MessageId, MessageSelector, Micros, ProcessId, ResumeOrder,
+    SECOND, SettingScope, ShortText, Target, Value,
+};
 use conclave_formats::document::{format_scenario_json, parse_scenario};
-use conclave_text::builtin_scenarios::localized_scenario;
-use conclave_text::lookup::Words;
+use conclave_text::{Words, localized_scenario};
 use proptest::prelude::*;
 
 const FORMAT_REFERENCE: &str = include_str!("../../../../docs/documents.md");
@@ -199,7 +193,7 @@ fn every_action_parses_and_round_trips() {
     ] {
         assert_eq!(parse_action(text), fault, "{text}");
         let mut recording = parse("{\"algorithm\": \"raft\"}");
-        recording.scenario.script = vec![conclave_engine::scenarios::script::Entry::at(SECOND, fault)];
+        recording.scenario.script = vec![conclave_engine::scenarios::Entry::at(SECOND, fault)];
         assert_eq!(parse(&format_scenario_json(&recording)), recording, "{}", format_scenario_json(&recording));
     }
 }

@@ -1,26 +1,19 @@
 //! Share links reproduce the run, links from earlier versions still open, and damaged links are rejected.
 
-use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::playback::replay_digests::{DigestSample, ENGINE_REVISION};
+use conclave_engine::playback::{DigestSample, ENGINE_REVISION, Recording, SeekTarget, UserAction};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::scenario::{InitialState, Scenario};
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::faults::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::scenarios::{Condition, Entry, InitialState, Scenario, Trigger};
+use conclave_engine::sim::{
+    DiskConfig, Fault, LinkConfig, MILLISECOND, MembershipChange, MessageId, MessageSelector, Pcg, ProcessId,
+    ResumeOrder, SECOND, SettingScope, ShortText, Target, Value,
+};
 use conclave_formats::document::parse_scenario;
-use conclave_formats::link::{LinkError, MAX_LINK_CHARS, ShareLink, SharedRun, SharedSelection, link_payload};
-use conclave_formats::url::parser::Url;
-use conclave_text::builtin_scenarios::localized_scenario;
+use conclave_formats::link::base64_checksum::MAX_LINK_CHARS;
+use conclave_formats::link::{LinkError, ShareLink, SharedRun, SharedSelection, link_payload};
+use conclave_formats::url::Url;
+use conclave_text::localized_scenario;
 
 const FULL_EXAMPLE: &str = include_str!("../../../../docs/examples/everything.json");
 
@@ -356,7 +349,7 @@ fn presets_keys_and_numbers_are_frozen() {
         current.push(format!("{key} {id}"));
         for (index, preset) in algorithm.presets().iter().enumerate() {
             let scenario = preset_at_revision(6, algorithm, preset);
-            let value = |field: &conclave_engine::sim::config::settings::Field| {
+            let value = |field: &conclave_engine::sim::Field| {
                 let value = scenario.setting(field.key).expect("a preset");
                 format!("{}.{}={}", field.key, field.id, frozen_form(value))
             };
@@ -402,8 +395,7 @@ fn presets_keys_and_numbers_are_frozen() {
 #[test]
 fn old_link_uses_the_preset_values_of_its_revision() {
     let lease = Algorithm::by_id("lease").expect("lease");
-    let release =
-        conclave_engine::sim::config::settings::field_by_id(lease.fields(), "release").expect("a setting").key;
+    let release = conclave_engine::sim::field_by_id(lease.fields(), "release").expect("a setting").key;
     assert_eq!(lease.preset_value("kubernetes", release), Some(Value::Bool(false)));
     let old = preset_at_revision(6, lease, "kubernetes");
     assert_eq!(old.setting(release), Some(Value::Bool(true)));

@@ -1,12 +1,11 @@
 //! The ShiViz export has the format that ShiViz expects, and its vector clocks respect causality.
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::time::SECOND;
-use conclave_formats::report::event_log::export_shiviz;
+use conclave_engine::sim::{EventKind, SECOND};
+use conclave_formats::report::export_shiviz;
 use std::collections::BTreeMap;
 
 type VectorClock = BTreeMap<String, u32>;

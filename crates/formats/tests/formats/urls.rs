@@ -1,20 +1,16 @@
 //! URL parsing, as shared by the web app, embeds and the CLI, including URLs that were mangled in transit.
 
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::comparison::FAULT_SCHEDULES;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::fencing::store::{FencingMode, Job};
-use conclave_engine::sim::time::SECOND;
+use conclave_engine::scenarios::{FAULT_SCHEDULES, Scenario};
+use conclave_engine::sim::{FencingMode, Job, SECOND};
+use conclave_formats::Setup;
 use conclave_formats::link::{LinkError, ShareLink};
-use conclave_formats::setup::Setup;
-use conclave_formats::url::parser::Url;
 use conclave_formats::url::{
-    AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, TrialId, ViewOptions,
+    AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, TrialId, Url, ViewOptions,
 };
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
 use proptest::prelude::*;
 
 fn parse_setup(text: &str) -> Setup {

@@ -1,13 +1,10 @@
 //! The actions that an exercise allows, and which actions count as faults.
 
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field};
+use conclave_engine::scenarios::normalize_name;
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::faults::slow_disk::DiskConfig;
-use conclave_engine::sim::faults::{Fault, LinkConfig, SettingScope};
-use conclave_formats::document::scenario::disabled_rules::DISABLED_RULES_FIELD;
-use conclave_formats::document::{aliases, setting_scopes};
+use conclave_engine::sim::{DISABLED_RULES_KEY, DiskConfig, Fault, Field, LinkConfig, SettingScope};
+use conclave_formats::document::{DISABLED_RULES_FIELD, aliases, setting_scopes};
 
 /// Permission to use an action or to change a setting.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,15 +2,9 @@
 
 use super::goal::{Criterion, Goal, Timing};
 use super::run_stats::RunStats;
-use conclave_engine::playback::bounded_seek::{is_overloaded, step_budget};
-use conclave_engine::playback::headless;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::playback::{Recording, Scheduler, headless, is_overloaded, step_budget};
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::{DEFAULT_CAPACITY, Micros, Simulation, check_linearizability};
 
 /// The status of one clause of a goal, ordered from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

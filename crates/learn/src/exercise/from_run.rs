@@ -1,13 +1,11 @@
 //! Creates an exercise from a run. The run's faults become the solution, and their effects become the possible goals.
 
-use super::Exercise;
 use super::allowance::{Allowance, allowance_name, is_fault};
 use super::goal::Goal;
-use conclave_engine::playback::bounded_seek::last_action_time;
+use super::grading::Exercise;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::sim::faults::Initiator;
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::playback::{Recording, UserAction, last_action_time};
+use conclave_engine::sim::{Initiator, Micros, SECOND};
 
 /// Extra time to simulate after the last timed action, so that script entries waiting on a condition can fire.
 const SCRIPT_GRACE_PERIOD: Micros = 30 * SECOND;

@@ -1,12 +1,10 @@
 //! Exercise goals and their syntax: `two leaders`, `never leaderless`, `failover under 5s`, `lost_writes >= 1`.
 
 use super::metric_check::MetricCheck;
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::time::Micros;
-use conclave_formats::document::scenario::script::ConditionError;
+use conclave_engine::scenarios::{Condition, normalize_name};
+use conclave_engine::sim::Micros;
 use conclave_formats::document::{
-    ValueError, condition_to_string, duration_to_string, parse_condition, parse_duration,
+    ConditionError, ValueError, condition_to_string, duration_to_string, parse_condition, parse_duration,
 };
 use conclave_text::messages::exercise_goals::{self, describe_condition};
 use conclave_text::t;

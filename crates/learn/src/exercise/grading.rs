@@ -4,17 +4,13 @@ use super::allowance::{Allowance, allowance_name, is_fault};
 use super::evaluator::{ClauseState, GoalEvaluator};
 use super::goal::{Criterion, Goal};
 use super::setup_diff::{SetupDiff, diff_setup};
-use conclave_engine::playback::bounded_seek::last_action_time;
-use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::scenarios::scenario::{Scenario, ScenarioError};
-use conclave_engine::scenarios::script::Entry;
-use conclave_engine::sim::faults::Fault;
+use conclave_engine::playback::{Recording, UserAction, last_action_time};
+use conclave_engine::scenarios::{Entry, Scenario, ScenarioError};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::time::{HOUR, Micros, SECOND};
-use conclave_text::lookup::Words;
+use conclave_engine::sim::{Fault, HOUR, Micros, SECOND};
+use conclave_text::messages::describe_scenario_error;
 use conclave_text::messages::exercise_page::{not_allowed, over_limit};
-use conclave_text::messages::validation_errors::describe_scenario_error;
-use conclave_text::t;
+use conclave_text::{Words, t};
 
 /// How long a run continues after its last action before it is graded.
 const SETTLE_TIME: Micros = 10 * SECOND;

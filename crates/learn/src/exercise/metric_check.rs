@@ -1,13 +1,13 @@
 //! Goals that compare a field of the run's summary with a value: `lost_writes >= 1`, `leaderless_us < 5s`.
 
 use super::goal::GoalError;
-use crate::facts::claim::compare;
+use crate::facts::compare;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::Simulation;
 use conclave_formats::document::{field_path, parse_duration};
 use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_formats::syntax::parser::{self, Value};
+use conclave_formats::syntax::to_json_line;
 use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, Debug)]

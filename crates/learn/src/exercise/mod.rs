@@ -1,18 +1,25 @@
 //! Automatically graded exercises. Each has a base scenario, a set of allowed faults and a goal to achieve with them.
 //! `docs/teaching.md` describes the file format.
 
-pub mod allowance;
-pub mod evaluator;
-pub mod from_run;
-pub mod goal;
-pub mod grading;
-pub mod index;
-pub mod metric_check;
-pub mod parse;
-pub mod progress;
-pub mod run_stats;
-pub mod serialize;
-pub mod setup_diff;
+mod allowance;
+mod evaluator;
+mod from_run;
+mod goal;
+mod grading;
+mod index;
+mod metric_check;
+mod parse;
+mod progress;
+mod run_stats;
+mod serialize;
+mod setup_diff;
 pub mod submission;
 
+pub use allowance::Allowance;
+pub use evaluator::{ClauseState, GoalEvaluator};
+pub use goal::{Criterion, Goal};
 pub use grading::Exercise;
+pub use index::{ExerciseSummary, parse_index};
+pub(crate) use parse::exercise_from_json;
+pub use parse::parse_exercise;
+pub use progress::Progress;

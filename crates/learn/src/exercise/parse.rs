@@ -1,21 +1,16 @@
 //! Parses exercise files (see `docs/teaching.md`).
 
-use super::Exercise;
 use super::allowance::{Allowance, allowance_names, is_fault, resolve_allowance_name};
 use super::goal::{Criterion, Goal};
-use conclave_engine::playback::recording::{Recording, UserAction};
+use super::grading::Exercise;
+use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::time::SECOND;
-use conclave_formats::document::aliases;
-use conclave_formats::document::embedded_run::parse_embedded_run;
-use conclave_formats::document::error::{DocumentError, ErrorList, Located};
-use conclave_formats::document::fields::{BoundedInt, expect_integer, expect_list, expect_str, unknown_name_message};
-use conclave_formats::document::kind::DocumentKind;
-use conclave_formats::document::parse::parse_document_with;
-use conclave_formats::document::scenario::action_parser::ActionContext;
-use conclave_formats::document::scenario::script::parse_user_actions;
-use conclave_formats::document::schema::ExerciseDocument;
-use conclave_formats::document::units::DurationValue;
+use conclave_engine::sim::SECOND;
+use conclave_formats::document::{
+    ActionContext, BoundedInt, DocumentError, DocumentKind, DurationValue, ErrorList, ExerciseDocument, Located,
+    aliases, expect_integer, expect_list, expect_str, parse_document_with, parse_embedded_run, parse_user_actions,
+    unknown_name_message,
+};
 use conclave_formats::syntax::parser::{Json, Value};
 use conclave_text::t;
 

@@ -1,9 +1,9 @@
 //! Live progress on an exercise while the learner works on it.
 
-use super::Exercise;
 use super::evaluator::{ClauseState, GoalEvaluator};
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::time::Micros;
+use super::grading::Exercise;
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::Micros;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Progress {

@@ -1,13 +1,8 @@
 //! Whole-run statistics that goals depend on: faults survived, failover times, leader changes and lost writes.
 
 use super::allowance::is_fault;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::{EventId, EventKind};
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::sim::{EventId, EventKind, Fault, Micros, ProcessId, SECOND, Simulation, Status, Target};
 
 /// Faults that are closer together than this count as one.
 const MIN_FAULT_GAP: Micros = 2 * SECOND;

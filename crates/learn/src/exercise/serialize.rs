@@ -1,11 +1,11 @@
 //! Serializes an exercise to a file or a URL.
 
-use super::Exercise;
 use super::allowance::Allowance;
-use conclave_engine::playback::recording::Recording;
+use super::grading::Exercise;
+use conclave_engine::playback::Recording;
+use conclave_formats::RunSource;
 use conclave_formats::document::{BoundedInt, DurationValue, ExerciseDocument, scenario_to_json};
 use conclave_formats::link::{LinkError, base64_checksum};
-use conclave_formats::run_source::RunSource;
 use conclave_formats::syntax::json_pretty;
 use conclave_formats::syntax::parser::{Json, Member};
 

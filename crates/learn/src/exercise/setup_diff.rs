@@ -2,14 +2,10 @@
 
 use super::allowance::setting_name;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::{InitialState, Scenario};
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::sim::config::settings::{Settings, Value};
-use conclave_engine::sim::faults::SettingScope;
-use conclave_formats::document::scenario::disabled_rules::DISABLED_RULES_FIELD;
-use conclave_formats::document::setting_scopes;
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use conclave_engine::scenarios::{Entry, InitialState, Scenario, Trigger};
+use conclave_engine::sim::{SettingScope, Settings, Value};
+use conclave_formats::document::{DISABLED_RULES_FIELD, setting_scopes};
+use conclave_text::{Words, t};
 
 /// The changes that a submission makes to the base scenario.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -1,10 +1,9 @@
 //! Extracts the run from a student's submission: a scenario file, or a link that may have been mangled in transit.
 
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::Recording;
 use conclave_formats::link::link_payload;
-use conclave_formats::run_source::{RunSource, RunSourceError};
-use conclave_formats::url::PageKind;
-use conclave_formats::url::parser::{Url, is_invisible};
+use conclave_formats::url::{PageKind, Url, is_invisible};
+use conclave_formats::{RunSource, RunSourceError};
 use conclave_text::t;
 
 /// Ways that a link can start, including percent-encoded forms.

@@ -1,7 +1,7 @@
 //! Claims: assertions about the state of a run, used as stop conditions and to check lesson text.
 
 use super::lookup;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::Simulation;
 use conclave_formats::syntax::parser::{Json, Value};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};

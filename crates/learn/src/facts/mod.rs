@@ -1,30 +1,20 @@
 //! Queries the state of a run by path, such as `leader`, `N3.term`, `store.refused` or `sent.vote_request`. Claims and
 //! captions both use these facts, which keeps lesson text consistent with the simulation.
 
-pub mod claim;
-pub mod process_facts;
-pub mod status_ids;
+mod claim;
+mod process_facts;
+mod status_ids;
 
-use conclave_engine::sim::checks::client_history::ClientHistory;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+pub(crate) use claim::{Claim, claims, compare};
+pub(crate) use process_facts::{next_to_time_out, resolve_name};
+
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
-use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::Target;
-use conclave_engine::sim::fencing::store::{LedgerEntry, WriteOutcome};
-use conclave_engine::sim::network::in_flight::{FlightState, MessageCounts};
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::rule::Reason;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_text::client_reads::read_value;
-use conclave_text::event_text::message_kind;
-use conclave_text::formatting::{format_duration, format_nodes, format_number, format_percent};
-use conclave_text::t;
+use conclave_engine::sim::{
+    ClientHistory, Event, EventKind, Field, FieldKind, FlightState, LedgerEntry, MILLISECOND, MessageCounts, Micros,
+    ProcessId, Reason, Response, Settings, Simulation, Status, Target, Value, WriteOutcome, check_linearizability,
+};
+use conclave_text::{format_duration, format_nodes, format_number, format_percent, message_kind, read_value, t};
 use process_facts::process_fact;
-pub use process_facts::{next_to_time_out, resolve_name};
 
 /// The value of a path in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,13 +1,9 @@
 //! Facts about a single process, and the names (`N3`, `leader`) that refer to processes.
 
 use super::{Fact, floor_to_ms, list, nodes, number, process, status, status_ids, term, text};
-use conclave_engine::scenarios::target_names::parse_process;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::Target;
-use conclave_engine::sim::inspection::{DisplayValue, Inspection, VoterStatus};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_text::formatting::format_duration;
+use conclave_engine::scenarios::parse_process;
+use conclave_engine::sim::{DisplayValue, Inspection, ProcessId, Simulation, Status, Target, VoterStatus};
+use conclave_text::format_duration;
 
 /// Resolves a name such as `N3`, `leader`, `winner` (the last node elected), `target` (of the last action) or `target2`
 /// (of the second action). Returns `Some(None)` if no process has that role now.

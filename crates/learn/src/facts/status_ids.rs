@@ -1,9 +1,7 @@
 //! The names that claims use for invariant statuses, process statuses and roles.
 
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Simulation, Status, Verdict};
 
 /// The status of an invariant, or `None` if the protocol has no invariant with this id.
 pub fn invariant_status_id(sim: &dyn Simulation, id: &str) -> Option<&'static str> {

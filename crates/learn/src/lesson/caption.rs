@@ -1,8 +1,8 @@
 //! Caption templates. Their values come from the simulation, so a caption always matches the run.
 
 use crate::facts::{Fact, lookup};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_text::lookup::{Words, fallback_name, fill_template};
+use conclave_engine::sim::Simulation;
+use conclave_text::{Words, fallback_name, fill_template};
 
 #[derive(Debug, thiserror::Error)]
 #[error("the run has no value for {{{key}}}")]

@@ -1,12 +1,13 @@
 //! Guided lessons. A lesson is a walkthrough of a recorded run, with captions and notes for teachers.
 
-pub mod caption;
-pub mod thumbnail;
+mod caption;
+mod thumbnail;
 pub mod walkthrough;
+
+pub use thumbnail::{NodeState, Thumbnail};
 
 use crate::content::{ContentError, parse_content, parse_list, qa_pairs};
 use serde::Deserialize;
-use thumbnail::Thumbnail;
 use walkthrough::Walkthrough;
 
 /// An entry in the list of lessons.

@@ -1,9 +1,7 @@
 //! A compact description of a cluster's state, drawn as the thumbnail on a lesson's card.
 
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{ProcessId, Simulation, Status};
 use conclave_render::stage::scene;
 use serde::Deserialize;
 use std::fmt;

@@ -1,20 +1,13 @@
 //! Walkthroughs: recordings that pause at a series of steps, each with a caption and claims that must hold.
 
 use super::caption::{capture_previous, render_caption};
-use crate::facts::claim::{Claim, claims};
-use crate::facts::{Fact, resolve_name};
-use conclave_engine::playback::headless;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MINUTE, Micros};
-use conclave_formats::document::DurationValue;
-use conclave_formats::document::scenario::deserialize_recording;
-use conclave_text::lookup::Words;
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use crate::facts::{Claim, Fact, claims, resolve_name};
+use conclave_engine::playback::{Recording, Scheduler, headless};
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::{DEFAULT_CAPACITY, MINUTE, Micros, ProcessId, Simulation};
+use conclave_formats::document::{DurationValue, deserialize_recording};
+use conclave_text::Words;
+use conclave_text::messages::describe_scenario_error;
 use serde::Deserialize;
 
 /// How long to simulate before giving up on a step's condition.

@@ -1,8 +1,8 @@
 //! The reasons why a prediction question can't be asked.
 
-use conclave_engine::scenarios::scenario::ScenarioError;
+use conclave_engine::scenarios::ScenarioError;
 use conclave_formats::document::ValueError;
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

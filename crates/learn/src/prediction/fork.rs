@@ -1,16 +1,10 @@
 //! An independent copy of a run that can simulate ahead without affecting the original.
 
-use super::{Choice, Moment, PredictionError, Question};
-use conclave_engine::playback::headless;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::sim::event::{Event, EventId};
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
-use conclave_text::event_text::describe_event;
-use conclave_text::lookup::Words;
-use conclave_text::why;
+use super::error::PredictionError;
+use super::{Choice, Moment, Question};
+use conclave_engine::playback::{Recording, Scheduler, headless};
+use conclave_engine::sim::{DEFAULT_CAPACITY, Event, EventId, Micros, Simulation};
+use conclave_text::{Words, describe_event, why};
 
 /// Maximum length of the causal chain shown after an answer.
 const MAX_CAUSES: usize = 6;

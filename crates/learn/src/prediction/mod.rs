@@ -1,21 +1,18 @@
 //! Multiple-choice questions that ask the learner to predict what a run does next. The correct answer is found by
 //! forking the run and simulating ahead.
 
-pub mod error;
-pub mod fork;
-pub mod node_choices;
+mod error;
+mod fork;
+mod node_choices;
 pub mod practice;
-pub mod predictability;
-pub mod questions;
-pub mod read_question;
+mod predictability;
+mod questions;
+mod read_question;
 
-pub use error::PredictionError;
-pub use predictability::depends_on_randomness;
-
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::time::{MINUTE, Micros};
-use conclave_text::rule_text::RuleText;
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::{EventId, MINUTE, Micros};
+use conclave_text::RuleText;
+use error::PredictionError;
 
 /// Default limit on how far ahead to simulate for an outcome.
 pub const HORIZON: Micros = 2 * MINUTE;

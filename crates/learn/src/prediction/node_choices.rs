@@ -2,15 +2,10 @@
 
 use super::fork::Fork;
 use crate::facts::{floor_to_ms, is_transition_to, status};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::inspection::DisplayValue;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_text::catalog;
-use conclave_text::event_text::message_kind;
-use conclave_text::formatting::{format_duration, format_instant, format_number};
+use conclave_engine::sim::{DisplayValue, EventKind, ProcessId, Status};
+use conclave_text::{catalog, format_duration, format_instant, format_number, message_kind};
 
 /// Formats a prediction message. The id `ask.winner` names `predict-ask-winner` in the catalog.
 pub fn format_message(id: &str, values: &[(&str, String)]) -> String {

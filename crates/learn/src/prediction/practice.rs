@@ -2,13 +2,12 @@
 
 use super::{Moment, Question};
 use crate::content::{ContentError, parse_list};
-use crate::facts::Fact;
-use crate::facts::claim::{Claim, claims};
+use crate::facts::{Claim, Fact, claims};
 use crate::lesson::walkthrough::{self, Step, When};
 use crate::prediction;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::rng::Pcg;
-use conclave_formats::document::scenario::deserialize_recording;
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::Pcg;
+use conclave_formats::document::deserialize_recording;
 use conclave_text::t;
 use serde::Deserialize;
 
@@ -156,7 +155,7 @@ fn instantiate(situation: &Situation, kind: &str, seed: u64) -> Option<PracticeQ
     }
     let moment = Moment { at: stop.at, events: stop.events };
     let question = prediction::build_question(&recording, moment, kind).ok()?;
-    if prediction::depends_on_randomness(&recording, moment, kind, &question) {
+    if prediction::predictability::depends_on_randomness(&recording, moment, kind, &question) {
         return None;
     }
     let id = format!("{}/{kind}", situation.id);

@@ -1,7 +1,7 @@
 //! Detects questions that a learner can only guess, because the outcome depends on future random draws.
 
 use super::{Moment, Question, build_question_reseeded};
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::Recording;
 
 /// Number of alternative seeds to try.
 const RESEED_COUNT: u64 = 3;

@@ -1,24 +1,17 @@
 //! Builders for each kind of prediction question except `read`.
 
+use super::error::PredictionError;
 use super::fork::Fork;
 use super::node_choices::{explain_loss, format_message, node_detail, pick_nodes};
-use super::{Choice, HORIZON, MAX_CHOICES, PredictionError, Question};
+use super::{Choice, HORIZON, MAX_CHOICES, Question};
 use crate::facts::{floor_to_ms, is_transition_to, next_to_time_out, nodes_with_role};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::{EventId, EventKind};
-use conclave_engine::sim::faults::Target;
-use conclave_engine::sim::fencing::store::WriteOutcome;
-use conclave_engine::sim::inspection::{QuorumCount, VoterStatus};
-use conclave_engine::sim::network::in_flight::FlightState;
-use conclave_engine::sim::request::{RequestId, Response, ShortText};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{
+    EventId, EventKind, FlightState, MILLISECOND, Micros, ProcessId, QuorumCount, RequestId, Response, SECOND,
+    ShortText, Simulation, Target, VoterStatus, WriteOutcome,
+};
 use conclave_formats::document::parse_duration;
-use conclave_text::event_text::message_kind;
-use conclave_text::formatting::{format_duration, format_instant, format_nodes};
-use conclave_text::lookup::sentence_case;
-use conclave_text::t;
+use conclave_text::{format_duration, format_instant, format_nodes, message_kind, sentence_case, t};
 
 pub(super) type QuestionResult = Result<Question, PredictionError>;
 

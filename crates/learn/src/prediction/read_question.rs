@@ -1,18 +1,15 @@
 //! The prediction question about a client read.
 
+use super::error::PredictionError;
 use super::fork::Fork;
 use super::node_choices::format_message;
 use super::questions::{CLIENT_TIMEOUT, QuestionResult, choice};
-use super::{Choice, MAX_CHOICES, PredictionError};
-use conclave_engine::sim::checks::client_history::{ClientHistory, RequestOutcome};
-use conclave_engine::sim::checks::linearizability::check_linearizability;
-use conclave_engine::sim::event::{EventId, EventKind};
-use conclave_engine::sim::request::{RequestId, Response, ShortText};
-use conclave_engine::sim::rule::Reason;
-use conclave_engine::sim::time::Micros;
-use conclave_text::client_reads::{describe_stale_read, read_value};
-use conclave_text::formatting::{format_duration, format_instant};
-use conclave_text::t;
+use super::{Choice, MAX_CHOICES};
+use conclave_engine::sim::{
+    ClientHistory, EventId, EventKind, Micros, Reason, RequestId, RequestOutcome, Response, ShortText,
+    check_linearizability,
+};
+use conclave_text::{describe_stale_read, format_duration, format_instant, read_value, t};
 
 /// Asks what the pending read returns, or the next read if none is pending.
 pub fn read(mut fork: Fork) -> QuestionResult {

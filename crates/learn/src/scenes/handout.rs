@@ -1,13 +1,11 @@
 //! Renders scenes as images for a printed handout.
 
-use super::Scene;
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_render::export::error::ReplayError;
-use conclave_render::export::snapshot::export_snapshot_without_headline;
-use conclave_render::export::span::replay_until;
-use conclave_render::export::stylesheet::Stylesheets;
-use conclave_render::export::svg_document::ExportContext;
-use conclave_render::theme::Theme;
+use super::scene::Scene;
+use conclave_engine::playback::SeekTarget;
+use conclave_render::Theme;
+use conclave_render::export::{
+    ExportContext, ReplayError, Stylesheets, export_snapshot_without_headline, replay_until,
+};
 use conclave_text::headline::headline;
 
 #[derive(Clone, PartialEq, Eq, Debug)]

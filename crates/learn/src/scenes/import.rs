@@ -1,16 +1,14 @@
 //! Imports scenes from a scenes file or a link. A scenario file or a link to a run becomes a single scene.
 
 use super::parse::parse_scenes;
-use super::{Scene, Scenes};
+use super::scene::{Scene, Scenes};
 use crate::exercise::submission::{SubmissionError, check_app_url, parse_first_candidate};
 use crate::validate::{Document, validate};
-use conclave_formats::document::DocumentError;
-use conclave_formats::document::error::first_message;
+use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::link::{LinkError, ShareLink};
-use conclave_formats::run_source::{RunSource, RunSourceError};
-use conclave_formats::url::parser::Url;
-use conclave_formats::url::{AppRoute, LearnPage, Page};
-use conclave_render::export::error::ReplayError;
+use conclave_formats::url::{AppRoute, LearnPage, Page, Url};
+use conclave_formats::{RunSource, RunSourceError};
+use conclave_render::export::ReplayError;
 use conclave_text::t;
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

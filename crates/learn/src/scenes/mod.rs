@@ -1,13 +1,15 @@
 //! Scenes are slides for a class: a sequence of paused runs, each with a caption and a question. `docs/teaching.md`
 //! describes the file format.
 
-pub mod handout;
+mod handout;
 pub mod import;
-pub mod parse;
-pub mod scene;
-pub mod schema;
-pub mod serialize;
+mod parse;
+mod scene;
+mod schema;
+mod serialize;
 
 pub use handout::HandoutImage;
+pub use parse::parse_scenes;
+pub(crate) use parse::scenes_from_json;
 pub use scene::{MAX_SCENES, MAX_TEXT_CHARS, MAX_TITLE_CHARS, MAX_URL_BYTES, Scene, Scenes};
-pub use serialize::{FORMAT_VERSION, append_scene};
+pub use serialize::append_scene;

@@ -1,13 +1,13 @@
 //! Parses scenes files (see `docs/teaching.md`).
 
+use super::scene::{MAX_SCENES, Scene, Scenes};
 use super::schema::{SceneDocument, ScenesDocument};
-use super::{FORMAT_VERSION, MAX_SCENES, Scene, Scenes};
-use conclave_engine::sim::time::Micros;
-use conclave_formats::document::embedded_run::parse_embedded_run;
-use conclave_formats::document::error::{DocumentError, ErrorList, Located};
-use conclave_formats::document::fields::{expect_integer, expect_list};
-use conclave_formats::document::parse::parse_document_with;
-use conclave_formats::document::units::DurationValue;
+use super::serialize::FORMAT_VERSION;
+use conclave_engine::sim::Micros;
+use conclave_formats::document::{
+    DocumentError, DurationValue, ErrorList, Located, expect_integer, expect_list, parse_document_with,
+    parse_embedded_run,
+};
 use conclave_formats::link::ShareLink;
 use conclave_formats::syntax::parser::{Json, Value};
 use conclave_text::t;

@@ -1,9 +1,8 @@
 //! The serde types of a scene list file. Fields are declared in the order in which they are written.
 
 use super::parse::BoundedText;
-use super::{MAX_TEXT_CHARS, MAX_TITLE_CHARS};
-use conclave_formats::document::DurationValue;
-use conclave_formats::document::schema::is_default;
+use super::scene::{MAX_TEXT_CHARS, MAX_TITLE_CHARS};
+use conclave_formats::document::{DurationValue, is_default};
 use conclave_formats::syntax::parser::Json;
 use serde::{Deserialize, Serialize};
 

@@ -1,11 +1,10 @@
 //! Serializes scenes to a file or a URL.
 
 use super::parse::BoundedText;
+use super::scene::{MAX_URL_BYTES, Scene, Scenes};
 use super::schema::{SceneDocument, ScenesDocument};
-use super::{MAX_URL_BYTES, Scene, Scenes};
 use conclave_formats::link::{LinkError, base64_checksum};
-use conclave_formats::syntax::json_compact::to_json_line;
-use conclave_formats::syntax::json_pretty;
+use conclave_formats::syntax::{json_pretty, to_json_line};
 
 /// Increment this when existing releases would misread the new format.
 pub const FORMAT_VERSION: u64 = 1;

@@ -1,12 +1,9 @@
 //! The measured columns of the cheat sheet match the results of the `cheat-sheet` lab experiment.
 
-use conclave_engine::lab::batch::run_case;
-use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::lab::metric::Metric;
-use conclave_engine::lab::summary::Summary;
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::lab::{Experiment, Metric, Summary, run_case};
+use conclave_engine::sim::MILLISECOND;
 use conclave_formats::document::parse_experiment;
-use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::syntax::to_json_line;
 use conclave_learn::interview::{Measurement, TradeOffRow, parse_trade_offs};
 use conclave_test_support::golden::assert_golden;
 use conclave_test_support::repo;

@@ -2,14 +2,9 @@
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads asset files and prints results")]
 
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Target, Value};
 use conclave_formats::document::parse_scenario;
-use conclave_learn::exercise::Exercise;
-use conclave_learn::exercise::evaluator::ClauseState;
-use conclave_learn::exercise::index::{ExerciseSummary, parse_index};
-use conclave_learn::exercise::parse::parse_exercise;
+use conclave_learn::exercise::{ClauseState, Exercise, ExerciseSummary, parse_exercise, parse_index};
 use conclave_test_support::repo;
 
 fn load_index() -> Vec<ExerciseSummary> {

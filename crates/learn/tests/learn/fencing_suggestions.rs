@@ -1,17 +1,15 @@
 //! A user who follows the suggested actions sees a stale leader damage the store, then sees fencing reject its writes.
 //! This holds for every protocol, workload and initial fault.
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::fencing::store::{FencingMode, Job, WriteStats};
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_formats::setup::{CLUSTER_SIZES, Setup};
+use conclave_engine::sim::{
+    Fault, FencingMode, Job, MILLISECOND, Micros, ProcessId, ResumeOrder, SECOND, Status, Target, WriteStats,
+};
+use conclave_formats::{CLUSTER_SIZES, Setup};
 use conclave_learn::suggestion::{Suggestion, adapt_for_store, suggest_for_store, suggest_next};
-use conclave_text::lookup::Words;
+use conclave_text::Words;
 
 /// How often the web app polls for the next suggestion.
 const POLL_INTERVAL: Micros = 30 * MILLISECOND;

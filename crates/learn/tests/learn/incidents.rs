@@ -1,6 +1,6 @@
 //! Every incident refers to a playable run and to settings that its system has.
 
-use conclave_learn::incidents::{parse_incident_source, parse_incidents};
+use conclave_learn::{parse_incident_source, parse_incidents};
 use conclave_test_support::repo;
 
 fn read_asset(path: &str) -> String {

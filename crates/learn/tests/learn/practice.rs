@@ -1,11 +1,10 @@
 //! Practice mode generates valid questions for every protocol and difficulty, and the predicted answer matches the run.
 
-use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::MILLISECOND;
 use conclave_learn::prediction::practice::{Situation, generate, parse_situations};
 use conclave_learn::prediction::{self, KINDS, Moment};
 use conclave_test_support::repo;

@@ -5,16 +5,14 @@
     reason = "reads asset files and prints details when SHOW is set"
 )]
 
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::playback::{headless, player};
+use conclave_engine::playback::{Recording, Scheduler, headless, player};
 use conclave_learn::interview::{self, parse_card};
 use conclave_learn::lesson::{parse_index, parse_lesson};
 use conclave_learn::prediction::practice::{generate_unseen, parse_situations, regenerate};
 use conclave_learn::prediction::{self, Moment, Question};
 use conclave_test_support::repo;
+use conclave_text::Words;
 use conclave_text::headline::headline;
-use conclave_text::lookup::Words;
 
 /// A question and all the text that is shown before it is answered.
 struct PosedQuestion {
@@ -28,8 +26,7 @@ struct PosedQuestion {
 
 /// The headline title at the given moment. The explanation below it is hidden while a question is open.
 fn headline_at(recording: &Recording, at: u64, done: u64) -> String {
-    let mut sim =
-        recording.scenario.open_with_history(conclave_engine::sim::history::DEFAULT_CAPACITY).expect("valid scenario");
+    let mut sim = recording.scenario.open_with_history(conclave_engine::sim::DEFAULT_CAPACITY).expect("valid scenario");
     let mut scheduler = Scheduler::new(recording);
     headless::run_to(sim.as_mut(), &mut scheduler, &recording.actions, player::Moment { at, steps: done }, |_| true);
     headline(&Words::for_algorithm(recording.scenario.algorithm.id()), sim.as_ref()).title
@@ -207,10 +204,7 @@ fn interview_prompts_do_not_contain_their_answers() {
         let prompt_words = content_words(&prompt);
         for point in points {
             let point_words = content_words(
-                &conclave_learn::text_links::split_links(&point)
-                    .into_iter()
-                    .map(|(words, _)| words)
-                    .collect::<String>(),
+                &conclave_learn::split_links(&point).into_iter().map(|(words, _)| words).collect::<String>(),
             );
             let shared = point_words.iter().filter(|word| prompt_words.contains(word)).count();
             if point_words.len() > 2 && 3 * shared >= 2 * point_words.len() {

@@ -1,19 +1,16 @@
 //! Scene lists for teaching: parsing, round trips, import and link size.
 
-use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Target};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, LearnPage, Page};
-use conclave_learn::scenes::parse::parse_scenes;
-use conclave_learn::scenes::{MAX_SCENES, MAX_URL_BYTES, Scene, Scenes, append_scene, import};
-use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
-use conclave_render::theme::Theme;
+use conclave_learn::scenes::{MAX_SCENES, MAX_URL_BYTES, Scene, Scenes, append_scene, import, parse_scenes};
+use conclave_render::Theme;
+use conclave_render::export::BUNDLED_STYLESHEETS;
 use conclave_test_support::repo;
 
 /// A scene at 2 s in a run whose leader was isolated at 1.5 s.

@@ -5,12 +5,10 @@
     reason = "reads asset files and prints details when SHOW is set"
 )]
 
-use conclave_engine::playback::headless;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_learn::lesson::thumbnail::Thumbnail;
+use conclave_engine::playback::{Scheduler, headless};
 use conclave_learn::lesson::walkthrough::{Stop, When};
-use conclave_learn::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
+use conclave_learn::lesson::{Lesson, LessonSummary, Thumbnail, parse_index, parse_lesson};
 use conclave_learn::prediction;
 use conclave_test_support::repo;
 

@@ -1,8 +1,7 @@
 //! Resolves events whose meaning depends on the surrounding events.
 
 use super::cluster_log::SLACK;
-use crate::parse::event::{LogEvent, LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LogEvent, LogEventKind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 

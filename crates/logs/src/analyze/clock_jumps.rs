@@ -2,9 +2,7 @@
 
 use super::clock_skew::{EventRef, Transit, message_transits};
 use super::cluster_log::ClockOffset;
-use crate::parse::event::{LogEvent, LogEventKind as Kind};
-use crate::parse::member_names::{MemberId, MemberNames};
-use crate::parse::source::{LogSource, Position};
+use crate::parse::{LogEvent, LogEventKind as Kind, LogSource, MemberId, MemberNames, Position};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 

@@ -1,9 +1,7 @@
 //! Detects and corrects clock skew between members, using messages that appear to arrive before they were sent.
 
 use super::cluster_log::{ClockOffset, QUARTER_HOUR};
-use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::member_names::{MemberId, MemberNames};
-use crate::parse::source::LogSource;
+use crate::parse::{LogEvent, LogEventKind, LogSource, MemberId, MemberNames};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,9 +1,7 @@
 //! The merged, time-ordered events of all logs, with one id and one name per member.
 
 use super::membership::Membership;
-use crate::parse::event::LogEvent;
-use crate::parse::member_names::{MemberId, MemberNames};
-use crate::parse::system::System;
+use crate::parse::{LogEvent, MemberId, MemberNames, System};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 

@@ -4,8 +4,7 @@ use super::cluster_log::{ClusterLog, SLACK};
 use super::isolation::{Isolation, detect_isolation};
 use super::outages::Outage;
 use super::tenure::{Tenure, TenureEnd};
-use crate::parse::event::{LogEvent, LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LogEvent, LogEventKind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 
 /// How long a restart, handover request or store failure remains a plausible cause.

@@ -1,8 +1,7 @@
 //! Distinguishes an isolated member from a stopped one: it keeps running on its own, or some peer still reaches it.
 
 use super::cluster_log::{ClusterLog, SLACK};
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 

@@ -2,8 +2,7 @@
 
 use super::cluster_log::ClusterLog;
 use super::tenure::{Tenure, TenureEnd};
-use crate::parse::event::LeaderKind;
-use crate::parse::member_names::MemberId;
+use crate::parse::{LeaderKind, MemberId};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 

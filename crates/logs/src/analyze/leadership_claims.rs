@@ -2,8 +2,7 @@
 
 use super::cluster_log::{ClusterLog, SLACK};
 use super::tenure::{TRANSITION_WINDOW, Tenure, TenureEnd};
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, StepDownReason};
 use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 

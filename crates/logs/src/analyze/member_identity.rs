@@ -1,8 +1,6 @@
 //! Works out which ids, addresses and files belong to the same member, and names each member.
 
-use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::member_names::{MemberId, MemberNames, NameOrigin};
-use crate::parse::source::LogSource;
+use crate::parse::{LogEvent, LogEventKind, LogSource, MemberId, MemberNames, NameOrigin};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 

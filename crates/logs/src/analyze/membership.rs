@@ -1,7 +1,6 @@
 //! Tracks membership changes to know which members could vote at a given time.
 
-use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LogEvent, LogEventKind, MemberId};
 use crate::time::LogTime;
 use std::collections::BTreeMap;
 

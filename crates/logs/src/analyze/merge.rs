@@ -6,10 +6,7 @@ use super::clock_skew::{align_time_zones, correct_skew};
 use super::cluster_log::{ClockOffset, ClusterLog, ContactLoss, SLACK};
 use super::member_identity as identity;
 use super::membership::Membership;
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind as Kind};
-use crate::parse::member_names::{MemberId, NameOrigin};
-use crate::parse::parsed_logs::ParsedLogs;
-use crate::parse::source::LogSource;
+use crate::parse::{LeaderKind, LogEvent, LogEventKind as Kind, LogSource, MemberId, NameOrigin, ParsedLogs};
 use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,18 +1,31 @@
 //! Stage 4, log events to findings: identifies members, corrects clocks and infers tenures, outages and why leadership
 //! changed. `merge` builds the `ClusterLog`, from which `tenure_inference` and the other passes derive the findings.
 
-pub mod ambiguous_events;
-pub mod clock_jumps;
-pub mod clock_skew;
-pub mod cluster_log;
-pub mod end_causes;
-pub mod isolation;
-pub mod leaderless;
-pub mod leadership_claims;
-pub mod member_identity;
-pub mod membership;
-pub mod merge;
-pub mod outages;
-pub mod successors;
-pub mod tenure;
-pub mod tenure_inference;
+mod ambiguous_events;
+mod clock_jumps;
+mod clock_skew;
+mod cluster_log;
+mod end_causes;
+mod isolation;
+mod leaderless;
+mod leadership_claims;
+mod member_identity;
+mod membership;
+mod merge;
+mod outages;
+mod successors;
+mod tenure;
+mod tenure_inference;
+
+pub use cluster_log::ClusterLog;
+pub(crate) use cluster_log::SLACK;
+pub(crate) use end_causes::{EndCause, StopKind, end_cause};
+pub(crate) use isolation::Isolation;
+pub use leaderless::leaderless_time;
+pub(crate) use leaderless::{Gap, find_gaps, next_tenure};
+pub(crate) use merge::merge_logs;
+pub(crate) use outages::Outage;
+pub use outages::find_outages;
+pub use tenure::Tenure;
+pub(crate) use tenure::TenureEnd;
+pub use tenure_inference::find_tenures;

@@ -1,8 +1,7 @@
 //! Infers when members were down.
 
 use super::cluster_log::ClusterLog;
-use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LogEvent, LogEventKind, MemberId};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 

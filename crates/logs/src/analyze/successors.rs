@@ -3,8 +3,7 @@
 use super::cluster_log::ClusterLog;
 use super::leadership_claims::Claim;
 use super::tenure::Tenure;
-use crate::parse::event::LeaderKind;
-use crate::parse::member_names::MemberId;
+use crate::parse::{LeaderKind, MemberId};
 use std::collections::BTreeMap;
 
 /// For each claim, the indices of the claims that follow it.

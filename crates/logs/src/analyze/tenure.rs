@@ -1,7 +1,6 @@
 //! A tenure: the time span in which one member led.
 
-use crate::parse::event::{LeaderKind, StepDownReason};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LeaderKind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 
 /// A handover or election completes within this time or not at all.

@@ -5,8 +5,7 @@ use super::leadership_claims::{Claim, add_peer_reports, infer_terms, own_claims,
 use super::outages::startup_time;
 use super::successors::Successors;
 use super::tenure::{TRANSITION_WINDOW, Tenure, TenureEnd};
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,7 +2,7 @@
 
 use super::encoding::{decode_line, line_terminator};
 use super::export_records::{MESSAGE_FIELDS, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, write_line};
-use conclave_formats::syntax::json_compact::{RawNumber, to_json_line};
+use conclave_formats::syntax::{RawNumber, to_json_line};
 use jsonc_parser::ast::{Object, ObjectPropName, Value};
 use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 use serde::{Serialize, Serializer};

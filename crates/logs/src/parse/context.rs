@@ -4,7 +4,7 @@ use super::event::{LeaderKind, LogEvent, LogEventKind};
 use super::member_names::{MemberId, MemberNames, NameOrigin};
 use super::mixed_files::LeaderHint;
 use super::source::LogSource;
-use crate::split::prefixes::LogLine;
+use crate::split::LogLine;
 use crate::time::{LogTime, SECOND};
 
 /// Fatal errors tend to repeat, so only one is emitted within this time.

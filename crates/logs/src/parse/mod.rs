@@ -1,13 +1,21 @@
 //! Stage 3, lines to log events: detects the system, runs its parser and separates members that share a file.
 
-pub mod context;
-pub mod event;
-pub mod member_names;
-pub mod mixed_files;
-pub mod parsed_logs;
-pub mod patterns;
-pub mod registry;
-pub mod simulation_profiles;
-pub mod source;
-pub mod system;
-pub mod systems;
+mod context;
+mod event;
+mod member_names;
+mod mixed_files;
+mod parsed_logs;
+mod patterns;
+mod registry;
+mod simulation_profiles;
+mod source;
+mod system;
+mod systems;
+
+pub(crate) use event::{LeaderKind, LogEvent, LogEventKind, RefusalReason, StepDownReason};
+pub(crate) use member_names::{MemberId, MemberNames, NameOrigin};
+pub(crate) use parsed_logs::ParsedLogs;
+pub(crate) use registry::{SYSTEMS, detect_system};
+pub(crate) use simulation_profiles::{DurableState, SimulationProfile};
+pub(crate) use source::{LogSource, Position};
+pub(crate) use system::System;

@@ -1,13 +1,13 @@
 //! Lists the supported systems and detects which of them wrote a set of logs.
 
 use super::system::System;
-use crate::decode::encoding::{decode_line, lines};
-use crate::split::prefixes::{normalize_text, strip_prefixes};
+use crate::decode::{decode_line, lines};
+use crate::split::{normalize_text, strip_prefixes};
 use crate::time::LogTime;
 
 /// All supported systems. The earlier one wins a tie in detection.
 pub const SYSTEMS: &[System] = &[
-    super::systems::etcd::SYSTEM,
+    super::systems::SYSTEM,
     super::systems::zookeeper::SYSTEM,
     super::systems::hashicorp_raft::SYSTEM,
     super::systems::redis_sentinel::SYSTEM,

@@ -1,7 +1,6 @@
 //! Describes how to simulate a real system, and defines the profiles that several systems share.
 
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{MILLISECOND, Micros, SECOND, Value};
 
 /// The algorithm and settings with which a real system is simulated.
 #[derive(Clone, Copy, Debug)]

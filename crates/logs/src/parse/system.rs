@@ -2,7 +2,7 @@
 
 use super::context::ParseContext;
 use super::simulation_profiles::SimulationProfile;
-use crate::split::prefixes::LogLine;
+use crate::split::LogLine;
 
 /// A system whose logs can be parsed.
 pub struct System {

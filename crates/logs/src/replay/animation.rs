@@ -4,13 +4,12 @@
 use super::observed_run::ObservedRun;
 use super::snapshot::{STAGE_HEIGHT_PX, Snapshot, render_playhead};
 use super::timeline::TimeRange;
-use conclave_engine::sim::time::Micros;
-use conclave_render::export::keyframes::{AnimationClock, AnimationWriter, Layer};
-use conclave_render::export::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
-use conclave_render::export::stylesheet::Stylesheets;
-use conclave_render::stage::geometry::fmt_num;
-use conclave_render::stage::svg_defs::SVG_DEFS;
-use conclave_render::theme::Theme;
+use conclave_engine::sim::Micros;
+use conclave_render::Theme;
+use conclave_render::export::{
+    AnimationClock, AnimationWriter, HEADER_HEIGHT_PX, Layer, Stylesheets, render_desktop_headline,
+};
+use conclave_render::stage::{SVG_DEFS, fmt_num};
 use conclave_text::t;
 use std::fmt::Write;
 

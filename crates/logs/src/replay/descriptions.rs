@@ -2,13 +2,12 @@
 
 use super::member_state::{Liveness, MemberState};
 use super::observed_run::{ObservedEvent, ObservedKind, ObservedRun, Reason};
-use crate::report::time_format::{format_clock, format_date, has_date, same_day};
+use crate::report::{format_clock, format_date, has_date, same_day};
+use conclave_engine::sim::Micros;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::time::Micros;
-use conclave_text::event_text::{EventLine, Topic};
 use conclave_text::headline::{Headline, Severity};
 use conclave_text::messages::{log_page, log_report};
-use conclave_text::t;
+use conclave_text::{EventLine, Topic, t};
 
 impl ObservedRun {
     pub(super) fn name(&self, member: usize) -> &str {

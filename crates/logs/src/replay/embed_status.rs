@@ -2,8 +2,8 @@
 
 use super::member_state::MemberState;
 use super::observed_run::ObservedRun;
-use conclave_engine::sim::time::Micros;
-use conclave_formats::embed_status::{Leader, RejectedWrite, RunStatus};
+use conclave_engine::sim::Micros;
+use conclave_formats::{Leader, RejectedWrite, RunStatus};
 
 pub struct ObservedStatus<'a> {
     pub run: &'a ObservedRun,

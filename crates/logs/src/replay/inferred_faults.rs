@@ -1,10 +1,8 @@
 //! Infers the faults that members suffered, so that the same faults can be injected into a simulated cluster.
 
 use super::observed_run::{ObservedKind, ObservedRun};
-use conclave_engine::playback::timeline::lanes::LaneState;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::playback::timeline::LaneState;
+use conclave_engine::sim::{Fault, Micros, ProcessId, ResumeOrder, SECOND, Target};
 use std::collections::BTreeSet;
 
 /// Longer quiet periods are shortened to this.

@@ -1,7 +1,7 @@
 //! Infers failures in which all members kept running: an isolated member or an unreachable lock service.
 
 use super::observed_run::{ObservedKind, ObservedRun};
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::sim::{Micros, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A period during which a member or the lock service was unreachable.

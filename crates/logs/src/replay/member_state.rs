@@ -1,8 +1,8 @@
 //! Folds events into each member's state. Anything that no event shows stays unknown.
 
 use super::observed_run::{ObservedEvent, ObservedKind, ObservedRun};
+use conclave_engine::sim::Micros;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::time::Micros;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Liveness {

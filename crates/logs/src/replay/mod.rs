@@ -2,22 +2,26 @@
 //!
 //! An `ObservedRun` is built from the trace and summary alone, so the web app can show a trace from any source.
 
-pub mod animation;
-pub mod descriptions;
-pub mod embed_status;
-pub mod explanations;
-pub mod inferred_faults;
-pub mod inferred_partitions;
-pub mod invariants;
-pub mod member_state;
-pub mod observed_run;
+mod animation;
+mod descriptions;
+mod embed_status;
+mod explanations;
+mod inferred_faults;
+mod inferred_partitions;
+mod invariants;
+mod member_state;
+mod observed_run;
 pub mod scene;
-pub mod sequence_diagram;
-pub mod snapshot;
-pub mod timeline;
-pub mod to_scenario;
-pub mod trace_schema;
-pub mod what_if;
+mod sequence_diagram;
+mod snapshot;
+mod timeline;
+mod to_scenario;
+mod trace_schema;
+mod what_if;
 
+pub use embed_status::ObservedStatus;
+pub use invariants::ObservedInvariant;
 pub use member_state::{Liveness, MemberState};
 pub use observed_run::{ObservedEvent, ObservedKind, ObservedRun};
+pub use timeline::TimeRange;
+pub use what_if::{LeaderlessStats, RUNS, WhatIf, WhatIfRunner};

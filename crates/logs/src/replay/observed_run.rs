@@ -1,12 +1,10 @@
 //! The events and summary of a real cluster's run, parsed from a trace.
 
 use super::trace_schema::{EventJson, SummaryJson};
-use crate::parse::registry::SYSTEMS;
-use crate::parse::system::System;
-use crate::report::summary::UnixTime;
-use crate::report::trace::UnparsedJson;
+use crate::parse::{SYSTEMS, System};
+use crate::report::{UnixTime, UnparsedJson};
 use crate::time::LogTime;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

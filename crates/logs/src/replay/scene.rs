@@ -2,12 +2,10 @@
 
 use super::member_state::{Liveness, MemberState};
 use super::observed_run::ObservedRun;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
-use conclave_engine::sim::inspection::{CastVote, DisplayValue};
-use conclave_render::stage::model::{NodeModel, ObservedMember};
+use conclave_engine::sim::{CastVote, DisplayValue, ProcessId, Status};
 use conclave_render::stage::scene::Scene;
+use conclave_render::stage::{NodeModel, ObservedMember};
 use conclave_text::messages::log_report;
 use conclave_text::t;
 

@@ -4,13 +4,12 @@ use super::observed_run::{ObservedEvent, ObservedKind, ObservedRun};
 use super::scene::{MAX_DRAWN_MEMBERS as MEMBERS, process_id};
 use super::timeline::TimeRange;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_render::export::mermaid::{MermaidOptions, format_mermaid};
-use conclave_render::export::sequence::{Arrow, RowKind, SequenceDiagram, SequenceRow};
-use conclave_render::export::sequence_svg::{SequenceOptions, render_sequence};
-use conclave_render::export::stylesheet::Stylesheets;
-use conclave_render::export::svg_document::{DocumentInfo, render_document_with};
-use conclave_render::stage::labels::truncate_start;
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
+use conclave_render::export::{
+    Arrow, DocumentInfo, MermaidOptions, RowKind, SequenceDiagram, SequenceOptions, SequenceRow, Stylesheets,
+    format_mermaid, render_document_with, render_sequence,
+};
+use conclave_render::stage::truncate_start;
 use conclave_text::t;
 
 const MAX_EVENTS: usize = 240;

@@ -2,16 +2,14 @@
 
 use super::observed_run::ObservedRun;
 use super::timeline::TimeRange;
-use conclave_engine::sim::time::Micros;
-use conclave_render::export::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
-use conclave_render::export::spacetime_diagram::{REM_PX, write_shapes};
-use conclave_render::export::static_stage::{STAGE_WIDTH_PX, render_static_stage};
-use conclave_render::export::stylesheet::Stylesheets;
-use conclave_render::export::svg_document::{DocumentInfo, FOOTER_HEIGHT_PX, render_document_with};
-use conclave_render::stage::geometry::fmt_num;
+use conclave_engine::sim::Micros;
+use conclave_render::Theme;
+use conclave_render::export::{
+    DocumentInfo, FOOTER_HEIGHT_PX, HEADER_HEIGHT_PX, REM_PX, STAGE_WIDTH_PX, Stylesheets, render_desktop_headline,
+    render_document_with, render_static_stage, write_shapes,
+};
 use conclave_render::stage::layout::{Layout, StageConfig};
-use conclave_render::stage::svg_defs::SVG_DEFS;
-use conclave_render::theme::Theme;
+use conclave_render::stage::{SVG_DEFS, fmt_num};
 use conclave_render::timeline::layout::TimelineLayout;
 use conclave_text::headline::Headline;
 use conclave_text::t;

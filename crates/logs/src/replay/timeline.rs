@@ -2,15 +2,13 @@
 
 use super::member_state::{Liveness, MemberState, apply_event};
 use super::observed_run::ObservedRun;
-use crate::report::time_format::{format_clock, format_date, has_date};
-use conclave_engine::playback::timeline::lanes::{LaneState, Lanes, Span};
+use crate::report::{format_clock, format_date, has_date};
+use conclave_engine::playback::timeline::{LaneState, Lanes, Span};
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::time::{HOUR, MINUTE, Micros, SECOND};
-use conclave_render::stage::labels::truncate_start;
-use conclave_render::timeline::display_list::DisplayList;
-use conclave_render::timeline::draw::draw_lanes_only;
-use conclave_render::timeline::lane_source::LaneSource;
+use conclave_engine::sim::{HOUR, MINUTE, Micros, SECOND};
+use conclave_render::stage::truncate_start;
 use conclave_render::timeline::layout::{self, Lane, TimelineLayout};
+use conclave_render::timeline::{DisplayList, LaneSource, draw_lanes_only};
 use conclave_text::messages::log_report::{Vocabulary, vocabulary};
 
 /// The visible part of a run.

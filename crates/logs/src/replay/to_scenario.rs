@@ -3,15 +3,13 @@
 use super::inferred_faults::FaultSchedule;
 use super::observed_run::{ObservedKind, ObservedRun};
 use super::scene::{MAX_DRAWN_MEMBERS, process_id};
-use crate::parse::simulation_profiles::{DurableState, SimulationProfile};
-use conclave_engine::playback::recording::{Recording, UserAction};
+use crate::parse::{DurableState, SimulationProfile};
+use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::{InitialState, Scenario};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::config::settings::{Value, field_by_id};
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_engine::scenarios::{InitialState, Scenario};
+use conclave_engine::sim::{
+    DataValue, Fault, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Target, Value, field_by_id,
+};
 
 /// The time that the first leader gets to win its election before any fault.
 pub const WARM_UP: Micros = 4 * SECOND;

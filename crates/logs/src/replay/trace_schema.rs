@@ -1,6 +1,6 @@
 //! The JSON lines of a trace and its summary, in the form in which they are read back.
 
-use crate::report::summary::UnixTime;
+use crate::report::UnixTime;
 use serde::Deserialize;
 use std::borrow::Cow;
 

@@ -5,13 +5,9 @@ use super::observed_run::ObservedRun;
 use super::scene::{MAX_DRAWN_MEMBERS, process_id};
 use super::to_scenario::{WARM_UP, scale_timeouts, update_setting};
 use conclave_engine::lab::statistics::quantile;
-use conclave_engine::playback::recording::UserAction;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::{Value, field_by_id};
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_formats::document::experiment::custom::CustomExperiment;
+use conclave_engine::playback::UserAction;
+use conclave_engine::sim::{Fault, Initiator, MILLISECOND, Micros, ProcessId, Simulation, Target, Value, field_by_id};
+use conclave_formats::document::CustomExperiment;
 use conclave_formats::url::{AppRoute, CUSTOM_EXPERIMENT_ID, LabRoute, Page};
 
 /// The number of runs per variant.

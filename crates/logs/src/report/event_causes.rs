@@ -1,9 +1,8 @@
 //! Links each trace event to its cause, giving chains such as crash, lost leader, candidacy, vote, new leader.
 
 use super::trace_events::TraceEvent;
-use crate::analyze::cluster_log::ClusterLog;
-use crate::parse::event::{LogEventKind as Kind, StepDownReason};
-use crate::parse::member_names::MemberId;
+use crate::analyze::ClusterLog;
+use crate::parse::{LogEventKind as Kind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 

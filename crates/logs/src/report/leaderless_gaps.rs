@@ -2,10 +2,8 @@
 
 use super::reporter::Reporter;
 use super::time_format::format_duration;
-use crate::analyze::leaderless::Gap;
-use crate::analyze::tenure::Tenure;
-use crate::parse::event::{LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
+use crate::analyze::{Gap, Tenure};
+use crate::parse::{LogEventKind, MemberId, StepDownReason};
 use crate::time::LogTime;
 use conclave_text::messages::log_report;
 use conclave_text::t;

@@ -1,8 +1,7 @@
 //! Describes which members joined or left the cluster.
 
 use super::reporter::Reporter;
-use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::member_names::MemberId;
+use crate::parse::{LogEvent, LogEventKind, MemberId};
 use conclave_text::messages::log_report;
 use conclave_text::t;
 use std::collections::BTreeMap;

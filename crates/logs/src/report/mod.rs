@@ -1,11 +1,19 @@
 //! Stage 5, findings to output: the text report, the JSON summary and the JSON Lines trace.
 
-pub mod event_causes;
-pub mod leaderless_gaps;
-pub mod membership_changes;
-pub mod reporter;
-pub mod summary;
-pub mod text;
-pub mod time_format;
-pub mod trace;
-pub mod trace_events;
+mod event_causes;
+mod leaderless_gaps;
+mod membership_changes;
+mod reporter;
+mod summary;
+mod text;
+mod time_format;
+mod trace;
+mod trace_events;
+
+pub use summary::LogSummary;
+pub(crate) use summary::UnixTime;
+pub use text::{Report, build_report};
+pub use time_format::format_duration;
+pub(crate) use time_format::{format_clock, format_date, has_date, same_day};
+pub(crate) use trace::UnparsedJson;
+pub use trace::{format_trace, trace_lines};

@@ -1,11 +1,8 @@
 //! The findings that the report's sentences draw on, and the formatting that they share.
 
 use super::time_format::{format_clock, format_date, same_day};
-use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::leaderless::{Gap, next_tenure};
-use crate::analyze::outages::Outage;
-use crate::analyze::tenure::Tenure;
-use crate::parse::member_names::MemberId;
+use crate::analyze::{ClusterLog, Gap, Outage, Tenure, next_tenure};
+use crate::parse::MemberId;
 use crate::time::LogTime;
 use conclave_text::messages::log_report;
 use std::collections::BTreeMap;

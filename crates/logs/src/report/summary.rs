@@ -1,11 +1,9 @@
 //! The one-line JSON summary of the analyzed logs.
 
 use super::text::Report;
-use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::leaderless::leaderless_time;
-use crate::analyze::tenure::Tenure;
+use crate::analyze::{ClusterLog, Tenure, leaderless_time};
 use crate::time::{LogTime, SECOND};
-use conclave_formats::syntax::json_compact::RawNumber;
+use conclave_formats::syntax::RawNumber;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
 

@@ -2,14 +2,10 @@
 
 use super::reporter::Reporter;
 use super::time_format::{format_date, format_duration, has_date, same_day};
-use crate::analyze::cluster_log::{ClusterLog, SLACK};
-use crate::analyze::end_causes::{EndCause, StopKind, end_cause};
-use crate::analyze::isolation::Isolation;
-use crate::analyze::leaderless::find_gaps;
-use crate::analyze::outages::{Outage, find_outages};
-use crate::analyze::tenure::Tenure;
-use crate::parse::event::{LeaderKind, LogEventKind};
-use crate::parse::member_names::{MemberId, NameOrigin};
+use crate::analyze::{
+    ClusterLog, EndCause, Isolation, Outage, SLACK, StopKind, Tenure, end_cause, find_gaps, find_outages,
+};
+use crate::parse::{LeaderKind, LogEventKind, MemberId, NameOrigin};
 use crate::time::{LogTime, SECOND};
 use conclave_text::messages::log_report;
 use conclave_text::t;

@@ -4,11 +4,9 @@ use super::event_causes::event_causes;
 use super::summary::{LogSummary, UnixTime};
 use super::text::Report;
 use super::trace_events::{TraceEvent, collect_events};
-use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::tenure::Tenure;
-use crate::parse::event::{LeaderKind, LogEventKind as Kind, RefusalReason, StepDownReason};
-use crate::parse::member_names::MemberId;
-use conclave_formats::syntax::json_compact::append_json_line;
+use crate::analyze::{ClusterLog, Tenure};
+use crate::parse::{LeaderKind, LogEventKind as Kind, MemberId, RefusalReason, StepDownReason};
+use conclave_formats::syntax::append_json_line;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 

@@ -1,10 +1,7 @@
 //! Selects the logged and inferred events that a trace contains.
 
-use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::outages::find_outages;
-use crate::analyze::tenure::{Tenure, TenureEnd};
-use crate::parse::event::{LogEvent, LogEventKind as Kind};
-use crate::parse::member_names::MemberId;
+use crate::analyze::{ClusterLog, Tenure, TenureEnd, find_outages};
+use crate::parse::{LogEvent, LogEventKind as Kind, MemberId};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 

@@ -1,6 +1,11 @@
 //! Stage 2, text to lines: groups rotated files, strips prefixes, parses timestamps and restores the time order.
 
-pub mod ordering;
-pub mod prefixes;
-pub mod rotation;
-pub mod timestamp;
+mod ordering;
+mod prefixes;
+mod rotation;
+mod timestamp;
+
+pub(crate) use ordering::{RawLine, clamp_coarse_time, ordered_lines};
+pub use prefixes::strip_prefixes;
+pub(crate) use prefixes::{LogLine, normalize_text};
+pub(crate) use rotation::{FileGroup, group_rotations};

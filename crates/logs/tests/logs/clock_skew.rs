@@ -1,9 +1,8 @@
 //! Detecting and correcting clock skew, clock jumps and time zone differences between logs.
 
 use crate::recorded::{Logs, leaders, load_fixture, parse_logs};
-use conclave_logs::analyze::cluster_log::ClusterLog;
-use conclave_logs::analyze::tenure_inference::find_tenures;
-use conclave_logs::report::text::build_report;
+use conclave_logs::analyze::{ClusterLog, find_tenures};
+use conclave_logs::report::build_report;
 
 fn report_text(log: &ClusterLog) -> String {
     build_report(log, &find_tenures(log)).lines.concat()

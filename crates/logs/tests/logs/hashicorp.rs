@@ -1,8 +1,8 @@
 //! Parsing the logs of Consul, Nomad and Vault, which embed hashicorp/raft.
 
 use crate::recorded::{leaders, parse_logs, summarize_leaders};
-use conclave_logs::analyze::tenure_inference::find_tenures;
-use conclave_logs::report::text::build_report;
+use conclave_logs::analyze::find_tenures;
+use conclave_logs::report::build_report;
 
 #[test]
 fn consul_nomad_and_vault_logs_are_parsed() {

@@ -1,7 +1,7 @@
 //! The analysis is the same however the logs were collected, saved or pasted.
 
 use crate::recorded::{Logs, NOW_US, RECORDED_CASES, leaders, load_fixture, parse_files, parse_logs, to_strings};
-use conclave_logs::split::prefixes::strip_prefixes;
+use conclave_logs::split::strip_prefixes;
 
 /// The logs in many encodings and wrappers, each with a label.
 fn format_variants(logs: &Logs) -> Vec<(&'static str, Vec<(String, Vec<u8>)>)> {

@@ -1,22 +1,17 @@
 //! Runs reconstructed from recorded logs: headlines, rendering, explanations and replay in the simulator.
 
 use crate::recorded::{load_fixture, parse_logs};
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::playback::Recording;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::{Fault, ProcessId, Target};
 use conclave_formats::document::parse_experiment;
-use conclave_formats::embed::event_tracker::EventTracker;
-use conclave_formats::embed::protocol::Event;
+use conclave_formats::embed::{Event, EventTracker};
 use conclave_formats::url::{AppRoute, Page};
 use conclave_logs::pipeline::render_trace;
-use conclave_logs::replay::embed_status::ObservedStatus;
-use conclave_logs::replay::timeline::TimeRange;
-use conclave_logs::replay::what_if::{LeaderlessStats, WhatIf};
-use conclave_logs::replay::{Liveness, ObservedRun};
-use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
-use conclave_render::theme::Theme;
-use conclave_render::timeline::display_list::{Paint, Shape};
+use conclave_logs::replay::{LeaderlessStats, Liveness, ObservedRun, ObservedStatus, TimeRange, WhatIf};
+use conclave_render::Theme;
+use conclave_render::export::BUNDLED_STYLESHEETS;
+use conclave_render::timeline::{Paint, Shape};
 use conclave_text::why::Question;
 use std::cmp::Ordering;
 
@@ -115,7 +110,7 @@ fn simulator_continues_with_the_same_leader_and_term() {
         let mut actions = interventions.iter().peekable();
         while let Some(action) = actions.next_if(|action| action.at <= moment) {
             sim.run_until(action.at);
-            sim.inject(conclave_engine::sim::faults::Initiator::User, &action.fault);
+            sim.inject(conclave_engine::sim::Initiator::User, &action.fault);
         }
         sim.run_until(moment);
         let leader = sim.kernel().resolve(Target::Leader);

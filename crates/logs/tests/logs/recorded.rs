@@ -1,15 +1,11 @@
 //! Analysis of log excerpts recorded from real clusters, and helpers for the other log tests.
 #![allow(clippy::disallowed_methods, reason = "reads the log excerpts")]
 
-use conclave_formats::syntax::json_compact::to_json_line;
-use conclave_logs::analyze::cluster_log::ClusterLog;
-use conclave_logs::analyze::leaderless::leaderless_time;
-use conclave_logs::analyze::tenure::Tenure;
-use conclave_logs::analyze::tenure_inference::find_tenures;
+use conclave_formats::syntax::to_json_line;
+use conclave_logs::analyze::{ClusterLog, Tenure, find_tenures, leaderless_time};
 use conclave_logs::pipeline::{LogError, LogFile, render_trace};
 use conclave_logs::replay::ObservedRun;
-use conclave_logs::report::text::build_report;
-use conclave_logs::report::trace::trace_lines;
+use conclave_logs::report::{build_report, trace_lines};
 use conclave_test_support::repo;
 use std::fs;
 

@@ -1,9 +1,8 @@
 //! Log lines that are specific to one system, one of its versions, or a product built on it.
 
 use crate::recorded::{leaders, load_fixture, parse_logs, summarize_leaders};
-use conclave_logs::analyze::outages::find_outages;
-use conclave_logs::analyze::tenure_inference::find_tenures;
-use conclave_logs::report::text::build_report;
+use conclave_logs::analyze::{find_outages, find_tenures};
+use conclave_logs::report::build_report;
 
 #[test]
 fn classic_etcd_format_is_parsed() {

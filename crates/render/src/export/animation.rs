@@ -13,19 +13,15 @@ use super::static_stage::{
     timer_ring,
 };
 use super::svg_document::{ExportContext, render_document};
-use crate::stage::geometry::{Point, Rect, fmt_num};
-use crate::stage::labels::{format_ms, term_class};
 use crate::stage::layout::Layout;
-use crate::stage::message_sprite::{MessageSprite, is_blocked_by_partition};
 use crate::stage::motion::{Delivery, VisibleMessage, collect_visible_messages, ring_dasharray, ring_remaining};
 use crate::stage::scene::Scene;
-use crate::stage::store_ledger::render_text;
-use crate::stage::svg_defs::SVG_DEFS;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::inspection::TimerProgress;
+use crate::stage::{
+    MessageSprite, Point, Rect, SVG_DEFS, fmt_num, format_ms, is_blocked_by_partition, render_text, term_class,
+};
+use conclave_engine::playback::Recording;
 use conclave_engine::sim::network::message::MessageKind;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::{MILLISECOND, Micros, Simulation, TimerProgress};
 use conclave_text::headline::headline;
 use conclave_text::messages::captions::{playback_speed, time_range};
 use conclave_text::t;

@@ -1,7 +1,7 @@
 //! The reasons why a run can't be replayed or exported.
 
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_engine::scenarios::ScenarioError;
+use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 
 /// A run can't be replayed up to the requested position.

@@ -1,6 +1,6 @@
 //! Generates the CSS keyframes that show and hide markup in an animated SVG.
 
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use std::fmt::Write;
 
 /// Maps simulated time to one loop of the animation, which plays `from..=to` and then holds the final frame.

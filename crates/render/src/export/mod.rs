@@ -2,18 +2,33 @@
 //!
 //! The same recording produces the same bytes on every platform.
 
-pub mod animation;
-pub mod error;
-pub mod image_size;
-pub mod keyframes;
-pub mod mermaid;
-pub mod sequence;
-pub mod sequence_svg;
-pub mod side_column;
-pub mod snapshot;
-pub mod spacetime_diagram;
-pub mod span;
-pub mod static_stage;
-pub mod stylesheet;
-pub mod svg_document;
-pub mod transcript;
+mod animation;
+mod error;
+mod image_size;
+mod keyframes;
+mod mermaid;
+mod sequence;
+mod sequence_svg;
+mod side_column;
+mod snapshot;
+mod spacetime_diagram;
+mod span;
+mod static_stage;
+mod stylesheet;
+mod svg_document;
+mod transcript;
+
+pub use animation::export_animation;
+pub use error::{ExportError, ReplayError};
+pub use image_size::ImageSize;
+pub use keyframes::{AnimationClock, AnimationWriter, Layer};
+pub use mermaid::{MermaidOptions, export_mermaid, format_mermaid};
+pub use sequence::{Arrow, RowKind, SequenceDiagram, SequenceRow, export_sequence};
+pub use sequence_svg::{SequenceOptions, render_sequence};
+pub use snapshot::{HEADER_HEIGHT_PX, export_snapshot, export_snapshot_without_headline, render_desktop_headline};
+pub use spacetime_diagram::{REM_PX, export_spacetime, write_shapes};
+pub use span::{TimeSpan, default_time, replay_until};
+pub use static_stage::{STAGE_WIDTH_PX, render_static_stage};
+pub use stylesheet::{BUNDLED_STYLESHEETS, Stylesheets};
+pub use svg_document::{DocumentInfo, ExportContext, FOOTER_HEIGHT_PX, render_document_with, safe_link};
+pub use transcript::export_transcript;

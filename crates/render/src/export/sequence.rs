@@ -4,18 +4,13 @@ use super::error::ExportError;
 use super::sequence_svg::{SequenceOptions, render_sequence};
 use super::span::{TimeSpan, replay_span};
 use super::svg_document::{ExportContext, render_document};
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::playback::Recording;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
 use conclave_engine::sim::network::message::{ABSENT, Purpose};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
-use conclave_text::event_text::{Topic, describe_event, loss_id, message_kind};
-use conclave_text::formatting::format_instant;
+use conclave_engine::sim::{Event, EventId, EventKind, MessageRef, Micros, ProcessId, Simulation};
 use conclave_text::headline::headline;
 use conclave_text::messages::captions::{message_label, participant, time_range};
-use conclave_text::t;
+use conclave_text::{Topic, describe_event, format_instant, loss_id, message_kind, t};
 use std::collections::BTreeMap;
 
 /// The most rows in one diagram.

@@ -2,13 +2,9 @@
 
 use super::sequence::{RowKind, SequenceDiagram};
 use super::svg_document::FOOTER_HEIGHT_PX;
-use crate::stage::geometry::{Point, Track, fmt_num};
-use crate::stage::labels::{escape_xml, term_class, wrap_text};
-use crate::stage::links::render_arrowhead;
-use crate::stage::store_ledger::render_text;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use crate::stage::{Point, Track, escape_xml, fmt_num, render_arrowhead, render_text, term_class, wrap_text};
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{Micros, ProcessId};
 use conclave_text::messages::captions::omitted_heartbeats;
 use std::fmt::Write;
 

@@ -1,17 +1,9 @@
 //! Draws the right column of an exported image: the ledger or the recent events, and the legend.
 
-use crate::stage::features::StageFeatures;
-use crate::stage::geometry::{Point, Rect, fmt_num};
-use crate::stage::labels::wrap_text;
 use crate::stage::layout::Layout;
-use crate::stage::legend::legend_entries;
-use crate::stage::store_ledger::{render_ledger, render_text};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_text::event_text::{Topic, describe_event};
-use conclave_text::formatting::format_instant;
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use crate::stage::{Point, Rect, StageFeatures, fmt_num, legend_entries, render_ledger, render_text, wrap_text};
+use conclave_engine::sim::{Job, Simulation};
+use conclave_text::{Topic, Words, describe_event, format_instant, t};
 use std::fmt::Write;
 
 /// Draws the store's ledger if leaders write to it, or else the most recent events.

@@ -7,17 +7,13 @@ use super::static_stage::{
     small_screen_css, timer_ring,
 };
 use super::svg_document::{ExportContext, render_document};
-use crate::stage::geometry::{Rect, fmt_num};
-use crate::stage::labels::wrap_text;
-use crate::stage::message_sprite::{MessageSprite, is_blocked_by_partition};
 use crate::stage::motion::{VisibleMessage, collect_visible_messages};
-use crate::stage::partition_line::layout_partition;
 use crate::stage::scene::Scene;
-use crate::stage::store_ledger::render_text;
-use crate::stage::svg_defs::SVG_DEFS;
-use crate::stage::tally_view::tally_rects;
-use crate::stage::znode_queue::render_countdown;
-use conclave_engine::sim::simulation::Simulation;
+use crate::stage::{
+    MessageSprite, Rect, SVG_DEFS, fmt_num, is_blocked_by_partition, layout_partition, render_countdown, render_text,
+    tally_rects, wrap_text,
+};
+use conclave_engine::sim::Simulation;
 use conclave_text::headline::{Headline, Severity, headline};
 use conclave_text::messages::captions::timestamp;
 use std::fmt::Write;

@@ -5,16 +5,14 @@ use super::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
 use super::span::{TimeSpan, replay_until};
 use super::static_stage::STAGE_WIDTH_PX;
 use super::svg_document::{ExportContext, FOOTER_HEIGHT_PX, render_document};
-use crate::stage::geometry::fmt_num;
-use crate::stage::labels::escape_xml;
-use crate::timeline::client_lane::CLIENT_LANE;
-use crate::timeline::client_lane_registry::register_client_lane;
-use crate::timeline::display_list::{Anchor, Color, DisplayList, Paint, Path, Shape, Text};
-use crate::timeline::draw::{TimelineScene, draw_timeline};
+use crate::stage::{escape_xml, fmt_num};
 use crate::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::time::END_OF_TIME;
+use crate::timeline::{
+    Anchor, CLIENT_LANE, Color, DisplayList, Paint, Path, Shape, Text, TimelineScene, draw_timeline,
+    register_client_lane,
+};
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::sim::END_OF_TIME;
 use conclave_text::headline::headline;
 use conclave_text::messages::captions::time_range;
 use std::fmt::Write;

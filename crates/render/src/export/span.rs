@@ -1,14 +1,9 @@
 //! Selects and replays the time span that an export covers.
 
 use super::error::{ExportError, ReplayError};
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::headless;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::scheduler::Scheduler;
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless};
+use conclave_engine::sim::{DEFAULT_CAPACITY, MILLISECOND, Micros, SECOND, Simulation};
 use conclave_text::t;
 
 /// The most events in an exported span.

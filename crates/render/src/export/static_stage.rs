@@ -2,27 +2,15 @@
 
 use super::image_size::ImageSize;
 use super::svg_document::ExportContext;
-use crate::stage::features::StageFeatures;
-use crate::stage::geometry::{Rect, fmt_num};
-use crate::stage::labels::term_class;
 use crate::stage::layout::{BADGE_RADIUS_PX, Layout, NodeSpot, RING_MARGIN_PX, StageConfig};
-use crate::stage::links::{render_links, render_wait_arrows};
-use crate::stage::message_sprite::MessageSprite;
-use crate::stage::model::NodeModel;
 use crate::stage::motion::{Delivery, VisibleMessage, ring_dasharray, ring_remaining};
-use crate::stage::node_body::render_node_body;
-use crate::stage::node_details::render_details;
-use crate::stage::partition_line::layout_partition;
 use crate::stage::scene::Scene;
-use crate::stage::tally_view::render_tallies;
-use crate::stage::term_regions::render_regions_for_nodes;
-use crate::stage::vote_table::render_vote_table;
-use crate::stage::znode_queue::render_service;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::inspection::TimerProgress;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use crate::stage::{
+    MessageSprite, NodeModel, Rect, StageFeatures, fmt_num, layout_partition, render_details, render_links,
+    render_node_body, render_regions_for_nodes, render_service, render_tallies, render_vote_table, render_wait_arrows,
+    term_class,
+};
+use conclave_engine::sim::{Micros, ProcessId, Simulation, Status, TimerProgress};
 use std::fmt::Write;
 
 /// Matches the stage of the web app at 1280 × 800.

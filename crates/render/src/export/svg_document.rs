@@ -2,15 +2,12 @@
 
 use super::image_size::ImageSize;
 use super::stylesheet::{Stylesheets, build_stylesheet};
-use crate::stage::geometry::fmt_num;
-use crate::stage::labels::{escape_xml, wrap_text};
-use crate::stage::store_ledger::render_text;
+use crate::stage::{escape_xml, fmt_num, render_text, wrap_text};
 use crate::theme::Theme;
-use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::playback::{Recording, UserAction};
 use conclave_text::headline::Headline;
-use conclave_text::lookup::Words;
 use conclave_text::messages::captions;
-use conclave_text::t;
+use conclave_text::{Words, t};
 use std::fmt::Write;
 
 /// The run that an export comes from, and the options for rendering it.

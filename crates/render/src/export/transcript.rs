@@ -3,11 +3,10 @@
 use super::error::ExportError;
 use super::span::{TimeSpan, replay_span};
 use super::svg_document::ExportContext;
-use conclave_engine::playback::recording::Recording;
-use conclave_text::event_text::describe_event;
-use conclave_text::formatting::format_instant;
+use conclave_engine::playback::Recording;
 use conclave_text::headline::headline;
 use conclave_text::messages::captions::{omitted_events, time_range};
+use conclave_text::{describe_event, format_instant};
 use std::fmt::Write;
 
 /// Lists the events in `span`, one per line. Routine events are only counted.

@@ -1,8 +1,8 @@
 //! Determines which stage elements a protocol uses.
 
 use conclave_engine::protocols::LEGEND_MESSAGES;
+use conclave_engine::sim::Simulation;
 use conclave_engine::sim::network::message::{Purpose, Shape};
-use conclave_engine::sim::simulation::Simulation;
 
 /// The stage elements that a protocol uses, which determine the legend's entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

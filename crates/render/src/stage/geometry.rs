@@ -1,7 +1,8 @@
 //! 2D geometry and number formatting for the stage.
 
 use std::f64::consts::PI;
-use std::fmt::{self, Write};
+use std::fmt;
+use std::fmt::Write;
 
 /// Cosine and sine of an angle in degrees. Uses only basic arithmetic, so that the SVG output is byte-identical
 /// regardless of the platform's math library.

@@ -3,7 +3,7 @@
 use super::geometry::{Point, Rect, fmt_num, seal_path};
 use super::labels::{escape_xml, format_term, term_class};
 use super::vote_slip::render_slip;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::Shape;
 

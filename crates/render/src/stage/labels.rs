@@ -1,16 +1,10 @@
 //! Text on the stage: labels, captions, screen reader descriptions and formatting helpers.
 
 use super::model::{Membership, NodeModel};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::event::LossReason;
-use conclave_engine::sim::inspection::DisplayValue;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{DisplayValue, LossReason, Micros, ProcessId, Status};
 use conclave_text::catalog::{self, Message};
-use conclave_text::formatting::{format_instant, format_percent};
-use conclave_text::lookup::fallback_name;
-use conclave_text::t;
+use conclave_text::{fallback_name, format_instant, format_percent, t};
 
 /// The CSS class that sets a term's color, or gray without a term. The six colors repeat, with dashed lines on every
 /// second cycle.
@@ -237,7 +231,7 @@ pub fn loss_label(reason: LossReason, to: ProcessId) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::inspection::CastVote;
+    use conclave_engine::sim::CastVote;
 
     fn candidate() -> NodeModel {
         let mut node = NodeModel { process: Some(ProcessId::Node(4)), ..NodeModel::default() };

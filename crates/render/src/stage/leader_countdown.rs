@@ -2,12 +2,8 @@
 
 use super::geometry::{Point, fmt_num};
 use super::labels::term_class;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::inspection::{DisplayValue, Inspection};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{DisplayValue, Inspection, Micros, ProcessId, Simulation, Status};
 use conclave_text::messages::captions::{countdown, successor_suffix};
 use conclave_text::t;
 use std::fmt::Write;
@@ -127,10 +123,9 @@ impl LeaderCountdown {
 mod tests {
     use super::*;
     use crate::stage::scene::Scene;
+    use conclave_engine::scenarios::Scenario;
     use conclave_engine::scenarios::algorithm_registry::Algorithm;
-    use conclave_engine::scenarios::scenario::Scenario;
-    use conclave_engine::sim::faults::{Fault, Initiator, Target};
-    use conclave_engine::sim::time::SECOND;
+    use conclave_engine::sim::{Fault, Initiator, SECOND, Target};
 
     #[test]
     fn bar_shrinks_in_steps_and_empties_at_expiry() {

@@ -7,9 +7,8 @@ use super::labels::stage_message;
 use super::model::{Membership, NodeModel};
 use super::node_badge::render_badge;
 use super::vote_slip::render_slip;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::{ProcessId, Status};
 use conclave_text::t;
 
 /// The legend's entries, each an SVG icon centered on (17, 15) and its label.

@@ -3,7 +3,7 @@
 use super::geometry::{Point, Track};
 use super::layout::Layout;
 use super::model::LinkModel;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::ProcessId;
 use conclave_text::messages::stage;
 use conclave_text::t;
 use std::fmt::Write;

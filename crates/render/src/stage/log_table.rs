@@ -1,8 +1,6 @@
 //! A table that compares the logs of all nodes and shows which entries are committed.
 
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::inspection::LogCell;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{LogCell, ProcessId, Simulation};
 
 /// The most log entries shown. Older entries are omitted.
 pub const MAX_COLUMNS: u64 = 12;
@@ -64,11 +62,9 @@ pub fn build_log_table(sim: &dyn Simulation) -> Option<LogTable> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use conclave_engine::scenarios::Scenario;
     use conclave_engine::scenarios::algorithm_registry::Algorithm;
-    use conclave_engine::scenarios::scenario::Scenario;
-    use conclave_engine::sim::faults::{Fault, Initiator, Target};
-    use conclave_engine::sim::request::ShortText;
-    use conclave_engine::sim::time::SECOND;
+    use conclave_engine::sim::{Fault, Initiator, SECOND, ShortText, Target};
 
     fn run(protocol: &str) -> Box<dyn Simulation> {
         let mut sim =

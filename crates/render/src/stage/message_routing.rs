@@ -2,8 +2,7 @@
 
 use super::geometry::{Point, Rect, Track, cross_product};
 use super::layout::{Layout, NodeSpot, RING_MARGIN_PX, side_column_width};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::MessageId;
+use conclave_engine::sim::{MessageId, ProcessId};
 
 /// Finds a track for a message, offset from the center line. Duplicates (`copy` > 0) are offset further. If a node is
 /// in the way, the track uses another point on the store's edge, or bends.

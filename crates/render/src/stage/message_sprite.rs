@@ -8,7 +8,7 @@ use super::links::{BARRIER_FRACTION, render_arrowhead};
 use super::message_routing::route_message;
 use super::motion::{Delivery, VisibleMessage};
 use super::speech_bubble::{bubble_range, bubble_text, kind_id, render_bubble};
-use conclave_engine::sim::event::LossReason;
+use conclave_engine::sim::LossReason;
 use conclave_engine::sim::network::message::MessageKind;
 use conclave_text::t;
 
@@ -177,9 +177,8 @@ fn place_label(layout: &Layout, occupied: &[Rect], at: Point, width: f64) -> Opt
 mod tests {
     use super::*;
     use crate::stage::layout::StageConfig;
-    use conclave_engine::sim::cluster::process_id::ProcessId;
-    use conclave_engine::sim::faults::MessageId;
     use conclave_engine::sim::network::message::Shape;
+    use conclave_engine::sim::{MessageId, ProcessId};
 
     #[test]
     fn label_avoids_loss_markers_of_other_messages() {

@@ -1,11 +1,7 @@
 //! View models of the nodes, links and partitions on the stage.
 
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::membership::Members;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{FencingToken, RoleState};
-use conclave_engine::sim::inspection::{CastVote, DisplayValue, InspectorRow, LogCell};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{CastVote, DisplayValue, InspectorRow, LogCell, Members, Micros, ProcessId, Status};
 
 /// The most cells that a log strip shows. Older entries appear only as a count.
 pub const MAX_STRIP_CELLS: usize = 7;

@@ -2,13 +2,8 @@
 
 use super::links::BARRIER_FRACTION;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::event::LossReason;
-use conclave_engine::sim::faults::MessageId;
-use conclave_engine::sim::inspection::TimerProgress;
-use conclave_engine::sim::kernel::Kernel;
-use conclave_engine::sim::network::in_flight::{Flight, FlightState};
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::{Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, Micros, TimerProgress};
 
 /// The most messages drawn at once.
 const MAX_MESSAGES: usize = 120;
@@ -151,7 +146,7 @@ pub fn ring_dasharray(steps: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::cluster::process_id::ProcessId;
+    use conclave_engine::sim::ProcessId;
 
     fn message_with(delivery: Delivery) -> VisibleMessage {
         let id = MessageId { from: ProcessId::Node(1), to: ProcessId::Node(2), nth: 1 };

@@ -3,7 +3,7 @@
 use super::geometry::{Point, fmt_num, seal_path};
 use super::labels::term_class;
 use super::model::{Membership, NodeModel};
-use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::Status;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use std::fmt::Write;
 

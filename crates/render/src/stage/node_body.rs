@@ -6,10 +6,9 @@ use super::labels::{escape_xml, node_subtitle, term_class, truncate_start};
 use super::layout::NodeSpot;
 use super::model::{Membership, NodeModel};
 use super::node_badge::{render_badge, render_fault_marks};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Shape;
+use conclave_engine::sim::{ProcessId, Status};
 use std::fmt::Write;
 
 /// Draws a node's shape, name, badge and fencing token, centered on the origin.

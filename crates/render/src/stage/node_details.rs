@@ -6,7 +6,7 @@ use super::layout::{NodeSpot, Side};
 use super::model::{NodeModel, ObservedMember};
 use super::placement::{CAPTION_HEIGHT_PX, CARD_HEIGHT_PX, STRIP_HEIGHT_PX};
 use super::vote_slip::render_slip;
-use conclave_engine::sim::inspection::{DisplayValue, LogCell};
+use conclave_engine::sim::{DisplayValue, LogCell};
 use std::fmt::Write;
 
 const CELL_WIDTH_PX: f64 = 17.0;
@@ -143,10 +143,8 @@ fn render_card(node: &NodeModel, rect: Rect, top: f64) -> String {
 mod tests {
     use super::*;
     use crate::stage::layout::{Layout, StageConfig};
-    use conclave_engine::sim::checks::leadership_metrics::Status;
-    use conclave_engine::sim::cluster::process_id::ProcessId;
     use conclave_engine::sim::cluster::term_and_role::Term;
-    use conclave_engine::sim::inspection::InspectorRow;
+    use conclave_engine::sim::{InspectorRow, ProcessId, Status};
 
     fn node_model(status: Status) -> NodeModel {
         NodeModel { process: Some(ProcessId::Node(2)), status, ..NodeModel::default() }

@@ -7,7 +7,7 @@ use super::layout::Layout;
 use super::model::PartitionModel;
 use super::placement::place_label;
 use super::tally_view::Obstacles;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::ProcessId;
 use conclave_text::t;
 use std::fmt::Write;
 

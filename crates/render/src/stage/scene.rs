@@ -4,13 +4,8 @@
 use super::model::{LinkModel, MAX_STRIP_CELLS, Membership, NodeModel, PartitionModel};
 use super::tally::{Tallies, select_tallies};
 use super::znode_queue::{ServiceModel, service_model};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::faults::{Fault, LinkConfig};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::inspection::{Inspection, TimerProgress};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Fault, Inspection, Job, LinkConfig, ProcessId, Simulation, Status, TimerProgress};
 use conclave_text::headline::notes;
 
 /// Everything on the stage at one instant, apart from messages.
@@ -161,10 +156,9 @@ pub fn partition_model(sim: &dyn Simulation) -> PartitionModel {
 mod tests {
     use super::*;
     use crate::stage::tally::SeatState;
+    use conclave_engine::scenarios::Scenario;
     use conclave_engine::scenarios::algorithm_registry::Algorithm;
-    use conclave_engine::scenarios::scenario::Scenario;
-    use conclave_engine::sim::faults::{Initiator, Target};
-    use conclave_engine::sim::time::{MILLISECOND, SECOND};
+    use conclave_engine::sim::{Initiator, MILLISECOND, SECOND, Target};
 
     fn cluster_with_leader() -> (Box<dyn Simulation>, ProcessId) {
         let raft = Algorithm::by_id("raft").expect("raft");

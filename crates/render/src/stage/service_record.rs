@@ -5,10 +5,8 @@ use super::glyphs::render_seal;
 use super::labels::escape_xml;
 use super::layout::Layout;
 use super::leader_countdown::{LeaderCountdown, row_value};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::inspection::{DisplayValue, Inspection};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{DisplayValue, Inspection, Micros, ProcessId};
 use conclave_text::messages::captions::{controller_rows, lease_rows};
 use conclave_text::t;
 
@@ -98,10 +96,9 @@ pub fn describe_record(record: &ServiceRecord) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use conclave_engine::scenarios::Scenario;
     use conclave_engine::scenarios::algorithm_registry::Algorithm;
-    use conclave_engine::scenarios::scenario::Scenario;
-    use conclave_engine::sim::faults::{Fault, Initiator, Target};
-    use conclave_engine::sim::time::SECOND;
+    use conclave_engine::sim::{Fault, Initiator, SECOND, Target};
 
     #[test]
     fn record_describes_lease_holder_or_appointed_leader() {

@@ -5,10 +5,8 @@ use super::labels::{escape_xml, stage_message};
 use super::layout::Layout;
 use super::message_routing::{find_spot, route_message};
 use super::motion::{Delivery, VisibleMessage};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::MessageId;
-use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
 use conclave_engine::sim::network::message::{MessageKind, Shape};
+use conclave_engine::sim::{FIRST_STORE_KIND, MessageId, ProcessId, STORE_KINDS};
 
 /// The text of a message's bubble, if it gets one. Only the earliest message of each kind with enough space does.
 pub fn bubble_text(

@@ -4,7 +4,7 @@ use super::geometry::{Point, Rect, fmt_num};
 use super::glyphs::render_seal;
 use super::labels::{escape_xml, wrap_text};
 use super::work_icons::{job_icon, render_work_item, work_statuses};
-use conclave_engine::sim::fencing::store::{LedgerEntry, Store, WriteOutcome};
+use conclave_engine::sim::{LedgerEntry, Store, WriteOutcome};
 use conclave_text::messages::store_writes::{describe_outcome, describe_write, panel_title};
 use conclave_text::t;
 use std::fmt::Write;

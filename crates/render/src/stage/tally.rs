@@ -1,13 +1,11 @@
 //! Builds vote tallies and selects which ones the stage shows. `tally_view` draws them.
 
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_engine::sim::inspection::{Inspection, QuorumCount, ReceivedVote, VoterStatus};
-use conclave_engine::sim::network::in_flight::FlightState;
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{
+    FlightState, Inspection, ProcessId, QuorumCount, ReceivedVote, Simulation, Status, VoterStatus,
+    insertion_sort_by_key,
+};
 use conclave_text::headline::is_isolated_candidate;
 
 /// The state of one voter in a tally.

@@ -4,7 +4,7 @@ use super::geometry::{Point, Rect, fmt_num};
 use super::labels::{escape_xml, stage_label, term_class};
 use super::layout::{Layout, NodeSpot, left_margin};
 use super::tally::{SeatState, Tallies, Tally, count_granted};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::ProcessId;
 use conclave_text::messages::stage;
 use conclave_text::t;
 use std::fmt::Write;

@@ -4,9 +4,8 @@ use super::geometry::{Point, clamp, cross_product, fmt_num};
 use super::labels::term_class;
 use super::layout::{Layout, NodeSpot};
 use super::model::NodeModel;
-use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
+use conclave_engine::sim::{Status, insertion_sort_by_key};
 use std::fmt::Write;
 
 /// How far a region extends beyond the timer rings of its nodes.

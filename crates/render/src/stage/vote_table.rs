@@ -4,8 +4,7 @@ use super::geometry::{Rect, fmt_num};
 use super::layout::Layout;
 use super::store_ledger::render_text;
 use super::tally::Tallies;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::inspection::ReceivedVote;
+use conclave_engine::sim::{ProcessId, ReceivedVote};
 use conclave_text::t;
 use std::fmt::Write;
 

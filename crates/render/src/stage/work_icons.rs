@@ -1,9 +1,8 @@
 //! Icons for the work that leaders write to the store (seat tickets, job runs and log records) and for its status.
 
 use super::labels::escape_xml;
-use conclave_engine::sim::fencing::store::{Job, LedgerEntry, WriteOutcome};
-use conclave_text::formatting::format_number;
-use conclave_text::store_writes::display_number;
+use conclave_engine::sim::{Job, LedgerEntry, WriteOutcome};
+use conclave_text::{display_number, format_number};
 
 /// What became of the work in a ledger row, judging by the available rows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -143,8 +142,7 @@ fn log_cell_shape(status: WorkStatus) -> (&'static str, f64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::cluster::process_id::ProcessId;
-    use conclave_engine::sim::fencing::store::Conflict;
+    use conclave_engine::sim::{Conflict, ProcessId};
 
     fn row(writer: u8, number: u64, at: u64, finishes: bool) -> LedgerEntry {
         LedgerEntry {

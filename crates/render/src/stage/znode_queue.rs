@@ -8,13 +8,8 @@ use super::leader_countdown::{
 };
 use super::links::render_arrowhead;
 use super::service_record::{self, ServiceRecord, render_record, service_record};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_engine::sim::inspection::{DisplayValue, Inspection};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{DisplayValue, Inspection, Micros, ProcessId, Simulation, Status, insertion_sort_by_key};
 use conclave_text::t;
 use std::fmt::Write;
 
@@ -223,11 +218,9 @@ fn render_watch_arrow(from: f64, to: f64, half_width: f64, (top, height): (f64, 
 mod tests {
     use super::*;
     use crate::stage::layout::StageConfig;
+    use conclave_engine::scenarios::Scenario;
     use conclave_engine::scenarios::algorithm_registry::Algorithm;
-    use conclave_engine::scenarios::scenario::Scenario;
-    use conclave_engine::sim::config::settings::Value;
-    use conclave_engine::sim::faults::{Fault, Initiator, Target};
-    use conclave_engine::sim::time::SECOND;
+    use conclave_engine::sim::{Fault, Initiator, SECOND, Target, Value};
 
     fn zookeeper_sim(herd: bool) -> Box<dyn Simulation> {
         let recipe = Algorithm::by_id("zookeeper").expect("a known protocol");

@@ -1,9 +1,9 @@
 //! Chooses the timeline's default zoom: wide enough for the last two elections, as long as messages stay legible.
 
 use super::messages::MAX_ARROWS;
-use conclave_engine::playback::milestones::{Milestone, MilestoneKind};
 use conclave_engine::playback::timeline::TimelineIndex;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::playback::{Milestone, MilestoneKind};
+use conclave_engine::sim::Micros;
 
 /// Space to the left of the older election, as a fraction of the window.
 const LEFT_PADDING: f64 = 0.04;

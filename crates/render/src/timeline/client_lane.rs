@@ -5,11 +5,8 @@ use super::display_list::{Anchor, Color, DisplayList, PathBuilder, Text};
 use super::draw::TimelineScene;
 use super::hit_test::Hit;
 use super::lane_source::LaneSource;
-use conclave_engine::sim::checks::client_history::{ClientRequest, RequestOutcome};
-use conclave_engine::sim::request::{RequestId, ShortText};
-use conclave_text::client_reads::{describe_stale_read, read_value};
-use conclave_text::event_text::describe_event;
-use conclave_text::t;
+use conclave_engine::sim::{ClientRequest, RequestId, RequestOutcome, ShortText};
+use conclave_text::{describe_event, describe_stale_read, read_value, t};
 
 /// The most rows of overlapping requests. Any further requests share the last row.
 const MAX_ROWS: usize = 3;

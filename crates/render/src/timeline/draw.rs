@@ -4,17 +4,11 @@ use super::display_list::{Anchor, Color, DisplayList, Paint, PathBuilder, Text};
 use super::lane_source::LaneSource;
 use super::layout::{Lane, TimelineLayout};
 use super::{lanes, markers, messages};
-use conclave_engine::playback::milestones::Milestone;
-use conclave_engine::playback::timeline::TimelineIndex;
-use conclave_engine::playback::timeline::lanes::{LaneState, Lanes, Span};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::playback::Milestone;
+use conclave_engine::playback::timeline::{LaneState, Lanes, Span, TimelineIndex};
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
-use conclave_text::event_text::role_title;
-use conclave_text::formatting::{format_instant, format_number};
-use conclave_text::lookup::Words;
-use conclave_text::t;
+use conclave_engine::sim::{MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Simulation};
+use conclave_text::{Words, format_instant, format_number, role_title, t};
 
 /// The inputs for drawing the timeline of a simulation.
 #[derive(Clone, Copy)]

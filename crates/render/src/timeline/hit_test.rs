@@ -5,12 +5,9 @@ use super::draw::TimelineScene;
 use super::layout::Lane;
 use super::markers::{marker_label, visible_markers};
 use super::messages;
-use conclave_engine::playback::timeline::messages::Segment;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::faults::MessageId;
-use conclave_text::event_text::{describe_event, message_kind};
-use conclave_text::lookup::sentence_case;
-use conclave_text::t;
+use conclave_engine::playback::timeline::Segment;
+use conclave_engine::sim::{EventId, MessageId};
+use conclave_text::{describe_event, message_kind, sentence_case, t};
 
 /// The maximum distance from the pointer to an arrow.
 const TOLERANCE_PX: f64 = 5.0;

@@ -1,8 +1,8 @@
 //! The data needed to draw lanes, from either a simulation or the logs of a real cluster.
 
 use super::layout::TimelineLayout;
-use conclave_engine::playback::timeline::lanes::{LaneState, Lanes, Span};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::playback::timeline::{LaneState, Lanes, Span};
+use conclave_engine::sim::Micros;
 
 pub trait LaneSource {
     fn layout(&self) -> &TimelineLayout;

@@ -6,10 +6,9 @@ use super::display_list::{Anchor, Color, DisplayList, PathBuilder, Text};
 use super::draw::TimelineScene;
 use super::lane_source::LaneSource;
 use super::layout::{Lane, TimelineLayout};
-use conclave_engine::playback::timeline::lanes::{LaneState, Span};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::playback::timeline::{LaneState, Span};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{Micros, ProcessId};
 
 /// The paths of all lanes, batched by style.
 #[derive(Default)]

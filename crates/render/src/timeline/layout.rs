@@ -1,9 +1,6 @@
 //! The timeline's coordinate system: lanes from top to bottom, and time from left to right.
 
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{HOUR, MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_engine::sim::{HOUR, Job, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Simulation, Topology};
 use conclave_text::t;
 
 /// The visible time range, in fractional microseconds.

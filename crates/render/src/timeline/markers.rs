@@ -2,11 +2,9 @@
 
 use super::display_list::{Anchor, Color, DisplayList, PathBuilder, Text};
 use super::draw::TimelineScene;
-use conclave_engine::playback::milestones::{Milestone, MilestoneKind};
-use conclave_engine::sim::faults::{Initiator, Target};
-use conclave_text::action_text::describe_fault;
-use conclave_text::lookup::sentence_case;
-use conclave_text::t;
+use conclave_engine::playback::{Milestone, MilestoneKind};
+use conclave_engine::sim::{Initiator, Target};
+use conclave_text::{describe_fault, sentence_case, t};
 
 /// Markers closer than this would overlap.
 const MIN_SPACING_PX: f64 = 7.0;

@@ -5,12 +5,10 @@ use super::draw::TimelineScene;
 use super::lane_source::LaneSource;
 use super::lanes::{bar_height, path_for_color};
 use super::layout::Lane;
-use conclave_engine::playback::timeline::messages::{DeliveryState, NO_TERM, Segment};
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::playback::timeline::{DeliveryState, NO_TERM, Segment};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::LossReason;
-use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, is_store_rejection};
 use conclave_engine::sim::network::message::Shape;
+use conclave_engine::sim::{FIRST_STORE_KIND, LossReason, ProcessId, Topology, is_store_rejection};
 
 /// The most messages in the window that are drawn as individual arrows.
 pub const MAX_ARROWS: usize = 420;

@@ -2,14 +2,23 @@
 //!
 //! The output is a `DisplayList`, which the web app paints on a canvas and the exporter writes as SVG.
 
-pub mod auto_zoom;
-pub mod client_lane;
-pub mod client_lane_registry;
-pub mod display_list;
-pub mod draw;
+mod auto_zoom;
+mod client_lane;
+mod client_lane_registry;
+mod display_list;
+mod draw;
 pub mod hit_test;
-pub mod lane_source;
-pub mod lanes;
+mod lane_source;
+mod lanes;
 pub mod layout;
-pub mod markers;
-pub mod messages;
+mod markers;
+mod messages;
+
+pub use auto_zoom::AutoZoom;
+pub use client_lane::CLIENT_LANE;
+pub use client_lane_registry::{client_lane_renderer, register_client_lane};
+pub(crate) use display_list::Path;
+pub use display_list::{Anchor, Color, DisplayList, Paint, Shape, Text};
+pub use draw::{TimelineScene, draw_lanes_only, draw_timeline};
+pub use lane_source::LaneSource;
+pub use messages::shows_arrows;

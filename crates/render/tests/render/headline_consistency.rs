@@ -1,19 +1,16 @@
 //! The stage and the headline never contradict each other, whichever faults occur.
 
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
-use conclave_engine::sim::fencing::store::{FencingMode, Job};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_formats::setup::Setup;
-use conclave_render::stage::model::NodeModel;
+use conclave_engine::sim::{
+    Fault, FencingMode, Initiator, Job, MILLISECOND, ProcessId, ResumeOrder, Simulation, Status, Target,
+};
+use conclave_formats::Setup;
+use conclave_render::stage::NodeModel;
 use conclave_render::stage::scene::Scene;
+use conclave_text::Words;
 use conclave_text::headline::{Severity, headline};
-use conclave_text::lookup::Words;
 
 /// Picks a fault that a user might inject, based on the random number `bits`.
 fn random_fault(sim: &dyn Simulation, bits: u64) -> Fault {

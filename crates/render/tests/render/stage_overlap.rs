@@ -3,25 +3,20 @@
 //! Set `RUNS=200` to check more random runs.
 #![allow(clippy::disallowed_methods, reason = "reads the RUNS environment variable")]
 
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
-use conclave_engine::sim::fencing::store::Job;
 use conclave_engine::sim::network::message::MessageKind;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_formats::setup::Setup;
-use conclave_render::stage::geometry::{Point, Rect};
+use conclave_engine::sim::{Fault, Initiator, Job, MILLISECOND, ProcessId, ResumeOrder, Target};
+use conclave_formats::Setup;
 use conclave_render::stage::layout::{Layout, NodeSpot, StageConfig};
-use conclave_render::stage::message_sprite::MessageSprite;
-use conclave_render::stage::model::PartitionModel;
 use conclave_render::stage::motion::{VisibleMessage, collect_visible_messages};
-use conclave_render::stage::node_body::render_node_body;
-use conclave_render::stage::partition_line::layout_partition;
-use conclave_render::stage::placement::recovery_button_rect;
 use conclave_render::stage::scene::Scene;
-use conclave_render::stage::tally_view::{Obstacles, place_tallies, tally_rects};
-use conclave_test_support::scenario_run::{ScenarioRun, ms};
+use conclave_render::stage::{
+    MessageSprite, Obstacles, PartitionModel, Point, Rect, layout_partition, place_tallies, recovery_button_rect,
+    render_node_body, tally_rects,
+};
+use conclave_test_support::cluster::ms;
+use conclave_test_support::scenario_run::ScenarioRun;
 
 /// Stage sizes in the Play view, from a phone to a large display, in sixteenths of a rem.
 const STAGE_SIZES: [(f64, f64); 15] = [

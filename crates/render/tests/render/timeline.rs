@@ -1,27 +1,18 @@
 //! The timeline index stays consistent with the run under seeking and undo, and the timeline draws correctly from it.
 
-use conclave_engine::playback::milestone_navigation::MilestoneFilter;
-use conclave_engine::playback::milestones::MilestoneKind;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::playback::timeline::TimelineIndex;
-use conclave_engine::playback::timeline::lanes::LaneState;
-use conclave_engine::playback::timeline::messages::DeliveryState;
+use conclave_engine::playback::timeline::{DeliveryState, LaneState, TimelineIndex};
+use conclave_engine::playback::{MilestoneFilter, MilestoneKind, Recording};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
-use conclave_render::timeline::auto_zoom::AutoZoom;
-use conclave_render::timeline::display_list::{Color, DisplayList, Paint, Shape};
-use conclave_render::timeline::draw::{TimelineScene, draw_timeline};
+use conclave_engine::sim::{
+    Fault, Job, MILLISECOND, MINUTE, MessageSelector, Micros, ProcessId, SECOND, Status, Target, Value,
+};
 use conclave_render::timeline::hit_test::hit_test;
 use conclave_render::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
-use conclave_text::lookup::Words;
+use conclave_render::timeline::{AutoZoom, Color, DisplayList, Paint, Shape, TimelineScene, draw_timeline};
+use conclave_text::Words;
 
 fn new_scenario(protocol: &str, nodes: u8) -> Scenario {
     let algorithm = Algorithm::by_id(protocol).expect("known algorithm");
@@ -146,12 +137,7 @@ fn every_message_has_a_segment() {
 fn index_records_delayed_duplicated_and_lost_messages() {
     let mut player = new_player(new_scenario("raft", 5));
     player.advance(600 * MILLISECOND);
-    while player
-        .sim()
-        .kernel()
-        .flights
-        .iter()
-        .all(|flight| flight.state != conclave_engine::sim::network::in_flight::FlightState::InFlight)
+    while player.sim().kernel().flights.iter().all(|flight| flight.state != conclave_engine::sim::FlightState::InFlight)
     {
         player.step();
     }
@@ -436,10 +422,7 @@ fn auto_zoom_keeps_messages_legible_without_elections() {
         let length = auto_zoom(&player).window_length(0.0, 0.8);
         assert!(length > MIN_WINDOW as f64 && length < 20.0 * SECOND as f64, "{nodes} nodes: {length}");
         let layout = new_layout(&player, player.now() - (0.8 * length) as Micros, length as Micros);
-        assert!(
-            conclave_render::timeline::messages::shows_arrows(&new_scene(&player, &words, &layout)),
-            "{nodes} nodes"
-        );
+        assert!(conclave_render::timeline::shows_arrows(&new_scene(&player, &words, &layout)), "{nodes} nodes");
     }
 }
 

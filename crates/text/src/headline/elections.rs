@@ -4,12 +4,9 @@ use super::{ClusterView, Headline, append_sentence, is_isolated_candidate, norma
 use crate::formatting::format_nodes;
 use crate::inspector::granted_votes;
 use crate::t;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::inspection::{DisplayValue, InspectorRow, VoterStatus};
-use conclave_engine::sim::network::in_flight::FlightState;
 use conclave_engine::sim::network::message::Shape;
+use conclave_engine::sim::{DisplayValue, FlightState, InspectorRow, ProcessId, Status, VoterStatus};
 
 impl ClusterView<'_> {
     pub(super) fn election(&self) -> Option<Headline> {

@@ -1,21 +1,17 @@
 //! Summarizes the current state of a run as a title and a short explanation, using only facts that the run shows.
 
-pub mod elections;
+mod elections;
 pub mod notes;
-pub mod store;
+mod store;
 
 use crate::event_text::numbered_argument;
 use crate::formatting::{format_duration, format_nodes, spell_count};
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict, Violation};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::faults::Target;
-use conclave_engine::sim::inspection::{DisplayValue, Inspection};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    DisplayValue, Inspection, InvariantStatus, Micros, ProcessId, Simulation, Status, Target, Verdict, Violation,
+};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Severity {

@@ -5,15 +5,10 @@ use crate::client_reads::{describe_stale_read, read_value};
 use crate::formatting::format_nodes;
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
-use conclave_engine::sim::cluster::node_set::NodeSet;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Value, disabled_rule_ids};
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::inspection::{Inspection, VoterStatus};
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::sim::{
+    DISABLED_RULES_KEY, EventKind, Inspection, Micros, NodeSet, ProcessId, Response, SECOND, Simulation, Value,
+    VoterStatus, check_linearizability, disabled_rule_ids,
+};
 
 /// How long the result of a read stays in the headline.
 const RECENT_READ_WINDOW: Micros = SECOND;

@@ -3,11 +3,7 @@
 use super::{ClusterView, Headline, Severity, append_sentence};
 use crate::messages::store_writes::{compare_tokens, describe_corruption, describe_fencing};
 use crate::{store_writes, t};
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::fencing::store::{Job, WriteOutcome};
-use conclave_engine::sim::fencing::workload::WorkerStage;
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::sim::{Job, Micros, ProcessId, SECOND, Status, WorkerStage, WriteOutcome};
 
 /// How long a rejected write stays in the headline.
 const RECENT_REJECTION_WINDOW: Micros = SECOND;

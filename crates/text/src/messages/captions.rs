@@ -4,8 +4,7 @@ use crate::action_text::rule_effects;
 use crate::formatting::{format_duration, format_instant, format_number};
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND};
 
 pub fn successor_suffix(node: ProcessId) -> String {
     t!("stage-countdown-successor", node)

@@ -1,8 +1,8 @@
 //! Formats exercise goals and grading errors.
 
 use crate::{formatting, t};
-use conclave_engine::scenarios::condition::Condition;
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::scenarios::Condition;
+use conclave_engine::sim::{Micros, SECOND};
 
 /// Formats whole seconds as `5 s` rather than `5,000 ms`.
 fn format_goal_duration(duration: Micros) -> String {

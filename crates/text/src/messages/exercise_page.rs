@@ -2,7 +2,7 @@
 
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_engine::sim::{Micros, SECOND};
 
 /// The download name of an exported exercise.
 pub const FILE_NAME: &str = "conclave-exercise.json";

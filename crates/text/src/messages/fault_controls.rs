@@ -1,7 +1,7 @@
 //! Text for the fault controls.
 
 use crate::t;
-use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::MembershipChange;
 
 /// The menu label of a membership change.
 pub fn membership_change(step: MembershipChange) -> &'static str {

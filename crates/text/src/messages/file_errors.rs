@@ -1,7 +1,7 @@
 //! Errors in scenario, experiment and exercise files. Each message follows a line number or field path.
 
 use crate::t;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::ProcessId;
 
 pub fn control_character(code: u32) -> String {
     t!("error-found-control-character", code = format!("{code:04X}"))

@@ -2,7 +2,7 @@
 
 use crate::formatting::{format_instant, format_number};
 use crate::t;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 
 /// States a link's length, with a warning above `limit`, the longest link that chat apps reliably keep intact.
 pub fn link_length(length: usize, limit: usize) -> String {

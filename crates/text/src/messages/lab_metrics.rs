@@ -3,10 +3,9 @@
 use crate::formatting::{decimal_separator, format_duration, format_number, format_percent};
 use crate::lookup::sentence_case;
 use crate::t;
-use conclave_engine::lab::metric::{CENSORED, Metric, NOT_STARTED, Unit};
 use conclave_engine::lab::statistics::KsDistance;
-use conclave_engine::lab::summary::Summary;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::lab::{CENSORED, Metric, NOT_STARTED, Summary, Unit};
+use conclave_engine::sim::Micros;
 
 /// Citations to turn into links. Each is matched against the `source` fields in `assets/lab`.
 pub const CITATION_URLS: &[(&str, &str)] = &[

@@ -2,7 +2,7 @@
 
 use crate::formatting::{format_instant, format_number};
 use crate::t;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use std::cmp::Ordering;
 
 /// Confirms that the link to a comparison was copied, with a warning if it is longer than `limit`.

@@ -4,16 +4,16 @@
 pub mod captions;
 pub mod cheat_sheet;
 pub mod compare_page;
-pub mod compare_results;
+mod compare_results;
 pub mod exercise_goals;
 pub mod exercise_page;
 pub mod fault_controls;
 pub mod file_errors;
 pub mod import_export;
 pub mod incidents;
-pub mod lab_metrics;
+mod lab_metrics;
 pub mod lab_page;
-pub mod leadership;
+mod leadership;
 pub mod learn;
 pub mod links;
 pub mod log_page;
@@ -29,4 +29,13 @@ pub mod stage;
 pub mod store_panel;
 pub mod store_writes;
 pub mod trainer;
-pub mod validation_errors;
+mod validation_errors;
+
+pub use compare_results::table_rows;
+pub(crate) use compare_results::{compare_leaderless, compare_split_brain, describe_store};
+pub use lab_metrics::{
+    CITATION_URLS, distance_sentence, empty_plot_hint, format_mean, format_metric, format_share, metric_hint,
+    metric_name, slider_name, summary_sentence,
+};
+pub(crate) use leadership::in_term;
+pub use validation_errors::{describe_scenario_error, describe_validation_error};

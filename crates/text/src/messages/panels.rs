@@ -2,7 +2,7 @@
 
 use crate::formatting::{format_instant, format_number};
 use crate::t;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 
 pub fn recent_events_caption(count: u64) -> String {
     t!("panel-log-recent-events", count = format_number(count))

@@ -2,7 +2,7 @@
 
 use crate::formatting::format_instant;
 use crate::t;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 
 pub fn changes_applied(at: Micros) -> String {
     t!("editor-applied", ms = format_instant(at))

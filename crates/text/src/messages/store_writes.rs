@@ -4,10 +4,8 @@
 use crate::formatting::{format_duration, format_instant, format_number};
 use crate::store_writes::{WriteStatus, display_number};
 use crate::t;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::fencing::store::{FencingMode, Job, LedgerEntry, Store, WriteStats};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{FencingMode, Job, LedgerEntry, Micros, ProcessId, Store, WriteStats};
 
 /// The name of a workload in the workload menu.
 pub fn workload_name(workload: Job) -> &'static str {
@@ -171,7 +169,7 @@ pub fn stale_leader_duration(node: ProcessId, duration: Micros) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::fencing::store::{Conflict, WriteOutcome};
+    use conclave_engine::sim::{Conflict, WriteOutcome};
 
     fn row(outcome: WriteOutcome, token: u64, newer: Option<u64>) -> LedgerEntry {
         LedgerEntry {

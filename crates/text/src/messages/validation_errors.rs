@@ -1,8 +1,8 @@
 //! Errors that prevent a scenario from running. Each message follows a field path.
 
 use crate::t;
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_engine::sim::config::validation_error::ValidationError;
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::ValidationError;
 
 pub fn describe_validation_error(error: &ValidationError) -> String {
     let value = error.values.first().map_or("", String::as_str);

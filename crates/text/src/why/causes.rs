@@ -6,12 +6,8 @@ use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, spell_count};
 use crate::messages::store_writes;
 use crate::t;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::event::{Event, EventId, EventKind, LossReason};
-use conclave_engine::sim::faults::Fault;
-use conclave_engine::sim::history::Action;
-use conclave_engine::sim::request::Response;
+use conclave_engine::sim::{Action, Event, EventId, EventKind, Fault, LossReason, ProcessId, Response};
 
 /// The maximum number of votes listed in addition to the deciding one.
 const MAX_LISTED_VOTERS: usize = 5;

@@ -5,11 +5,9 @@ use super::explainer::Explainer;
 use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, format_nodes, format_number};
 use crate::t;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::network::in_flight::FlightState;
 use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::{FlightState, ProcessId, Status};
 
 impl<'a> Explainer<'a> {
     /// Explains how far the entry at `index` (1-based) in the process's log is from being committed.

@@ -1,10 +1,7 @@
 //! Explains why a running node is not eligible to lead: a configured limit excludes it.
 
 use super::explainer::Explainer;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::event::Event;
-use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::{Event, ProcessId, Rule, Status};
 
 /// The reason id of each limit, and the rule that imposes it.
 const LIMITS: [(&str, Rule); 2] = [("lags_too_far", Rule::new('L', 10)), ("too_few_answer", Rule::new('B', 10))];

@@ -5,17 +5,11 @@ use crate::event_text::{describe_event, message_kind};
 use crate::lookup::{Words, sentence_case};
 use crate::rule_text::RuleText;
 use crate::t;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
-use conclave_engine::sim::fencing::store::FencingMode;
-use conclave_engine::sim::history::Action;
 use conclave_engine::sim::network::message::{ABSENT, Purpose};
-use conclave_engine::sim::rule::Rule;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    Action, Event, EventId, EventKind, FencingMode, MessageRef, Micros, ProcessId, Rule, Simulation, Status, Value,
+};
 
 /// One step of an explanation. It either links to an event or describes the current state.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,9 +4,8 @@ use super::explainer::Explainer;
 use crate::formatting::format_number;
 use crate::headline::describe_violation;
 use crate::t;
-use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict, Violation};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::{EventKind, InvariantStatus, Verdict, Violation};
 
 /// Says how often an invariant that holds has been checked.
 pub fn describe_checks(checks: u64) -> String {

@@ -7,14 +7,10 @@ use crate::formatting::{format_duration, format_nodes, spell_count};
 use crate::headline::{describe_next_timeout, headline, reachable_voters};
 use crate::inspector::granted_votes;
 use crate::t;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::{Event, EventId, EventKind};
-use conclave_engine::sim::faults::Fault;
-use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
-use conclave_engine::sim::inspection::{QuorumCount, VoterStatus};
-use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::{
+    Event, EventId, EventKind, Fault, FlightState, ProcessId, QuorumCount, Status, VoterStatus, insertion_sort_by_key,
+};
 
 impl<'a> Explainer<'a> {
     pub(super) fn explain_not_leader(&mut self, node: ProcessId) {

@@ -2,16 +2,16 @@
 //! Each event records its cause and the rule that applied. States, such as "no leader" or "not committed", are
 //! explained from the requests, replies and network faults that led to them. Nothing here is specific to one scenario.
 
-pub mod causes;
-pub mod commits;
-pub mod eligibility;
-pub mod explainer;
-pub mod invariants;
-pub mod leadership;
-pub mod question;
-pub mod rejections;
-pub mod stale_reads;
-pub mod state_rules;
+mod causes;
+mod commits;
+mod eligibility;
+mod explainer;
+mod invariants;
+mod leadership;
+mod question;
+mod rejections;
+mod stale_reads;
+mod state_rules;
 
 pub use explainer::{Explanation, Step};
 pub use invariants::describe_checks;

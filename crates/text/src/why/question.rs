@@ -5,14 +5,10 @@ use crate::event_text::describe_event;
 use crate::formatting::format_number;
 use crate::lookup::Words;
 use crate::{store_writes, t};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::{Event, EventId, EventKind};
-use conclave_engine::sim::fencing::leader_writes::is_store_rejection;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{
+    Event, EventId, EventKind, ProcessId, Simulation, Status, Verdict, check_linearizability, is_store_rejection,
+};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Question {

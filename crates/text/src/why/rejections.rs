@@ -5,12 +5,11 @@ use crate::event_text::message_kind;
 use crate::formatting::format_number;
 use crate::lookup::sentence_case;
 use crate::t;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
-use conclave_engine::sim::faults::Fault;
-use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, is_store_rejection};
 use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::{
+    Event, EventId, EventKind, FIRST_STORE_KIND, Fault, MessageRef, ProcessId, is_store_rejection,
+};
 
 impl<'a> Explainer<'a> {
     /// Whether a message is a negative reply from a node or the store.

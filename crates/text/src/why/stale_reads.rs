@@ -2,10 +2,8 @@
 
 use super::explainer::Explainer;
 use crate::client_reads::describe_stale_read;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::Event;
-use conclave_engine::sim::request::RequestId;
+use conclave_engine::sim::{Event, RequestId, check_linearizability};
 
 impl<'a> Explainer<'a> {
     pub(super) fn explain_read(&mut self, response: &'a Event, read: RequestId) {

@@ -1,7 +1,7 @@
 //! Finds the protocol rule to cite for a state. Unlike events, states do not record a rule.
 
 use super::explainer::Explainer;
-use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::Rule;
 
 /// An aspect of a protocol for which its catalog names a rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

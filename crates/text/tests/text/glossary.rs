@@ -1,8 +1,7 @@
 //! The glossary catalog is complete, and docs/glossary.md is generated from it.
 
 use conclave_test_support::golden::assert_golden;
-use conclave_text::catalog;
-use conclave_text::glossary::Glossary;
+use conclave_text::{Glossary, catalog};
 use std::collections::BTreeSet;
 
 const INTRODUCTION: &str = "\

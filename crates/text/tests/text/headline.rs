@@ -1,20 +1,17 @@
 //! The headline describes the current state of a run and claims nothing that the run doesn't show.
 
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, SettingScope, Target};
-use conclave_engine::sim::fencing::store::{FencingMode, Job};
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_render::stage::tally::select_tallies;
+use conclave_engine::sim::{
+    Fault, FencingMode, Initiator, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, SettingScope, ShortText,
+    Simulation, Target, Value,
+};
+use conclave_render::stage::select_tallies;
+use conclave_text::Words;
 use conclave_text::headline::{Headline, Severity, headline};
-use conclave_text::lookup::Words;
 
 fn raft(nodes: u8) -> Box<dyn Simulation> {
     let algorithm = Algorithm::by_id("raft").expect("Raft is built in");

@@ -1,11 +1,9 @@
 //! A healthy cluster produces only routine events, which the condensed event log hides.
 
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::time::SECOND;
-use conclave_text::event_text::describe_event;
-use conclave_text::lookup::Words;
+use conclave_engine::sim::{DEFAULT_CAPACITY, SECOND};
+use conclave_text::{Words, describe_event};
 
 #[test]
 fn healthy_cluster_produces_only_routine_events() {

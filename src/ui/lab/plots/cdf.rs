@@ -7,12 +7,9 @@ use super::label_placement::LabelPlacer;
 use super::scale::{AxisUnit, Scale, TIGHT};
 use crate::ui::lab::case_results::CaseResults;
 use crate::ui::lab::loader::LoadedExperiment;
-use conclave_engine::lab::display_config::ReferencePoints;
-use conclave_engine::lab::metric::CENSORED;
 use conclave_engine::lab::statistics::quantile;
-use conclave_engine::lab::summary::sorted_values;
-use conclave_text::messages::lab_metrics::{format_metric, format_share};
-use conclave_text::messages::lab_page;
+use conclave_engine::lab::{CENSORED, ReferencePoints, sorted_values};
+use conclave_text::messages::{format_metric, format_share, lab_page};
 use conclave_text::t;
 use plotters::style::text_anchor::HPos;
 

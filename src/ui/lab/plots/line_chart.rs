@@ -6,13 +6,9 @@ use super::canvas::{DASHES, PlotCanvas, PlotColor, SOLID};
 use super::scale::{AxisUnit, PREFER_ZERO, Scale, TIGHT};
 use crate::ui::lab::case_results::CaseResults;
 use crate::ui::lab::loader::LoadedExperiment;
-use conclave_engine::lab::display_config::ReferencePoints;
-use conclave_engine::lab::experiment::{Experiment, Point};
-use conclave_engine::lab::formulas;
-use conclave_engine::lab::metric::{Metric, Unit};
-use conclave_engine::lab::summary::Summary;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_text::messages::lab_metrics::{format_mean, format_metric};
+use conclave_engine::lab::{Experiment, Metric, Point, ReferencePoints, Summary, Unit, formulas};
+use conclave_engine::scenarios::Scenario;
+use conclave_text::messages::{format_mean, format_metric};
 use conclave_text::t;
 use plotters::style::text_anchor::HPos;
 

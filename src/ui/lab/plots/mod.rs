@@ -2,12 +2,12 @@
 //!
 //! Each plot type has a `draw` function that returns the plot's clickable hotspots.
 
-pub mod axes;
+mod axes;
 pub mod canvas;
 pub mod cdf;
-pub mod label_placement;
+mod label_placement;
 pub mod line_chart;
-pub mod scale;
+mod scale;
 pub mod trade_off;
 
 /// A clickable point on a plot that represents a trial.

@@ -1,6 +1,6 @@
 //! Linear and logarithmic scales that map values to pixels and choose ticks.
 
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_text::t;
 
 /// A threshold for `Scale::fit` that starts the scale at zero unless all values are far from it.
@@ -147,7 +147,7 @@ fn format_decimal(value: f64) -> String {
     let hundredths = (value * 100.0).round() as i64;
     let (whole, rest) = (hundredths / 100, hundredths.abs() % 100);
     match rest {
-        0 => conclave_text::formatting::format_number(whole.unsigned_abs()),
+        0 => conclave_text::format_number(whole.unsigned_abs()),
         rest if rest % 10 == 0 => format!("{whole}{}{}", t!("number-decimal-point"), rest / 10),
         rest => format!("{whole}{}{rest:02}", t!("number-decimal-point")),
     }

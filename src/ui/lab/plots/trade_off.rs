@@ -7,12 +7,10 @@ use super::label_placement::LabelPlacer;
 use super::scale::{AxisUnit, PREFER_ZERO, Scale};
 use crate::ui::lab::case_results::CaseResults;
 use crate::ui::lab::loader::LoadedExperiment;
-use conclave_engine::lab::experiment::Experiment;
 use conclave_engine::lab::statistics::{knee, quantile};
-use conclave_engine::lab::summary::{Summary, sorted_values};
-use conclave_engine::sim::time::{HOUR, SECOND};
-use conclave_text::messages::lab_metrics::format_metric;
-use conclave_text::messages::lab_page;
+use conclave_engine::lab::{Experiment, Summary, sorted_values};
+use conclave_engine::sim::{HOUR, SECOND};
+use conclave_text::messages::{format_metric, lab_page};
 use conclave_text::t;
 
 #[derive(Clone, Debug, PartialEq)]

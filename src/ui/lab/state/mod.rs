@@ -1,6 +1,6 @@
 //! The state of the Lab page: the current experiment, its progress and its results.
 
-pub mod dispatch;
+mod dispatch;
 
 use super::case_results::CaseResults;
 use super::job_scheduler::{JobScheduler, Phase, Progress};
@@ -8,8 +8,7 @@ use super::loader::{LoadedExperiment, load_experiment};
 use super::result_cache::{CachedResults, ResultCache};
 use super::worker_pool::WorkerPool;
 use crate::ui::routing::browser_url;
-use conclave_engine::lab::experiment::Experiment;
-use conclave_engine::lab::samples::Samples;
+use conclave_engine::lab::{Experiment, Samples};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::url::{AppRoute, LabRoute, Page, RouteError, TrialId, ViewOptions};
 use leptos::prelude::*;

@@ -1,10 +1,7 @@
 //! Evaluates an exercise's goal during playback and shows it as a checklist.
 
 use crate::ui::session::Session;
-use conclave_learn::exercise::Exercise;
-use conclave_learn::exercise::evaluator::{ClauseState, GoalEvaluator};
-use conclave_learn::exercise::goal::Criterion;
-use conclave_learn::exercise::progress::Progress;
+use conclave_learn::exercise::{ClauseState, Criterion, Exercise, GoalEvaluator, Progress};
 use conclave_text::messages::exercise_goals::to_sentence;
 use conclave_text::t;
 use leptos::prelude::*;

@@ -3,11 +3,9 @@
 use crate::ui::learn::content_loader::{fetch, render_loaded};
 use crate::ui::learn::trainer::storage;
 use conclave_formats::link::ShareLink;
-use conclave_learn::exercise::index::{ExerciseSummary, parse_index};
-use conclave_learn::exercise::submission;
-use conclave_text::lookup::Words;
+use conclave_learn::exercise::{ExerciseSummary, parse_index, submission};
 use conclave_text::messages::exercise_page;
-use conclave_text::t;
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 #[component]

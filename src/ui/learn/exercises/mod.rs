@@ -1,6 +1,6 @@
 //! Pages for browsing, solving and creating exercises.
 
 pub mod editor;
-pub mod goal_progress;
+mod goal_progress;
 pub mod list;
 pub mod page;

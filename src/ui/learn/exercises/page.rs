@@ -7,17 +7,11 @@ use crate::ui::learn::content_loader::{fetch, load_local, render_loaded};
 use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::trainer::storage;
 use crate::ui::share::common::{CopyButton, app_base_url};
-use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::time::{Micros, SECOND};
-use conclave_learn::exercise::Exercise;
-use conclave_learn::exercise::allowance::Allowance;
-use conclave_learn::exercise::evaluator::ClauseState;
-use conclave_learn::exercise::parse::parse_exercise;
-use conclave_learn::exercise::progress::Progress;
-use conclave_text::lookup::Words;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::sim::{Micros, SECOND};
+use conclave_learn::exercise::{Allowance, ClauseState, Exercise, Progress, parse_exercise};
 use conclave_text::messages::exercise_page;
-use conclave_text::t;
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 /// Approximate wall-clock time that an exercise takes to play to its end.

@@ -1,21 +1,19 @@
 //! Drives playback through a walkthrough: pauses at each stop, plays on to the next, and lets the user take over.
 
-pub mod scenes;
+mod scenes;
 
 use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::scenarios::scenario::ScenarioError;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::time::{MILLISECOND, Micros};
-use conclave_formats::setup::{SPEEDS, Setup};
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::{EventId, MILLISECOND, Micros};
+use conclave_formats::{SPEEDS, Setup};
 use conclave_learn::lesson::walkthrough::{Step, Stop, Walkthrough, WalkthroughError};
 use conclave_learn::prediction::{self, Question};
 use conclave_learn::scenes::Scene;
-use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
 

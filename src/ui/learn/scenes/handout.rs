@@ -5,7 +5,7 @@ use super::previews::ScenePreviews;
 use crate::ui::learn::content_loader::{load_local, render_loaded};
 use crate::ui::learn::teacher_notes::print;
 use conclave_learn::scenes::{Scene, Scenes};
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
 use conclave_text::t;
 use leptos::prelude::*;
 

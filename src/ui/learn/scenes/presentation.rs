@@ -7,11 +7,10 @@ use crate::ui::learn::lesson::sync_step_with_url;
 use crate::ui::learn::route::LearnRoute;
 use crate::ui::learn::stage_pane::FreePlayButton;
 use crate::ui::learn::step_navigation::{Pager, StepDots, StepText};
-use conclave_formats::document::error::{DocumentError, first_message};
+use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::url::LearnPage;
-use conclave_learn::scenes::Scenes;
 use conclave_learn::scenes::import::{ImportError, parse_url_payload};
-use conclave_learn::scenes::parse::parse_scenes;
+use conclave_learn::scenes::{Scenes, parse_scenes};
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -3,8 +3,8 @@
 use crate::ui::share::common::svg_data_url;
 use crate::ui::share::style_sheets::AppStyles;
 use conclave_learn::scenes::{HandoutImage, Scene};
-use conclave_render::export::error::ReplayError;
-use conclave_render::theme::Theme;
+use conclave_render::Theme;
+use conclave_render::export::ReplayError;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::collections::BTreeMap;

@@ -3,8 +3,8 @@
 use super::storage;
 use crate::ui::learn::content_loader::{fetch, render_loaded};
 use crate::ui::share::common::download_url;
+use conclave_learn::TrainerProgress;
 use conclave_learn::interview::{InterviewIndex, parse_index};
-use conclave_learn::trainer_progress::TrainerProgress;
 use conclave_text::messages::trainer;
 use conclave_text::t;
 use leptos::prelude::*;

@@ -1,7 +1,7 @@
 //! Stores trainer progress in local storage. It never leaves the browser.
 
 use crate::ui::app::preferences::{read_setting, write_setting};
-use conclave_learn::trainer_progress::TrainerProgress;
+use conclave_learn::TrainerProgress;
 use leptos::prelude::*;
 
 const STORAGE_KEY: &str = "conclave.trainer";

@@ -3,13 +3,10 @@
 use super::lanes::Lanes;
 use super::messages::{Messages, Segment};
 use super::traffic::Traffic;
-use crate::sim::checks::client_history::ClientHistory;
-use crate::sim::checks::linearizability::{StaleRead, check_linearizability};
-use crate::sim::event::{Event, EventId, EventKind};
-use crate::sim::history::Action;
-use crate::sim::kernel::Kernel;
-use crate::sim::network::in_flight::{Flight, FlightState};
-use crate::sim::simulation::Simulation;
+use crate::sim::{
+    Action, ClientHistory, Event, EventId, EventKind, Flight, FlightState, Kernel, Simulation, StaleRead,
+    check_linearizability,
+};
 use std::cell::OnceCell;
 
 /// Limit for `find_flight`, far above what a realistic run reaches.

@@ -1,8 +1,7 @@
 //! The state of each process over time, and the intervals with more than one leader.
 
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::event::{Event, EventId, EventKind};
-use crate::sim::time::Micros;
+use crate::sim::{Event, EventId, EventKind, Micros};
 
 /// Limit per lane. The oldest half is evicted when it is reached.
 const MAX_SPANS: usize = 16_384;

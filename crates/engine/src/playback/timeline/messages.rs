@@ -1,9 +1,7 @@
 //! The endpoints, times and outcome of every message in a run.
 
-use crate::sim::event::{Event, EventId, EventKind, LossReason, MessageRef};
-use crate::sim::network::in_flight::Flight;
 use crate::sim::network::message::Shape;
-use crate::sim::time::{MILLISECOND, Micros, SECOND};
+use crate::sim::{Event, EventId, EventKind, Flight, LossReason, MILLISECOND, MessageRef, Micros, SECOND};
 
 /// About ten minutes of traffic for nine nodes. The oldest quarter is evicted when this is reached.
 const MAX_SEGMENTS: usize = 1 << 18;

@@ -1,7 +1,7 @@
 //! Histogram of messages sent per process, drawn when individual arrows would overlap.
 
 use super::messages::{Messages, Segment};
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::sim::{MILLISECOND, Micros};
 
 const INITIAL_WIDTH: Micros = 16 * MILLISECOND;
 

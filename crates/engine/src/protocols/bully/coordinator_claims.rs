@@ -4,8 +4,7 @@ use super::message::{Attempt, BullyMessage};
 use super::process::{Bully, BullyTimer, Fx, State, rule};
 use super::rule_switches::Switch;
 use super::settings::Acceptance;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Bully {
     /// Accepts an announcement from a higher node and challenges one from a lower node (B-7).

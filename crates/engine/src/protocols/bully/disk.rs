@@ -1,9 +1,7 @@
 //! Durable state of a Bully node: only its incarnation number.
 
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol::Disk;
+use crate::sim::{DataValue, ProcessId, Topology, ValidationError};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BullyDisk {

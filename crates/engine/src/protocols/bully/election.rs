@@ -3,9 +3,7 @@
 use super::message::{Attempt, BullyMessage};
 use super::process::{Bully, BullyTimer, Fx, State, rule};
 use super::rule_switches::Switch;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{NodeSet, ProcessId, Reason};
 
 impl Bully {
     /// Sends Election to every higher node and waits T for an OK. The highest node announces itself at once (B-2).

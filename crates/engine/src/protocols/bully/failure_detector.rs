@@ -2,7 +2,7 @@
 
 use super::message::BullyMessage;
 use super::process::{Bully, BullyTimer, Fx, State, rule};
-use crate::sim::rule::Reason;
+use crate::sim::Reason;
 
 impl Bully {
     /// Broadcasts a heartbeat. Heartbeats are counted separately from election messages.

@@ -2,9 +2,8 @@
 
 use super::disk::BullyDisk;
 use super::process::{Bully, BullyTimer, State};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::inspection::{DisplayValue, Inspect, Inspection};
 use crate::sim::protocol::Timer;
+use crate::sim::{DisplayValue, Inspect, Inspection, ProcessId};
 
 impl Inspect for Bully {
     fn inspect(&self, disk: &BullyDisk, inspection: &mut Inspection) {

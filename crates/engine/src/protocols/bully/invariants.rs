@@ -2,9 +2,7 @@
 
 use super::message::Attempt;
 use super::process::{Bully, State};
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::time::Micros;
+use crate::sim::{Invariant, InvariantChecker, Micros, ProcessId, Verdicts, WorldView};
 
 type View<'a> = WorldView<'a, Bully>;
 

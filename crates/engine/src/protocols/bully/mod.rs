@@ -2,21 +2,20 @@
 //!
 //! It assumes a synchronous system with bounded delay, no message loss and no pauses, and guarantees nothing otherwise.
 
-pub mod coordinator_claims;
-pub mod disk;
-pub mod election;
-pub mod failure_detector;
-pub mod inspect;
-pub mod invariants;
-pub mod message;
-pub mod process;
-pub mod quorum;
-pub mod rule_switches;
-pub mod settings;
+mod coordinator_claims;
+mod disk;
+mod election;
+mod failure_detector;
+mod inspect;
+mod invariants;
+mod message;
+mod process;
+mod quorum;
+mod rule_switches;
+mod settings;
 
-pub use disk::{BullyDisk, BullyRecord};
-pub use invariants::Invariants;
+pub use disk::BullyRecord;
 pub use message::{Attempt, BullyMessage};
-pub use process::{Bully, BullyTimer, State};
+pub use process::{Bully, State};
 pub use rule_switches::Switch;
 pub use settings::{Acceptance, BullySettings};

@@ -5,13 +5,9 @@ use super::invariants::Invariants;
 use super::message::{Attempt, BullyMessage};
 use super::rule_switches::Switch;
 use super::settings::BullySettings;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{Protocol, Timer, WriteId};
-use crate::sim::request::AdminCommand;
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{AdminCommand, Effects, NodeSet, ProcessId, Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Bully>;
 

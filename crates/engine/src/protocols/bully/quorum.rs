@@ -2,9 +2,7 @@
 
 use super::message::Attempt;
 use super::process::{Bully, BullyTimer, Fx, State, rule};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{NodeSet, ProcessId, Reason};
 
 impl Bully {
     /// Whether enough nodes have replied, counting this one.

@@ -1,9 +1,7 @@
 //! Bully rules that can be disabled to show why they are needed (docs/protocols/bully.md).
 
 use super::settings::{ANSWER_TIMEOUT_KEY, BullySettings};
-use crate::sim::config::settings::{Relevance, Value};
-use crate::sim::rule::Rule;
-use crate::sim::time::MILLISECOND;
+use crate::sim::{MILLISECOND, Relevance, Rule, Value};
 
 crate::protocols::rule_switches::switches! {
     BullySettings:

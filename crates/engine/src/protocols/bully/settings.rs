@@ -1,9 +1,10 @@
 //! Bully settings and presets. The literature gives formulas for the timeouts but no defaults (B-2).
 
 use super::rule_switches::{Switch, Switches};
-use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::protocol::ProtocolSettings;
-use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use crate::sim::{
+    DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, HOUR, MILLISECOND, Micros, SECOND, Settings, Value,
+};
 
 /// Which Coordinator announcements a node accepts (B-7).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -4,10 +4,8 @@ use super::disk::{Disk, PartitionState, Record};
 use super::leader::LeaderState;
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::{Disk as _, WriteId};
-use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, ProcessId, Reason};
 use std::collections::VecDeque;
 
 pub(super) const CONTROLLER: ProcessId = ProcessId::Server(1);

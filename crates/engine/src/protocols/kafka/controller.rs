@@ -5,10 +5,8 @@ use super::message::Message;
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
 use super::settings::KafkaSettings;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
-use crate::sim::rule::Reason;
-use crate::sim::time::{MILLISECOND, Micros, SECOND};
+use crate::sim::{MILLISECOND, Micros, ProcessId, Reason, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Controller {

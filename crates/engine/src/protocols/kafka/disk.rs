@@ -1,11 +1,7 @@
 //! Durable state: a broker's log and the controller's partition state.
 
 use super::broker::CONTROLLER;
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
-use crate::sim::protocol;
+use crate::sim::{DataValue, ProcessId, Topology, ValidationError, WriteDigest, protocol};
 
 /// A record in the partition's log, tagged with its leader epoch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

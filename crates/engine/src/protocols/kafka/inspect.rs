@@ -4,11 +4,9 @@ use super::broker::Broker;
 use super::disk::{Disk, Entry, PartitionState};
 use super::process::{Process, Timer};
 use super::settings::KafkaSettings;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{DisplayValue, Inspect, Inspection, LogCell};
 use crate::sim::protocol::Timer as _;
-use crate::sim::time::Micros;
+use crate::sim::{DisplayValue, Inspect, Inspection, LogCell, Micros, ProcessId};
 
 /// Number of recent records drawn below a broker.
 const MAX_LOG_CELLS: usize = 8;

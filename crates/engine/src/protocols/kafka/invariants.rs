@@ -2,9 +2,7 @@
 
 use super::disk::Entry;
 use super::process::Process;
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
+use crate::sim::{Invariant, InvariantChecker, ProcessId, RequestId, Response, Verdicts, WorldView};
 use std::collections::BTreeMap;
 
 const ONE_LEADER_PER_EPOCH: usize = 0;

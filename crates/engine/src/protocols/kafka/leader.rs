@@ -5,10 +5,7 @@ use super::disk::{Entry, Record};
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
-use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, ProcessId, Reason, RequestId, Response};
 use std::collections::BTreeMap;
 
 /// Maximum number of records in one fetch response.

@@ -1,10 +1,10 @@
 //! Messages between brokers and the controller.
 
 use super::disk::{Entry, PartitionState};
+use crate::sim::Micros;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::Purpose::{Election, Rejection, Replication, Request, Routine};
 use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Shape};
-use crate::sim::time::Micros;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {

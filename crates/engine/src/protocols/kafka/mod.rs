@@ -3,16 +3,17 @@
 //! The nodes are brokers with one replica each, and the single server is the controller. Controller election is not
 //! modeled: a restarted controller acts as a new one with the next controller epoch.
 
-pub mod broker;
-pub mod controller;
-pub mod disk;
-pub mod inspect;
-pub mod invariants;
-pub mod leader;
-pub mod message;
-pub mod process;
-pub mod rule_switches;
-pub mod settings;
+mod broker;
+mod controller;
+mod disk;
+mod inspect;
+mod invariants;
+mod leader;
+mod message;
+mod process;
+mod rule_switches;
+mod settings;
 
 pub use process::Process;
+pub use rule_switches::{Switch, Switches};
 pub use settings::KafkaSettings;

@@ -6,13 +6,9 @@ use super::disk::Disk;
 use super::invariants::Invariants;
 use super::message::Message;
 use super::settings::KafkaSettings;
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{self, Disk as _, Protocol, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{AdminCommand, Effects, ProcessId, Reason, Request, RequestId, Response, Rule, WriteDigest};
 
 pub type Fx<'a> = Effects<'a, Process>;
 

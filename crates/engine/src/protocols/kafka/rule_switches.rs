@@ -1,7 +1,7 @@
 //! Kafka rules that can be disabled to show why they are needed (docs/protocols/appointed.md).
 
 use super::settings::KafkaSettings;
-use crate::sim::rule::Rule;
+use crate::sim::Rule;
 
 crate::protocols::rule_switches::switches! {
     KafkaSettings:

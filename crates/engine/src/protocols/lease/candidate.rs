@@ -4,9 +4,7 @@ use super::disk::Lease;
 use super::message::{Message, WATCH_ID};
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, ProcessId, Reason};
 
 const SERVICE: ProcessId = ProcessId::Server(1);
 

@@ -1,10 +1,6 @@
 //! The lease record on the service's disk. Candidates have no durable state.
 
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
-use crate::sim::protocol;
-use crate::sim::time::Micros;
+use crate::sim::{DataValue, Micros, ProcessId, Topology, ValidationError, protocol};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lease {

@@ -4,10 +4,8 @@ use super::candidate::Candidate;
 use super::disk::{Disk, Lease};
 use super::process::{Process, Timer};
 use super::settings::LeaseSettings;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::inspection::{DisplayValue, Inspect, Inspection};
 use crate::sim::protocol::Timer as _;
-use crate::sim::time::Micros;
+use crate::sim::{DisplayValue, Inspect, Inspection, Micros, ProcessId};
 
 impl Inspect for Process {
     fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {

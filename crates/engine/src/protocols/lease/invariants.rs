@@ -2,10 +2,7 @@
 
 use super::process::Process;
 use super::settings::LeaseSettings;
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::time::Micros;
+use crate::sim::{Invariant, InvariantChecker, Micros, ProcessId, Status, Verdicts, WorldView};
 
 const NO_OVERLAP: usize = 0;
 const MONOTONIC_TOKENS: usize = 1;

@@ -3,15 +3,16 @@
 //! Candidates poll a versioned record and acquire the lease once it has gone unrenewed for its whole duration. The
 //! service that stores the record is modeled as a single server, without an election of its own.
 
-pub mod candidate;
-pub mod disk;
-pub mod inspect;
-pub mod invariants;
-pub mod message;
-pub mod process;
-pub mod rule_switches;
-pub mod service;
-pub mod settings;
+mod candidate;
+mod disk;
+mod inspect;
+mod invariants;
+mod message;
+mod process;
+mod rule_switches;
+mod service;
+mod settings;
 
 pub use process::Process;
+pub use rule_switches::{Switch, Switches};
 pub use settings::LeaseSettings;

@@ -6,12 +6,9 @@ use super::invariants::Invariants;
 use super::message::Message;
 use super::service::Service;
 use super::settings::LeaseSettings;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{self, Protocol};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{AdminCommand, Effects, ProcessId, Reason, Request, RequestId, Response, Rule};
 
 pub type Fx<'a> = Effects<'a, Process>;
 

@@ -1,9 +1,7 @@
 //! Lease rules that can be disabled to show why they are needed (docs/protocols/lease.md).
 
 use super::settings::{LeaseSettings, RENEW_DEADLINE_KEY};
-use crate::sim::config::settings::{Relevance, Value};
-use crate::sim::rule::Rule;
-use crate::sim::time::MILLISECOND;
+use crate::sim::{MILLISECOND, Relevance, Rule, Value};
 
 crate::protocols::rule_switches::switches! {
     LeaseSettings:

@@ -4,10 +4,8 @@ use super::disk::{Disk, Lease};
 use super::message::{Message, WATCH_ID};
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::{Disk as _, WriteId};
-use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, ProcessId, Reason};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Service {

@@ -1,9 +1,10 @@
 //! Lease settings and presets. The durations use Kubernetes' names.
 
 use super::rule_switches::Switches;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::protocol::ProtocolSettings;
-use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use crate::sim::{
+    DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, HOUR, MILLISECOND, Micros, SECOND, Settings, Value,
+};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LeaseSettings {

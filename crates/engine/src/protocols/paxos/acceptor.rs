@@ -7,8 +7,7 @@ use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Paxos {
     /// P-2: promises a higher ballot, repeats the current promise to the ballot's owner, and rejects anything else.

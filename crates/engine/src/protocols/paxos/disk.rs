@@ -2,12 +2,8 @@
 
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol::Disk;
-use crate::sim::request::ShortText;
+use crate::sim::{DataValue, ProcessId, ShortText, Topology, ValidationError, WriteDigest};
 use std::collections::BTreeMap;
 
 /// A value and the ballot in which it was accepted.

@@ -4,9 +4,7 @@ use super::message::{NackReason, PaxosMessage};
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::settings::Mode;
 use super::{Ballot, Slot};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, ProcessId, Reason};
 
 impl Paxos {
     /// Starts the leader timeout, which lasts `timeout` plus random jitter.

@@ -7,10 +7,10 @@ use super::process::{Paxos, PaxosTimer, Phase};
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::inspection::{DisplayValue, Inspect, Inspection, InspectorRow, LogCell, QuorumCount, VoterStatus};
 use crate::sim::protocol::Timer;
+use crate::sim::{
+    DisplayValue, Inspect, Inspection, InspectorRow, LogCell, NodeSet, ProcessId, QuorumCount, VoterStatus,
+};
 use std::collections::BTreeMap;
 
 /// How many of the latest slots are shown.

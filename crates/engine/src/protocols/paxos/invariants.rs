@@ -6,11 +6,10 @@ use super::process::Paxos;
 use super::settings::PaxosSettings;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::request::{Request, RequestId, Response};
-use crate::sim::time::Micros;
+use crate::sim::{
+    Invariant, InvariantChecker, Micros, NodeSet, ProcessId, Request, RequestId, Response, Topology, Verdicts,
+    WorldView,
+};
 use std::collections::BTreeMap;
 
 type View<'a> = WorldView<'a, Paxos>;

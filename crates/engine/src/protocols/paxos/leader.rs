@@ -6,11 +6,7 @@ use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::rule_switches::Switch;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
-use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, NodeSet, ProcessId, Reason, RequestId, Response};
 use std::collections::{BTreeMap, VecDeque};
 
 /// How many unconfirmed heartbeats are tracked. Replies to older ones don't count toward a quorum.

@@ -7,9 +7,7 @@ use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::Response;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason, Response};
 
 impl Paxos {
     pub(super) fn on_accepted(&mut self, from: ProcessId, ballot: Ballot, slot: Slot, value: Value, fx: &mut Fx<'_>) {

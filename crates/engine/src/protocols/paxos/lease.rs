@@ -3,8 +3,7 @@
 use super::Ballot;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::rule_switches::Switch;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
+use crate::sim::{ProcessId, RequestId, Response};
 
 impl Paxos {
     /// A restarted acceptor has forgotten any lease that it granted, so it promises nothing for a full lease duration.

@@ -6,10 +6,7 @@ use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
-use crate::sim::cluster::membership::{Members, MembershipChange};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::Topology;
-use crate::sim::rule::Reason;
+use crate::sim::{Members, MembershipChange, NodeSet, Reason, Topology};
 
 /// The voters until the log contains a voter set.
 pub(super) fn initial_voters(settings: &PaxosSettings, topology: Topology) -> NodeSet {

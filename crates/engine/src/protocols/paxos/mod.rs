@@ -2,26 +2,25 @@
 //! The rules (docs/protocols/paxos.md) follow the TLA+ modules `Paxos`, `Voting` and `MultiPaxos-SMR`. The leader
 //! timeout follows cocagne/paxos, and leases follow riak_ensemble and Chubby.
 
-pub mod acceptor;
-pub mod disk;
-pub mod failure_detector;
-pub mod inspect;
-pub mod invariants;
-pub mod leader;
-pub mod learner;
-pub mod lease;
-pub mod membership;
-pub mod message;
-pub mod probe;
-pub mod process;
-pub mod proposer;
-pub mod rule_switches;
-pub mod settings;
-pub mod value;
+mod acceptor;
+mod disk;
+mod failure_detector;
+mod inspect;
+mod invariants;
+mod leader;
+mod learner;
+mod lease;
+mod membership;
+mod message;
+mod probe;
+mod process;
+mod proposer;
+mod rule_switches;
+mod settings;
+mod value;
 
 pub use disk::{Acceptance, PaxosDisk, PaxosRecord};
-pub use invariants::Invariants;
-pub use message::{AcceptedSlot, NackReason, PaxosMessage};
+pub use message::PaxosMessage;
 pub use process::{Paxos, PaxosTimer, Phase};
 pub use rule_switches::Switch;
 pub use settings::{Mode, PaxosSettings};

@@ -5,9 +5,7 @@
 use super::Ballot;
 use super::message::PaxosMessage;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
-use crate::sim::time::{Micros, SECOND};
+use crate::sim::{Micros, ProcessId, Reason, SECOND};
 
 /// The delay before retrying a probe that reached no quorum (riak_ensemble's `probe_delay`).
 const PROBE_RETRY_DELAY: Micros = SECOND;

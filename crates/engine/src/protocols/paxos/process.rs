@@ -10,15 +10,12 @@ use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::membership::{Members, MembershipChange};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{Protocol, Timer, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{
+    AdminCommand, Effects, Members, MembershipChange, NodeSet, ProcessId, Reason, Request, RequestId, Response, Rule,
+    WriteDigest,
+};
 use std::collections::BTreeMap;
 
 pub(super) type Fx<'a> = Effects<'a, Paxos>;

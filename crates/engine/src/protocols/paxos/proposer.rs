@@ -7,11 +7,7 @@ use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
-use crate::sim::rule::Reason;
-use crate::sim::time::MILLISECOND;
+use crate::sim::{MILLISECOND, NodeSet, ProcessId, Reason, RequestId, Response};
 use std::collections::BTreeMap;
 
 pub(super) const SINGLE_DECREE_SLOT: Slot = 1;

@@ -1,8 +1,7 @@
 //! Switches that disable individual Paxos rules, to show why each is needed (docs/protocols/paxos.md).
 
 use super::settings::{MODE, Mode, PaxosSettings};
-use crate::sim::config::settings::{Relevance, Value};
-use crate::sim::rule::Rule;
+use crate::sim::{Relevance, Rule, Value};
 
 crate::protocols::rule_switches::switches! {
     PaxosSettings:

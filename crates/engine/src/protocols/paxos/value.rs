@@ -1,8 +1,6 @@
 //! The values that Paxos can choose for a slot.
 
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::request::{RequestId, ShortText};
+use crate::sim::{NodeSet, RequestId, ShortText, WriteDigest};
 use std::fmt;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -7,7 +7,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 
 /// Sends a successful AppendEntries reply once every write so far is durable.
 pub(super) fn acknowledge(to: ProcessId, term: u64, index: u64, round: u64, fx: &mut Fx<'_>) {

@@ -4,8 +4,7 @@ use super::role::Role;
 use super::rule_switches::Switch;
 use super::rules;
 use super::server::{Fx, Raft};
-use crate::sim::request::Response;
-use crate::sim::rule::Rule;
+use crate::sim::{Response, Rule};
 
 impl Raft {
     /// commits the highest entry that a quorum has persisted, provided that it is from the current term.

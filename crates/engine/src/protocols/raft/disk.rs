@@ -1,11 +1,7 @@
 //! Persistent state: term, vote and log (Raft figure 2). A restarted server relearns the commit index.
 
 use super::log::{Command, Entry, Log};
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
-use crate::sim::protocol;
+use crate::sim::{DataValue, ProcessId, Topology, ValidationError, WriteDigest, protocol};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {

@@ -7,9 +7,8 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
+use crate::sim::{NodeSet, ProcessId};
 use std::collections::VecDeque;
 
 impl Raft {

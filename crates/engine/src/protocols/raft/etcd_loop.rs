@@ -4,7 +4,7 @@
 use super::message::Message;
 use super::role::Role;
 use super::server::{Fx, Raft};
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 use crate::sim::protocol::WriteId;
 
 impl Raft {

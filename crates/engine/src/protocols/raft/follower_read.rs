@@ -7,10 +7,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
-use crate::sim::rule::Rule;
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::sim::{MILLISECOND, Micros, ProcessId, RequestId, Response, Rule};
 
 /// How long etcd waits for the read index before it retries (readIndexRetryTime).
 const RETRY_INTERVAL: Micros = 500 * MILLISECOND;

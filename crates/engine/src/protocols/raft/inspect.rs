@@ -5,12 +5,11 @@ use super::log::{Entry, Log};
 use super::role::{Leader, Role, Votes, progress_index};
 use super::server::Raft;
 use super::timer::Timer;
-use crate::sim::cluster::membership::Members;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{CastVote, DisplayValue, Inspect, Inspection, LogCell, QuorumCount, VoterStatus};
 use crate::sim::protocol::Timer as _;
+use crate::sim::{
+    CastVote, DisplayValue, Inspect, Inspection, LogCell, Members, NodeSet, ProcessId, QuorumCount, VoterStatus,
+};
 
 /// How many of the latest log entries are drawn.
 const MAX_VISIBLE_ENTRIES: u64 = 40;

@@ -1,8 +1,6 @@
 //! The replicated log.
 
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::membership::Members;
-use crate::sim::request::ShortText;
+use crate::sim::{Members, ShortText, WriteDigest};
 
 /// The payload of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

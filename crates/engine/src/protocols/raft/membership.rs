@@ -7,10 +7,7 @@ use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
 use super::timer::Timer;
-use crate::sim::cluster::membership::{Members, MembershipChange};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::rule::Reason;
+use crate::sim::{Members, MembershipChange, NodeSet, ProcessId, Reason, Topology};
 
 /// One server's view of the cluster configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -1,10 +1,10 @@
 //! Raft's messages (Raft figure 2; thesis 3.10 and 9.6).
 
 use super::log::Entry;
+use crate::sim::RequestId;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::Purpose::{Candidacy, DurableVote, Election, Heartbeat, Replication, Vote};
 use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Shape};
-use crate::sim::request::RequestId;
 
 /// A request for a vote or a pre-vote. In a pre-vote, `term` is the proposed term.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

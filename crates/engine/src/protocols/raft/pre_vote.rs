@@ -7,8 +7,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Raft {
     /// requests pre-votes for the next term while staying in the current one.

@@ -3,7 +3,7 @@
 use super::read::ReadMode;
 use super::rule_switches::Switches;
 use super::settings::Settings;
-use crate::sim::time::{MILLISECOND, SECOND};
+use crate::sim::{MILLISECOND, SECOND};
 
 impl Settings {
     /// The paper's settings: an election timeout of 150 to 300 ms and a heartbeat every 75 ms (Raft 9.3).

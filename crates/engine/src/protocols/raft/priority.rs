@@ -2,7 +2,7 @@
 
 use super::message::RequestVote;
 use super::server::{Fx, Raft};
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{Reason, Rule};
 
 const PRIORITY: Rule = Rule::with_suffix('R', 5, 'b');
 

@@ -6,11 +6,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
-use crate::sim::checks::invariants::Verdicts;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
-use crate::sim::rule::Rule;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, ProcessId, RequestId, Response, Rule, Verdicts};
 
 const LEASE_READ: Rule = Rule::with_suffix('R', 16, 'b');
 const LOCAL_READ: Rule = Rule::with_suffix('R', 16, 'c');

@@ -7,7 +7,7 @@ use super::role::{Role, progress_index};
 use super::rules::{self, reason};
 use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 
 const MAX_ENTRIES_PER_MESSAGE: usize = 64;
 

@@ -1,9 +1,7 @@
 //! Server roles and the state that belongs to each.
 
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
-use crate::sim::request::RequestId;
+use crate::sim::{NodeSet, ProcessId, RequestId};
 use std::collections::VecDeque;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -1,8 +1,7 @@
 //! Switches that disable individual Raft rules, to show why each is needed (docs/protocols/raft.md).
 
 use super::settings::{FOLLOWER_READS, SNAPSHOT_EVERY, Settings};
-use crate::sim::config::settings::{Relevance, Value};
-use crate::sim::rule::Rule;
+use crate::sim::{Relevance, Rule, Value};
 
 crate::protocols::rule_switches::switches! {
     Settings:

@@ -1,6 +1,6 @@
 //! Ids of Raft's rules, and of the reasons for ignoring an event. The text crate has a message for each.
 
-use crate::sim::rule::Rule;
+use crate::sim::Rule;
 
 pub const HIGHER_TERM: Rule = Rule::new('R', 1);
 pub const LOWER_TERM: Rule = Rule::new('R', 2);
@@ -37,7 +37,7 @@ pub const INSTALL_SNAPSHOT: Rule = Rule::new('R', 31);
 
 /// Reasons why a server ignored or rejected an event.
 pub mod reason {
-    use crate::sim::rule::Reason;
+    use crate::sim::Reason;
 
     pub const STALE_TERM: Reason = Reason("old_term");
     pub const STALE_REPLY: Reason = Reason("old_reply");

@@ -12,15 +12,12 @@ use super::rules::{self, reason};
 use super::settings::Settings;
 use super::snapshot::PendingSnapshot;
 use super::timer::Timer;
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::membership::{Members, MembershipChange};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::cluster::term_and_role::{self, RoleState, Term};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{Protocol, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId};
-use crate::sim::time::Micros;
+use crate::sim::{
+    AdminCommand, Effects, Members, MembershipChange, Micros, NodeSet, ProcessId, Request, RequestId, Topology,
+    WriteDigest,
+};
 use std::collections::VecDeque;
 
 pub(super) type Fx<'a> = Effects<'a, Raft>;

@@ -2,9 +2,8 @@
 
 use super::read::ReadMode;
 use super::rule_switches::Switches;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Value};
 use crate::sim::protocol::ProtocolSettings;
-use crate::sim::time::{HOUR, MILLISECOND, Micros};
+use crate::sim::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, HOUR, MILLISECOND, Micros, Value};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Settings {
@@ -109,7 +108,7 @@ pub const FOLLOWER_READS: u8 = 18;
 
 const MAX_MEMBERS: u64 = 25;
 
-impl crate::sim::config::settings::Settings for Settings {
+impl crate::sim::Settings for Settings {
     const SWITCHES: &'static [DisableableRule] = Switches::ALL;
     const FIELDS: &'static [Field] = &[
         Field { key: 0, id: "election_timeout", kind: FieldKind::Range { low: MILLISECOND, high: 24 * HOUR } },

@@ -8,8 +8,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Rule;
+use crate::sim::{ProcessId, Rule};
 
 /// A snapshot that a follower is installing.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

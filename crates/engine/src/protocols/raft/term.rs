@@ -6,10 +6,8 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
-use crate::sim::request::Response;
-use crate::sim::time::{Micros, SECOND};
+use crate::sim::{Micros, ProcessId, Response, SECOND};
 
 /// The longest election timeout that etcd accepts (server/embed/config.go, maxElectionMs).
 const ETCD_MAX_ELECTION_TIMEOUT: Micros = 50 * SECOND;

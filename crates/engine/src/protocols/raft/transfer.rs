@@ -6,7 +6,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 
 impl Raft {
     /// stops accepting writes, brings the target up to date and sends it TimeoutNow.

@@ -6,8 +6,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Raft {
     pub(super) fn on_request_vote(&mut self, from: ProcessId, request: RequestVote, fx: &mut Fx<'_>) {

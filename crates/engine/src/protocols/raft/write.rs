@@ -4,7 +4,7 @@ use super::log::Command;
 use super::role::{PendingWrite, Role};
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
-use crate::sim::request::{RequestId, Response, ShortText};
+use crate::sim::{RequestId, Response, ShortText};
 
 impl Raft {
     pub(super) fn on_write(&mut self, id: RequestId, text: ShortText, fx: &mut Fx<'_>) {

@@ -3,8 +3,7 @@
 use super::message::RingMessage;
 use super::process::{Fx, Ring, RingTimer, State, rule};
 use super::rule_switches::Switch;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Ring {
     /// Adopts the winner and forwards the announcement, which stops when it gets back to the winner (C-6).

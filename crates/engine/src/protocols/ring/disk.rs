@@ -1,9 +1,7 @@
 //! A placeholder disk: a ring node has no durable state.
 
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol::Disk;
+use crate::sim::{DataValue, ProcessId, Topology, ValidationError};
 use std::convert::Infallible;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -3,8 +3,7 @@
 use super::message::RingMessage;
 use super::process::{Fx, Ring, RingTimer, State, rule};
 use super::rule_switches::Switch;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Ring {
     /// Starts an election because the leader seems to have failed (C-1).

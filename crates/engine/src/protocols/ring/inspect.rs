@@ -2,8 +2,8 @@
 
 use super::disk::RingDisk;
 use super::process::{Ring, RingTimer, State};
-use crate::sim::inspection::{DisplayValue, Inspect, Inspection};
 use crate::sim::protocol::Timer;
+use crate::sim::{DisplayValue, Inspect, Inspection};
 
 impl Inspect for Ring {
     fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {

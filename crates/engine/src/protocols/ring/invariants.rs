@@ -1,9 +1,7 @@
 //! Ring invariants: there is one leader and it has the highest id, provided that no message is late or lost.
 
 use super::process::{Ring, State};
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::time::Micros;
+use crate::sim::{Invariant, InvariantChecker, Micros, ProcessId, Verdicts, WorldView};
 
 const ONE_LEADER: usize = 0;
 const HIGHEST_WINS: usize = 1;

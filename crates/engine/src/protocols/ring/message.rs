@@ -1,6 +1,6 @@
 //! Messages that travel around the ring.
 
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::Purpose::{Candidacy, Election, Heartbeat};
 use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};

@@ -4,12 +4,9 @@ use super::disk::RingDisk;
 use super::invariants::Invariants;
 use super::message::RingMessage;
 use super::settings::{Direction, RingSettings};
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{Protocol, Timer};
-use crate::sim::request::AdminCommand;
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{AdminCommand, Effects, ProcessId, Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Ring>;
 

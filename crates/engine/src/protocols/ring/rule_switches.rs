@@ -1,7 +1,7 @@
 //! Ring rules that can be disabled to show why they are needed (docs/protocols/ring.md).
 
 use super::settings::RingSettings;
-use crate::sim::rule::Rule;
+use crate::sim::Rule;
 
 crate::protocols::rule_switches::switches! {
     RingSettings:

@@ -4,7 +4,7 @@ use super::message::RingMessage;
 use super::process::{Fx, Ring, RingTimer, State, rule};
 use super::rule_switches::Switch;
 use super::settings::Direction;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 
 impl Ring {
     /// All other nodes in ring order, nearest first.

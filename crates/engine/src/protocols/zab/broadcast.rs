@@ -5,10 +5,8 @@ use super::message::{Message, Packet};
 use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::zxid::Zxid;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::Disk as _;
-use crate::sim::request::{RequestId, Response};
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason, RequestId, Response};
 
 impl Zab {
     /// Handles a client write: the leader proposes it, and a follower forwards it to the leader.

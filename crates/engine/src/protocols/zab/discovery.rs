@@ -7,9 +7,7 @@ use super::role::{Following, Leading, Learner, Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{NodeSet, ProcessId, Reason};
 use std::collections::BTreeMap;
 
 impl Leading {

@@ -2,11 +2,7 @@
 
 use super::membership::Voters;
 use super::zxid::Zxid;
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
-use crate::sim::protocol;
+use crate::sim::{DataValue, ProcessId, Topology, ValidationError, WriteDigest, protocol};
 
 /// A transaction in a server's history.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

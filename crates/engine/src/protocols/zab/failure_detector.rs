@@ -5,7 +5,7 @@ use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
-use crate::sim::rule::Reason;
+use crate::sim::Reason;
 
 impl Zab {
     // Leader side.

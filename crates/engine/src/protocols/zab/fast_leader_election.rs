@@ -7,8 +7,7 @@ use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, check_leader, quorum_agrees};
 use super::zxid::Zxid;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Looking {
     pub(super) fn new(initial_vote: Vote, resend_interval: u64) -> Looking {

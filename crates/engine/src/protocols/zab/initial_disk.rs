@@ -2,8 +2,7 @@
 
 use super::disk::{Disk, Txn};
 use super::zxid::Zxid;
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
+use crate::sim::{DataValue, ValidationError};
 
 /// Maximum number of transactions in an initial history.
 const MAX_HISTORY_LEN: u64 = 10_000;

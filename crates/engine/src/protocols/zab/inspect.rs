@@ -6,12 +6,12 @@ use super::role::{Looking, Progress, ServerRole, ZabPhase};
 use super::synchronization::SyncMode;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, VoteField};
-use crate::sim::cluster::membership::Members;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{DisplayValue, Inspect, Inspection, LogCell, QuorumCount, ReceivedVote, VoterStatus};
 use crate::sim::protocol::Timer as _;
+use crate::sim::{
+    DisplayValue, Inspect, Inspection, LogCell, Members, NodeSet, ProcessId, QuorumCount, ReceivedVote, Topology,
+    VoterStatus,
+};
 
 /// Number of recent transactions drawn below a server.
 const MAX_LOG_CELLS: usize = 8;

@@ -4,9 +4,7 @@ use super::disk::Txn;
 use super::process::Zab;
 use super::role::{ServerRole, ZabPhase};
 use super::zxid::Zxid;
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{RequestId, Response};
+use crate::sim::{Invariant, InvariantChecker, ProcessId, RequestId, Response, Verdicts, WorldView};
 use std::collections::BTreeMap;
 
 type View<'a> = WorldView<'a, Zab>;

@@ -8,10 +8,7 @@ use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::settings::ZabSettings;
-use crate::sim::cluster::membership::{Members, MembershipChange};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::rule::Reason;
+use crate::sim::{Members, MembershipChange, NodeSet, ProcessId, Reason, Topology};
 
 /// A voter set. `version` is the zxid of the reconfiguration that created it, or 0 for the initial set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]

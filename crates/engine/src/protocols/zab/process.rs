@@ -9,15 +9,12 @@ use super::settings::ZabSettings;
 use super::timer::{ALL_TIMERS, Timer};
 use super::vote::{Ballot, State, Vote};
 use super::zxid::Zxid;
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::membership::{Members, MembershipChange};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{Disk as _, LinkChange, Protocol, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{
+    AdminCommand, Effects, Members, MembershipChange, NodeSet, ProcessId, Reason, Request, RequestId, Response, Rule,
+    WriteDigest,
+};
 use std::collections::{BTreeSet, VecDeque};
 
 pub type Fx<'a> = Effects<'a, Zab>;

@@ -1,8 +1,7 @@
 //! Zab rules that can be disabled to show why they are needed (docs/protocols/zab.md).
 
 use super::settings::ZabSettings;
-use crate::sim::config::settings::Relevance;
-use crate::sim::rule::Rule;
+use crate::sim::{Relevance, Rule};
 
 crate::protocols::rule_switches::switches! {
     ZabSettings:

@@ -1,11 +1,11 @@
 //! Zab settings and presets, named after ZooKeeper's configuration options.
 
 use super::rule_switches::{Switch, Switches};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::protocol::{ProtocolSettings, Transport};
-use crate::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
+use crate::sim::{
+    DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, MILLISECOND, MINUTE, Micros, NodeSet, ProcessId, SECOND,
+    Settings, Value,
+};
 
 /// Maximum ensemble size.
 const MAX_SERVERS: u8 = 25;

@@ -7,7 +7,7 @@ use super::role::{Following, Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 use crate::sim::protocol::Disk as _;
 
 /// How the leader brings a follower up to date.

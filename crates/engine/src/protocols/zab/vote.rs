@@ -3,8 +3,7 @@
 use super::rule_switches::Switch;
 use super::settings::ZabSettings;
 use super::zxid::Zxid;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::{NodeSet, ProcessId};
 use std::collections::BTreeMap;
 
 /// A proposed leader, with its last zxid and its epoch.

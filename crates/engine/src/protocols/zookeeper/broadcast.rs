@@ -6,8 +6,8 @@ use super::ensemble_election::{Leading, MAJORITY, ServerState};
 use super::message::PeerMessage;
 use super::process::Fx;
 use super::server::{PendingWrite, Server};
+use crate::sim::Reason;
 use crate::sim::protocol::WriteId;
-use crate::sim::rule::Reason;
 
 impl Server {
     /// Proposes an operation as the leader, or forwards it to the leader as a follower.

@@ -8,9 +8,7 @@ use super::rule_switches::{Switch, Switches};
 use super::server::rule;
 use super::settings::ENSEMBLE_SIZE;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
-use crate::sim::time::{Micros, SECOND};
+use crate::sim::{Micros, ProcessId, Reason, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Client {

@@ -1,6 +1,6 @@
 //! The ensemble's replicated state machine: sessions and ephemeral znodes.
 
-use crate::sim::time::Micros;
+use crate::sim::Micros;
 use std::collections::BTreeMap;
 
 /// The zxid of the transaction that opened the session.

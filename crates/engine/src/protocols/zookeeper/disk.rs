@@ -1,10 +1,7 @@
 //! Durable state of a ZooKeeper server. Clients have none: their sessions and znodes are stored by the ensemble.
 
 use super::data_tree::{DataTree, Txn};
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
-use crate::sim::protocol;
+use crate::sim::{DataValue, ProcessId, Topology, ValidationError, protocol};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {

@@ -11,10 +11,8 @@ use super::process::Fx;
 use super::server::{PendingWrite, Server};
 use super::settings::ENSEMBLE_SIZE;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::{Disk as _, WriteId};
-use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, ProcessId, Reason};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

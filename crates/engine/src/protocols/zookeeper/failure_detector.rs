@@ -6,8 +6,7 @@ use super::message::{Message, PeerMessage};
 use super::process::Fx;
 use super::server::Server;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::rule::Reason;
+use crate::sim::{ProcessId, Reason};
 
 impl Server {
     pub(super) fn follows(&self, from: u8, epoch: u32) -> bool {

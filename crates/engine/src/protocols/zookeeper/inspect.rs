@@ -8,11 +8,9 @@ use super::process::Process;
 use super::server::Server;
 use super::settings::RecipeSettings;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{DisplayValue, Inspect, Inspection, LogCell};
 use crate::sim::protocol::Timer as _;
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::sim::{DisplayValue, Inspect, Inspection, LogCell, MILLISECOND, Micros, ProcessId};
 
 impl Inspect for Process {
     fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {

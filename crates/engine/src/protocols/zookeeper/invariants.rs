@@ -3,10 +3,7 @@
 use super::data_tree::{DataTree, SessionId};
 use super::process::Process;
 use super::recipe::Step;
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::time::Micros;
+use crate::sim::{Invariant, InvariantChecker, Micros, ProcessId, Status, Verdicts, WorldView};
 use std::collections::BTreeMap;
 
 const SERVERS_AGREE: usize = 0;

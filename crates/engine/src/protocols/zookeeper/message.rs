@@ -1,9 +1,9 @@
 //! Messages between ZooKeeper clients and servers, and within the ensemble.
 
 use super::data_tree::{DataTree, Operation, Origin, SessionId, Txn, Znode};
+use crate::sim::Micros;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpose, Shape};
-use crate::sim::time::Micros;
 
 /// An epoch and the last transaction number seen in it. ZooKeeper packs both into one zxid.
 pub type EpochZxid = (u32, u64);

@@ -5,22 +5,26 @@
 //! restarted timers; zxids continue across epochs; a list of children includes each child's `exists` data; clients ping
 //! at exactly a third of the session timeout; and a sync gets a zxid like a write.
 
-pub mod broadcast;
-pub mod client;
-pub mod data_tree;
-pub mod disk;
-pub mod ensemble_election;
-pub mod failure_detector;
-pub mod inspect;
-pub mod invariants;
-pub mod message;
-pub mod process;
-pub mod recipe;
-pub mod rule_switches;
-pub mod server;
-pub mod session_tracker;
-pub mod settings;
-pub mod timer;
+mod broadcast;
+mod client;
+mod data_tree;
+mod disk;
+mod ensemble_election;
+mod failure_detector;
+mod inspect;
+mod invariants;
+mod message;
+mod process;
+mod recipe;
+mod rule_switches;
+mod server;
+mod session_tracker;
+mod settings;
+mod timer;
 
+pub use data_tree::{DataTree, Znode};
+pub use message::{Message, Reply};
 pub use process::Process;
+pub use rule_switches::{Switch, Switches};
 pub use settings::RecipeSettings;
+pub use timer::Timer;

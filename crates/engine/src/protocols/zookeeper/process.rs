@@ -9,12 +9,9 @@ use super::recipe::Step;
 use super::server::Server;
 use super::settings::RecipeSettings;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::effects::Effects;
 use crate::sim::protocol::{LinkChange, Protocol, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
-use crate::sim::rule::Reason;
+use crate::sim::{AdminCommand, Effects, ProcessId, Reason, Request, RequestId, Response};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 pub type Fx<'a> = Effects<'a, Process>;

@@ -6,8 +6,7 @@ use super::message::ClientRequest;
 use super::process::Fx;
 use super::rule_switches::Switch;
 use super::server::rule;
-use crate::sim::insertion_sort::insertion_sort_by_key;
-use crate::sim::rule::Reason;
+use crate::sim::{Reason, insertion_sort_by_key};
 
 /// A client's current step in the recipe.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

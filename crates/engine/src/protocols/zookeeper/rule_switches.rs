@@ -1,8 +1,7 @@
 //! Recipe rules that can be disabled to show why they are needed (docs/protocols/zookeeper.md).
 
 use super::settings::{CLIENT_SIDE_EXPIRY_KEY, RecipeSettings};
-use crate::sim::config::settings::{Relevance, Value};
-use crate::sim::rule::Rule;
+use crate::sim::{Relevance, Rule, Value};
 
 crate::protocols::rule_switches::switches! {
     RecipeSettings:

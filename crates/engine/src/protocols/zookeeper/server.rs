@@ -7,9 +7,8 @@ use super::message::{ClientRequest, EpochZxid, Message, PeerMessage, Reply};
 use super::process::Fx;
 use super::rule_switches::Switch;
 use super::settings::ENSEMBLE_SIZE;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
-use crate::sim::rule::{Reason, Rule};
+use crate::sim::{ProcessId, Reason, Rule};
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 

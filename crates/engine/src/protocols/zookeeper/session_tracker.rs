@@ -6,7 +6,7 @@ use super::message::PeerMessage;
 use super::process::Fx;
 use super::server::{Server, rule};
 use super::timer::Timer;
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::sim::{MILLISECOND, Micros};
 
 impl Server {
     /// Records client activity. A follower reports it to the leader in its next heartbeat reply.

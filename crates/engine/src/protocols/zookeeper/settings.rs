@@ -1,10 +1,11 @@
 //! Settings and presets for the ZooKeeper clients, the recipe and the ensemble.
 
 use super::rule_switches::Switches;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::protocol::{ProtocolSettings, Transport};
-use crate::sim::time::{HOUR, MILLISECOND, MINUTE, Micros, SECOND};
+use crate::sim::{
+    DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, HOUR, MILLISECOND, MINUTE, Micros, ProcessId, SECOND,
+    Settings, Value,
+};
 
 pub const ENSEMBLE_SIZE: u8 = 3;
 

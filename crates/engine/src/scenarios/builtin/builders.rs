@@ -1,15 +1,11 @@
 //! Shorthand for building the built-in scenarios and their scripts.
 
 use crate::scenarios::algorithm_registry::Algorithm;
-use crate::scenarios::scenario::{InitialState, Scenario};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::settings::{Value, field_by_id};
-use crate::sim::faults::{Fault, SettingScope, Target};
-use crate::sim::fencing::store::{FencingMode, Job};
-use crate::sim::fencing::workload::WorkloadConfig;
-use crate::sim::request::ShortText;
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::scenarios::{InitialState, Scenario};
+use crate::sim::{
+    DataValue, Fault, FencingMode, Job, MILLISECOND, Micros, ProcessId, SettingScope, ShortText, Target, Value,
+    WorkloadConfig, field_by_id,
+};
 
 pub const fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND

@@ -2,10 +2,8 @@
 
 use super::builders::{ms, partition};
 use crate::scenarios::algorithm_registry::Algorithm;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::config::settings::Value;
-use crate::sim::faults::Fault;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::{Fault, Value};
 
 fn partition_with_quorum(quorum: u64) -> Scenario {
     let mut scenario = Scenario::new(Algorithm::by_id("bully").unwrap_or(Algorithm::first()));

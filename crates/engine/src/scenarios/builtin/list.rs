@@ -1,7 +1,7 @@
 //! The built-in scenarios and their URL IDs.
 
+use crate::scenarios::Scenario;
 use crate::scenarios::algorithm_registry::Algorithm;
-use crate::scenarios::scenario::Scenario;
 
 pub struct BuiltinScenario {
     /// Stable ID used in URLs, such as `"raft-split-vote"`.

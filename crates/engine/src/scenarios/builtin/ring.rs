@@ -2,11 +2,8 @@
 
 use super::builders::{ms, node, partition};
 use crate::scenarios::algorithm_registry::Algorithm;
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::config::settings::Value;
-use crate::sim::faults::{Fault, Target};
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, Target, Value};
 
 fn ring() -> Scenario {
     Scenario::new(Algorithm::by_id("ring").unwrap_or(Algorithm::first()))

@@ -1,9 +1,6 @@
 //! The history of client requests and their outcomes, including acknowledged writes that were later lost.
 
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::event::EventId;
-use crate::sim::request::{RequestId, Response};
-use crate::sim::time::Micros;
+use crate::sim::{EventId, Micros, ProcessId, RequestId, Response};
 
 /// Distinguishes writes at the same log index: the write's term or request ID, and its value.
 pub type WriteDigest = (u64, u64);

@@ -1,11 +1,8 @@
 //! Safety invariants, checked after every event against the true global state rather than any node's view.
 
 use super::leadership_metrics::Status;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::kernel::Kernel;
 use crate::sim::protocol::{Disk, Protocol};
-use crate::sim::request::{Request, RequestId, Response};
-use crate::sim::time::Micros;
+use crate::sim::{Kernel, Micros, ProcessId, Request, RequestId, Response, Topology};
 
 /// A safety property of a protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,10 +1,7 @@
 //! Leadership metrics: each leader's tenure, and the time spent with no leader or with several.
 
-use crate::sim::cluster::membership::Members;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::cluster::term_and_role::{FencingToken, Role, RoleState, Term};
-use crate::sim::time::Micros;
+use crate::sim::{Members, Micros, NodeSet, ProcessId, Topology};
 
 /// A period during which a node believed it was the leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

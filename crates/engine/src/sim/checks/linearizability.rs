@@ -4,8 +4,7 @@
 //! when a response requires it (Lowe 2017). Each key is checked separately; see `ShortText::is_visible_to`.
 
 use super::client_history::{ClientHistory, RequestOutcome};
-use crate::sim::event::EventId;
-use crate::sim::request::{RequestId, ShortText};
+use crate::sim::{EventId, RequestId, ShortText};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Limit on the search states tracked at once. Reaching it takes about a dozen concurrent writes that are all read.
@@ -210,9 +209,7 @@ impl KeyHistory {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::cluster::process_id::ProcessId;
-    use crate::sim::request::Response;
-    use crate::sim::rng::Pcg;
+    use crate::sim::{Pcg, ProcessId, Response};
 
     /// Builds a client history, with one event per invocation or response.
     #[derive(Default)]

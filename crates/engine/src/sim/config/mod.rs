@@ -1,5 +1,5 @@
 //! Typed settings and initial data from scenario files, and their validation errors.
 
-pub mod data_value;
-pub mod settings;
-pub mod validation_error;
+pub(crate) mod data_value;
+pub(crate) mod settings;
+pub(crate) mod validation_error;

@@ -1,7 +1,6 @@
 //! Self-describing settings, shared by scenario files, links, sliders and `Fault::ChangeSetting`.
 
-use crate::sim::rule::Rule;
-use crate::sim::time::Micros;
+use crate::sim::{Micros, Rule};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Value {

@@ -5,11 +5,7 @@
 
 use super::slow_disk::DiskConfig;
 use super::{Fault, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
-use crate::sim::cluster::membership::MembershipChange;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::config::settings::Value;
-use crate::sim::request::ShortText;
-use crate::sim::time::{MILLISECOND, Micros};
+use crate::sim::{MILLISECOND, MembershipChange, Micros, NodeSet, ShortText, Value};
 
 /// An action's identifiers and mutable references to its fields.
 #[derive(PartialEq, Eq, Debug)]

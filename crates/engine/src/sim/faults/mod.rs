@@ -1,16 +1,13 @@
 //! The faults and other actions that buttons, scripts, links and tests inject. `world::actions` applies them.
 
 pub mod descriptions;
-pub mod random_pauses;
-pub mod slow_disk;
-pub mod targets;
+pub(crate) mod random_pauses;
+pub(crate) mod slow_disk;
+mod targets;
 
-use super::cluster::membership::MembershipChange;
-use super::cluster::node_set::NodeSet;
-use super::cluster::process_id::ProcessId;
-use super::config::settings::Value;
 use super::request::ShortText;
 use super::time::Micros;
+use super::{MembershipChange, NodeSet, ProcessId, Value};
 use slow_disk::DiskConfig;
 
 /// The process that an action applies to. Roles are resolved when the action runs.

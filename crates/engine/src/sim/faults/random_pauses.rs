@@ -1,7 +1,6 @@
 //! Settings for random process pauses, which model garbage collection.
 
-use crate::sim::config::settings::{Field, FieldKind, Settings, Value};
-use crate::sim::time::{HOUR, MILLISECOND, Micros};
+use crate::sim::{Field, FieldKind, HOUR, MILLISECOND, Micros, Settings, Value};
 
 /// Frequency and duration of random pauses. An `interval` of 0 disables them.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

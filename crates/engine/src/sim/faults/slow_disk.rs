@@ -1,8 +1,6 @@
 //! Per-process disk latency and write stalls.
 
-use crate::sim::config::settings::FieldKind;
-use crate::sim::rng::Pcg;
-use crate::sim::time::{MILLISECOND, Micros, SECOND};
+use crate::sim::{FieldKind, MILLISECOND, Micros, Pcg, SECOND};
 
 /// The valid range for disk write latency.
 pub const DISK_LATENCY_RANGE: FieldKind = FieldKind::Range { low: 0, high: 60 * SECOND };

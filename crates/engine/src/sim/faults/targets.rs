@@ -1,11 +1,8 @@
 //! Resolves an action's target, such as "the leader", to a process.
 
 use super::Target;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::kernel::Kernel;
-use crate::sim::time::Micros;
+use crate::sim::{Kernel, Micros, ProcessId, Status};
 use std::cmp::Reverse;
 
 impl Kernel {

@@ -1,18 +1,13 @@
 //! Runs the leader workload: starts and stops it as leadership changes, and exchanges messages with the store. It
 //! involves no election logic, so it is part of `Kernel`.
 
-use super::store::{FencingMode, Job, StoreMessage};
+use super::store::StoreMessage;
 use super::workload::{LeaderWorker, WorkerStage};
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{FencingToken, Role, Term};
-use crate::sim::event::EventKind;
 use crate::sim::event_queue::QueueItem;
-use crate::sim::kernel::Kernel;
 use crate::sim::network::message::{ABSENT, FieldValues, MessageKind, Shape};
 use crate::sim::protocol::Transport;
-use crate::sim::rule::Rule;
-use crate::sim::time::{MILLISECOND, Micros, SECOND};
+use crate::sim::{EventKind, FencingMode, Job, Kernel, MILLISECOND, Micros, ProcessId, Rule, SECOND, Status};
 
 /// Store message kinds are numbered from this value.
 pub const FIRST_STORE_KIND: u8 = 200;

@@ -1,5 +1,5 @@
 //! The fencing simulation: leaders write to a shared store, which rejects outdated fencing tokens.
 
-pub mod leader_writes;
-pub mod store;
-pub mod workload;
+pub(crate) mod leader_writes;
+pub(crate) mod store;
+pub(crate) mod workload;

@@ -2,10 +2,9 @@
 //!
 //! A leader checks its role only between tasks, so a leader that is paused mid-task still writes when it resumes.
 
-use super::store::{JOB_IDS, Job, StoreMessage};
+use super::store::StoreMessage;
 use crate::sim::cluster::term_and_role::FencingToken;
-use crate::sim::config::settings::{Field, FieldKind, Settings, Value};
-use crate::sim::time::{HOUR, MILLISECOND, Micros};
+use crate::sim::{Field, FieldKind, HOUR, JOB_IDS, Job, MILLISECOND, Micros, Settings, Value};
 
 /// The job that leaders run and its timing.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

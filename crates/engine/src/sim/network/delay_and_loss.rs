@@ -1,14 +1,12 @@
 //! The network model: decides the latency, loss and duplication of each message on each link.
 
-use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::config::settings::{Field, FieldKind, Settings, Value};
-use crate::sim::event::LossReason;
-use crate::sim::faults::LinkConfig;
-use crate::sim::faults::slow_disk::DISK_LATENCY_RANGE;
 use crate::sim::protocol::Transport;
-use crate::sim::rng::{Pcg, link_stream};
-use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use crate::sim::rng::link_stream;
+use crate::sim::{
+    DISK_LATENCY_RANGE, Field, FieldKind, HOUR, LinkConfig, LossReason, MILLISECOND, Micros, Pcg, ProcessId, SECOND,
+    Settings, Topology, Value,
+};
 
 /// The delay that a lost packet adds on a connection. This is TCP's usual minimum.
 pub const RETRANSMISSION_TIMEOUT: Micros = 200 * MILLISECOND;

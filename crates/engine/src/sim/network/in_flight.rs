@@ -2,16 +2,13 @@
 
 use super::delay_and_loss::Delivery;
 use super::message::{FieldValues, Shape};
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::event::{EventId, EventKind, LossReason, MessageRef};
 use crate::sim::event_queue::QueueItem;
-use crate::sim::faults::{MessageId, Target};
-use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
-use crate::sim::insertion_sort::insertion_sort_by_key;
-use crate::sim::kernel::Kernel;
 use crate::sim::protocol::Transport;
-use crate::sim::time::{END_OF_TIME, Micros};
+use crate::sim::{
+    END_OF_TIME, EventId, EventKind, FIRST_STORE_KIND, Kernel, LossReason, MessageId, MessageRef, Micros, ProcessId,
+    STORE_KINDS, Target, insertion_sort_by_key,
+};
 
 /// A message in flight. The payload is stored separately under the same index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,6 +1,6 @@
 //! The simulated network: message metadata, delay and loss on each link, and messages in flight.
 //! Partitions are injected in `world::actions::partitions`.
 
-pub mod delay_and_loss;
-pub mod in_flight;
+pub(crate) mod delay_and_loss;
+pub(crate) mod in_flight;
 pub mod message;

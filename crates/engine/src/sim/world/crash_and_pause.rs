@@ -1,14 +1,9 @@
 //! Starts, crashes, wipes, pauses and resumes processes, and updates their connections.
 
 use super::World;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::effects::Effects;
-use crate::sim::event::{EventKind, LossReason};
 use crate::sim::event_queue::QueueItem;
-use crate::sim::faults::ResumeOrder;
-use crate::sim::network::in_flight::FlightState;
 use crate::sim::protocol::{LinkChange, Protocol, ProtocolSettings, Transport};
+use crate::sim::{Effects, EventKind, FlightState, LossReason, ProcessId, ResumeOrder, Status};
 
 impl<P: Protocol> World<P> {
     pub(super) fn boot(&mut self, slot: usize) {

@@ -1,14 +1,9 @@
 //! The lost-write check: detects acknowledged writes that the cluster no longer has.
 
 use super::World;
-use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::checks::invariants::InvariantChecker;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::event::EventKind;
 use crate::sim::protocol::{Disk, Protocol};
-use crate::sim::request::{RequestId, Response, ShortText};
+use crate::sim::{EventKind, InvariantChecker, ProcessId, RequestId, Response, ShortText, Status, WriteDigest};
 
 impl<P: Protocol> World<P> {
     /// Records a response to a client and checks a newly acknowledged write.

@@ -1,32 +1,26 @@
 //! `World` runs a protocol on every process, handling events and injected faults. It is the only part of the simulator
 //! whose state depends on the protocol.
 
-pub mod actions;
-pub mod crash_and_pause;
-pub mod lost_writes;
-pub mod simulation;
-pub mod step;
+mod actions;
+mod crash_and_pause;
+mod lost_writes;
+mod simulation;
+mod step;
 
 use super::changes::Changes;
-use super::checks::invariants::{InvariantChecker, Verdicts, WorldView};
-use super::checks::leadership_metrics::Status;
-use super::cluster::process_id::{ProcessId, Topology};
-use super::config::settings::{DISABLED_RULES_KEY, Settings, Value};
 use super::effects::{EffectOf, Effects};
 use super::event::EventId;
 use super::event_queue::QueueItem;
 use super::faults::LinkConfig;
-use super::faults::random_pauses::PauseConfig;
-use super::faults::slow_disk::DiskConfig;
-use super::fencing::store::{FencingMode, Job, Store, StoreConfig};
-use super::fencing::workload::WorkloadConfig;
 use super::kernel::Kernel;
-use super::network::delay_and_loss::NetworkConfig;
-use super::network::in_flight::FlightState;
 use super::network::message::Message;
 use super::protocol::{Disk, Protocol, ProtocolSettings, WriteId};
 use super::rule::Rule;
 use super::time::Micros;
+use super::{
+    DISABLED_RULES_KEY, DiskConfig, FencingMode, FlightState, InvariantChecker, Job, NetworkConfig, PauseConfig,
+    ProcessId, Settings, Status, Store, StoreConfig, Topology, Value, Verdicts, WorkloadConfig, WorldView,
+};
 use std::collections::VecDeque;
 
 /// A message that is held until a disk write is durable.

@@ -1,18 +1,13 @@
 //! Implements `Simulation` for `World`.
 
 use super::World;
-use crate::sim::changes::Changes;
-use crate::sim::checks::invariants::InvariantStatus;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::config::settings::{DisableableRule, Field, Settings, Value};
-use crate::sim::faults::{Fault, Initiator};
 use crate::sim::history::History;
-use crate::sim::inspection::{Inspection, TimerProgress};
-use crate::sim::kernel::Kernel;
 use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{Protocol, Timer};
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
+use crate::sim::{
+    Changes, DisableableRule, Fault, Field, Initiator, Inspection, InvariantStatus, Kernel, Micros, ProcessId,
+    Settings, Simulation, TimerProgress, Value,
+};
 
 impl<P: Protocol> Simulation for World<P> {
     fn kernel(&self) -> &Kernel {

@@ -1,18 +1,13 @@
 //! Runs one simulation step: dispatches the next event and applies the effects that the process requests.
 
 use super::{HeldMessage, World};
-use crate::sim::checks::invariants::InvariantChecker;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::effects::Effect;
-use crate::sim::event::{EventKind, LossReason};
 use crate::sim::event_queue::QueueItem;
-use crate::sim::fencing::store::StoreMessage;
-use crate::sim::network::in_flight::FlightState;
 use crate::sim::network::message::Message;
 use crate::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
-use crate::sim::request::AdminCommand;
+use crate::sim::{
+    AdminCommand, Effect, EventKind, FlightState, InvariantChecker, LossReason, ProcessId, Status, StoreMessage,
+};
 
 impl<P: Protocol> World<P> {
     /// Handles a queue item that has passed `is_live`.

@@ -1,17 +1,12 @@
 //! Each Bully rule (docs/protocols/bully.md), plus applicable cases from other projects' test suites.
 
 use conclave_engine::protocols::bully::{Acceptance, Attempt, Bully, BullyMessage, BullyRecord, BullySettings, State};
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::{Settings, Value};
-use conclave_engine::sim::effects::{Effect, Effects};
-use conclave_engine::sim::faults::ResumeOrder;
 use conclave_engine::sim::network::message::Message;
 use conclave_engine::sim::protocol::{Protocol, WriteId};
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::rule::Reason;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{
+    Effect, Effects, Pcg, ProcessId, Reason, Response, ResumeOrder, Settings, Simulation, Topology, Value,
+};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 /// Five nodes whose initial election is over.

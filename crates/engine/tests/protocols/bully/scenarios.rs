@@ -1,13 +1,9 @@
 //! Bully failure scenarios and message complexity.
 
 use conclave_engine::protocols::bully::{Bully, BullySettings, State};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, ResumeOrder, SettingScope, Target};
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{END_OF_TIME, HOUR};
+use conclave_engine::sim::{
+    END_OF_TIME, Fault, HOUR, Pcg, ProcessId, ResumeOrder, SettingScope, Simulation, Target, Value, Verdict,
+};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 /// A converged cluster whose timeouts never expire, so the test decides which node detects a failure.

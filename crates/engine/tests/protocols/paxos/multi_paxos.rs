@@ -1,14 +1,8 @@
 //! Multi-Paxos with an elected leader: rules P-8 to P-14 and failure scenarios.
 
 use conclave_engine::protocols::paxos::{Paxos, PaxosSettings, Phase, Value};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::Settings;
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::rule::Reason;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Fault, ProcessId, Reason, Response, ResumeOrder, Settings, Simulation, Target, Verdict};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::paxos_fixtures::{ballot, disk};
 
@@ -314,7 +308,7 @@ fn each_preset_elects_within_its_deadline() {
 
 #[test]
 fn switching_mode_mid_run_preserves_invariants() {
-    use conclave_engine::sim::config::settings::Value;
+    use conclave_engine::sim::Value;
     let mut cluster = five_nodes();
     let leader = cluster.wait_for_leader();
     cluster.request(leader, "v").run_for(ms(100));

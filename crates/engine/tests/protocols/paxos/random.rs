@@ -1,12 +1,9 @@
 //! Paxos under random faults, a million events per run.
 
 use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::config::settings::Settings;
-use conclave_engine::sim::faults::{Fault, MessageSelector, ResumeOrder, Target};
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{
+    Fault, MessageSelector, Pcg, ResumeOrder, Settings, ShortText, Simulation, Target, Verdict,
+};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 /// Runs a million events with client reads and writes and every fault that Paxos tolerates.

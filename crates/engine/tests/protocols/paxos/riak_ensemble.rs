@@ -1,7 +1,7 @@
 //! Checks that the riak_ensemble preset elects and deposes leaders as the real library does.
 
 use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
-use conclave_engine::sim::config::settings::Settings;
+use conclave_engine::sim::Settings;
 use conclave_test_support::cluster::{TestCluster, ms};
 
 fn riak_cluster() -> TestCluster<Paxos> {

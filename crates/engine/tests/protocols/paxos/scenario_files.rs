@@ -1,6 +1,6 @@
 //! Black-box Paxos tests that run scenario files and check the `conclave-cli run` summary.
 
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use conclave_formats::document::parse_scenario;
 use conclave_test_support::run_summary::{SummaryJson, play};
 

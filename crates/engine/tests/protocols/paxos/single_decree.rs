@@ -3,15 +3,10 @@
 use conclave_engine::protocols::paxos::{
     Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosMessage, PaxosSettings, Phase, Value,
 };
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
-use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::effects::Effects;
-use conclave_engine::sim::faults::{Fault, MessageSelector};
 use conclave_engine::sim::protocol::{Disk as _, Protocol};
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    DataValue, Effects, Fault, MessageSelector, Micros, Pcg, ProcessId, Response, Simulation, Topology,
+};
 use conclave_test_support::cluster::{TestCluster, ms, n, target};
 use conclave_test_support::paxos_fixtures::{ballot, value};
 

@@ -1,11 +1,7 @@
 //! CheckQuorum, leader stickiness, and how a server with a higher term rejoins.
 
 use conclave_engine::protocols::raft::{Message, Raft, Role, Settings, Timer};
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::inspection::VoterStatus;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Simulation, Target, Value, VoterStatus};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft};
 use conclave_test_support::raft_harness::{

@@ -2,9 +2,7 @@
 
 use conclave_engine::protocols::raft::{Message, Raft, Role, Settings, Timer};
 use conclave_engine::sim::cluster::term_and_role;
-use conclave_engine::sim::config::settings::{Settings as _, Value, field_by_id};
-use conclave_engine::sim::request::AdminCommand;
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::{AdminCommand, MILLISECOND, Settings as _, Value, field_by_id};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{

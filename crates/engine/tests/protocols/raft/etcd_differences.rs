@@ -2,11 +2,7 @@
 //! etcd c34dc7ee0, raft-rs aafb07c.
 
 use conclave_engine::protocols::raft::{AppendEntriesReply, Message, Raft, Settings, Timer};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, SettingScope};
-use conclave_engine::sim::request::{Request, ShortText};
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::{Fault, MILLISECOND, ProcessId, Request, SettingScope, ShortText, Value};
 use conclave_formats::document::parse_scenario;
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, heartbeat, vote_request};

@@ -3,11 +3,7 @@
 
 use super::membership::{HEAL, TIMEOUT_1, TIMEOUT_2, WRITE, isolate, run_raft};
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::checks::client_history::RequestOutcome;
-use conclave_engine::sim::checks::linearizability::check_linearizability;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{MILLISECOND, RequestOutcome, Simulation, WorldConfig, check_linearizability};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::run_summary::{SummaryJson, play};
 

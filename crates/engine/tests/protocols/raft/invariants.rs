@@ -1,8 +1,7 @@
 //! Raft's invariant checks: each one is exercised, and losing a disk voids some of them.
 
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Simulation, Verdict};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 

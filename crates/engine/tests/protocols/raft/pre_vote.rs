@@ -1,8 +1,7 @@
 //! PreVote: a server checks that it could win before it increments its term.
 
 use conclave_engine::protocols::raft::{Message, Raft, Role, Settings};
-use conclave_engine::sim::inspection::DisplayValue;
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{DisplayValue, Simulation};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, disk, heartbeat, pre_vote, pre_vote_request, vote_args};

@@ -1,12 +1,9 @@
 //! Reproduces published Raft election statistics from many seeded runs.
 
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{
+    Fault, Initiator, MILLISECOND, Micros, Pcg, ProcessId, SECOND, Simulation, Target, World, WorldConfig,
+};
 use conclave_test_support::cluster::n;
 use conclave_test_support::raft_harness::disk;
 

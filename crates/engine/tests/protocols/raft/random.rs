@@ -1,14 +1,10 @@
 //! Raft's invariants hold for up to a million events under every fault except disk loss.
 
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
-use conclave_engine::sim::request::ShortText;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{
+    Fault, Initiator, LinkConfig, MessageSelector, Pcg, ProcessId, ResumeOrder, SettingScope, ShortText, Simulation,
+    Target, Value, Verdict, World, WorldConfig,
+};
 use conclave_test_support::cluster::ms;
 
 /// Unlike `Chaos`, also targets nodes by role, transfers leadership, degrades links and changes settings mid-run.

@@ -1,8 +1,7 @@
 //! Linearizable reads.
 
 use conclave_engine::protocols::raft::{AppendEntriesReply, Message, Raft, Settings};
-use conclave_engine::sim::request::{Request, Response, ShortText};
-use conclave_engine::sim::rule::Reason;
+use conclave_engine::sim::{Reason, Request, Response, ShortText};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, append_ok, disk, heartbeat, vote};

@@ -1,11 +1,8 @@
 //! Reproduces published results on split votes and on the earliest of several timeouts (Raft thesis, section 9.3).
 
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND, Simulation, World, WorldConfig};
 
 const RUNS: u64 = 10_000;
 

@@ -1,10 +1,8 @@
 //! Leadership transfer, resignation, and stepping down after being fenced by the store.
 
 use conclave_engine::protocols::raft::{Message, Raft, RequestVote, Role, Settings, Timer};
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::request::AdminCommand;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{AdminCommand, MILLISECOND, ProcessId, SECOND};
 use conclave_test_support::cluster::n;
 use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, append_ok, disk, heartbeat, vote, vote_args};

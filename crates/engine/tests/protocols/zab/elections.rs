@@ -1,11 +1,8 @@
 //! Fast Leader Election: which server wins, which servers follow and how many notifications it takes.
 
-use conclave_engine::protocols::zab::ZabSettings;
-use conclave_engine::protocols::zab::vote::State;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::protocols::zab::{State, ZabSettings};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::{EventKind, Fault, MessageSelector, ProcessId, Target};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::zab_ensemble::{ZabEnsemble, ensemble_with};
 

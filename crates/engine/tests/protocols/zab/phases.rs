@@ -1,18 +1,10 @@
 //! Zab's phases after the election (discovery, synchronization and broadcast) and failure detection.
 
-use conclave_engine::protocols::zab::ZabSettings;
-use conclave_engine::protocols::zab::disk::Txn;
-use conclave_engine::protocols::zab::synchronization::{SyncMode, choose_sync_mode};
-use conclave_engine::protocols::zab::vote::State;
-use conclave_engine::protocols::zab::zxid::Zxid;
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::protocols::zab::{State, SyncMode, Txn, ZabSettings, Zxid, choose_sync_mode};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::EventKind;
-use conclave_engine::sim::faults::{Fault, ResumeOrder, SettingScope};
-use conclave_engine::sim::request::Response;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    EventKind, Fault, Micros, ProcessId, Response, ResumeOrder, SettingScope, Simulation, Value,
+};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::zab_ensemble::{ZabEnsemble, ensemble_with};
 

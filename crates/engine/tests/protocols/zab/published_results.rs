@@ -1,8 +1,7 @@
 //! Published ZooKeeper results, and bounds that follow from Zab's rules. `zookeeper::scenarios` covers session bounds.
 
-use conclave_engine::protocols::zab::vote::State;
-use conclave_engine::protocols::zab::{Zab, ZabSettings};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::protocols::zab::{State, Zab, ZabSettings};
+use conclave_engine::sim::Micros;
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 type Servers = TestCluster<Zab>;

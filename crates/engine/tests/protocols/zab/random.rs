@@ -1,8 +1,7 @@
 //! Zab's invariants hold for a million random events with every fault that it tolerates.
 
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{MILLISECOND, WorldConfig};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 
 fn run_random_faults(nodes: u8, seed: u64, settings: ZabSettings) {

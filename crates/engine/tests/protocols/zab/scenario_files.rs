@@ -1,6 +1,6 @@
 //! Black-box Zab tests that run scenario files and check the `conclave-cli run` summary.
 
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use conclave_test_support::run_summary::{SummaryJson, play};
 
 /// Runs a Zab scenario with the given top-level `fields`. Settings use the names from ZooKeeper's configuration.

@@ -1,9 +1,7 @@
 //! Vote ordering and quorum agreement, using the votes from ZooKeeper's unit tests.
 
-use conclave_engine::protocols::zab::ZabSettings;
-use conclave_engine::protocols::zab::vote::{Ballot, Ballots, State, Vote, check_leader, quorum_agrees};
-use conclave_engine::protocols::zab::zxid::Zxid;
-use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::protocols::zab::{Ballot, Ballots, State, Vote, ZabSettings, Zxid, check_leader, quorum_agrees};
+use conclave_engine::sim::NodeSet;
 
 fn vote(leader: u8, zxid: (u32, u32), epoch: u32) -> Vote {
     Vote { leader, zxid: Zxid::new(zxid.0, zxid.1), epoch }

@@ -1,14 +1,11 @@
 //! Black-box election recipe tests ported from ZooKeeper, Curator and etcd.
 
 use conclave_engine::protocols::zookeeper::RecipeSettings;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
-use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    Event, EventKind, FIRST_STORE_KIND, Fault, Initiator, Micros, ProcessId, ResumeOrder, STORE_KINDS, Simulation,
+    Status, Target,
+};
 use conclave_formats::document::parse_scenario;
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::recipe_cluster::{Contenders, queued};

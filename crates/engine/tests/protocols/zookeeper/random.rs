@@ -1,9 +1,7 @@
 //! The recipe's invariants hold for a million random events with every fault that it tolerates.
 
 use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_engine::sim::world::WorldConfig;
+use conclave_engine::sim::{MILLISECOND, SECOND, Simulation, WorldConfig};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 
 fn run_random_faults(nodes: u8, seed: u64, settings: RecipeSettings) {

@@ -1,9 +1,7 @@
 //! A contender that resigns permanently (K-7), in any state, never leads again and leaves no znode behind.
 
 use conclave_engine::protocols::zookeeper::RecipeSettings;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::faults::{Fault, MessageSelector};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Fault, MessageSelector, ProcessId, Simulation};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::recipe_cluster::Contenders;
 

@@ -1,10 +1,8 @@
 //! Failure scenarios for the ZooKeeper recipe: queue order, watches, expired sessions and lost replies.
 
 use conclave_engine::protocols::zookeeper::RecipeSettings;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, MessageSelector, ResumeOrder, Target};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Fault, MessageSelector, ProcessId, ResumeOrder, Simulation, Target};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::recipe_cluster::Contenders;
 

@@ -1,6 +1,6 @@
 //! Leader succession in the recipe, as scenario files: session expiry, creation order and watch notifications.
 
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::Micros;
 use conclave_test_support::run_summary::{SummaryJson, play};
 
 fn run_recipe(fields: &str, until_ms: Micros) -> SummaryJson {

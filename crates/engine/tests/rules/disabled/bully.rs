@@ -1,8 +1,7 @@
 //! Disables each Bully rule in docs/protocols/bully.md to show why it is needed.
 
 use conclave_engine::protocols::bully::{Bully, BullySettings, State, Switch};
-use conclave_engine::sim::checks::invariants::Verdict;
-use conclave_engine::sim::time::HOUR;
+use conclave_engine::sim::{HOUR, Verdict};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 /// Asserts that `run` succeeds with the rule and fails without it.

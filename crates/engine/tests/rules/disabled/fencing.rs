@@ -1,8 +1,6 @@
 //! Fencing with a rule disabled. `runs/fencing_scenarios.rs` covers the faulty store modes that users can select.
 
-use conclave_engine::sim::fencing::store::{FencingMode, WriteOutcome};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::SECOND;
+use conclave_engine::sim::{FencingMode, SECOND, Simulation, WriteOutcome};
 use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario};
 
 /// A new leader raises the fence and reads, and then the old leader's delayed write arrives (F-4).

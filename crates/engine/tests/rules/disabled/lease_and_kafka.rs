@@ -1,9 +1,8 @@
 //! Disables each lease and Kafka rule to show why it is needed.
 
-use conclave_engine::protocols::kafka::rule_switches::Switch as KafkaRule;
-use conclave_engine::protocols::lease::rule_switches::Switch as LeaseRule;
-use conclave_engine::protocols::{kafka, lease};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::protocols::kafka::{self, Switch as KafkaRule};
+use conclave_engine::protocols::lease::{self, Switch as LeaseRule};
+use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::protocol::Protocol;
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
@@ -17,7 +16,7 @@ fn violations_without<P: Protocol, R>(rule: R, schedule: impl Fn(Option<R>) -> T
 type Candidates = TestCluster<lease::Process>;
 
 fn lease_without(rule: Option<LeaseRule>) -> lease::LeaseSettings {
-    let rules = lease::rule_switches::Switches::from_slice(rule.as_slice());
+    let rules = lease::Switches::from_slice(rule.as_slice());
     lease::LeaseSettings { switches: rules, jitter_percent: 0, ..lease::LeaseSettings::quick() }
 }
 
@@ -78,7 +77,7 @@ fn ignoring_the_renew_deadline_overlaps_leases() {
 type Brokers = TestCluster<kafka::Process>;
 
 fn kafka_without(rule: Option<KafkaRule>) -> Brokers {
-    let rules = kafka::rule_switches::Switches::from_slice(rule.as_slice());
+    let rules = kafka::Switches::from_slice(rule.as_slice());
     let mut brokers = Brokers::new(3, kafka::KafkaSettings { switches: rules, ..kafka::KafkaSettings::quick() });
     brokers.wait_for_leader();
     brokers.run_for(ms(1_000)).request(n(1), "a").run_for(ms(1_000));

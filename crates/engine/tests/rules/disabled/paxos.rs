@@ -1,12 +1,8 @@
 //! Disables each Paxos rule in docs/protocols/paxos.md to show why it is needed.
 
 use conclave_engine::protocols::paxos::{Mode, Paxos, PaxosSettings, Switch};
-use conclave_engine::sim::cluster::membership::MembershipChange;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::network::in_flight::{Flight, FlightState};
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::SECOND;
+use conclave_engine::sim::{Fault, Flight, FlightState, MembershipChange, SECOND, Simulation, Target};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::paxos_fixtures::{ballot, disk};
 

@@ -2,14 +2,10 @@
 //! and fail without it.
 
 use conclave_engine::protocols::raft::{Disk, Invariants, Raft, Settings, Switch};
-use conclave_engine::sim::checks::invariants::{InvariantChecker, InvariantStatus, Verdict, Verdicts, WorldView};
-use conclave_engine::sim::cluster::process_id::Topology;
-use conclave_engine::sim::config::settings::{Settings as _, Value, field_by_id};
-use conclave_engine::sim::faults::random_pauses::PauseConfig;
-use conclave_engine::sim::faults::{Fault, MessageSelector, SettingScope, Target};
-use conclave_engine::sim::kernel::Kernel;
-use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{
+    Fault, InvariantChecker, InvariantStatus, Kernel, MILLISECOND, MessageSelector, NetworkConfig, PauseConfig, SECOND,
+    SettingScope, Settings as _, Target, Topology, Value, Verdict, Verdicts, WorldView, field_by_id,
+};
 use conclave_test_support::cluster::{TestCluster, ms, n, target};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, append, disk};

@@ -2,8 +2,7 @@
 
 use super::raft::assert_violates;
 use conclave_engine::protocols::raft::{Settings, Switch};
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::{Fault, MembershipChange, Target};
 use conclave_test_support::cluster::{n, target};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft};
 

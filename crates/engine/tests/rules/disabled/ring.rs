@@ -1,7 +1,7 @@
 //! Disables each ring election rule in docs/protocols/ring.md to show why it is needed.
 
 use conclave_engine::protocols::ring::{Ring, RingSettings, Switch};
-use conclave_engine::sim::time::{HOUR, SECOND};
+use conclave_engine::sim::{HOUR, SECOND};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 
 fn no_timeouts() -> RingSettings {

@@ -1,12 +1,10 @@
 //! Disables each Zab rule to show why it is needed.
 
-use conclave_engine::protocols::zab::ZabSettings;
-use conclave_engine::protocols::zab::rule_switches::{Switch, Switches};
-use conclave_engine::protocols::zab::vote::{Ballot, Ballots, State, Vote, check_leader, quorum_agrees};
-use conclave_engine::protocols::zab::zxid::Zxid;
-use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::protocols::zab::{
+    Ballot, Ballots, State, Switch, Switches, Vote, ZabSettings, Zxid, check_leader, quorum_agrees,
+};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::{EventKind, NodeSet};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::zab_ensemble::{ZabEnsemble, ensemble_with};
 

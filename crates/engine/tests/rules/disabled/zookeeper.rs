@@ -1,12 +1,8 @@
 //! Disables each rule of the ZooKeeper recipe to show why it is needed.
 
-use conclave_engine::protocols::zookeeper::RecipeSettings;
-use conclave_engine::protocols::zookeeper::rule_switches::{Switch, Switches};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::protocols::zookeeper::{RecipeSettings, Switch, Switches};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
-use conclave_engine::sim::fencing::store::{Job, WriteOutcome};
-use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::{Fault, Job, MessageSelector, ProcessId, Simulation, Target, WriteOutcome};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::recipe_cluster::{Contenders, queued};
 

@@ -7,14 +7,10 @@
 //! With `NetworkMode::Ordered`, each connection delivers its messages once and in order until a crash breaks it. Time
 //! may then jump forward so that sessions expire. Random values are used as IDs, so each node has its own stream.
 
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::node_set::NodeSet;
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
-use conclave_engine::sim::effects::{Effect, EffectOf, Effects};
 use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, WriteId};
-use conclave_engine::sim::request::Request;
-use conclave_engine::sim::rng::Pcg;
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{
+    Effect, EffectOf, Effects, MembershipChange, Micros, NodeSet, Pcg, ProcessId, Request, Topology,
+};
 use stateright::{Checker, HasDiscoveries, Model, Property};
 use std::collections::VecDeque;
 use std::fmt::Debug;

@@ -4,9 +4,8 @@ use super::checker::{ClusterModel, ClusterState, History, explore};
 use conclave_engine::protocols::paxos::{
     Ballot, Mode, Paxos, PaxosMessage, PaxosRecord, PaxosSettings, PaxosTimer, Value,
 };
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::protocol::Timer;
-use conclave_engine::sim::request::{Request, ShortText};
+use conclave_engine::sim::{ProcessId, Request, ShortText};
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 

@@ -2,9 +2,8 @@
 
 use super::checker::{ClusterModel, ClusterState, History, NetworkMode, explore};
 use conclave_engine::protocols::raft::{Entry, Message, Raft, Settings, Switch, Timer};
-use conclave_engine::sim::cluster::membership::MembershipChange;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::protocol::Timer as _;
+use conclave_engine::sim::{MembershipChange, ProcessId};
 use conclave_test_support::cluster::n;
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;

@@ -1,13 +1,8 @@
 //! Bounded model checks of Fast Leader Election and Zab with 3 servers.
 
 use super::checker::{ClusterModel, ClusterState, History, NetworkMode, explore};
-use conclave_engine::protocols::zab::disk::{Disk, Txn};
-use conclave_engine::protocols::zab::message::Message;
-use conclave_engine::protocols::zab::timer::Timer;
-use conclave_engine::protocols::zab::vote::{Ballot, State};
-use conclave_engine::protocols::zab::zxid::Zxid;
-use conclave_engine::protocols::zab::{Zab, ZabSettings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::protocols::zab::{Ballot, Disk, Message, State, Timer, Txn, Zab, ZabSettings, Zxid};
+use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::protocol::{Protocol, Timer as _};
 use conclave_test_support::cluster::n;
@@ -173,7 +168,7 @@ fn one_leader_serves_per_epoch_with_a_crash() {
 /// The model checker finds the violations that disabled rules cause.
 mod disabled_rules {
     use super::*;
-    use conclave_engine::protocols::zab::rule_switches::Switch;
+    use conclave_engine::protocols::zab::Switch;
 
     fn without(rule: Switch) -> ZabSettings {
         ZabSettings::default().without(rule)

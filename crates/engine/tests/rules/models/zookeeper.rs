@@ -3,14 +3,10 @@
 //! The three servers run the real code, but messages between them are instant, so clients see a single service.
 
 use super::checker::{ClusterModel, ClusterState, History, NetworkMode, explore};
-use conclave_engine::protocols::zookeeper::data_tree::{DataTree, Znode};
-use conclave_engine::protocols::zookeeper::message::{Message, Reply};
-use conclave_engine::protocols::zookeeper::timer::Timer;
-use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
-use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::protocols::zookeeper::{DataTree, Message, Process, RecipeSettings, Reply, Timer, Znode};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::protocol::{Protocol, Timer as _};
-use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::{MILLISECOND, ProcessId};
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
@@ -159,7 +155,7 @@ fn queue_is_safe_with_one_crash() {
 /// The model checker finds the violations that disabled rules cause.
 mod disabled_rules {
     use super::*;
-    use conclave_engine::protocols::zookeeper::rule_switches::Switch;
+    use conclave_engine::protocols::zookeeper::Switch;
 
     fn without(rule: Switch) -> RecipeSettings {
         RecipeSettings::quick().without(rule)

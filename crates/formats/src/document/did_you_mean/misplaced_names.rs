@@ -1,11 +1,10 @@
 //! Hints for names that are valid elsewhere: in a real system's config, at another level or in another algorithm.
 
 use super::synonyms;
-use crate::document::aliases;
-use crate::document::scenario::tune_action::setting_scopes;
-use conclave_engine::protocols::aliases::{SETTING_ALIASES, SETTING_PREFIXES, SYSTEMS, UNSUPPORTED_SYSTEMS};
+use crate::document::{aliases, setting_scopes};
+use conclave_engine::protocols::{SETTING_ALIASES, SETTING_PREFIXES, SYSTEMS, UNSUPPORTED_SYSTEMS};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::faults::SettingScope;
+use conclave_engine::sim::SettingScope;
 use conclave_text::t;
 
 /// Keeps only letters and digits, in lowercase: `--Heartbeat-Interval` becomes `heartbeatinterval`.

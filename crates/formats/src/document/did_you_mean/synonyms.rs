@@ -2,9 +2,9 @@
 //! "wipe" for "write" and "cut" for "put".
 
 use super::misplaced_names::to_lookup_key;
-use crate::document::units::parse_duration;
+use crate::document::parse_duration;
 use crate::syntax::parser::Value;
-use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::scenarios::normalize_name;
 
 /// Pairs of a name and its space-separated synonyms, in the form that `to_lookup_key` produces.
 type SynonymTable = &'static [(&'static str, &'static str)];

@@ -1,23 +1,19 @@
 //! The Lab's custom experiment: the user's choices in the form, and the experiment file generated from them.
 
+use super::Overrides;
 use crate::document::aliases::{original_path, standard};
-use crate::document::{
-    BoundedInt, ExperimentDocument, Overrides, ValueError, VariantDocument, duration_to_string, parse_duration,
-    parse_probability, setting_to_json,
-};
-use crate::syntax::json_compact::to_json_line;
+use crate::document::schema::{ExperimentDocument, VariantDocument};
+use crate::document::{BoundedInt, ValueError, duration_to_string, parse_duration, parse_probability, setting_to_json};
 use crate::syntax::parser::{Json, Member};
-use crate::url::parser::percent_encode;
-use conclave_engine::lab::metric::Metric;
+use crate::syntax::to_json_line;
+use crate::url::percent_encode;
+use conclave_engine::lab::Metric;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
-use conclave_engine::sim::faults::random_pauses::PauseConfig;
-use conclave_engine::sim::fencing::workload::WorkloadConfig;
-use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
-use conclave_engine::sim::time::MILLISECOND;
-use conclave_text::lookup::{Words, fallback_name, sentence_case};
+use conclave_engine::sim::{
+    Field, FieldKind, MILLISECOND, NetworkConfig, PauseConfig, Settings, Value, WorkloadConfig,
+};
 use conclave_text::messages::lab_page;
-use conclave_text::t;
+use conclave_text::{Words, fallback_name, sentence_case, t};
 
 /// An algorithm id and a preset id.
 pub type AlgorithmPreset = (String, String);
@@ -209,7 +205,7 @@ impl CustomExperiment {
             Member::new("plot", plot),
             Member::new("ours", series_name(&self.a.0, &self.a.1)),
             Member::new("x", if is_distribution { "time".to_owned() } else { x_label.unwrap_or_default() }),
-            Member::new("y", conclave_text::messages::lab_metrics::metric_name(self.metric)),
+            Member::new("y", conclave_text::messages::metric_name(self.metric)),
         ]
     }
 

@@ -1,7 +1,7 @@
 //! Experiment files: a base scenario, the parameters to vary and the metrics to measure. See `docs/lab.md`.
 
-pub mod custom;
-pub mod plot_options;
+pub(crate) mod custom;
+mod plot_options;
 
 use super::did_you_mean::synonyms;
 use super::error::{DocumentError, ErrorList, Located};
@@ -15,12 +15,10 @@ use super::setting_values::expect_duration;
 use super::value_error::ValueError;
 use super::{aliases, field_path};
 use crate::syntax::parser::{Json, Member, Value};
-use conclave_engine::lab::experiment::{
-    Case, Experiment, MAX_CASES, MeasureFrom, MeasureUntil, MeasurementPlan, Point, Series,
+use conclave_engine::lab::{
+    Case, Experiment, MAX_CASES, MeasureFrom, MeasureUntil, MeasurementPlan, Metric, Point, Series,
 };
-use conclave_engine::lab::metric::Metric;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::scenarios::{Scenario, normalize_name};
 use conclave_text::t;
 use plot_options::parse_plot_options;
 use serde::{Deserialize, Serialize};
@@ -203,7 +201,7 @@ fn expand_vary(vary: &Located<'_>, document: &Located<'_>, errors: &mut ErrorLis
 fn axis_value(json: &Json) -> Option<u64> {
     match &json.value {
         Value::Number(digits) => strip_zero_fraction(digits).parse().ok(),
-        Value::String(text) => match (super::parse_duration(text), super::parse_probability(text)) {
+        Value::String(text) => match (super::units::parse_duration(text), super::units::parse_probability(text)) {
             (Ok(duration), _) => Some(duration),
             (_, Ok(probability)) => Some(u64::from(probability)),
             // Spreadsheets may export a number as a string.

@@ -1,12 +1,8 @@
 //! Parses the `show` section of an experiment file, which affects the plot but not the results.
 
-use crate::document::error::{ErrorList, Located};
-use crate::document::fields::unknown_name_message;
-use crate::document::units::{parse_duration, parse_probability};
-use crate::document::value_error::ValueError;
+use crate::document::{ErrorList, Located, ValueError, parse_duration, parse_probability, unknown_name_message};
 use crate::syntax::parser::{Json, Value};
-use conclave_engine::lab::display_config::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints};
-use conclave_engine::lab::formulas;
+use conclave_engine::lab::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints, formulas};
 use conclave_text::t;
 use serde::Deserialize;
 

@@ -3,23 +3,18 @@
 use super::targets::{expect_process, expect_target};
 use super::tune_action::parse_tune;
 use super::{disk_timing, message_selector, network_links};
-use crate::document::aliases;
 use crate::document::did_you_mean::synonyms;
-use crate::document::error::{ErrorList, Located};
-use crate::document::fields::{
-    closest_name, expect_bool, expect_fields, expect_integer, expect_list, expect_str, format_unknown_name,
-};
+use crate::document::fields::{closest_name, expect_bool, expect_fields, format_unknown_name};
 use crate::document::setting_values::expect_duration;
 use crate::document::units::parse_drift_rate;
+use crate::document::{ErrorList, Located, aliases, expect_integer, expect_list, expect_str};
 use crate::syntax::parser::{Member, Value};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::cluster::process_id::Topology;
+use conclave_engine::scenarios::normalize_name;
 use conclave_engine::sim::faults::descriptions::{
     self, ACTIONS, ActionDescription, FieldLocation, FieldRef, MAX_CONCURRENT_WRITES, find_template,
 };
-use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
-use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::{Fault, ResumeOrder, ShortText, Target, Topology};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
 

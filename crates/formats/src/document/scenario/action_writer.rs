@@ -6,13 +6,12 @@ use super::disk_timing::{SLOW_DISK_FIELDS, disk_timing_to_json};
 use super::message_selector::selector_to_json;
 use super::network_links::{endpoints_to_json, link_config_to_json};
 use super::tune_action::setting_scopes;
-use crate::document::setting_values::setting_to_json;
-use crate::document::units::{drift_rate_to_string, duration_to_string};
+use crate::document::units::drift_rate_to_string;
+use crate::document::{duration_to_string, setting_to_json};
 use crate::syntax::parser::{Json, Member, Value as JsonValue};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field, Value};
 use conclave_engine::sim::faults::descriptions::{FieldLocation, FieldRef, find_template};
-use conclave_engine::sim::faults::{Fault, SettingScope};
+use conclave_engine::sim::{DISABLED_RULES_KEY, Fault, Field, SettingScope, Value};
 
 /// The fields that represent an action in a script entry.
 pub fn action_to_json(fault: &Fault, algorithm: Algorithm) -> Vec<Member> {

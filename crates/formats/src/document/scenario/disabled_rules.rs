@@ -1,12 +1,10 @@
 //! Parses and writes the list of disabled rules, by name or rule id: `"without": ["no_log_check", "R-5"]`.
 
-use crate::document::aliases;
-use crate::document::error::{ErrorList, Located};
-use crate::document::fields::{expect_list, expect_str, unknown_name_message};
+use crate::document::{ErrorList, Located, aliases, expect_list, expect_str, unknown_name_message};
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::config::settings::{DisableableRule, disabled_rule_ids};
+use conclave_engine::scenarios::normalize_name;
+use conclave_engine::sim::{DisableableRule, disabled_rule_ids};
 use conclave_text::t;
 
 pub const DISABLED_RULES_FIELD: &str = "without";

@@ -1,13 +1,9 @@
 //! Parses and writes the disk timing of one process: write time, stall probability and stall time.
 
-use crate::document::aliases;
-use crate::document::error::{ErrorList, Located};
 use crate::document::setting_values::{expect_probability, expect_setting_value, range_to_json};
-use crate::document::units::probability_to_string;
+use crate::document::{ErrorList, Located, aliases, probability_to_string};
 use crate::syntax::parser::Member;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::faults::slow_disk::{DISK_LATENCY_RANGE, DiskConfig};
-use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::{DISK_LATENCY_RANGE, DiskConfig, Micros, Value};
 use conclave_text::t;
 
 /// The field names next to a `slow_disk` action.

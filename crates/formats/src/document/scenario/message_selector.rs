@@ -2,15 +2,13 @@
 
 use super::targets::{expect_process, expect_target};
 use crate::document::did_you_mean::synonyms;
-use crate::document::error::{ErrorList, Located};
-use crate::document::fields::{expect_integer, expect_optional_bool, expect_str, unknown_name_message};
+use crate::document::fields::expect_optional_bool;
+use crate::document::{ErrorList, Located, expect_integer, expect_str, unknown_name_message};
 use crate::syntax::parser::Member;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::cluster::process_id::Topology;
-use conclave_engine::sim::faults::{MessageId, MessageSelector};
-use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
+use conclave_engine::scenarios::normalize_name;
 use conclave_engine::sim::network::message::MessageKind;
+use conclave_engine::sim::{FIRST_STORE_KIND, MessageId, MessageSelector, STORE_KINDS, Topology};
 use conclave_text::t;
 
 /// The fields of a selector. `every` is allowed only for actions that can stay in effect until the next heal.

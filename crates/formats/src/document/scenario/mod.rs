@@ -1,15 +1,15 @@
 //! Scenario files: the algorithm, settings, network, initial state and script of a run.
 
-pub mod action_parser;
-pub mod action_writer;
-pub mod disabled_rules;
-pub mod disk_timing;
-pub mod message_selector;
-pub mod network_links;
-pub mod script;
-pub mod targets;
-pub mod tune_action;
-pub mod writer;
+pub(crate) mod action_parser;
+pub(crate) mod action_writer;
+pub(crate) mod disabled_rules;
+mod disk_timing;
+mod message_selector;
+mod network_links;
+pub(crate) mod script;
+mod targets;
+pub(crate) mod tune_action;
+pub(crate) mod writer;
 
 use super::aliases;
 use super::did_you_mean::misplaced_names;
@@ -25,16 +25,12 @@ use super::search_goal::{FAULTS_KEY, parse_fault_list};
 use super::setting_values::{expect_setting_value, parse_setting_group};
 use crate::syntax::parser::{Json, Member, Value};
 use action_parser::ActionContext;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::protocols::aliases::ALGORITHM_ALIASES;
+use conclave_engine::playback::Recording;
+use conclave_engine::protocols::ALGORITHM_ALIASES;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::{InitialState, MAX_NODES, Scenario, ScenarioError};
-use conclave_engine::scenarios::target_names::{normalize_name, process_key};
-use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::config::settings::Settings;
-use conclave_engine::sim::faults::Target;
-use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
-use conclave_text::messages::validation_errors::describe_validation_error;
+use conclave_engine::scenarios::{InitialState, MAX_NODES, Scenario, ScenarioError, normalize_name, process_key};
+use conclave_engine::sim::{DataValue, NetworkConfig, Settings, Target};
+use conclave_text::messages::describe_validation_error;
 use conclave_text::t;
 use disabled_rules::{DISABLED_RULES_FIELD, parse_disabled_rules};
 use disk_timing::{INITIAL_DISK_FIELDS, parse_disk_timing};

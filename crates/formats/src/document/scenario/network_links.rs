@@ -1,15 +1,11 @@
 //! Parses and writes a network link: its endpoints, latency and packet loss.
 
 use super::targets::expect_target;
-use crate::document::error::{ErrorList, Located};
 use crate::document::fields::expect_optional_bool;
 use crate::document::setting_values::{self, range_to_json};
-use crate::document::units::probability_to_string;
+use crate::document::{ErrorList, Located, probability_to_string};
 use crate::syntax::parser::Member;
-use conclave_engine::sim::cluster::process_id::Topology;
-use conclave_engine::sim::config::settings::{FieldKind, Settings, Value};
-use conclave_engine::sim::faults::{LinkConfig, Target};
-use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
+use conclave_engine::sim::{FieldKind, LinkConfig, NetworkConfig, Settings, Target, Topology, Value};
 use conclave_text::t;
 
 /// The source, the destination and whether the link is bidirectional.

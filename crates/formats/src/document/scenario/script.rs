@@ -2,17 +2,15 @@
 
 use super::action_parser::{ActionContext, parse_action};
 use crate::document::did_you_mean::synonyms;
-use crate::document::error::{ErrorList, Located};
-use crate::document::fields::{closest_name, expect_integer, expect_list, expect_str, format_unknown_name};
+use crate::document::fields::{closest_name, format_unknown_name};
 use crate::document::setting_values::{expect_duration, expect_range};
-use crate::document::units::{duration_to_string, parse_duration};
-use crate::document::value_error::ValueError;
+use crate::document::{
+    ErrorList, Located, ValueError, duration_to_string, expect_integer, expect_list, expect_str, parse_duration,
+};
 use crate::syntax::parser::Value;
-use conclave_engine::playback::recording::UserAction;
-use conclave_engine::scenarios::condition::{Condition, NAMED_CONDITIONS};
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::faults::Fault;
+use conclave_engine::playback::UserAction;
+use conclave_engine::scenarios::{Condition, Entry, NAMED_CONDITIONS, Trigger, normalize_name};
+use conclave_engine::sim::Fault;
 use conclave_text::t;
 
 /// The standard name of the condition that an invariant has been violated.

@@ -1,12 +1,11 @@
 //! Parses and writes the target of an action: a node number, a server such as `"S1"` or a role such as `"leader"`.
 
 use crate::document::did_you_mean::synonyms::{names_multiple_targets, suggest_role};
-use crate::document::error::{ErrorList, Located};
 use crate::document::fields::{closest_name, format_unknown_name, strip_zero_fraction};
+use crate::document::{ErrorList, Located};
 use crate::syntax::parser::{Json, Value};
-use conclave_engine::scenarios::target_names::{ROLES, parse_process, parse_target, process_key};
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
-use conclave_engine::sim::faults::Target;
+use conclave_engine::scenarios::{ROLES, parse_process, parse_target, process_key};
+use conclave_engine::sim::{ProcessId, Target, Topology};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
 

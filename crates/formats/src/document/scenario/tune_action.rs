@@ -3,19 +3,15 @@
 use super::action_parser::ActionContext;
 use super::disabled_rules;
 use super::targets::expect_process;
-use crate::document::aliases;
 use crate::document::did_you_mean::misplaced_names;
-use crate::document::error::{ErrorList, Located};
-use crate::document::fields::unknown_name_message;
 use crate::document::setting_values::{expect_setting_value, find_field};
+use crate::document::{ErrorList, Located, aliases, unknown_name_message};
 use crate::syntax::parser::Value as JsonValue;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field, Settings, Value};
-use conclave_engine::sim::faults::random_pauses::PauseConfig;
-use conclave_engine::sim::faults::{Fault, SettingScope};
-use conclave_engine::sim::fencing::store::StoreConfig;
-use conclave_engine::sim::fencing::workload::WorkloadConfig;
-use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
+use conclave_engine::sim::{
+    DISABLED_RULES_KEY, Fault, Field, NetworkConfig, PauseConfig, SettingScope, Settings, StoreConfig, Value,
+    WorkloadConfig,
+};
 use conclave_text::t;
 
 /// Each scope of settings, with its path prefix and its fields.

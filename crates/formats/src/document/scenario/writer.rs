@@ -5,21 +5,15 @@ use super::disabled_rules::disabled_rules_to_json;
 use super::disk_timing::{INITIAL_DISK_FIELDS, disk_timing_to_json};
 use super::network_links::{endpoints_to_json, link_config_to_json};
 use super::script::condition_to_string;
-use crate::document::fields::BoundedInt;
 use crate::document::schema::ScenarioDocument;
-use crate::document::setting_values::{range_to_json, setting_to_json};
-use crate::document::units::duration_to_string;
-use crate::syntax::json_pretty;
+use crate::document::setting_values::range_to_json;
+use crate::document::{BoundedInt, duration_to_string, setting_to_json};
 use crate::syntax::parser::{self, Json, Member};
-use crate::syntax::yaml_writer::to_yaml;
-use conclave_engine::playback::recording::{Recording, UserAction};
+use crate::syntax::{json_pretty, to_yaml};
+use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::{InitialState, Scenario};
-use conclave_engine::scenarios::script::{Entry, Trigger};
-use conclave_engine::scenarios::target_names::process_key;
-use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::config::settings::{Field, Settings, Value};
-use conclave_engine::sim::faults::Target;
+use conclave_engine::scenarios::{Entry, InitialState, Scenario, Trigger, process_key};
+use conclave_engine::sim::{DataValue, Field, Settings, Target, Value};
 
 /// Formats a recording as a JSON scenario file, with a trailing newline.
 pub fn format_scenario_json(recording: &Recording) -> String {

@@ -1,11 +1,9 @@
 //! Parser for Conclave's own trace format, as printed by `--events` in `conclave-cli` and by compatible programs.
 
 use crate::parse::context::{ParseContext, stable_hash};
-use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason};
-use crate::parse::member_names::MemberId;
 use crate::parse::patterns::parse_number;
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LeaderKind, LogEventKind, MemberId, RefusalReason, System};
+use crate::split::LogLine;
 use crate::strings::field_value;
 use serde_json::{Deserializer, Value};
 

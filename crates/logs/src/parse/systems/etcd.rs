@@ -1,12 +1,9 @@
 //! Parser for etcd 3.4 and 3.5, in JSON or the older classic format (`2018-03-01 12:00:00.123456 I | raft: ..`).
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LogEvent, LogEventKind, RefusalReason, StepDownReason};
-use crate::parse::member_names::NameOrigin;
 use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
-use crate::parse::simulation_profiles::SimulationProfile;
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LogEvent, LogEventKind, NameOrigin, RefusalReason, SimulationProfile, StepDownReason, System};
+use crate::split::LogLine;
 use crate::strings::{contains, field_value, split_around};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;

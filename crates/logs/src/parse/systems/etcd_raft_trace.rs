@@ -1,11 +1,9 @@
 //! Parser for the JSON trace of every step of every node that etcd-io/raft writes with the `with_tla` build tag.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LogEventKind, RefusalReason, StepDownReason};
 use crate::parse::patterns::parse_number;
-use crate::parse::simulation_profiles::SimulationProfile;
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LogEventKind, RefusalReason, SimulationProfile, StepDownReason, System};
+use crate::split::LogLine;
 use crate::strings::{field_value, split_around};
 
 pub const SYSTEM: System = System {

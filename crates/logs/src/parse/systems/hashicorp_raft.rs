@@ -1,13 +1,10 @@
 //! Parser for hashicorp/raft, alone or in Consul, Nomad and Vault: `[INFO]  agent.server.raft: entering leader state`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LogEventKind, RefusalReason, StepDownReason};
-use crate::parse::member_names::{MemberId, NameOrigin};
 use crate::parse::mixed_files::LeaderHint;
 use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
-use crate::parse::simulation_profiles::SimulationProfile;
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LogEventKind, MemberId, NameOrigin, RefusalReason, SimulationProfile, StepDownReason, System};
+use crate::split::LogLine;
 use crate::strings::{contains, field_value, split_around};
 use crate::time::{LogTime, SECOND};
 use serde_json::{Map, Value};

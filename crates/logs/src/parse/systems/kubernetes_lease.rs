@@ -1,18 +1,15 @@
 //! Parser for Kubernetes leader election in the Python client and in client-go, which most controllers use.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
 use crate::parse::patterns::{match_pattern, parse_duration};
-use crate::parse::simulation_profiles::SimulationProfile;
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LogEventKind, MemberId, SimulationProfile, StepDownReason, System};
+use crate::split::LogLine;
 use crate::strings::{contains, field_value, split_around};
 use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {
     uses_lock: true,
-    simulation: Some(SimulationProfile::lease("kubernetes", 15 * conclave_engine::sim::time::SECOND)),
+    simulation: Some(SimulationProfile::lease("kubernetes", 15 * conclave_engine::sim::SECOND)),
     ..System::new("kubernetes-lease", score, parse)
 };
 

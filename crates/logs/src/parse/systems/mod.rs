@@ -1,13 +1,15 @@
 //! One parser per supported system. A pattern that no recorded log covers is marked "Untested" and cites its source.
 
-pub mod conclave;
-pub mod etcd;
-pub mod etcd_raft_trace;
-pub mod hashicorp_raft;
-pub mod kubernetes_lease;
-pub mod nats_jetstream;
-pub mod patroni;
-pub mod redis_cluster;
-pub mod redis_common;
-pub mod redis_sentinel;
-pub mod zookeeper;
+pub(crate) mod conclave;
+mod etcd;
+pub(crate) mod etcd_raft_trace;
+pub(crate) mod hashicorp_raft;
+pub(crate) mod kubernetes_lease;
+pub(crate) mod nats_jetstream;
+pub(crate) mod patroni;
+pub(crate) mod redis_cluster;
+mod redis_common;
+pub(crate) mod redis_sentinel;
+pub(crate) mod zookeeper;
+
+pub(crate) use etcd::SYSTEM;

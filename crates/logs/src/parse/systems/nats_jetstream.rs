@@ -1,12 +1,9 @@
 //! Parser for the meta group leader of NATS JetStream: `[30972] 2026/12/18 23:47:54.924031 [INF] Self is new ..`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LogEventKind, RefusalReason, StepDownReason};
-use crate::parse::member_names::{MemberId, NameOrigin};
 use crate::parse::patterns::{match_pattern, parse_number};
-use crate::parse::simulation_profiles::SimulationProfile;
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LogEventKind, MemberId, NameOrigin, RefusalReason, SimulationProfile, StepDownReason, System};
+use crate::split::LogLine;
 use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {

@@ -1,19 +1,16 @@
 //! Parser for Patroni and its PostgreSQL server: `INFO: no action. I am (pg1), the leader with the lock`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
 use crate::parse::patterns::{match_pattern, parse_number};
-use crate::parse::simulation_profiles::SimulationProfile;
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LogEventKind, MemberId, SimulationProfile, StepDownReason, System};
+use crate::split::LogLine;
 use crate::strings::{contains, split_around};
 use crate::time::SECOND;
 
 pub const SYSTEM: System = System {
     uses_terms: true,
     uses_lock: true,
-    simulation: Some(SimulationProfile::lease("patroni", 30 * conclave_engine::sim::time::SECOND)),
+    simulation: Some(SimulationProfile::lease("patroni", 30 * conclave_engine::sim::SECOND)),
     ..System::new("patroni", score, parse)
 };
 

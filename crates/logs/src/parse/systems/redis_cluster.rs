@@ -4,11 +4,9 @@ use super::redis_common::{
     emit_resync_messages, is_role_transition, link_replication_id, parse_common, redis_message, role_letter, was_master,
 };
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
-use crate::parse::member_names::MemberId;
 use crate::parse::patterns::{match_pattern, parse_number};
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LeaderKind, LogEventKind, MemberId, StepDownReason, System};
+use crate::split::LogLine;
 use crate::strings::{contains, split_around};
 use crate::time::SECOND;
 use std::borrow::Cow;

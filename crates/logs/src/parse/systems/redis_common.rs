@@ -1,10 +1,9 @@
 //! Parsing shared by Redis Sentinel and Redis Cluster: `14469:M 18 Dec 2026 23:39:10.022 * MASTER MODE enabled ..`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::LogEventKind;
-use crate::parse::member_names::MemberId;
 use crate::parse::patterns::match_pattern;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LogEventKind, MemberId};
+use crate::split::LogLine;
 use crate::strings::contains;
 use std::borrow::Cow;
 

@@ -5,10 +5,9 @@ use super::redis_common::{
     role_letter, was_master,
 };
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
 use crate::parse::patterns::{match_pattern, parse_number};
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{LeaderKind, LogEventKind, StepDownReason, System};
+use crate::split::LogLine;
 
 pub const SYSTEM: System = System {
     version_prefixes: &["Redis version=", "Valkey version="],

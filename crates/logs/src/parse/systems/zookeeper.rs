@@ -1,11 +1,9 @@
 //! Parser for ZooKeeper 3.4 to 3.9: `[myid:2] - INFO  [QuorumPeer[myid=2](plain=..):QuorumPeer@1549] - LEADING`.
 
 use crate::parse::context::ParseContext;
-use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
 use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
-use crate::parse::simulation_profiles::{DurableState, SimulationProfile};
-use crate::parse::system::System;
-use crate::split::prefixes::LogLine;
+use crate::parse::{DurableState, LeaderKind, LogEventKind, SimulationProfile, StepDownReason, System};
+use crate::split::LogLine;
 use crate::strings::{contains, split_around};
 use crate::time::{LogTime, SECOND};
 
@@ -18,7 +16,7 @@ pub const SYSTEM: System = System {
         preset: "zookeeper",
         durable_state: DurableState::History("zxid"),
         overrides: &[],
-        timeout: 10 * conclave_engine::sim::time::SECOND,
+        timeout: 10 * conclave_engine::sim::SECOND,
         timeout_settings: &["tick_time"],
         pre_vote_setting: None,
     }),

@@ -2,12 +2,12 @@
 //!
 //! One stage pixel is 1/16 rem, so text keeps its size however large the stage is.
 
-pub mod ring;
+mod ring;
 pub mod row;
 
 use super::geometry::{Point, Rect};
 use super::placement::place_blocks;
-use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::{ProcessId, Topology};
 use ring::{angle, arrange_ring, preferred_radii};
 
 /// The size of the stage and what it must show.

@@ -1,8 +1,8 @@
 //! Arranges the nodes in a ring, leaving the middle free for messages.
 
 use super::{BADGE_RADIUS_PX, EDGE_MARGIN_PX, Layout, NodeSpot, RING_MARGIN_PX, StageConfig};
-use crate::stage::geometry::{Point, clamp};
 use crate::stage::placement::block_height;
+use crate::stage::{Point, clamp};
 
 pub(super) fn angle(index: usize, nodes: u8) -> f64 {
     360.0 / f64::from(nodes.max(1)) * index as f64 - 90.0

@@ -2,7 +2,7 @@
 
 use super::ring::preferred_radii;
 use super::{Layout, MINI_SERVER_RADIUS_PX, NARROW_SERVICE_WIDTH_PX, NodeSpot, RING_MARGIN_PX, StageConfig};
-use crate::stage::geometry::{Point, Rect};
+use crate::stage::{Point, Rect};
 use std::sync::OnceLock;
 
 type ArrangeFn = fn(StageConfig, f64, Point) -> Layout;

@@ -1,16 +1,11 @@
 //! Helpers that set up runs and check explanations.
 
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::EventId;
-use conclave_engine::sim::faults::{Fault, Initiator, Target};
-use conclave_engine::sim::history::DEFAULT_CAPACITY;
-use conclave_engine::sim::rule::Rule;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_text::lookup::Words;
+use conclave_engine::sim::{
+    DEFAULT_CAPACITY, EventId, Fault, Initiator, MILLISECOND, ProcessId, Rule, SECOND, Simulation, Target, Value,
+};
+use conclave_text::Words;
 use conclave_text::why::{Explanation, Question, explain};
 
 pub fn open_sim(protocol: &str, configure: impl FnOnce(&mut Scenario)) -> Box<dyn Simulation> {

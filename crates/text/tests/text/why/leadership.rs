@@ -3,24 +3,17 @@
 use super::helpers::{
     ask, cites, full_text, inject, leader, links_to, open_sim, raft_sim, set_flag, step_until, wait_for_leader,
 };
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::scenario::Scenario;
-use conclave_engine::sim::checks::leadership_metrics::Status;
-use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventId, EventKind};
-use conclave_engine::sim::faults::{Fault, MessageSelector, SettingScope, Target};
-use conclave_engine::sim::fencing::store::Job;
-use conclave_engine::sim::request::{Response as Reply, ShortText};
-use conclave_engine::sim::rule::Rule;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
-use conclave_text::event_text::describe_event;
-use conclave_text::lookup::Words;
+use conclave_engine::sim::{
+    Event, EventId, EventKind, Fault, Job, MILLISECOND, MessageSelector, ProcessId, Response as Reply, Rule, SECOND,
+    SettingScope, ShortText, Simulation, Status, Target, Value,
+};
 use conclave_text::why::{Question, node_questions, run_question};
+use conclave_text::{Words, describe_event};
 
 #[test]
 fn election_is_traced_to_the_leader_crash() {

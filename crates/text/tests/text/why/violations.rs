@@ -3,18 +3,12 @@
 use super::helpers::{
     ask, cites, full_text, inject, leader, links_to, open_sim, raft_sim, set_flag, step_until, wait_for_leader,
 };
+use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::recording::Recording;
-use conclave_engine::sim::cluster::process_id::ProcessId;
-use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::event::{Event, EventKind};
-use conclave_engine::sim::faults::{Fault, Target};
-use conclave_engine::sim::fencing::leader_writes::is_store_rejection;
-use conclave_engine::sim::fencing::store::{FencingMode, Job};
-use conclave_engine::sim::request::{Response as Reply, ShortText};
-use conclave_engine::sim::rule::Rule;
-use conclave_engine::sim::simulation::Simulation;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::{
+    Event, EventKind, Fault, FencingMode, Job, MILLISECOND, ProcessId, Response as Reply, Rule, SECOND, ShortText,
+    Simulation, Target, Value, is_store_rejection,
+};
 use conclave_text::why::{Question, run_question};
 
 /// Cuts the leader off from the other nodes, but not from the store, and runs until `condition` holds.
@@ -93,9 +87,10 @@ fn suspended_invariant_is_explained() {
     for index in 0..sim.invariants().len() {
         ask(sim.as_ref(), "bully", Question::Invariant(index));
     }
-    let suspended = sim.invariants().iter().position(|status| {
-        matches!(status.verdict, conclave_engine::sim::checks::invariants::Verdict::Suspended { .. })
-    });
+    let suspended = sim
+        .invariants()
+        .iter()
+        .position(|status| matches!(status.verdict, conclave_engine::sim::Verdict::Suspended { .. }));
     let explanation = ask(sim.as_ref(), "bully", Question::Invariant(suspended.expect("a suspended invariant")));
     assert!(full_text(&explanation).contains("This property isn't currently guaranteed: "));
 }

@@ -2,7 +2,7 @@
 
 use super::first_seen::FirstSeen;
 use super::observed_node::{LogDigest, ObservedNode};
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::ProcessId;
 
 #[derive(Clone, Copy, Debug)]
 struct CommittedEntry {

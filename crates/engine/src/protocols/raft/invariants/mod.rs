@@ -1,15 +1,12 @@
 //! Checks Raft's safety properties against the whole cluster after every event.
 
-pub mod first_seen;
-pub mod history;
-pub mod observed_node;
+mod first_seen;
+mod history;
+mod observed_node;
 
 use super::read::suspend_if_not_guaranteed;
 use super::server::Raft;
-use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::request::{Request, RequestId, Response};
+use crate::sim::{Invariant, InvariantChecker, NodeSet, ProcessId, Request, RequestId, Response, Verdicts, WorldView};
 use history::History;
 use observed_node::ObservedNode;
 use std::collections::VecDeque;

@@ -1,11 +1,8 @@
 //! One node's state as the invariant checker last saw it.
 
 use super::first_seen::FirstSeen;
-use crate::protocols::raft::disk::Disk;
-use crate::protocols::raft::log::{Command, Entry, Log};
-use crate::protocols::raft::server::Raft;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::protocols::raft::{Command, Disk, Entry, Log, Raft};
+use crate::sim::{NodeSet, ProcessId};
 
 /// A hash of a log prefix. Equal digests are taken to mean equal prefixes.
 pub type LogDigest = u64;

@@ -1,11 +1,9 @@
 //! The leader can receive but not send, so the other nodes replace it.
 
-use crate::scenarios::builtin::builders::{LAN_LATENCY, cut_one_way, ms, node, with_workload};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::{Entry, Trigger};
-use crate::sim::faults::{Fault, Target};
-use crate::sim::fencing::store::Job;
+use crate::scenarios::builtin::builders::{LAN_LATENCY, cut_one_way, node, with_workload};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Condition, Entry, Scenario, Trigger};
+use crate::sim::{Fault, Job, Target};
 
 pub fn bully() -> Scenario {
     let mut scenario = with_workload("bully", Job::Scheduler);

@@ -1,11 +1,9 @@
 //! The lease holder's clock runs slow, so it keeps using a lease that the other nodes consider expired.
 
-use crate::scenarios::builtin::builders::{ms, partition_off, with_workload};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::{Fault, Target};
-use crate::sim::fencing::store::Job;
+use crate::scenarios::builtin::builders::with_workload;
+use crate::scenarios::builtin::{ms, partition_off};
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, Job, Target};
 
 pub fn scenario() -> Scenario {
     let mut scenario = with_workload("lease", Job::Scheduler);

@@ -1,14 +1,10 @@
 //! Stores and tokens that implement fencing incorrectly (F-1).
 
 use super::paused_leader;
-use crate::scenarios::builtin::builders::{ms, node};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::config::settings::Value;
-use crate::sim::faults::{Fault, ResumeOrder, Target};
-use crate::sim::fencing::store::FencingMode;
+use crate::scenarios::builtin::builders::node;
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, FencingMode, ProcessId, ResumeOrder, Target, Value};
 
 /// The store loses its highest token when it restarts.
 pub fn in_memory() -> Scenario {

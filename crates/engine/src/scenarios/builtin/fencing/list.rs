@@ -1,7 +1,8 @@
 //! The fencing scenarios and their URL IDs.
 
 use super::*;
-use crate::scenarios::builtin::list::{BuiltinScenario, builtin};
+use crate::scenarios::builtin::BuiltinScenario;
+use crate::scenarios::builtin::list::builtin;
 
 /// Fencing scenarios, in teaching order.
 pub static FENCING_SCENARIOS: &[BuiltinScenario] = &[

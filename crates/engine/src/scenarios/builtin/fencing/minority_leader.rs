@@ -1,11 +1,9 @@
 //! A leader that is partitioned from the majority can still reach the store and keeps writing to it.
 
-use crate::scenarios::builtin::builders::{ms, partition, partition_off, with_workload};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::{Fault, Target};
-use crate::sim::fencing::store::Job;
+use crate::scenarios::builtin::builders::{partition, with_workload};
+use crate::scenarios::builtin::{ms, partition_off};
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, Job, Target};
 
 fn isolated_leader(algorithm: &str, job: Job) -> Scenario {
     let mut scenario = with_workload(algorithm, job);

@@ -2,11 +2,8 @@
 //! with tokens 33 and 34 in Kleppmann (2016).
 
 use crate::scenarios::builtin::builders::{LAN_LATENCY, with_workload};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::{Fault, ResumeOrder, Target};
-use crate::sim::fencing::store::Job;
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, Job, ResumeOrder, Target};
 
 fn pause_leader(algorithm: &str, job: Job) -> Scenario {
     let mut scenario = with_workload(algorithm, job);

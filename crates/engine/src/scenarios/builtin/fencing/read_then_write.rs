@@ -1,15 +1,12 @@
 //! A delayed write is legal if it arrives before the store has seen a newer token (F-5). It only harms a new leader
 //! whose write depends on an earlier read. Registering the token before reading prevents this (F-4).
 
-use crate::scenarios::builtin::builders::{ms, with_workload};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::faults::{Fault, LinkConfig, MessageSelector, Target};
-use crate::sim::fencing::leader_writes::FIRST_STORE_KIND;
-use crate::sim::fencing::store::{FencingMode, Job};
-use crate::sim::time::{Micros, SECOND};
+use crate::scenarios::builtin::builders::with_workload;
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{
+    FIRST_STORE_KIND, Fault, FencingMode, Job, LinkConfig, MessageSelector, Micros, ProcessId, SECOND, Target,
+};
 
 /// Delays the leader's next write, then crashes the leader.
 fn delayed_write(algorithm: &str) -> Scenario {

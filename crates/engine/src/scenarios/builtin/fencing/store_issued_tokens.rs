@@ -1,8 +1,8 @@
 //! If the algorithm has no fencing token, the store can issue one. The store then effectively decides who leads.
 
 use super::{paused_leader, two_coordinators};
-use crate::scenarios::scenario::Scenario;
-use crate::sim::fencing::store::FencingMode;
+use crate::scenarios::Scenario;
+use crate::sim::FencingMode;
 
 fn with_store_tokens(mut scenario: Scenario) -> Scenario {
     scenario.store.grants_tokens = true;

@@ -1,11 +1,9 @@
 //! Bully under a partition: each side elects its highest ID, and both coordinators write.
 
-use crate::scenarios::builtin::builders::{LAN_LATENCY, ms, partition, with_workload};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::Fault;
-use crate::sim::fencing::store::Job;
+use crate::scenarios::builtin::builders::{LAN_LATENCY, partition, with_workload};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, Job};
 
 pub fn scenario() -> Scenario {
     let mut scenario = with_workload("bully", Job::Database);

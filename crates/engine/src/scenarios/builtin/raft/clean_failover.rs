@@ -1,10 +1,9 @@
 //! The leader crashes and another node takes over.
 
-use crate::scenarios::builtin::builders::{ms, raft, write};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::{Fault, Target};
+use crate::scenarios::builtin::builders::{raft, write};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, Target};
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

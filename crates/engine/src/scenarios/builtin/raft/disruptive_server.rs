@@ -1,9 +1,9 @@
 //! An isolated node rejoins with a high term and deposes a healthy leader.
 
-use crate::scenarios::builtin::builders::{ms, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::{Fault, Target};
+use crate::scenarios::builtin::builders::raft;
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::{Fault, Target};
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

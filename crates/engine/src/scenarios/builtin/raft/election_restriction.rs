@@ -1,7 +1,8 @@
 //! Voters reject a candidate with an outdated log, however high its term.
 
-use crate::scenarios::builtin::builders::{ms, raft};
-use crate::scenarios::scenario::Scenario;
+use crate::scenarios::Scenario;
+use crate::scenarios::builtin::builders::raft;
+use crate::scenarios::builtin::ms;
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

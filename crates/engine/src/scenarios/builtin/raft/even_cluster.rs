@@ -1,9 +1,9 @@
 //! Four nodes tolerate no more failures than three, and neither side of an even split can elect a leader.
 
-use crate::scenarios::builtin::builders::{ms, node, partition, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::Fault;
+use crate::scenarios::builtin::builders::{node, partition, raft};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::Fault;
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

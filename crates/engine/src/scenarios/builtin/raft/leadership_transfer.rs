@@ -1,10 +1,9 @@
 //! Leadership transfer succeeds even though PreVote and CheckQuorum make voters stick to the current leader.
 
-use crate::scenarios::builtin::builders::{ms, node, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::config::settings::Value;
-use crate::sim::faults::{Fault, Target};
+use crate::scenarios::builtin::builders::{node, raft};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::{Fault, Target, Value};
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

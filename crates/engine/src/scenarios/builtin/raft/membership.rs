@@ -1,14 +1,10 @@
 //! Raft membership changes and snapshots (docs/protocols/raft.md).
 
 use crate::protocols::raft::{MEMBERS, SNAPSHOT_EVERY, SNAPSHOT_TIME, Switch};
-use crate::scenarios::builtin::builders::{ms, node, partition, raft, write};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::cluster::membership::MembershipChange;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, Value};
-use crate::sim::faults::{Fault, SettingScope, Target};
+use crate::scenarios::builtin::builders::{node, partition, raft, write};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{DISABLED_RULES_KEY, Fault, MembershipChange, ProcessId, SettingScope, Target, Value};
 
 /// A cluster in which the first `members` nodes are the initial voters and N1 is elected first.
 fn cluster_led_by_n1(nodes: u8, members: u64) -> Scenario {

@@ -1,16 +1,16 @@
 //! Built-in Raft scenarios: elections, membership changes, snapshots and stale reads.
 
-pub mod clean_failover;
-pub mod disruptive_server;
-pub mod election_restriction;
-pub mod even_cluster;
-pub mod leadership_transfer;
-pub mod membership;
-pub mod old_term_entry;
-pub mod persisted_vote;
-pub mod send_only_follower;
-pub mod send_only_leader;
-pub mod split_vote;
-pub mod stale_leader;
-pub mod stale_reads;
-pub mod stuck_candidate;
+pub(crate) mod clean_failover;
+pub(crate) mod disruptive_server;
+pub(crate) mod election_restriction;
+pub(crate) mod even_cluster;
+pub(crate) mod leadership_transfer;
+pub(crate) mod membership;
+pub(crate) mod old_term_entry;
+pub(crate) mod persisted_vote;
+pub(crate) mod send_only_follower;
+pub(crate) mod send_only_leader;
+pub(crate) mod split_vote;
+pub(crate) mod stale_leader;
+pub(crate) mod stale_reads;
+pub(crate) mod stuck_candidate;

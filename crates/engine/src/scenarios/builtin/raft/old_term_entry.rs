@@ -1,9 +1,9 @@
 //! An entry from an earlier term is not committed just because a majority stores it (Raft paper, Figure 8).
 
-use crate::scenarios::builtin::builders::{ms, node, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::Fault;
+use crate::scenarios::builtin::builders::{node, raft};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::Fault;
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

@@ -1,11 +1,9 @@
 //! A vote must survive a crash, or two leaders could be elected in the same term.
 
-use crate::scenarios::builtin::builders::{cut_one_way, ms, node, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::config::settings::Value;
-use crate::sim::faults::Fault;
-use crate::sim::time::HOUR;
+use crate::scenarios::builtin::builders::{cut_one_way, node, raft};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::{Fault, HOUR, Value};
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

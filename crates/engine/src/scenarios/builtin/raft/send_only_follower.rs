@@ -1,9 +1,9 @@
 //! A follower that can send but not receive repeatedly disrupts the cluster.
 
-use crate::scenarios::builtin::builders::{cut_one_way, ms, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::Fault;
+use crate::scenarios::builtin::builders::{cut_one_way, raft};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::Fault;
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

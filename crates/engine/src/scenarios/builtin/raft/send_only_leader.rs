@@ -1,9 +1,9 @@
 //! A leader that can send but not receive suppresses elections with its heartbeats but cannot commit.
 
-use crate::scenarios::builtin::builders::{cut_one_way, ms, node, raft, write};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::Fault;
+use crate::scenarios::builtin::builders::{cut_one_way, node, raft, write};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::Fault;
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

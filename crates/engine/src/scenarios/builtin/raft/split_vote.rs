@@ -1,9 +1,9 @@
 //! Identical election timeouts cause repeated split votes until the timeouts are randomized.
 
-use crate::scenarios::builtin::builders::{ms, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::config::settings::Value;
+use crate::scenarios::builtin::builders::raft;
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::Value;
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

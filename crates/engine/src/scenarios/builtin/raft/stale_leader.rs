@@ -1,9 +1,9 @@
 //! A leader in a minority partition accepts a write that it can never commit.
 
-use crate::scenarios::builtin::builders::{ms, node, partition, raft, write};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::faults::{Fault, Target};
+use crate::scenarios::builtin::builders::{node, partition, raft, write};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::{Fault, Target};
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

@@ -1,13 +1,10 @@
 //! Stale reads from a leader that does not confirm its leadership before answering (docs/protocols/raft.md, R-16).
 
 use crate::protocols::raft::READS;
-use crate::scenarios::builtin::builders::{ms, node, partition, raft, write};
-use crate::scenarios::condition::Condition;
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::config::settings::Value;
-use crate::sim::faults::{Fault, SettingScope, Target};
-use crate::sim::request::ShortText;
+use crate::scenarios::builtin::builders::{node, partition, raft, write};
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Condition, Entry, Scenario};
+use crate::sim::{Fault, SettingScope, ShortText, Target, Value};
 
 /// Values of the `READS` setting.
 const QUORUM_READS: Value = Value::Choice(0);

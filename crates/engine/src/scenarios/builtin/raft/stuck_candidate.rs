@@ -1,10 +1,9 @@
 //! With CheckQuorum, voters ignore a rejoining candidate. It stays stuck until the leader's heartbeat reaches it.
 
-use crate::scenarios::builtin::builders::{ms, raft};
-use crate::scenarios::scenario::Scenario;
-use crate::scenarios::script::Entry;
-use crate::sim::config::settings::Value;
-use crate::sim::faults::{Fault, Target};
+use crate::scenarios::builtin::builders::raft;
+use crate::scenarios::builtin::ms;
+use crate::scenarios::{Entry, Scenario};
+use crate::sim::{Fault, Target, Value};
 
 pub fn scenario() -> Scenario {
     let mut scenario = raft();

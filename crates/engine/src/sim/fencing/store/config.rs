@@ -1,6 +1,6 @@
 //! Store settings: the fencing mode and the kind of job that leaders run.
 
-use crate::sim::config::settings::{Field, FieldKind, Settings, Value};
+use crate::sim::{Field, FieldKind, Settings, Value};
 
 /// How the store checks fencing tokens. The last four modes are deliberately buggy.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]

@@ -1,8 +1,8 @@
 //! Applies writes and detects conflicts between leaders: lost updates, duplicate jobs and diverged logs.
 
-use super::{Conflict, Job, LedgerEntry, Store, push_bounded};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::time::Micros;
+use super::config::Job;
+use super::{Conflict, LedgerEntry, Store, push_bounded};
+use crate::sim::{Micros, ProcessId};
 
 /// A database update, job run or log record that the store has accepted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,14 +1,12 @@
 //! The shared store and its fencing token check (docs/protocols/fencing.md). The store knows nothing about elections
 //! and sees only writes and their tokens.
 
-pub mod config;
-pub mod conflicts;
+pub(crate) mod config;
+mod conflicts;
 
-use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::FencingToken;
-use crate::sim::event::EventId;
-use crate::sim::time::{MILLISECOND, Micros};
-pub use config::{FENCING_MODE_IDS, FencingMode, JOB_IDS, Job, StoreConfig};
+use crate::sim::{EventId, MILLISECOND, Micros, ProcessId};
+use config::{FencingMode, Job, StoreConfig};
 use conflicts::WorkItem;
 use std::collections::VecDeque;
 

@@ -1,15 +1,13 @@
 //! Drops, duplicates, delays or immediately delivers messages in flight.
 
 use super::ActionResult;
-use crate::sim::event::LossReason;
 use crate::sim::event_queue::QueueItem;
-use crate::sim::faults::MessageSelector;
-use crate::sim::insertion_sort::insertion_sort_by_key;
-use crate::sim::network::in_flight::{DelayFilter, DropFilter, Flight, FlightState};
+use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
-use crate::sim::rule::Reason;
-use crate::sim::time::{END_OF_TIME, Micros};
 use crate::sim::world::World;
+use crate::sim::{
+    END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason, insertion_sort_by_key,
+};
 
 const NO_SUCH_MESSAGE: Reason = Reason("no_such_message");
 

@@ -1,21 +1,15 @@
 //! Applies each kind of `Fault` to the world.
 
-pub mod message_faults;
-pub mod partitions;
-pub mod settings;
+mod message_faults;
+mod partitions;
+mod settings;
 
 use super::World;
-use crate::sim::checks::invariants::InvariantChecker;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::cluster::membership::MembershipChange;
-use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::event::EventKind;
-use crate::sim::faults::{Fault, Initiator, Target};
-use crate::sim::history::Action;
 use crate::sim::protocol::Protocol;
-use crate::sim::request::{AdminCommand, Request, ShortText};
-use crate::sim::rule::Reason;
+use crate::sim::{
+    Action, AdminCommand, EventKind, Fault, Initiator, InvariantChecker, MembershipChange, NodeSet, ProcessId, Reason,
+    Request, ShortText, Status, Target,
+};
 
 const NO_SUCH_TARGET: Reason = Reason("nobody_fits");
 const ALREADY_DOWN: Reason = Reason("already_down");

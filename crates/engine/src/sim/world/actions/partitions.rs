@@ -1,13 +1,9 @@
 //! Network partitions: cuts and heals links, isolates processes and splits the cluster into groups.
 
 use super::{ActionResult, NO_SUCH_TARGET};
-use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::faults::Target;
-use crate::sim::insertion_sort::insertion_sort_by_key;
-use crate::sim::network::in_flight::FlightState;
 use crate::sim::protocol::Protocol;
-use crate::sim::rule::Reason;
 use crate::sim::world::World;
+use crate::sim::{FlightState, ProcessId, Reason, Target, insertion_sort_by_key};
 
 const ALL_ON_ONE_SIDE: Reason = Reason("all_on_one_side");
 

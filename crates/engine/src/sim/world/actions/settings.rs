@@ -1,17 +1,12 @@
 //! Changes settings during a run.
 
 use super::ActionResult;
-use crate::sim::checks::leadership_metrics::Status;
-use crate::sim::config::settings::{DISABLED_RULES_KEY, Settings, Value};
-use crate::sim::faults::random_pauses::PauseConfig;
-use crate::sim::faults::{SettingScope, Target};
-use crate::sim::fencing::store::StoreConfig;
-use crate::sim::fencing::workload::WorkloadConfig;
-use crate::sim::network::delay_and_loss::NetworkConfig;
 use crate::sim::protocol::{Protocol, ProtocolSettings};
-use crate::sim::request::AdminCommand;
-use crate::sim::rule::Reason;
 use crate::sim::world::World;
+use crate::sim::{
+    AdminCommand, DISABLED_RULES_KEY, NetworkConfig, PauseConfig, Reason, SettingScope, Settings, Status, StoreConfig,
+    Target, Value, WorkloadConfig,
+};
 
 const BAD_VALUE: Reason = Reason("bad_value");
 
