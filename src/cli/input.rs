@@ -96,7 +96,7 @@ pub fn format_problem(file: &str, line_offset: u32, problem: &DocumentError) -> 
     format!("{file}:{}: {path_prefix}{message}", line_offset + line)
 }
 
-/// Formats a problem like `format_problem`, with a `warning:` prefix on the message.
+/// Formats a warning as `FILE:LINE: path: warning: message`. `line_offset` is added to the line number.
 pub fn format_warning(file: &str, line_offset: u32, problem: &DocumentError) -> String {
     let message = format!("warning: {}", problem.message);
     format_problem(file, line_offset, &DocumentError { message, ..problem.clone() })

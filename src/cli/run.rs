@@ -137,7 +137,7 @@ fn print_run(
 
 struct Printer<W: Write> {
     out: W,
-    /// Reused between lines, because a run can print millions of them.
+    /// The buffer for one line of output. It is reused, because a run can print millions of lines.
     buffer: Vec<u8>,
 }
 

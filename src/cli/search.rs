@@ -20,7 +20,7 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-/// Only the last steps of a longer counterexample are printed.
+/// The most steps of a counterexample to print. A longer one is cut to its last steps.
 const MAX_STEPS_SHOWN: usize = 40;
 /// Wall-clock time between progress messages.
 const PROGRESS_INTERVAL: Micros = 2_000_000;
@@ -49,7 +49,7 @@ pub struct SearchArgs {
     found: Vec<String>,
 }
 
-/// The parsed `--for` argument and its original text.
+/// The outcome to search for, parsed from the `--for` argument, and the argument's original text.
 #[derive(Clone)]
 struct GoalArg {
     goal: Goal,
@@ -118,7 +118,8 @@ fn print_counterexample(minimized: Scenario, at: Micros, goal_arg: &GoalArg) -> 
     }
 }
 
-/// The lowest-numbered successful round, regardless of thread timing. On timeout, the number of rounds tried.
+/// Runs search rounds on all cores and returns the number and counterexample of the lowest-numbered successful round,
+/// regardless of thread timing. If `budget` runs out, the error is the number of rounds tried.
 fn search_in_parallel(
     search: &Search,
     budget: Micros,

@@ -13,13 +13,17 @@ pub enum SourceError {
     Invalid(#[from] RunSourceError),
 }
 
+/// Loads the run that a command-line argument names: a file, a link or a built-in scenario.
+///
 /// # Errors
-/// The argument is not a file, a link or a built-in scenario, or its content is invalid.
+///
+/// The argument is none of these, or its content is invalid.
 pub fn load_source(argument: &str) -> Result<RunSource, SourceError> {
     Ok(RunSource::parse(&resolve_text(argument)?)?)
 }
 
-/// Like `load_source`, but also returns the action ids in the file's `faults` field, which may be empty.
+/// Loads the run that `argument` names, with the ids of the faults that its `faults` field lets a search inject
+/// (possibly none).
 pub fn load_source_and_faults(argument: &str) -> Result<(RunSource, Vec<&'static str>), SourceError> {
     let text = resolve_text(argument)?;
     let source = RunSource::parse(&text)?;

@@ -93,7 +93,7 @@ const MAX_HEADER_ROWS: usize = 20;
 pub struct Columns {
     /// Number of rows before the first submission.
     header_rows: usize,
-    /// One column, two for a first and a last name, or none.
+    /// The indexes of the columns with the student's name: one, two for a first and a last name, or none.
     names: Vec<usize>,
     link: usize,
 }

@@ -38,7 +38,10 @@ pub enum TableError {
 /// Cell delimiters to try, in order of preference.
 const DELIMITERS: [u8; 4] = [b',', b';', b'\t', b'|'];
 
+/// Parses a table of student submissions, detecting its encoding, delimiter and columns.
+///
 /// # Errors
+///
 /// The file is not a text table, or has an unclosed quote.
 pub fn parse_submissions(bytes: Vec<u8>) -> Result<SubmissionTable, TableError> {
     let mut warnings = Vec::new();
@@ -81,7 +84,7 @@ fn decode_text(bytes: Vec<u8>, warnings: &mut Vec<String>) -> Result<String, Tab
     }
 }
 
-/// Windows-1252 matches Latin-1 except for the bytes 0x80 to 0x9F.
+/// Decodes one Windows-1252 byte. The encoding matches Latin-1 except for the bytes 0x80 to 0x9F.
 fn decode_windows_1252(byte: u8) -> char {
     const C1_REPLACEMENTS: [char; 32] = [
         '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}', '\u{90}', '‘',
@@ -93,7 +96,7 @@ fn decode_windows_1252(byte: u8) -> char {
     }
 }
 
-/// Splits off the `sep=;` line that Excel accepts before the first row.
+/// The delimiter declared by an Excel-style first line such as `sep=;`, if any, and the text without that line.
 fn declared_delimiter(text: &str) -> (Option<u8>, &str) {
     let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
     let first = first.trim_end_matches('\r').trim_matches('"');
@@ -113,7 +116,8 @@ fn parse_rows(text: &str, delimiter: u8) -> Vec<Vec<String>> {
     rows.filter(|row| row.iter().any(|cell| !cell.trim_matches(['-', ':']).is_empty())).collect()
 }
 
-/// Scores a delimiter by the rows it yields: first those with a link alone in a cell, then those with several cells.
+/// Scores how well a delimiter split `rows`; higher is better. Returns the number of multi-cell rows with a link alone
+/// in a cell, then the number of all multi-cell rows.
 fn delimiter_score(rows: &[Vec<String>]) -> (usize, usize) {
     let is_lone_link =
         |cell: &String| looks_like_run(cell) && !cell.contains([';', '\t', '|']) && starts_like_link(cell);

@@ -11,7 +11,7 @@ pub trait RunStatus {
     /// Every node that considers itself leader, including paused nodes. `None` if the logs don't say.
     fn leaders(&self) -> Option<Vec<Leader>>;
 
-    /// False if several leaders are normal because each leads its own partition.
+    /// False if the cluster is sharded, so that several leaders, one per data partition, are normal.
     fn expects_single_leader(&self) -> bool {
         true
     }

@@ -10,7 +10,7 @@ use conclave_engine::sim::{Micros, SECOND};
 use conclave_render::export::{ReplayError, default_time, replay_until, safe_link};
 use conclave_text::t;
 
-/// Scenario files don't specify how long to run.
+/// How long to simulate if neither the caller nor the URL says when to stop. Scenario files don't specify a duration.
 const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
 
 #[derive(Clone, Debug)]
@@ -54,6 +54,8 @@ impl RunSource {
         Url::looks_like_url(text) || BuiltinScenario::by_id(text).is_some()
     }
 
+    /// Parses a built-in scenario id, a URL or link, or the text of a scenario file.
+    ///
     /// # Errors
     /// The text doesn't describe a valid run.
     pub fn parse(text: &str) -> Result<RunSource, RunSourceError> {

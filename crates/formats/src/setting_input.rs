@@ -4,7 +4,7 @@ use crate::url::playback_parameters::parse_time;
 use conclave_engine::sim::{FieldKind, Micros, Value};
 use conclave_text::t;
 
-/// `None` if the text is malformed or the value is out of bounds for the setting.
+/// Parses the text that a user typed for a setting. `None` if it is malformed or the value is out of bounds.
 pub fn parse_setting_input(kind: FieldKind, text: &str) -> Option<Value> {
     let text: String = text.chars().filter(|c| !c.is_whitespace()).collect::<String>().to_ascii_lowercase();
     let value = match kind {

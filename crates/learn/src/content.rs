@@ -26,7 +26,7 @@ pub fn parse_json(text: &str) -> Result<Json, ContentError> {
 
 /// # Errors
 /// The text is malformed, or a field is missing or invalid.
-pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError> {
+pub(crate) fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError> {
     deserialize_content(&parse_json(text)?).map_err(ContentError::InvalidFields)
 }
 
@@ -34,7 +34,7 @@ pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError>
 ///
 /// # Errors
 /// See `parse_content`.
-pub fn parse_list<T: DeserializeOwned>(text: &str, name: &str) -> Result<Vec<T>, ContentError> {
+pub(crate) fn parse_list<T: DeserializeOwned>(text: &str, name: &str) -> Result<Vec<T>, ContentError> {
     let json = parse_json(text)?;
     let list = json.member(name).ok_or_else(|| ContentError::MissingList(name.into()))?;
     deserialize_content(&list.json).map_err(ContentError::InvalidFields)
@@ -50,7 +50,7 @@ struct QaPair {
 ///
 /// # Errors
 /// The value is not such a list.
-pub fn qa_pairs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, String)>, D::Error> {
+pub(crate) fn qa_pairs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, String)>, D::Error> {
     let list: Vec<QaPair> = Vec::deserialize(deserializer)?;
     Ok(list.into_iter().map(|QaPair { q, a }| (q, a)).collect())
 }

@@ -14,7 +14,8 @@ pub struct Incident {
     pub about: String,
     /// Path of the content file that holds the runs, such as `wild/etcd`.
     pub from: String,
-    /// Index of the run that reproduces the incident. `fixed_run` shows the same situation with the remedy applied.
+    /// Index, in the content file `from`, of the run that reproduces the incident. `fixed_run` is the index of the same
+    /// situation with the remedy applied.
     pub run: usize,
     #[serde(rename = "mended")]
     pub fixed_run: Option<usize>,
@@ -38,7 +39,8 @@ pub struct Remedy {
     pub advice: String,
 }
 
-/// The titled runs in a content file, and its settings as (name with documentation link, default value).
+/// The content that an incident page draws on: runs as (title, walkthrough), and settings as (name with documentation
+/// link, default value).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct IncidentSource {
     pub runs: Vec<(String, Walkthrough)>,
@@ -53,7 +55,8 @@ pub fn parse_incidents(text: &str) -> Result<Vec<Incident>, ContentError> {
     parse_list(text, "incidents")
 }
 
-/// A real system's file, with case studies and settings, or an interview card, which is a single case study.
+/// A content file that supplies an incident's runs: either a real system's profile, with case studies and settings, or
+/// an interview question, which is a single case study.
 #[derive(Deserialize)]
 struct SourceFile {
     #[serde(rename = "stories")]
@@ -62,7 +65,7 @@ struct SourceFile {
     defaults: Vec<DefaultSetting>,
 }
 
-/// Parses the runs and settings from a real system's file or an interview card.
+/// Parses the runs and settings from the content file of a real system or an interview question.
 ///
 /// # Errors
 /// The file is malformed.

@@ -4,7 +4,7 @@ use crate::content::{ContentError, parse_content, parse_list, qa_pairs};
 use crate::lesson::walkthrough::Walkthrough;
 use serde::{Deserialize, Deserializer};
 
-/// An entry in the list of interview cards.
+/// An entry in the list of interview practice questions (cards).
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct CardSummary {
     pub id: String,
@@ -34,7 +34,7 @@ pub struct InterviewCard {
     #[serde(default, deserialize_with = "qa_pairs", rename = "asked")]
     extra_follow_ups: Vec<(String, String)>,
     pub sources: String,
-    /// Id of a lesson that disables the relevant rule, or empty.
+    /// Id of a lesson that shows what happens when the protocol rule behind this question is disabled, or empty.
     #[serde(default)]
     pub lesson: String,
     /// Id of a lab experiment that compares the alternatives, or empty.
@@ -44,7 +44,7 @@ pub struct InterviewCard {
     pub walkthrough: Walkthrough,
 }
 
-/// A sequence of timed prompts.
+/// A practice interview, as a sequence of timed prompts.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct MockInterview {
     pub id: String,
@@ -61,7 +61,7 @@ pub struct Prompt {
     /// Points that the interviewer listens for.
     #[serde(default, rename = "listen")]
     pub rubric: Vec<String>,
-    /// Id of an interview card that covers the topic in depth, or empty.
+    /// Id of an interview practice question (card) that covers the topic in depth, or empty.
     #[serde(default, rename = "see")]
     pub card_id: String,
 }
@@ -126,7 +126,7 @@ fn facts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, Vec<
     Ok(list.into_iter().map(|FactGroup { title, lines }| (title, lines)).collect())
 }
 
-/// Parses an interview card's file.
+/// Parses the content file of one interview practice question.
 ///
 /// # Errors
 /// The file is malformed.

@@ -19,7 +19,7 @@ pub enum Suggestion {
     StartWorkload,
     Pause,
     Resume,
-    /// Repeat the experiment with fencing enabled.
+    /// Repeat the split-brain demonstration with fencing enabled.
     EnableFencing,
     /// No action is needed, because something is about to happen.
     Watch,

@@ -95,6 +95,8 @@ impl TrainerProgress {
         to_json_line(&ProgressFile { kind: FILE_KIND.into(), entries: self.entries.iter().map(entry).collect() })
     }
 
+    /// Parses a saved or exported progress file.
+    ///
     /// # Errors
     /// The text is not a progress file.
     pub fn parse(text: &str) -> Result<TrainerProgress, ContentError> {

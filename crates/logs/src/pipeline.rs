@@ -30,10 +30,11 @@ pub fn parse_logs(files: &[LogFile], now: LogTime) -> Result<ClusterLog, LogErro
     parse_logs_with_progress(files, now, &mut |_, _| ())
 }
 
-/// Like `parse_logs`, but periodically calls `on_progress` with the bytes processed and the total.
+/// Parses and merges one cluster's log files, periodically calling `on_progress` with the bytes processed and the
+/// total.
 ///
 /// # Errors
-/// See `parse_logs`.
+/// Fails if the format is unknown, or if the files have no timestamps or no leadership events.
 pub fn parse_logs_with_progress(
     files: &[LogFile],
     now: LogTime,
@@ -63,7 +64,7 @@ pub fn parse_logs_with_progress(
     if log.events.is_empty() { Err(LogError::NoLeadership(system.id)) } else { Ok(log) }
 }
 
-/// Finishes the analysis and writes the trace that `ObservedRun::parse` reads.
+/// Analyzes the leader changes in `log` and returns the trace: the JSON lines that `ObservedRun::parse` reads.
 pub fn render_trace(log: &ClusterLog) -> String {
     let tenures = find_tenures(log);
     // 5. Report.

@@ -11,7 +11,7 @@ pub struct Progress<'a> {
 
 impl Progress<'_> {
     /// Counts a line and its terminator as read.
-    pub fn count_line(&mut self, line: &[u8]) {
+    pub(crate) fn count_line(&mut self, line: &[u8]) {
         let before = self.bytes_read / STEP_BYTES;
         self.bytes_read += line.len() + 1;
         if self.bytes_read / STEP_BYTES > before {

@@ -6,7 +6,8 @@ use conclave_engine::sim::{
     Status, Target, Verdict, World, WorldConfig,
 };
 
-/// The optional kinds of fault. `Chaos` always injects network faults and resignations, and never wipes a disk.
+/// Which optional kinds of fault the random fault injector (`Chaos`) may use. It always injects network faults and
+/// resignations, and never wipes a disk.
 #[derive(Clone, Copy)]
 pub struct AllowedFaults {
     pub crash: bool,

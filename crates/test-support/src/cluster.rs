@@ -9,7 +9,7 @@ use conclave_engine::sim::{
 };
 
 /// How long `step_until` waits, in simulated time, before it fails the test.
-pub const MAX_WAIT: Micros = 600 * SECOND;
+pub(crate) const MAX_WAIT: Micros = 600 * SECOND;
 
 pub fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
@@ -56,7 +56,7 @@ impl<P: Protocol> TestCluster<P> {
         self.role_state(process).role
     }
 
-    pub fn status(&self, process: ProcessId) -> Status {
+    pub(crate) fn status(&self, process: ProcessId) -> Status {
         let kernel = self.world.kernel();
         kernel.statuses[kernel.topology.slot(process)]
     }
@@ -108,22 +108,22 @@ impl<P: Protocol> TestCluster<P> {
         self.events().filter_map(as_response).collect()
     }
 
-    /// How many notes with this id, such as `"committed"`, the protocol has emitted.
+    /// How many times the protocol has reported the protocol-specific event (note) `id`, such as `"committed"`.
     pub fn note_count(&self, id: &str) -> usize {
         self.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id)).count()
     }
 
-    /// How many events have this reason.
+    /// How many recorded events give the reason `id` as their cause.
     pub fn reason_count(&self, id: &str) -> usize {
         self.events().filter(|event| event.reason.is_some_and(|reason| reason.0 == id)).count()
     }
 
-    /// The verdict on the protocol's invariant at `index`.
+    /// Whether the invariant at `index` in the protocol's list holds, was violated or is not guaranteed.
     pub fn verdict(&self, index: usize) -> Verdict {
         self.world.invariants()[index].verdict
     }
 
-    /// The ids of the violated invariants, including those that failed after a disk wipe voided them.
+    /// The ids of the violated invariants, including those violated after a disk wipe had voided their guarantee.
     pub fn violations(&self) -> Vec<&'static str> {
         let is_violated =
             |verdict: &Verdict| matches!(verdict, Verdict::Violated(_) | Verdict::Voided { violation: Some(_), .. });
@@ -152,7 +152,7 @@ impl<P: Protocol> TestCluster<P> {
         }
     }
 
-    /// Like `step_until`, but returns how long it took.
+    /// Steps until `condition` holds, and returns the simulated time that took. Panics after `MAX_WAIT`.
     #[track_caller]
     pub fn time_until(&mut self, description: &str, condition: impl FnMut(&Self) -> bool) -> Micros {
         let start = self.now();
@@ -186,7 +186,7 @@ impl<P: Protocol> TestCluster<P> {
         self.resolve(Target::Leader)
     }
 
-    /// Like `wait_for_leader`, but returns how long it took.
+    /// Steps until a majority follows a running leader, and returns the simulated time that took.
     #[track_caller]
     pub fn time_until_leader(&mut self) -> Micros {
         let start = self.now();

@@ -5,7 +5,8 @@
 use crate::repo;
 use std::fs;
 
-/// Asserts that the file at `path` (from the repository root) contains `text`. With `GOLDEN` set, writes it.
+/// Asserts that the file at `path` (from the repository root) equals `text`. If the `GOLDEN` environment variable is
+/// set, overwrites the file instead.
 #[track_caller]
 pub fn assert_golden(path: &str, text: &str) {
     let golden = fs::read_to_string(repo::path(path)).unwrap_or_default();

@@ -5,7 +5,7 @@ use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
 
 pub type Contenders = TestCluster<Process>;
 
-/// A cluster whose clients joined the queue in node order, so N1 leads.
+/// A ZooKeeper recipe cluster whose clients joined the election in node order, so N1 leads.
 pub fn queued(nodes: u8, settings: RecipeSettings) -> Contenders {
     let mut contenders = Contenders::with_config(nodes, settings, |config| config.down.extend((2..=nodes).map(n)));
     contenders.wait_for_leader();

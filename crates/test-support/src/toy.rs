@@ -12,7 +12,7 @@ use conclave_engine::sim::{
     ValidationError, Value, Verdicts, WorldView,
 };
 
-pub static TOY: Registration = Registration::new::<Toy>("toy", 250);
+pub(crate) static TOY: Registration = Registration::new::<Toy>("toy", 250);
 
 pub fn toy() -> Algorithm {
     Algorithm(&TOY)
@@ -41,7 +41,7 @@ impl Default for ToySettings {
     }
 }
 
-pub const ELECTION_TIMEOUT: u8 = 0;
+pub(crate) const ELECTION_TIMEOUT: u8 = 0;
 pub const HEARTBEAT: u8 = 1;
 pub const CONNECTED: u8 = 2;
 
@@ -136,7 +136,7 @@ impl Timer for ToyTimer {
     }
 }
 
-/// The last term that the node claimed, and the number of disk writes.
+/// The toy protocol's persistent state: the last term that the node claimed, and the number of disk writes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ToyDisk {
     pub term: u64,

@@ -8,7 +8,7 @@ use conclave_engine::sim::{DataValue, Topology, WorldConfig};
 pub type ZabEnsemble = TestCluster<Zab>;
 
 /// A disk with the given current epoch and a single-epoch history that ends at `zxid`.
-pub fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
+pub(crate) fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
     let mut disk = Disk::default();
     let topology = Topology { nodes: 3, servers: 0 };
     let numbers = |numbers: &[u64]| DataValue::List(numbers.iter().map(|&number| DataValue::Number(number)).collect());

@@ -55,7 +55,7 @@ fn as_clause(sentence: &str) -> String {
     clause
 }
 
-/// The value of the catalog variable `key` in the description of a fault.
+/// The text for the placeholder `key` (such as `who` or `to`) in the sentence that describes `fault`.
 fn format_argument(
     words: &Words,
     sim: &dyn Simulation,

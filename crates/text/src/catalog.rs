@@ -154,7 +154,7 @@ impl Message {
     }
 
     /// The names of the variables that the message uses.
-    pub fn variables(self) -> Vec<&'static str> {
+    pub(crate) fn variables(self) -> Vec<&'static str> {
         variables(self.0.pattern)
     }
 }
@@ -181,8 +181,8 @@ fn collect_variables<'a>(pattern: &Pattern<&'a str>, names: &mut Vec<&'a str>) {
     }
 }
 
-/// Counts become Fluent numbers, so that plural selectors work. Anything that a float would print differently stays text:
-/// `007`, `+1`, a 64-bit seed.
+/// Converts a message argument to a Fluent value. Counts become numbers, so that plural selectors work. Anything that a
+/// float would print differently stays text: `007`, `+1`, a 64-bit seed.
 fn to_fluent_value(text: String) -> FluentValue<'static> {
     let is_canonical = text == "0" || !text.starts_with(['0', '+']);
     match text.parse::<u32>() {

@@ -16,7 +16,7 @@ pub struct ComparisonStats {
     pub two_leaders: Micros,
     /// Stale writes that the store rejected.
     pub rejected: u64,
-    /// All writes that arrived after the store had seen a newer token.
+    /// The number of writes, accepted or not, that arrived after the store had seen a newer fencing token.
     pub stale_writes: u64,
     /// Accepted writes that were stale or overwrote another leader's data.
     pub conflicting: u64,
@@ -55,7 +55,7 @@ impl ComparisonStats {
     }
 }
 
-/// One of the two runs, with the name that the summary uses for it.
+/// One of the two runs being compared, with the name that the summary uses for it.
 pub struct Side<'a> {
     pub name: &'a str,
     pub words: Words,

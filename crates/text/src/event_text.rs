@@ -113,7 +113,8 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
     }
 }
 
-/// Used to mark reports from followers as routine, because the leader has already reported the same thing.
+/// Whether `process` is currently a leader. Reports from followers count as routine, because the leader has already
+/// reported the same thing.
 fn is_leader(sim: &dyn Simulation, process: ProcessId) -> bool {
     let kernel = sim.kernel();
     kernel.role_states[kernel.topology.slot(process)].role == Role::Leader
@@ -125,7 +126,7 @@ fn is_caused_by_action(sim: &dyn Simulation, event: &Event) -> bool {
     cause.is_some_and(|cause| matches!(cause.kind, EventKind::Action { .. }) && cause.process == event.process)
 }
 
-/// Heartbeats are routine, and so is other periodic traffic unless it carries entries.
+/// Whether a message is background traffic: a heartbeat, or another periodic message that carries no log entries.
 fn is_routine(sim: &dyn Simulation, message: &MessageRef) -> bool {
     let Some(kind) = message_kind(sim, message.kind) else { return false };
     let has_entries = kind.fields.iter().zip(message.values).any(|(field, value)| *field == "count" && value > 0);
@@ -208,7 +209,7 @@ fn describe_work(words: &Words, process: ProcessId, number: u64, stage: WorkerSt
     })
 }
 
-/// Formats the event message `id` with the value that a client writes or reads.
+/// Describes a client request in the event log, using the catalog message `id` and the value written or read.
 fn describe_request(words: &Words, process: ProcessId, id: &str, value: u64) -> String {
     words.sentence("event", id, |key| match key {
         "at" => Some(process.to_string()),
@@ -217,7 +218,7 @@ fn describe_request(words: &Words, process: ProcessId, id: &str, value: u64) -> 
     })
 }
 
-/// `result` is the value that a read returned, if known.
+/// Describes the response to a client request in the event log. `result` is the value that a read returned, if known.
 fn describe_response(words: &Words, process: ProcessId, response: Response, result: Option<String>) -> String {
     let (id, index, reason_text) = match response {
         Response::Written { index } => ("written", index, None),
@@ -234,7 +235,8 @@ fn describe_response(words: &Words, process: ProcessId, response: Response, resu
     })
 }
 
-/// The value of the catalog variable `key` in a protocol report or a violation: the process or one of its numbers.
+/// The text for the placeholder `key` in a protocol event or violation message: `at` is the process, and `0` to `2`
+/// index `numbers`.
 pub fn numbered_argument(process: ProcessId, numbers: &[u64; 3], key: &str) -> Option<String> {
     match key {
         "at" => Some(process.to_string()),

@@ -10,7 +10,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::{ELECTION_ONLY_REASONS, ProcessId, Rule};
 
-/// The vocabulary of one algorithm.
+/// Looks up display text in one algorithm's own terminology, falling back to the text shared by all algorithms.
 #[derive(Clone, Copy, Debug)]
 pub struct Words {
     algorithm: Option<&'static str>,
@@ -28,7 +28,7 @@ impl Words {
         self.algorithm.and_then(find_in).or_else(|| find_in("common"))
     }
 
-    /// The text of a message that has no variables.
+    /// The text of the catalog message `id`, which must have no variables. `None` if there is no such message.
     pub fn find(&self, id: &str) -> Option<&'static str> {
         self.message(id).map(Message::text)
     }
@@ -38,13 +38,13 @@ impl Words {
         self.sentence("doubt", id, |_| None)
     }
 
-    /// The message `group.id`, or else a name derived from the id.
+    /// The display name of `id` from the catalog message `group.id`, or else a name derived from the id.
     pub fn name(&self, group: &str, id: &str) -> String {
         self.find(&format!("{group}.{id}")).map_or_else(|| fallback_name(id), Into::into)
     }
 
     /// Formats the message `group.id`, asking `value` for each variable.
-    pub fn sentence(&self, group: &str, id: &str, value: impl Fn(&str) -> Option<String>) -> String {
+    pub(crate) fn sentence(&self, group: &str, id: &str, value: impl Fn(&str) -> Option<String>) -> String {
         self.message(&format!("{group}.{id}")).map_or_else(|| fallback_name(id), |message| message.format(value))
     }
 

@@ -6,7 +6,7 @@ use conclave_engine::sim::{Job, Kernel, LedgerEntry, SECOND, WriteOutcome};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WriteStatus {
     Accepted,
-    /// Accepted because the store had not yet seen a newer leader's token (F-5).
+    /// Accepted from a replaced leader, because the store had not yet seen the newer leader's token (rule F-5).
     AcceptedBeforeFence,
     /// A retry of a write that was already applied.
     Retry,
@@ -39,12 +39,12 @@ impl WriteStatus {
         }
     }
 
-    pub fn is_corrupting(self) -> bool {
+    pub(crate) fn is_corrupting(self) -> bool {
         matches!(self, WriteStatus::Stale | WriteStatus::Conflict)
     }
 }
 
-/// The seat, job or offset number to display for a write.
+/// The number to display for a write: the seat sold, the scheduled job or the log offset, depending on the workload.
 pub fn display_number(workload: Job, row_number: u64) -> u64 {
     // A database update carries the version that it read and produces the next one.
     if workload == Job::Database { row_number + 1 } else { row_number }

@@ -11,13 +11,14 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event};
 
-/// Excludes input fields, which would open the on-screen keyboard on a phone.
+/// CSS selector for the controls that can take over lost focus. Excludes input fields, which would open the on-screen
+/// keyboard on a phone.
 const FOCUSABLE: &str = "button:not([tabindex='-1']),a[href],[tabindex='0']";
-/// The search for a nearby control stops at these ancestors and falls back to the stage.
+/// CSS selector for the ancestors at which the search for a nearby control stops. Focus then goes to the cluster view.
 const SEARCH_BOUNDARY: &str = ":has(main),main,.embed,body";
 
 chunk! { keeping:
-    /// Starts tracking focus. `initial` is the element that has it now.
+    /// Moves keyboard focus to a nearby control whenever the focused element disappears. `initial` has the focus now.
     pub fn install_focus_recovery(session: Session, initial: Element) -> () {
         // Record the focused element's ancestors now, because they can't be found after it is removed.
         let path = Rc::new(RefCell::new(ancestors(initial)));

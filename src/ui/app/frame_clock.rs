@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// Time between panel updates, in tenths of a second.
 const PANEL_INTERVAL_TENTHS: u64 = 5;
 
-/// The value of `frame_tenth`.
+/// The tenth of a second that the frame being rendered falls in, or 0 between frames.
 static FRAME_TENTH: AtomicU64 = AtomicU64::new(0);
 
 /// Scales wall-clock time without rounding drift, and decides how much of the UI each frame refreshes.
@@ -22,7 +22,7 @@ pub struct FrameThrottle {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Refresh {
     AnimationOnly,
-    /// Slow-moving and textual elements too, such as the timeline and the clock.
+    /// Refreshes messages in flight, plus slow-moving elements and text, such as the timeline and the clock.
     Readouts,
     /// Everything, including the panels.
     All,
@@ -54,7 +54,7 @@ pub fn wall_clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// Renders a frame with `frame_tenth` set from the frame's timestamp.
+/// Calls `render`, during which `frame_tenth` returns the tenth of a second that the timestamp `time_ms` falls in.
 pub fn with_frame_time(time_ms: f64, render: impl FnOnce()) {
     FRAME_TENTH.store((time_ms / 100.0) as u64 + 1, Ordering::Relaxed);
     render();

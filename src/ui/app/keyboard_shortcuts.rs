@@ -101,7 +101,7 @@ fn handle_key(
     true
 }
 
-/// Closes the topmost overlay, or clears the selection if none is open.
+/// Closes the topmost overlay, or clears the selection if none is open. Always returns `true` (key handled).
 fn handle_escape(session: Session, overlays: Overlays) -> bool {
     if overlays.inspect_menu.get_untracked() || overlays.main_menu.get_untracked() {
         overlays.inspect_menu.set(false);

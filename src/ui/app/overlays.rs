@@ -58,7 +58,7 @@ impl Deref for Overlays {
 pub struct OverlayState {
     pub shortcuts: RwSignal<bool>,
     pub event_log: RwSignal<bool>,
-    /// The dialog that lists links and messages.
+    /// Whether the dialog that lists network links and in-flight messages is open.
     pub network: RwSignal<bool>,
     pub partition: RwSignal<bool>,
     /// Whether the user is drawing a partition across the stage.

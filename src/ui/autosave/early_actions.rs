@@ -9,7 +9,8 @@ use conclave_engine::sim::faults::descriptions::find_template;
 use conclave_engine::sim::{Fault, ProcessId, ShortText, Target};
 use leptos::prelude::*;
 
-/// Space-separated numbers: the current time, then each action's time, step within that instant, type and target.
+/// The session storage key for actions taken before autosave starts. Its value is space-separated numbers: the current
+/// time, then each action's time, step within that instant, type and target.
 const STORAGE_KEY: &str = "conclave.first";
 
 /// Saves actions on the default run when the page is hidden. Returns whether an earlier page load saved any.

@@ -23,7 +23,8 @@ use std::cell::RefCell;
 
 const URL_UPDATE_INTERVAL_MS: u32 = 1_000;
 
-/// Longer runs are saved only in session storage, because some browsers truncate long URLs.
+/// The largest encoded run that is put in the URL. Larger runs are saved only in session storage, because some browsers
+/// truncate long URLs.
 const MAX_URL_PAYLOAD_BYTES: usize = 16_000;
 
 const STORAGE_KEY: &str = "conclave.kept";
@@ -39,7 +40,7 @@ struct SaveKey {
 }
 
 thread_local! {
-    /// Appended to every fragment, such as `&theme=dark`.
+    /// The appearance parameters, such as `&theme=dark`, that are appended to every saved URL fragment.
     static APPEARANCE_QUERY: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
@@ -245,7 +246,7 @@ pub fn restore_from_history(session: Session) -> bool {
     browser_url::history_state().is_some_and(|state| restore(session, &state))
 }
 
-/// Restores serialized state if it belongs to the current URL.
+/// Restores the session from the serialized `state` if it was saved at the current URL. Returns whether it did.
 fn restore(session: Session, state: &str) -> bool {
     let mut lines = state.lines();
     let hash = browser_url::hash();

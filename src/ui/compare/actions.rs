@@ -8,7 +8,7 @@ use conclave_engine::sim::{Fault, MessageId, MessageSelector, ProcessId, ResumeO
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The node selected on either side, which actions then target in both runs.
+/// The node selected in either of the two compared runs. Actions then target that node in both runs.
 fn selected_node(pair: SessionPair) -> Option<ProcessId> {
     pair.sides.iter().find_map(|session| match session.selected.get() {
         Some(Selection::Process(process)) if process != ProcessId::Store => Some(process),

@@ -32,7 +32,8 @@ pub struct SessionPair {
 }
 
 impl SessionPair {
-    /// Pairs the page's session (`left`) with a new one. Also returns any notices about the URL.
+    /// Sets up the requested comparison in the page's session (`left`) and a new one. Also returns notices about
+    /// problems with the URL.
     pub fn new(left: Session, request: CompareRequest) -> (SessionPair, Vec<String>) {
         let comparison = request.comparison;
         let right = Session::new(comparison.setup(1), false);

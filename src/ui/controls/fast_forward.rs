@@ -8,8 +8,8 @@ use conclave_formats::SPEEDS;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Runs the fast-forward logic and shows its indicator. All sessions follow the first one's clock, and no role change
-/// in any of them is skipped.
+/// Fast-forwards playback through idle periods and shows an indicator meanwhile. All sessions follow the first one's
+/// clock, and no role change in any of them is skipped.
 #[component]
 pub fn FastForwardIndicator(sessions: Vec<Session>) -> impl IntoView {
     let session = sessions[0];

@@ -69,7 +69,7 @@ fn MenuButton(action_id: &'static str, label: &'static str, open: RwSignal<bool>
 /// The logo and name, linking to the Play page.
 #[component]
 pub fn Brand(
-    /// Set on pages where following the link would discard the current run.
+    /// Makes clicks on the logo link do nothing. Set on pages where following it would discard the current run.
     #[prop(optional)]
     ignore_clicks: bool,
 ) -> impl IntoView {
@@ -86,7 +86,8 @@ pub fn Brand(
     }
 }
 
-/// Handles the skip link by moving focus directly, because the URL fragment encodes the run.
+/// Handles the accessibility skip link by focusing the cluster view directly. A normal anchor jump would overwrite the
+/// URL fragment, which encodes the run.
 fn focus_stage(event: MouseEvent) {
     event.prevent_default();
     dom::focus(dom::query(".stage [data-slot][tabindex='0']"));

@@ -30,7 +30,8 @@ pub fn start_run(session: Session, change: impl FnOnce(Setup) -> Setup + 'static
 }
 
 chunk! { keeping:
-    /// Reads the setup only after the chunk has loaded, because another change may have been pending.
+    /// Applies `change` to the setup and starts a new run. The setup is read only after this lazily loaded code has
+    /// arrived, because another change may have been pending.
     fn apply_setup_change(session: Session, change: Box<dyn FnOnce(Setup) -> Setup>) -> () {
         let setup = change(session.setup.get_untracked());
         autosave::with_history_entry(session, || session.start_run(setup));
@@ -173,7 +174,7 @@ pub fn TimingSelect(session: Session) -> impl IntoView {
     }
 }
 
-/// Opens the advanced settings. Its tooltip shows the state of the protocol's first two switches.
+/// A button that opens the advanced settings. Its tooltip shows the protocol's first two on/off settings.
 #[component]
 pub fn AdvancedSettingsButton(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();

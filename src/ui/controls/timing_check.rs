@@ -3,14 +3,16 @@
 use conclave_engine::sim::{Micros, ProcessId, Simulation, Value};
 use conclave_text::{format_duration, t};
 
-/// The result of the timing check, shown in the advanced settings dialog.
+/// A message in the advanced settings dialog that says whether the election timeout suits the heartbeat interval and
+/// the network.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct TimingCheck {
     pub text: String,
     pub is_warning: bool,
 }
 
-/// Checks the current settings. Returns `None` if the protocol has no election timeout.
+/// Checks the election timeout against the heartbeat interval, round-trip time and message loss. `None` if the protocol
+/// has no election timeout.
 pub fn check_timing(sim: &dyn Simulation) -> Option<TimingCheck> {
     let timeout = match setting_value(sim, "election_timeout")? {
         Value::Range(low, _) => low,

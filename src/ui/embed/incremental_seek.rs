@@ -11,9 +11,9 @@ use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 use std::cell::Cell;
 
-/// How far one batch of a seek by time advances.
+/// The most simulated time that one batch advances when seeking to a time.
 const BATCH_DURATION: Micros = 10 * SECOND;
-/// How far one batch of a seek by event advances.
+/// The most events that one batch simulates when seeking to an event.
 const BATCH_EVENTS: EventId = 20_000;
 
 /// A seek fails after this many batches.
@@ -70,7 +70,7 @@ fn schedule_batch(session: Session) {
     .forget();
 }
 
-/// Advances toward the goal, and clears it on arrival or failure.
+/// Advances the run by one batch toward the pending seek's target, and ends the seek on arrival or failure.
 fn run_batch(session: Session) {
     let Some(goal) = GOAL.take() else { return };
     let (arrived, is_unreachable) = match goal {

@@ -128,14 +128,15 @@ fn field(data: &JsValue, key: &str) -> JsValue {
     Reflect::get(data, &JsValue::from_str(key)).unwrap_or(JsValue::UNDEFINED)
 }
 
-/// Extracts the protocol's fields. Data that can't be serialized as JSON yields an empty message.
+/// Extracts the embed API's command fields from `postMessage` data. Data that can't be serialized as JSON yields an
+/// empty message.
 fn parse_message(data: &JsValue) -> CommandMessage {
     let allowed: Array = FIELDS.iter().map(|name| JsValue::from_str(name)).collect();
     let text = JSON::stringify_with_replacer(data, &allowed).ok().and_then(|text| text.as_string());
     text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
 }
 
-/// A well-formed command can't be applied to a simulated run.
+/// Why a well-formed command from the host page can't be applied to a simulated run.
 #[derive(Debug, thiserror::Error)]
 enum ExecuteError {
     #[error("{}", t!("embed-seek-invalid"))]

@@ -9,7 +9,7 @@ use conclave_learn::suggestion::Suggestion;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The action that a suggestion performs, and its target.
+/// The button action that carries out a suggested next step, and the node it targets. `None` if no button does.
 fn action_for(suggestion: Suggestion, sim: &dyn Simulation) -> Option<(ButtonAction, Option<ProcessId>)> {
     let kernel = sim.kernel();
     let leader = kernel.resolve(Target::Leader);
@@ -31,7 +31,7 @@ fn was_partitioned(sim: &dyn Simulation) -> bool {
     sim.kernel().history.actions.iter().any(|action| matches!(action.fault, Fault::Partition(_) | Fault::Isolate(_)))
 }
 
-/// The next suggestion, leaving out those that would start a new run while the user is reading.
+/// The next action to suggest to the user, leaving out those that would start a new run while the user is reading.
 fn suggested(session: Session) -> Option<Suggestion> {
     match next_suggestion(session) {
         Suggestion::Watch | Suggestion::EnableFencing => None,

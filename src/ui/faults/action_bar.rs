@@ -51,7 +51,7 @@ pub fn ActionButton(
     #[prop(default = ButtonTarget::SelectedOrLeader)] target: ButtonTarget,
     #[prop(default = LabelStyle::Full)] label_style: LabelStyle,
     #[prop(optional)] shortcut: Option<&'static str>,
-    /// Replaces the action's name in `data-act`.
+    /// The value of the button's `data-act` attribute, which defaults to the action's name.
     #[prop(optional)]
     action_id: Option<&'static str>,
     /// Highlights the button as the suggested next step.

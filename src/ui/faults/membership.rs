@@ -18,7 +18,8 @@ pub fn membership_changes(session: Session, process: ProcessId) -> Vec<(String, 
     }
 }
 
-/// With `may_leave`, nodes can be removed entirely, and survivors can force a reconfiguration after losing quorum.
+/// The membership changes that apply to `process`, as (label, fault) pairs. With `may_leave`, nodes can be removed
+/// entirely, and survivors can force a reconfiguration after losing quorum.
 fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) -> Vec<(String, Fault)> {
     let kernel = sim.kernel();
     let members = kernel.members;

@@ -47,8 +47,8 @@ impl ButtonAction {
         actions
     }
 
-    /// Picks the first of the button's faults that applies now, or else its first fault. Returns the fault, its label
-    /// ID and whether it applies.
+    /// Picks the fault that this button injects now, such as crash or restart: the first that applies to `target`, or
+    /// else the button's first. Returns the fault, its label ID and whether it applies.
     fn current_variant(
         self,
         sim: &dyn Simulation,

@@ -16,16 +16,16 @@ use conclave_render::stage::layout::{Layout, Side};
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Toolbar sizes for one row and for two rows of buttons, large enough for any label.
+/// The toolbar's (width, height) in pixels with one row and with two rows of buttons, large enough for any label.
 const SIZES: [(f64, f64); 2] = [(400.0, 44.0), (292.0, 96.0)];
-/// Extra width for a button that names a different node.
+/// Extra toolbar width, in pixels, when a button's label names a node other than the one the toolbar is attached to.
 const NODE_NAME_WIDTH: f64 = 36.0;
 /// Gap between the node's ring and the toolbar.
 const NODE_GAP: f64 = 18.0;
-/// Width of the side panels, which open on the right, or on the left if there is a ledger.
+/// Width of the side panels in pixels. They open on the right, or on the left if the store's list of writes is shown.
 const PANEL_WIDTH: f64 = 304.0;
 
-/// The node that the toolbar is attached to.
+/// The process that the toolbar is attached to: the selected one (unless it is the store), or else the leader.
 fn toolbar_node(session: Session) -> Option<ProcessId> {
     session.panel_tick.track();
     match session.selected.get() {
@@ -34,7 +34,8 @@ fn toolbar_node(session: Session) -> Option<ProcessId> {
     }
 }
 
-/// Finds a free area outside the ring, on the node's side and level with it or slightly lower.
+/// Finds a free area for the toolbar outside the ring of nodes, beside the node at index `slot` and level with it or
+/// slightly lower.
 fn find_toolbar_rect(layout: &Layout, slot: usize, overlays: Overlays, extra_width: f64) -> Option<Rect> {
     let spot = layout.spots.get(slot).filter(|_| layout.config.has_margins())?;
     let legend = layout.legend.filter(|_| overlays.panels.is_open(Panel::Legend));

@@ -6,7 +6,8 @@ use conclave_text::Words;
 use leptos::prelude::*;
 use std::cell::Cell;
 
-/// Functions that suggest a step involving the store and supply its hint. Registered when the store chunk loads.
+/// Two functions: one suggests the user's next action involving the store, and the other supplies its hint text.
+/// Registered when the store's lazily loaded code arrives.
 type StoreGuide = (StoreSuggester, fn(&Words, Suggestion) -> &'static str);
 
 thread_local! {
@@ -18,7 +19,7 @@ pub fn register_store_guide(session: Session, guide: StoreGuide) {
     session.panel_tick.update(|_| ());
 }
 
-/// The current suggestion, updated at the panel refresh rate.
+/// The action that the app suggests the user try next. Updated whenever the panels refresh.
 pub fn next_suggestion(session: Session) -> Suggestion {
     let words = session.words();
     let next = session.with_sim_tracked(|sim| suggestion::suggest_next(&words, sim, STORE_GUIDE.get().0));

@@ -5,10 +5,11 @@ use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Further errors are shown only as a count.
+/// The most errors that the alert bar lists. Further errors are shown only as a count.
 const MAX_LINES: usize = 6;
 
-/// The bar is always mounted, even when empty, so that screen readers announce new errors.
+/// The bar that shows the page's error messages. It stays mounted even when empty, so that screen readers announce new
+/// errors.
 #[component]
 pub fn AlertBar() -> impl IntoView {
     let messages = Alerts::from_context().page;

@@ -24,10 +24,10 @@ use web_sys::KeyboardEvent;
 
 const VALIDATION_DEBOUNCE_MS: u32 = 300;
 
-/// How many applied texts are remembered, so that their comments are preserved.
+/// How many applied scenario texts the editor remembers, so that it can show them again with the user's comments.
 const MAX_APPLIED_TEXTS: usize = 50;
 
-/// In a narrower window, the dialog covers the stage.
+/// Minimum window width for showing the editor beside the cluster view. In a narrower window, it covers that view.
 const SIDE_BY_SIDE_MIN_WIDTH_PX: f64 = 1_000.0;
 
 thread_local! {

@@ -14,7 +14,7 @@ const MAX_UNDO_DEPTH: usize = 50;
 struct Edit {
     before: Recording,
     after: Recording,
-    /// The saved session for whichever of the two runs is not current.
+    /// The session to restore when this edit is undone or, if it has been undone, redone.
     saved: SavedSession,
 }
 
@@ -29,7 +29,8 @@ thread_local! {
 }
 
 impl EditHistory {
-    /// The latest edit that produced `run`, provided that the user has added no actions since.
+    /// Position in the undo stack of the latest text edit that produced `run`. `None` if the user has added actions
+    /// since.
     fn undo_index(&self, run: &Recording) -> Option<usize> {
         self.undo_stack
             .iter()

@@ -1,6 +1,7 @@
 //! The metric values collected for one case of an experiment.
 
-/// The results of one case in arrival order. Each list in `metrics` is parallel to `seeds`.
+/// Trial results for one case (one configuration in an experiment), in arrival order. `metrics[m][i]` is the value of
+/// metric `m` for `seeds[i]`.
 #[derive(Clone, Default)]
 pub struct CaseResults {
     pub seeds: Vec<u64>,
@@ -17,7 +18,7 @@ impl CaseResults {
         CaseResults { seeds: prefix(&self.seeds), metrics: self.metrics.iter().map(prefix).collect() }
     }
 
-    /// Returns the lowest seed that produced `value`.
+    /// Returns the lowest seed whose trial measured `value` for the metric at index `metric`.
     pub fn find_seed(&self, metric: usize, value: u64) -> Option<u64> {
         let matches = self.values(metric).iter().zip(&self.seeds).filter(|&(&other, _)| other == value);
         matches.map(|(_, &seed)| seed).min()

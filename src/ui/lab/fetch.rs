@@ -4,7 +4,7 @@ use conclave_text::t;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 
-/// Each variant holds the URL. The messages are the Lab page's.
+/// Why a file couldn't be downloaded, with a message worded for the Lab page. Each variant holds the URL.
 #[derive(Debug, thiserror::Error)]
 pub enum FetchError {
     #[error("{}", t!("lab-error-file-not-found", url = .0))]

@@ -2,9 +2,10 @@
 
 use super::worker_pool::Job;
 
-/// Target duration of a job: short enough to stop promptly, and long enough to outweigh the messaging overhead.
+/// Target duration of a job (a batch of trials sent to a worker): short enough to stop promptly, and long enough to
+/// outweigh the messaging overhead.
 const TARGET_JOB_MS: f64 = 40.0;
-/// Trials per job until a case's cost has been measured.
+/// Trials per batch sent to a worker, until the time per trial is known for that configuration.
 const INITIAL_JOB_SIZE: u64 = 10;
 /// Minimum time between redraws of the plot.
 const REDRAW_INTERVAL_MS: f64 = 180.0;
@@ -24,7 +25,7 @@ pub struct Progress {
     pub phase: Phase,
     pub done: u64,
     pub total: u64,
-    /// Estimated time remaining, once every case's cost has been measured.
+    /// Estimated time remaining. `None` until the time per trial has been measured for every configuration.
     pub remaining_ms: Option<f64>,
     pub elapsed_ms: f64,
 }
@@ -33,9 +34,9 @@ pub struct Progress {
 pub struct JobScheduler {
     pub first_seed: u64,
     pub trials: u64,
-    /// The number of seeds dispatched for each case.
+    /// The number of trials sent to workers so far, for each case (configuration) of the experiment.
     pub dispatched: Vec<u64>,
-    /// Estimated time per trial for each case, or zero if unknown.
+    /// Estimated wall-clock time per trial for each case (configuration) of the experiment, or zero if unknown.
     pub cost_ms: Vec<f64>,
     pub done: u64,
     pub started_ms: f64,
@@ -44,7 +45,7 @@ pub struct JobScheduler {
 }
 
 impl JobScheduler {
-    /// Returns a job for the case with the fewest dispatched seeds.
+    /// Returns the next batch of trials for a worker, from the configuration that has had the fewest trials dispatched.
     pub fn next_job(&mut self) -> Option<Job> {
         if !self.running {
             return None;
@@ -63,7 +64,7 @@ impl JobScheduler {
         Some(Job { case, first_seed: self.first_seed + dispatched, count: count as u32 })
     }
 
-    /// Records a finished job. Returns the progress and whether a redraw is due.
+    /// Records a batch of trials that a worker finished. Returns the overall progress and whether to redraw the plot.
     pub fn complete(&mut self, job: Job, elapsed_ms: f64, now: f64, worker_count: usize) -> (Progress, bool) {
         let cost_ms = elapsed_ms / f64::from(job.count.max(1));
         let estimate = &mut self.cost_ms[job.case];

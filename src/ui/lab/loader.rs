@@ -18,7 +18,8 @@ pub struct LoadedExperiment {
     pub json: Json,
     pub document: String,
     pub experiment: Experiment,
-    /// Sorted real-world times for each of the experiment's references.
+    /// Sorted times measured on real clusters, one list per reference (outside data that the results are compared
+    /// with).
     pub measured: Vec<Vec<u64>>,
 }
 

@@ -4,7 +4,8 @@ use super::fetch::{FetchError, fetch_text};
 use conclave_engine::lab::{DisplayConfig, ReferencePoints};
 use std::collections::BTreeMap;
 
-/// Returns the sorted times for each reference, in order. References that aren't measurements get an empty list.
+/// Downloads the times measured on real clusters. Returns one sorted list per reference (outside data that the results
+/// are compared with), which is empty for a formula or inline values.
 pub async fn fetch_measurements(display: &DisplayConfig) -> Result<Vec<Vec<u64>>, FetchError> {
     let mut files = BTreeMap::new();
     let mut times = Vec::new();

@@ -11,7 +11,7 @@ use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::task::spawn_local;
 
-/// How long before the last timed script entry the trial opens, paused.
+/// An opened trial is paused this long before the last timed entry in its scenario's script, such as a crash.
 const LEAD_TIME: Micros = 50 * MILLISECOND;
 
 /// Loads and opens a trial, or shows an error. Does nothing if the URL changes while the experiment is loading.

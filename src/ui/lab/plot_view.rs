@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::*;
 
 const HIT_RADIUS_PX: f64 = 28.0;
 
-/// The hotspot under the pointer, and the trial that it opens.
+/// The plot point under the pointer: its tooltip text, its position and the trial that a click opens.
 #[derive(Clone, PartialEq, Debug)]
 struct HoveredPoint {
     text: String,

@@ -10,7 +10,7 @@ pub struct CachedResults {
     pub progress: Progress,
     pub first_seed: u64,
     pub trials: u64,
-    /// The seed range in the URL. `None` for a preview.
+    /// The seed range to put in the URL for these results. `None` if they come from the short automatic preview.
     pub seeds: Option<(u64, u64)>,
 }
 

@@ -82,7 +82,7 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     }
 }
 
-/// Summarizes the highlighted case, or the first case if none is highlighted.
+/// A sentence that summarizes the first metric for the highlighted configuration, or else for the first configuration.
 fn main_summary(lab: LabState, experiment: &Experiment) -> String {
     lab.with_visible_results(|results| {
         if results.iter().all(|results| results.seeds.is_empty()) {
@@ -99,7 +99,7 @@ fn main_summary(lab: LabState, experiment: &Experiment) -> String {
     })
 }
 
-/// One summary sentence per case, with the distance from real measurements where they exist.
+/// One summary sentence per configuration, with how far it is from measurements of real clusters where they exist.
 #[component]
 fn Findings(lab: LabState) -> impl IntoView {
     let lines = move || {
@@ -138,7 +138,7 @@ fn Findings(lab: LabState) -> impl IntoView {
     }
 }
 
-/// Describes which cases run with which rules disabled.
+/// Describes the protocol rules that the experiment disables, grouping configurations that disable the same ones.
 fn describe_disabled_rules(experiment: &Experiment) -> Vec<String> {
     let mut groups: Vec<(Vec<String>, Vec<String>)> = Vec::new();
     for case in 0..experiment.cases.len() {

@@ -14,7 +14,7 @@ pub enum FieldValue {
     Text(String),
 }
 
-/// Returns the setting at `path` from the experiment file, or else the value that the first case uses.
+/// Returns the setting at `path` from the experiment file, or else the value that its first configuration runs with.
 pub fn current_value(json: &Json, experiment: &Experiment, path: &str) -> FieldValue {
     match field_path::find(json, &format!("base.{path}")).map(|node| &node.value) {
         Some(parser::Value::Bool(flag)) => FieldValue::Switch(*flag),
@@ -33,7 +33,7 @@ fn format_json(value: &parser::Value) -> String {
     }
 }
 
-/// Returns the first case's value for a setting that the experiment file omits.
+/// Returns the value that the experiment's first configuration uses for a setting that the experiment file omits.
 fn effective_value(experiment: &Experiment, path: &str) -> FieldValue {
     let Some(case) = experiment.cases.first() else { return FieldValue::Text(String::new()) };
     let path = aliases::original_path(path);

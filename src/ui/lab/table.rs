@@ -93,7 +93,8 @@ fn build_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData 
     }
 }
 
-/// One row per case: the distribution of the first metric, the other metrics and any reference value.
+/// Builds a table with one row per configuration: the distribution of the first metric, the other metrics and any
+/// outside value to compare with.
 fn distribution_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
     let experiment = &loaded.experiment;
     let metric = experiment.metrics[0];
@@ -247,7 +248,7 @@ fn trade_off_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableD
     TableData { headers, rows: rows.collect() }
 }
 
-/// One row per case and one column per metric.
+/// Builds a results table with one row per configuration of the experiment and one column per metric.
 fn matrix_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
     let experiment = &loaded.experiment;
     let headers = experiment.metrics.iter().map(metric_header);

@@ -20,7 +20,8 @@ thread_local! {
     static STATE: RefCell<Option<WorkerState>> = const { RefCell::new(None) };
 }
 
-/// Results are sent as JavaScript numbers. These sentinels encode `CENSORED` and `NOT_STARTED`.
+/// Encodes `CENSORED` (the trial hit its time limit) as a JavaScript number, the form in which workers send results.
+/// The next constant does the same for `NOT_STARTED`.
 pub const CENSORED_SENTINEL: f64 = -1.0;
 pub const NOT_STARTED_SENTINEL: f64 = -2.0;
 
@@ -31,7 +32,8 @@ pub fn is_main_thread() -> bool {
 
 chunk! { lab: pub fn run_lab_job(task: JsValue) -> Result<JsValue, JsValue> { run_task(&task) } }
 
-/// Runs the task's `count` seeds of one `case`, starting at `first`. Returns one row of metrics per seed, flattened.
+/// Runs `task.count` trials of the configuration at index `task.case`, starting at seed `task.first`. Returns one row
+/// of metrics per seed, flattened into a `Float64Array`.
 fn run_task(task: &JsValue) -> Result<JsValue, JsValue> {
     let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
     let number = |name: &str| field(name).as_f64().unwrap_or(0.0);

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
-/// A range of seeds to run for one case.
+/// A batch of trials for a worker: a range of seeds to run for one case (one configuration in the experiment).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Job {
     pub case: usize,
@@ -41,7 +41,7 @@ struct PoolWorker {
     current_job: Rc<Cell<Option<Job>>>,
 }
 
-/// Dropping the pool terminates its workers.
+/// The web workers that run an experiment's trials in parallel. Dropping the pool terminates them.
 pub struct WorkerPool {
     workers: Vec<PoolWorker>,
 }

@@ -116,7 +116,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     }
 }
 
-/// Picks a missed question that is due for review, or else a new one. Both avoid the `recent` questions.
+/// Picks a practice question: one answered incorrectly that is due for review, or else a new one. Skips `recent` ones.
 fn pick_question(
     situations: &[Situation],
     algorithm: &str,
@@ -141,7 +141,7 @@ fn seed_from_clock() -> u64 {
     if now.is_finite() && now > 0.0 { now as u64 } else { 1 }
 }
 
-/// Loads the score. If storage is blocked, the score starts at zero on each page load.
+/// Loads the practice score as (correct, total). If storage is blocked, it starts at zero on each page load.
 fn load_score() -> (u32, u32) {
     let stored = read_setting(SCORE_KEY);
     let parts = stored.as_deref().and_then(|text| text.split_once('/'));

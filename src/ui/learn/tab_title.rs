@@ -4,7 +4,8 @@ use conclave_text::t;
 use leptos::prelude::*;
 use std::time::Duration;
 
-/// Content loads asynchronously, so the heading has to be polled for.
+/// How often to check for the page heading that supplies the tab title. Polling is needed because content loads
+/// asynchronously.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const MAX_POLLS: u32 = 100;
 

@@ -10,7 +10,8 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// One line per chunk: `chunk: catalog catalog`.
+/// Lists the translation catalogs that each lazily loaded code chunk needs, one line per chunk: `chunk: catalog
+/// catalog`.
 const CHUNKS: &str = include_str!("../../../locales/chunks.txt");
 
 #[wasm_bindgen]
@@ -23,7 +24,8 @@ extern "C" {
 }
 
 enum CatalogState {
-    /// Resolves to the response. Every chunk that needs the catalog waits for the same request.
+    /// The download has started, and the promise resolves to its response. Every chunk that needs the catalog shares
+    /// it.
     Requested(Promise),
     Installed,
 }
@@ -32,7 +34,7 @@ thread_local! {
     static CATALOGS: RefCell<Vec<(&'static str, CatalogState)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Loads the catalogs that are needed before anything is shown.
+/// Loads the translation catalogs that are needed before anything is shown.
 pub async fn load_startup() -> Result<(), ChunkLoadError> {
     catalog::on_missing(|id| console_error(&format!("The message {id} is not in any loaded catalog.")));
     // Without code splitting every protocol is present from the start, so no chunk would ever fetch its catalog.
@@ -93,7 +95,8 @@ async fn response_text(response: Promise) -> Option<String> {
     JsFuture::from(body).await.ok()?.as_string()
 }
 
-/// Installs a catalog that arrived, or forgets a request that failed.
+/// Installs the translation catalog `name` from `source`. If the download failed (`None`), forgets the request and
+/// returns an error.
 fn settle(name: &'static str, source: Option<String>) -> Result<(), ChunkLoadError> {
     CATALOGS.with_borrow_mut(|catalogs| {
         if catalogs.iter().any(|(known, state)| *known == name && matches!(state, CatalogState::Installed)) {

@@ -15,7 +15,7 @@ use conclave_text::t;
 use leptos::prelude::*;
 use std::cell::{Cell, RefCell};
 
-/// Time between `time` events during playback.
+/// Interval between the `time` events that report the playback position to the host page.
 const TIME_EVENT_INTERVAL_MS: f64 = 250.0;
 
 pub fn is_embedded() -> bool {

@@ -11,7 +11,7 @@ use conclave_text::{Topic, t};
 use leptos::prelude::*;
 
 impl EventSource for LogViewer {
-    /// Routine events have a separate filter.
+    /// The topics that log events can be filtered by, with their labels. Routine events have a separate filter.
     fn topics() -> Vec<(Topic, &'static str)> {
         vec![
             (Topic::Actions, t!("logs-filter-members")),

@@ -38,7 +38,8 @@ pub struct Incident {
 pub struct LogViewer {
     pub state: RwSignal<LoadState>,
     pub now: RwSignal<Micros>,
-    /// How many events have happened. Several can share a timestamp, so `now` isn't enough.
+    /// Number of events up to the playback position. Several can share a timestamp, so `now` alone doesn't determine
+    /// it.
     pub event_count: RwSignal<usize>,
     pub playing: RwSignal<bool>,
     pub window: RwSignal<TimeRange>,
@@ -197,7 +198,8 @@ impl LogViewer {
         }
     }
 
-    /// Scales the visible time span by `halves / 2`.
+    /// Zooms the timeline around the current time, scaling the visible span by `halves / 2`: 1 halves it and 4 doubles
+    /// it.
     pub fn zoom(self, halves: Micros) {
         let Some(incident) = self.incident_untracked() else { return };
         let length = self.window.get_untracked().length / 2 * halves;

@@ -140,7 +140,8 @@ fn left_style(duration: Micros, max: Micros) -> String {
     format!("left:{:.1}%", duration as f64 * 100.0 / max as f64)
 }
 
-/// Simulates one time slice per frame, always extending the batch with the fewest runs, until all are complete.
+/// Runs the what-if simulations for one time slice per frame until all are complete, always picking the alternative
+/// with the fewest runs so far.
 fn run_batches(
     batches: StoredValue<Vec<WhatIfRunner>, LocalStorage>,
     results: RwSignal<Vec<VariantResult>>,

@@ -159,7 +159,7 @@ chunk! { keeping:
 }
 
 chunk! { controls:
-    /// Installs the page's event listeners, and returns the function that renders each region.
+    /// Installs the page's event listeners, and returns the callback that renders each `Region` of the page.
     fn load_controls(
         session: Session,
         signals: StageSignals,

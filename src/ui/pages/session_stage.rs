@@ -27,13 +27,13 @@ impl StageMode {
     }
 }
 
-/// The stage, followed by the store's compact strip.
+/// The stage (the drawing of the cluster) for a session, followed by a compact strip with the writes to the store.
 #[component]
 pub fn SessionStage(
     session: Session,
     signals: StageSignals,
     mode: StageMode,
-    /// Must differ from the default for a page's second stage.
+    /// The stage's element ID. A second stage on the same page must override the default.
     #[prop(default = "stage")]
     id: &'static str,
     /// Extra elements that are positioned over the drawing.

@@ -5,7 +5,8 @@ use conclave_text::{Words, merge_announcements, t, to_speech};
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 
-/// Estimated speaking time: the minimum per announcement, and the time per character.
+/// Minimum time that a screen reader is given per announcement. `MS_PER_CHAR` estimates the speaking time from the
+/// text's length.
 const MIN_ANNOUNCEMENT_MS: u32 = 1_500;
 const MS_PER_CHAR: u32 = 60;
 /// Number of announcements kept in the DOM, because a screen reader may lag behind.
@@ -16,7 +17,7 @@ pub struct Announcer {
     polite: RwSignal<String>,
     assertive: RwSignal<String>,
     queue: StoredValue<Vec<String>, LocalStorage>,
-    /// Pending while the previous announcement is being read.
+    /// Runs while the screen reader is presumably still reading the previous announcement, and holds back the next one.
     timer: StoredValue<Option<Timeout>, LocalStorage>,
 }
 

@@ -18,7 +18,7 @@ pub trait EventSource: Copy + Send + Sync + 'static {
     /// Number of events up to the current playback position.
     fn event_count(self) -> EventId;
 
-    /// Formats an event's timestamp. `None` stands for a step that has no event.
+    /// Formats an event's timestamp. `None` stands for a step of an explanation that has no event.
     fn format_time(self, at: Option<Micros>) -> String;
 
     fn go_to_event(self, event: EventId);

@@ -11,7 +11,8 @@ use conclave_text::headline::{Headline, Severity};
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The headline's container, placed on the stage if it fits and above the stage otherwise.
+/// The container for the headline (the summary of the cluster's state): on the cluster drawing if it fits, or else
+/// above it.
 #[component]
 pub fn HeadlineBox(
     layout: RwSignal<Layout>,

@@ -10,7 +10,8 @@ use conclave_text::headline::{Headline, Severity};
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Area needed for the title, two lines of explanation and the hint, in square layout units.
+/// The hint is hidden if the headline's box has a smaller area than this, in square layout units (1/16 rem). The box
+/// must fit the title, two lines of explanation and the hint.
 const MIN_HEADLINE_AREA: f64 = 27_000.0;
 
 /// Whether `headline` is short enough to leave space for the scenario's description. Title characters count double, and

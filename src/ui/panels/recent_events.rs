@@ -10,7 +10,7 @@ use leptos::prelude::*;
 
 /// Number of lines that fit in the sidebar.
 const MAX_LINES: usize = 4;
-/// Number of events to scan for non-routine ones.
+/// How many of the latest events are searched for non-routine ones to list.
 const MAX_SCANNED_EVENTS: usize = 400;
 
 #[component]

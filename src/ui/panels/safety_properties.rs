@@ -23,7 +23,7 @@ pub struct PropertyRow {
     /// The violating event and its formatted time.
     pub event: Option<(EventId, String)>,
     pub sort_key: u8,
-    /// Index of the invariant before sorting.
+    /// The invariant's index in the simulation's list, which identifies it after the rows have been sorted.
     pub index: usize,
 }
 
@@ -43,7 +43,7 @@ pub fn SessionSafetyProperties(session: Session) -> impl IntoView {
     view! { <SafetyProperties run=SimulatedRun::new(session) rows assumptions/> }
 }
 
-/// The panel's contents, for any event source.
+/// Lists a run's safety properties and whether each one holds, for either a simulation or a real cluster's logs.
 #[component]
 pub fn SafetyProperties<A: EventSource>(
     run: A,

@@ -58,7 +58,7 @@ fn SidePanel(
     class: &'static str,
     #[prop(optional)] label: Option<&'static str>,
     #[prop(optional)] labelled_by: Option<&'static str>,
-    /// Set while the contents have their own button in the close button's corner.
+    /// Hides the close button, for when the panel's contents have their own button in that corner.
     #[prop(optional)]
     hide_close: Signal<bool>,
     children: Children,

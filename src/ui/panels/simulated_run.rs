@@ -38,7 +38,7 @@ impl EventSource for SimulatedRun {
         t!("panel-filter-routine")
     }
 
-    /// Lists the newest events first.
+    /// Lists the events that match `filter`, newest first, up to the filter's limit.
     fn filtered_events(self, filter: RwSignal<EventFilter>) -> Memo<EventPage> {
         Memo::new(move |_| {
             let (filter, words) = (filter.get(), self.session.words());

@@ -131,7 +131,8 @@ pub fn push(fragment: &str) {
 /// Prefix of the session storage keys that `defer_state` writes. The history entry's fragment follows it.
 const DEFERRED_KEY_PREFIX: &str = "conclave.left";
 
-/// Marks the current history entry as the app's own, in case the user leaves it before its state is saved.
+/// Gives the current browser history entry an empty state if it has none. This marks the entry as the app's own, in
+/// case the user leaves it before autosave writes to it.
 pub fn claim_entry() {
     if let Ok(history) = window().history()
         && history.state().is_ok_and(|state| state.is_null())

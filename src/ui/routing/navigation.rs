@@ -35,7 +35,8 @@ impl Alerts {
     }
 }
 
-/// Applies a route's shared run, start time, speed and stop time to a session with its setup. Returns error messages.
+/// Applies the URL's shared run, start time, speed and stop time to a session that already has the URL's scenario.
+/// Returns error messages for the user.
 pub fn apply_route(session: Session, route: &AppRoute) -> Vec<String> {
     let mut errors: Vec<String> = route.errors.iter().map(RouteError::message_with_fallback).collect();
     let view = &route.view;

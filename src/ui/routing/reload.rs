@@ -15,7 +15,7 @@ const SERVER_TIMEOUT_MS: i32 = 8_000;
 const NOTICE_DURATION_MS: u32 = 8_000;
 
 thread_local! {
-    /// Prevents duplicate checks when several listeners request a reload.
+    /// True while a reload is waiting for the server check, so that several listeners don't start duplicate checks.
     static IS_PENDING: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -35,7 +35,8 @@ pub fn reload_if_online() {
     });
 }
 
-/// Checked before reloading, because a failed reload replaces the app with the browser's error page.
+/// Whether the server responds in time. Checked before reloading, because a failed reload replaces the app with the
+/// browser's error page.
 async fn is_server_reachable() -> bool {
     let location = window().location();
     // A page opened from disk needs no server.

@@ -95,7 +95,8 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, counterexampl
     }
 }
 
-/// Draws an SVG step chart of the outcome's likelihood over time. It reaches the top once the outcome is unavoidable.
+/// Draws an SVG step chart of how likely the counterexample's outcome is over time, with a vertical line at the turning
+/// point `turn`. The curve reaches the top once the outcome is unavoidable.
 fn render_likelihood_chart(likelihoods: &[Likelihood], turn: Micros, end: Micros) -> String {
     const WIDTH: f64 = 256.0;
     const HEIGHT: f64 = 40.0;

@@ -16,7 +16,8 @@ impl RulesDialogState {
         state
     }
 
-    /// Returns `None` on pages where rules can't be disabled, such as Compare.
+    /// Gets the state from the reactive context. Returns `None` on pages where rules can't be disabled, such as
+    /// Compare.
     pub fn from_context() -> Option<RulesDialogState> {
         use_context()
     }
@@ -49,7 +50,7 @@ impl SearchDialogState {
 pub struct Counterexample {
     pub title: String,
     pub steps: Vec<CounterexampleStep>,
-    /// The time at which the goal is reached.
+    /// The simulated time at which the run meets the searched-for condition, such as a safety violation.
     pub end: Micros,
     pub conclusion: String,
     pub likelihoods: Vec<Likelihood>,

@@ -8,7 +8,7 @@ use conclave_text::messages::search;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Closing this dialog stops the search.
+/// The dialog for searching for a counterexample. Closing it stops the search.
 #[component]
 pub fn SearchDialog(session: Session, dialog: SearchDialogState) -> impl IntoView {
     let search = SearchState::new(session, dialog);

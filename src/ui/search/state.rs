@@ -88,7 +88,7 @@ impl SearchState {
         self.resume();
     }
 
-    /// Continues the search from the next round, with a fresh time limit.
+    /// Restarts the workers and continues the search where it left off, with a fresh time limit.
     pub fn resume(&self) {
         self.terminate_workers();
         let search = *self;

@@ -12,7 +12,7 @@ use std::fmt::Write;
 use wasm_bindgen::prelude::*;
 
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
-/// The number of runs that a round tries between calls to its callback.
+/// The number of runs that the search tries between calls to its progress callback.
 const RUNS_PER_CALLBACK: f64 = 64.0;
 /// Reported instead of a run count when a counterexample has been found.
 pub const FOUND_SENTINEL: f64 = -1.0;
@@ -23,8 +23,11 @@ chunk! { search:
     }
 }
 
-/// Runs one round, and returns an empty string if it finds nothing. Otherwise it returns a line of numbers followed by
-/// a scenario file. The line holds the time at which the goal is reached, then pairs of a time and its rollout hits.
+/// Runs one round of the counterexample search. Returns an empty string if it finds nothing, or else a line of numbers
+/// followed by a scenario file.
+///
+/// The line holds the time at which the goal is reached, then pairs of a time and how many rollouts (random
+/// continuations without further faults) from that time reach the goal.
 fn run_round(task: &JsValue, on_progress: &Function) -> Result<JsValue, ErrorMessage> {
     let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
     let text = |name: &str| field(name).as_string().unwrap_or_default();

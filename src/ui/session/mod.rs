@@ -48,11 +48,12 @@ impl Deref for Session {
 pub struct SessionState {
     player: StoredValue<Player, LocalStorage>,
     subscribers: StoredValue<Vec<Subscriber>, LocalStorage>,
-    /// Makes a player index its run for the timeline. `None` until a timeline is shown.
+    /// The function that makes a player build the index that the timeline is drawn from. `None` until a timeline is
+    /// shown.
     timeline_indexer: StoredValue<Option<fn(&mut Player)>>,
     /// Describes client reads in the headline. `None` until the first read, and a no-op while its chunk loads.
     read_note: StoredValue<Option<ReadNote>>,
-    /// Milestones before this event have been announced.
+    /// Screen readers have already been told about the elections and new leaders before this event.
     announced_until: StoredValue<EventId>,
     throttle: StoredValue<FrameThrottle, LocalStorage>,
     pub announcer: Announcer,
@@ -73,7 +74,8 @@ pub struct SessionState {
     /// An extra speed multiplier that skips the quiet time after an action.
     pub fast_forward: RwSignal<u32>,
     pub selected: RwSignal<Option<Selection>>,
-    /// Where the milestone buttons stop. `None` means at any milestone.
+    /// Which milestones (key events, such as elections) the previous and next buttons stop at. `None` means all of
+    /// them.
     pub milestone_filter: RwSignal<Option<MilestoneFilter>>,
     pub headline: RwSignal<Headline>,
     /// The action that undo would remove.
@@ -137,7 +139,7 @@ impl Session {
         Words::for_algorithm(self.setup.with_untracked(|setup| setup.algorithm().id()))
     }
 
-    /// Reads the timeline's scene for the given viewport.
+    /// Calls `f` with the data needed to draw the timeline in the layout `frame`.
     pub fn with_timeline_scene<R>(&self, frame: &TimelineLayout, f: impl FnOnce(&TimelineScene<'_>) -> R) -> R {
         let (words, selected) = (self.words(), self.target());
         self.player.with_value(|player| {
@@ -341,7 +343,8 @@ impl Session {
         self.panel_tick.set(sim.now());
     }
 
-    /// The function that describes client reads. Starts loading it when the run has its first read.
+    /// Returns the function that describes client reads in the headline. The run's first read starts loading it, and a
+    /// no-op stands in until then.
     fn read_note(self, sim: &dyn Simulation) -> ReadNote {
         let no_note: ReadNote = |_, _| None;
         if self.read_note.get_value().is_none() && notes::has_checked_reads(sim) {

@@ -56,7 +56,7 @@ impl Session {
         self.announce_last_event();
     }
 
-    /// Seeks to the next milestone that matches `milestone_filter`.
+    /// Seeks to the next milestone (a key event, such as an election) that matches `milestone_filter`.
     pub fn next_milestone(&self) {
         self.seek_milestone(true);
     }
@@ -106,7 +106,8 @@ impl Session {
         self.speed.set(index.min(SPEEDS.len() - 1));
     }
 
-    /// Seeks to a representative moment, for a run that opens paused.
+    /// Seeks to the moment shown when a run opens paused: shortly after the first election, or just before the first
+    /// scripted fault if that is earlier.
     pub(super) fn seek_to_preview(&self) {
         let at = self.setup.with_untracked(Setup::preview_time);
         self.seek(at);
@@ -120,7 +121,7 @@ impl Session {
 }
 
 chunk! { controls:
-    /// Seeks to the next or previous milestone.
+    /// Seeks to the next or previous milestone (a key event, such as an election).
     fn seek_milestone(session: Session, forward: bool) -> () {
         let stop = session.milestone_filter.get_untracked();
         let mut found = false;

@@ -130,7 +130,8 @@ impl Session {
         self.open_side(link, 0, start)
     }
 
-    /// Like `open_link`, but opens side 0 or 1 of a comparison link.
+    /// Opens side 0 or 1 of a comparison link, paused at `start` or else at the link's own position. Returns warnings
+    /// if the run differs from the one that was shared or the position is too far away.
     ///
     /// # Errors
     /// Fails if the scenario is invalid, leaving the current run unchanged.

@@ -4,7 +4,7 @@ use super::common::app_base_url;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The base URL setting, shared by all tabs of the dialog.
+/// The URL of the app that generated links and embeds point to. All tabs of the Share dialog use this setting.
 #[derive(Clone, Copy)]
 pub struct BaseUrl {
     /// The app's directory, with a trailing slash.

@@ -11,10 +11,12 @@ use conclave_render::stage::{MessageSprite, Rect, Track, clamp, is_blocked_by_pa
 use leptos::prelude::document;
 use web_sys::Element;
 
-/// A ring change of at most this many steps (5% of the ring) is deferred to the next 100 ms tick.
+/// If a node's countdown ring changes by at most this many steps (5% of the ring), it is redrawn only at the next
+/// 100 ms tick.
 const MAX_DEFERRED_RING_STEPS: u64 = RING_STEPS / 20;
 
-/// Pool size at which idle sprites are overwritten. Below it they keep their markup, because heartbeats repeat.
+/// Number of message sprites at which idle ones start to be overwritten. Below it they keep their markup for reuse,
+/// because heartbeats repeat.
 const SPRITE_POOL_SIZE: usize = 24;
 
 #[derive(Default)]
@@ -54,9 +56,10 @@ struct Sprite {
     x: f64,
     is_over: bool,
     is_selected: bool,
-    /// Fraction of the track at which a lost message stops, so that it stays visible.
+    /// How far along its path the message may travel, from 0 to 1. A lost message stops early, so that it stays
+    /// visible.
     max_fraction: f64,
-    /// Fractions of the track between which a speech bubble stays.
+    /// The stretch of the message's path that its speech bubble stays within, as start and end fractions from 0 to 1.
     bubble_range: (f64, f64),
 }
 

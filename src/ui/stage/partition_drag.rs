@@ -12,7 +12,8 @@ use leptos::html;
 use leptos::prelude::*;
 use web_sys::PointerEvent;
 
-/// The overlay that captures the drag. Its code loads when the user first starts drawing.
+/// The overlay on which the user drags a line to partition the network. Its code loads when the user first starts
+/// drawing.
 #[component]
 pub(super) fn LazyPartitionDrag(ctx: StageContext) -> impl IntoView {
     let drawing = ctx.overlays.drawing_partition;

@@ -8,7 +8,7 @@ use crate::ui::reactive::{SetIfChanged, render_effect};
 use conclave_render::stage::{PartitionLine, layout_partition};
 use leptos::prelude::*;
 
-/// The SVG layer with the line.
+/// The SVG layer that draws a network partition as a line between the groups. Its code loads at the first partition.
 #[component]
 pub(super) fn LazyPartitionLine(ctx: StageContext) -> impl IntoView {
     view! {
@@ -18,7 +18,7 @@ pub(super) fn LazyPartitionLine(ctx: StageContext) -> impl IntoView {
     }
 }
 
-/// The HTML layer with the line's label.
+/// The partition line's label, a button that heals the partition. Its code loads at the first partition.
 #[component]
 pub(super) fn LazyHealButton(ctx: StageContext) -> impl IntoView {
     view! {

@@ -11,13 +11,13 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
-/// State and input handlers shared by all layers of one stage.
+/// State and input handlers shared by all layers of one stage (the drawing of the cluster).
 #[derive(Clone, Copy)]
 pub struct StageContext {
     pub session: Session,
     pub signals: StageSignals,
     pub overlays: Overlays,
-    /// Slot of the node that the Tab key focuses (roving tabindex).
+    /// Index of the node that the Tab key focuses (roving tabindex).
     pub tab_stop_slot: RwSignal<usize>,
     /// Whether the run is read-only, so that faults cannot be injected.
     pub locked: bool,

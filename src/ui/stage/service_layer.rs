@@ -9,13 +9,14 @@ use conclave_render::stage::{Rect, ServiceModel, fmt_num, render_countdown, rend
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The SVG layer with the queue.
+/// The SVG layer that draws the coordination service, such as ZooKeeper's queue of znodes. Loaded only if the run has a
+/// service.
 #[component]
 pub(super) fn LazyServiceQueue(ctx: StageContext) -> impl IntoView {
     view! { <g><Lazy session=ctx.session when=has_service(ctx) load=move || load_queue(ctx)/></g> }
 }
 
-/// The HTML layer with the ensemble's caption.
+/// The caption that shows how many of the coordination service's servers are up. Loaded only if the run has a service.
 #[component]
 pub(super) fn LazyEnsembleCaption(ctx: StageContext) -> impl IntoView {
     view! { <div class="held"><Lazy session=ctx.session when=has_service(ctx) load=move || load_caption(ctx)/></div> }
@@ -30,7 +31,7 @@ chunk! { service:
     fn load_caption(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <EnsembleCaption ctx/> }) }
 }
 
-/// Tracks the service's state, updating it whenever a process or a role changes.
+/// Returns a signal with the coordination service's state, updated whenever a process or a role changes.
 fn watch_service(ctx: StageContext) -> RwSignal<ServiceModel> {
     let model = RwSignal::new(ServiceModel::default());
     ctx.session.subscribe(move |sim, changes| {

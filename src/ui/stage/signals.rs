@@ -10,7 +10,7 @@ use conclave_render::stage::{LinkModel, NodeModel, PartitionModel, Point, Rect, 
 use leptos::prelude::*;
 use std::ops::Deref;
 
-/// Reactive state of one stage. Call `draw` once per frame.
+/// Reactive state of one stage (the drawing of the cluster). Call `draw` once per frame.
 #[derive(Clone, Copy)]
 pub struct StageSignals(&'static SignalsInner);
 
@@ -23,16 +23,17 @@ impl Deref for StageSignals {
 }
 
 pub struct SignalsInner {
-    /// Number of nodes and number of servers.
+    /// Number of cluster nodes, and number of servers in the coordination service (zero if there is none).
     pub(super) topology: RwSignal<(u8, u8)>,
-    /// Reference-counted, because `draw` creates them under whichever owner happens to be current.
+    /// The display state of each node. The signals are reference-counted, because `draw` creates them under whichever
+    /// reactive owner happens to be current.
     pub(super) nodes: RwSignal<Vec<ArcRwSignal<NodeModel>>>,
     pub(super) links: RwSignal<Vec<LinkModel>>,
     pub(super) partition: RwSignal<PartitionModel>,
     /// Areas covered by a partition's label and line.
     pub(super) partition_obstacles: RwSignal<(Option<Rect>, Vec<Rect>)>,
     pub(super) ensemble_expanded: RwSignal<bool>,
-    /// The stage features that the protocol uses.
+    /// Which visual elements the protocol uses, such as votes and term colors. These determine the legend's entries.
     pub(super) features: RwSignal<StageFeatures>,
     /// Minimum stage width at which the headline is placed on the stage, beside the ring.
     pub headline_min_width: RwSignal<f64>,
@@ -41,7 +42,7 @@ pub struct SignalsInner {
     /// Positions of all elements, in units of 1/16 rem. `headline` and `store` are `None` when they do not fit, and
     /// then go above and below the stage.
     pub layout: RwSignal<Layout>,
-    /// Each node's drag offset, by slot. Empty until the user moves a node.
+    /// How far the user has dragged each node from its default position, by process index. Empty until a node is moved.
     pub(super) node_offsets: RwSignal<Vec<Point>>,
     pub(super) frame: StoredValue<FrameState, LocalStorage>,
 }
@@ -130,7 +131,7 @@ impl StageSignals {
         });
     }
 
-    /// Updates the node models, inspecting each changed process again. Returns whether any was inspected.
+    /// Updates each node's display state. Returns whether any process had changed, so that its state was read again.
     fn refresh_nodes(
         &self,
         frame: &mut FrameState,
@@ -209,7 +210,7 @@ impl StageSignals {
     }
 }
 
-/// A hash that changes whenever a grant is sent or delivered.
+/// A hash of the in-flight messages that grant a request, such as a vote. It changes whenever one is sent or delivered.
 fn hash_grants_in_flight(sim: &dyn Simulation) -> u32 {
     let flights = sim.kernel().flights.iter();
     let grants = flights.filter(|flight| flight.state == FlightState::InFlight && flight.shape == Shape::Grant);

@@ -24,13 +24,13 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::{html, svg};
 
-/// A stage that fills its container.
+/// The stage: the animated drawing of the cluster's nodes, links and messages. It fills its container.
 #[component]
 pub fn Stage(
     ctx: StageContext,
-    /// Enlarges the drawing.
+    /// Whether presentation mode is on, which enlarges the drawing.
     presentation: RwSignal<bool>,
-    /// Reserves space for the store's ledger.
+    /// Whether to reserve space for the ledger, the list of writes that leaders sent to the store.
     with_store: Signal<bool>,
     children: Children,
 ) -> impl IntoView {

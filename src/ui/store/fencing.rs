@@ -9,7 +9,7 @@ use conclave_formats::{SPEEDS, Setup};
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// How long before the relevant write a replay starts, in wall-clock time.
+/// A replay with different fencing starts this long before the corrupting or rejected write, in wall-clock time.
 const LEAD_IN: Micros = 4_000 * MILLISECOND;
 
 const FENCING_KEY: u8 = 0;
@@ -53,7 +53,7 @@ impl FencingReplay {
         Some(FencingReplay { label, setup, write_at })
     }
 
-    /// Starts the replay shortly before the relevant write.
+    /// Starts the replay shortly before the write that corrupted the store or was rejected.
     pub fn start(&self, session: Session) {
         let lead_in = to_sim_time(LEAD_IN, SPEEDS[session.speed.get_untracked()]);
         let (setup, from) = (self.setup.clone(), self.write_at.saturating_sub(lead_in));

@@ -17,7 +17,8 @@ use conclave_text::messages::{store_panel, store_writes};
 use conclave_text::{WriteStatus, display_number, format_number, t};
 use leptos::prelude::*;
 
-/// The session's ledger model, updated at the panel refresh rate. `None` while the run has no workload.
+/// The data for the ledger (the list of writes to the store), updated at the panel refresh rate. `None` while the run
+/// has no workload.
 pub fn use_ledger_model(session: Session) -> Memo<Option<LedgerModel>> {
     Memo::new(move |_| {
         session.generation.track();
@@ -31,7 +32,7 @@ pub fn has_workload(session: Session) -> bool {
     session.with_sim(|sim| sim.kernel().workload.job != Job::None)
 }
 
-/// The ledger's area on the stage, or `None` if it does not fit or the run has no workload.
+/// Where the list of writes to the store goes on the stage, or `None` if it does not fit or the run has no workload.
 pub fn ledger_rect(session: Session, signals: StageSignals) -> Option<Rect> {
     signals.layout.with(|layout| layout.store).filter(|_| has_workload(session))
 }
@@ -53,7 +54,8 @@ chunk! { store:
     }
 }
 
-/// The on-stage ledger. Its code loads when a run first has a workload.
+/// The ledger on the stage, which lists the leaders' writes to the store. Its code loads when a run first has a
+/// workload.
 #[component]
 pub fn LazyLedger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> impl IntoView {
     let when = Signal::derive(move || ledger_rect(session, signals).is_some());
@@ -211,7 +213,7 @@ fn LedgerRow(
     workload: Job,
     row: LedgerEntry,
     status: WorkStatus,
-    /// The node that later redid this work.
+    /// The leader that later repeated this write's work, such as selling the same seat again.
     redone_by: Option<ProcessId>,
 ) -> impl IntoView {
     let write_status = WriteStatus::from_row(&row);

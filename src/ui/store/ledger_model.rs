@@ -17,13 +17,13 @@ pub struct LedgerModel {
     pub has_tokens: bool,
     pub highest: Option<FencingToken>,
     pub rows: Vec<LedgerEntry>,
-    /// Status of the work in each of `rows`.
+    /// What became of each write in `rows`, such as done, abandoned or duplicated by another leader.
     pub work_statuses: Vec<WorkStatus>,
     pub stats: WriteStats,
     pub last_corruption: Option<LedgerEntry>,
     pub fencing_summary: &'static str,
     pub is_up: bool,
-    /// Whether several nodes lead and nothing stops the stale leader from writing.
+    /// Whether several nodes act as leader and nothing stops the stale leader from writing to the store.
     pub is_exposed: bool,
     /// The stale leader that overlapped longest with its successor, and the length of the overlap.
     pub stale_leader: Option<(ProcessId, Micros)>,

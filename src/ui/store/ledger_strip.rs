@@ -14,7 +14,8 @@ use conclave_learn::suggestion::Suggestion;
 use conclave_text::{WriteStatus, messages, t};
 use leptos::prelude::*;
 
-/// Whether the run has a workload but the ledger does not fit on the stage.
+/// Whether to show the writes to the store in a compact strip, because the run has a workload but the full list does
+/// not fit on the stage.
 fn needs_strip(session: Session, signals: StageSignals) -> bool {
     has_workload(session) && ledger_rect(session, signals).is_none()
 }
@@ -29,7 +30,8 @@ chunk! { store:
     }
 }
 
-/// The ledger strip. Its code loads when the strip is first needed.
+/// A compact strip that stands in for the list of writes to the store when the list does not fit. Its code loads when
+/// first needed.
 #[component]
 pub fn LazyLedgerStrip(session: Session, signals: StageSignals, locked: bool) -> impl IntoView {
     let when = Signal::derive(move || needs_strip(session, signals));

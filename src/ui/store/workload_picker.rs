@@ -14,7 +14,7 @@ use conclave_learn::suggestion::Suggestion;
 use conclave_text::{messages, t};
 use leptos::prelude::*;
 
-/// A drop-down list of the workloads.
+/// A drop-down list for choosing the workload (what leaders write to the store). A change starts a new run.
 #[component]
 pub fn WorkloadSelect(session: Session) -> impl IntoView {
     let on_change = move |event| {
@@ -35,7 +35,8 @@ pub fn WorkloadSelect(session: Session) -> impl IntoView {
     }
 }
 
-/// A card that offers the workloads. Takes the ledger's place while the run has no workload.
+/// A panel that offers a choice of workloads. It takes the place of the list of store writes while the run has no
+/// workload.
 #[component]
 pub fn LazyWorkloadCard(session: Session, when: Signal<bool>) -> impl IntoView {
     view! { <div class="held"><Lazy session when load=move || load_card(session)/></div> }
@@ -84,7 +85,8 @@ fn WorkloadButton(session: Session, workload: Job, label: &'static str) -> impl 
     }
 }
 
-/// A one-line prompt to add a workload. Shown when that is the suggested next step and the card does not fit.
+/// A one-line prompt to add a workload. Shown when that is the suggested next step and the full workload panel does not
+/// fit.
 #[component]
 pub fn LazyWorkloadPrompt(session: Session, signals: StageSignals) -> impl IntoView {
     let when =

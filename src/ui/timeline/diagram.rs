@@ -34,7 +34,7 @@ pub fn lane_count(setup: &Setup) -> u8 {
     setup.scenario.nodes + servers + u8::from(setup.scenario.workload.job != Job::None)
 }
 
-/// The full timeline.
+/// The zoomable timeline of a run, with one lane per node.
 #[component]
 pub fn Timeline(
     session: Session,

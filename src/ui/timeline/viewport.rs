@@ -28,13 +28,14 @@ const MIN_RUN_LENGTH: Micros = 2 * SECOND;
 /// A fingerprint of the painted timeline, used to skip repaints that would look the same.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct PaintKey {
-    /// The window's start and the playhead, in half pixels from the start of the run.
+    /// Start of the visible time window, in half pixels from the start of the run. `now`, the playhead, uses the same
+    /// unit.
     from: i64,
     now: i64,
     length: f64,
     milestone_count: usize,
     span_count: usize,
-    /// Counter of input, theme and size changes.
+    /// Incremented on user input and on theme or size changes, to force a repaint.
     revision: u32,
 }
 
@@ -86,7 +87,8 @@ pub struct Viewport {
     pub paint_key: PaintKey,
     /// Whether this is one of two timelines being compared.
     side_by_side: bool,
-    /// The speed (side by side only) and the run for which the window was last initialized.
+    /// The speed index (0 unless side by side) and session generation that the window was last initialized for. If
+    /// either changes, the window is initialized again.
     fitted_for: Option<(usize, u32)>,
     /// The window length that auto-zoom is easing toward. `None` once the user has zoomed.
     target_length: Option<f64>,
@@ -214,7 +216,8 @@ impl Viewport {
         self.clamp_to_run(session.latest_time.get_untracked());
     }
 
-    /// Applies a pinch gesture, keeping the same time under the midpoint of the two fingers.
+    /// Zooms and pans for a pinch, given the two fingers' x positions before and after. The time under their midpoint
+    /// stays the same.
     pub fn pinch(&mut self, session: Session, before: [f64; 2], after: [f64; 2]) {
         let layout = self.layout(session);
         let distance = |[a, b]: [f64; 2]| (a - b).abs().max(20.0);

@@ -11,7 +11,8 @@ pub struct Progress {
     pub total: u64,
 }
 
-/// Runs one case with `count` consecutive seeds. The values are ordered by seed, then by metric.
+/// Runs one of the experiment's cases (scenarios) with `count` consecutive seeds. Returns the measured values, ordered
+/// by seed, then by metric.
 ///
 /// # Errors
 /// Fails if the scenario is invalid.
@@ -21,7 +22,8 @@ pub fn run_case(experiment: &Experiment, case: usize, first_seed: u64, count: u6
     Ok(run_seeds(&mut runner, experiment, first_seed, count))
 }
 
-/// Like `run_case`, but reuses a `TrialRunner`.
+/// Runs the scenario in `runner` with `count` consecutive seeds. Returns the measured values, ordered by seed, then by
+/// metric.
 pub fn run_seeds(runner: &mut TrialRunner, experiment: &Experiment, first_seed: u64, count: u64) -> Vec<u64> {
     let mut values = Vec::with_capacity(count as usize * experiment.metrics.len());
     for seed in first_seed..first_seed.saturating_add(count) {
@@ -36,12 +38,14 @@ pub struct Batch<'a> {
     experiment: &'a Experiment,
     runners: Vec<TrialRunner>,
     samples: Samples,
-    /// Trials completed across all cases. Every case runs with one seed before the next seed starts.
+    /// Number of simulation runs completed. Every scenario runs with one seed before the next seed starts.
     done: u64,
     total: u64,
 }
 
 impl<'a> Batch<'a> {
+    /// Prepares to run each of the experiment's scenarios with `trials` seeds, starting at `first_seed`.
+    ///
     /// # Errors
     /// Fails if a scenario is invalid.
     pub fn new(experiment: &'a Experiment, first_seed: u64, trials: u64) -> Result<Batch<'a>, ScenarioError> {
@@ -50,7 +54,7 @@ impl<'a> Batch<'a> {
         Ok(Batch { experiment, runners, samples: Samples::empty(experiment, first_seed), done: 0, total })
     }
 
-    /// Runs up to `max_trials` more trials.
+    /// Runs up to `max_trials` more trials (one scenario with one seed each) and returns the overall progress.
     pub fn run(&mut self, max_trials: u64) -> Progress {
         let cases = self.runners.len() as u64;
         for _ in 0..max_trials.min(self.total - self.done) {

@@ -5,15 +5,15 @@ use serde::Deserialize;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Plot {
-    /// The fraction of runs that finished by each time, with one curve per case.
+    /// The fraction of runs that finished by each time, with one curve per scenario in the experiment.
     #[default]
     #[serde(rename = "share")]
     Cdf,
-    /// A metric at each point, with one curve per series.
+    /// A metric against the experiment's independent variable, with one curve per series (configuration compared).
     Curve,
-    /// One metric against another, with one dot per point.
+    /// One metric against another, with one dot per value of the experiment's independent variable.
     TradeOff,
-    /// One row per case and one column per metric.
+    /// A table with one row per scenario in the experiment and one column per metric.
     Table,
 }
 
@@ -22,18 +22,19 @@ pub enum Plot {
 pub struct Reference {
     pub name: String,
     pub source: String,
-    /// Name of the corresponding case or series, or empty.
+    /// Name of the simulated curve (a case or series) that this published or measured data is compared with, or empty.
     pub compared_to: String,
     pub points: ReferencePoints,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReferencePoints {
-    /// (x, y) pairs. x is in axis units. y is in microseconds, or in thousandths of a count or of the runs.
+    /// (x, y) pairs listed in the experiment file. x is in the unit of the x-axis. y is in microseconds for a time, or
+    /// in thousandths for a count or a fraction of runs.
     Inline(Vec<(u64, u64)>),
-    /// The ID of a formula in `formulas`, evaluated at each point.
+    /// The ID of a published formula in `lab::formulas`, evaluated at each of the experiment's x values.
     Formula(String),
-    /// Measured times from `column` of a file, in the rows that match `run`.
+    /// Times measured on a real system, read from `column` of the data file `file`, in the rows that match `run`.
     Measured { file: String, run: String, column: String },
 }
 
@@ -53,7 +54,7 @@ pub struct DisplayConfig {
     pub y_label: String,
     pub log_x: bool,
     pub log_y: bool,
-    /// Name of the series or case drawn in the accent color.
+    /// Name of the plotted curve (a series or case) to draw in the accent color.
     pub highlighted: String,
     pub references: Vec<Reference>,
     pub adjustable: Vec<AdjustableSetting>,

@@ -6,11 +6,11 @@ use crate::playback::Recording;
 use crate::scenarios::Scenario;
 use crate::sim::{Micros, SECOND};
 
-/// Keeps an experiment file from requesting an infeasible amount of work.
+/// Maximum number of seeds per scenario, so that an experiment file can't request an infeasible amount of work.
 pub const MAX_TRIALS: u64 = 10_000_000;
 pub const MAX_CASES: usize = 400;
 
-/// When measurement starts.
+/// The point in a simulation run at which an experiment starts measuring.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MeasureFrom {
     Start,
@@ -18,7 +18,7 @@ pub enum MeasureFrom {
     Entry(usize),
 }
 
-/// When measurement ends.
+/// The event that ends an experiment's measurement of a simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MeasureUntil {
     /// A new leader is elected.
@@ -31,14 +31,15 @@ pub enum MeasureUntil {
     End,
 }
 
-/// Defines how each run of a case is measured.
+/// When to start and stop measuring each run of a scenario, and which messages to count.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct MeasurementPlan {
     pub since: MeasureFrom,
     pub until: MeasureUntil,
-    /// How long the run continues after `until`.
+    /// How long measurement continues after the `until` event has occurred.
     pub settle: Micros,
-    /// Time limit, counted from `since`. Metrics still pending at the limit are censored.
+    /// Time limit, counted from the start of measurement. A metric whose event hasn't occurred by then is recorded as
+    /// `CENSORED`.
     pub limit: Micros,
     /// The protocol's message kinds to count. Bit k selects kind k.
     pub kind_mask: u64,
@@ -51,25 +52,25 @@ impl Default for MeasurementPlan {
     }
 }
 
-/// One curve in a plot, or one row in a table.
+/// One of the configurations that an experiment compares, such as an algorithm. Shown as a curve or a table row.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Series {
     pub name: String,
-    /// A former name that saved CSV files may use.
+    /// A former name of this series, which previously saved CSV files may still use.
     pub alias: Option<String>,
 }
 
-/// One value of the experiment's independent variable.
+/// One value of the experiment's independent variable, such as a cluster size of 5.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Point {
     pub name: String,
-    /// A former name that saved CSV files may use.
+    /// A former name of this x-axis value, which previously saved CSV files may still use.
     pub alias: Option<String>,
     /// Numeric position on the axis, if any: microseconds, parts per million or a count.
     pub x: Option<u64>,
 }
 
-/// A scenario and its measurement plan. Each trial overrides the scenario's seed.
+/// One scenario of an experiment and how to measure it. Each trial runs the scenario with a different seed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Case {
     pub series: usize,
@@ -83,18 +84,19 @@ pub struct Experiment {
     pub title: String,
     pub description: String,
     pub metrics: Vec<Metric>,
-    /// Number of seeds per case.
+    /// Number of times that each scenario is run, each time with a different seed.
     pub trials: u64,
     pub first_seed: u64,
     pub series: Vec<Series>,
     pub points: Vec<Point>,
-    /// Ordered by series, then by point.
+    /// The scenarios to run, ordered by series (the configuration compared), then by point (the x-axis value).
     pub cases: Vec<Case>,
     pub display: DisplayConfig,
 }
 
 impl Experiment {
-    /// Joins the series and point names, as in `Raft, 5`, omitting an empty one.
+    /// Display name of the scenario at index `case`: its series name and x-axis label, as in `Raft, 5`. An empty part
+    /// is omitted.
     pub fn case_name(&self, case: usize) -> String {
         let Some(case) = self.cases.get(case) else { return String::new() };
         let (series, point) = (&self.series[case.series].name, &self.points[case.point].name);
@@ -105,7 +107,7 @@ impl Experiment {
         }
     }
 
-    /// IDs of the rules that a case disables.
+    /// IDs of the protocol rules that the scenario at index `case` disables.
     pub fn disabled_rules(&self, case: usize) -> Vec<&'static str> {
         self.cases.get(case).map_or_else(Vec::new, |case| Recording::new(case.scenario.clone()).disabled_rules())
     }

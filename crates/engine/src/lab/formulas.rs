@@ -1,6 +1,6 @@
 //! Published formulas to plot next to simulated results (docs/lab.md).
 
-/// Message counts for `n` nodes, by the ID used in experiment files.
+/// Formulas for the number of messages in an election among `n` nodes, each with its ID in experiment files.
 pub const MESSAGE_COUNTS: &[(&str, fn(u64) -> u64)] = &[
     // Raft: one request and one response per peer.
     ("raft_votes", |n| 2 * (n - 1)),

@@ -1,16 +1,16 @@
 //! The metrics of a run. Each value is an integer: microseconds, a count or a boolean.
 
-/// Marks a run that hit its time limit first. Sorts after every real value.
+/// Placeholder metric value for a run that hit its time limit before the measured event. Sorts after every real value.
 pub const CENSORED: u64 = u64::MAX;
-/// Marks a run in which measurement never started.
+/// Placeholder metric value for a run that never reached the script entry that starts measurement.
 pub const NOT_STARTED: u64 = u64::MAX - 1;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
-    /// Microseconds.
+    /// A duration in microseconds.
     Time,
     Count,
-    /// 0 or 1.
+    /// A yes-or-no outcome, stored as 1 or 0.
     Boolean,
 }
 
@@ -26,9 +26,9 @@ pub enum Metric {
     FirstWrite,
     /// Number of terms (or ballots or epochs) started.
     Terms,
-    /// Whether more than one term was needed.
+    /// Whether electing a leader took more than one term.
     SplitVote,
-    /// Number of protocol messages of the kinds that the plan selects. Excludes store traffic.
+    /// Number of protocol messages sent, of the kinds in `MeasurementPlan::kind_mask`. Excludes store traffic.
     Messages,
     /// Time without a running leader that a quorum follows.
     Leaderless,

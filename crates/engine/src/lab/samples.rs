@@ -3,13 +3,13 @@
 use super::experiment::Experiment;
 use std::fmt;
 
-/// The values of one case: one list per metric, ordered by seed.
+/// The measurements for one scenario of an experiment: one list per metric, ordered by seed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct CaseSamples {
     pub metrics: Vec<Vec<u64>>,
 }
 
-/// The values of all cases for one range of seeds.
+/// The measurements for all scenarios of an experiment, over one range of seeds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Samples {
     pub first_seed: u64,
@@ -34,18 +34,18 @@ impl Samples {
         Samples { first_seed, cases: vec![empty_case; experiment.cases.len()] }
     }
 
-    /// Number of seeds that every case has completed.
+    /// Number of seeds for which every scenario of the experiment has been run.
     pub fn trials(&self) -> u64 {
         let lengths = self.cases.iter().map(|case| case.metrics.first().map_or(0, Vec::len));
         lengths.min().unwrap_or(0) as u64
     }
 
-    /// The values of one metric in one case. Empty if an index is out of range.
+    /// The measurements of one metric in the scenario at index `case`, one per seed. Empty if an index is out of range.
     pub fn values(&self, case: usize, metric: usize) -> &[u64] {
         self.cases.get(case).and_then(|case| case.metrics.get(metric)).map_or(&[], Vec::as_slice)
     }
 
-    /// Appends one trial's values, one per metric, to a case.
+    /// Appends one run's measurements, one per metric, to those of the scenario at index `case`.
     pub fn push(&mut self, case: usize, values: &[u64]) {
         if let Some(case) = self.cases.get_mut(case) {
             for (list, &value) in case.metrics.iter_mut().zip(values) {

@@ -14,7 +14,7 @@ pub fn quantile(sorted: &[u64], permille: u64) -> Option<u64> {
     sorted.get(rank as usize - 1).copied().filter(|&value| value != CENSORED)
 }
 
-/// A confidence interval. `high` is `None` if the upper bound is censored.
+/// A confidence interval. `high` is `None` if the upper bound falls on a run that hit its time limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Interval {
     pub low: u64,
@@ -22,7 +22,7 @@ pub struct Interval {
 }
 
 /// Distribution-free 95% confidence interval for a quantile, from order statistics. `None` if there are too few values.
-pub fn quantile_interval(sorted: &[u64], permille: u64) -> Option<Interval> {
+pub(crate) fn quantile_interval(sorted: &[u64], permille: u64) -> Option<Interval> {
     let (low, high) = interval_ranks(sorted.len() as u64, permille)?;
     let value_at = |rank: u64| sorted.get(rank as usize - 1).copied();
     let low = value_at(low).filter(|&value| value != CENSORED)?;
@@ -30,7 +30,7 @@ pub fn quantile_interval(sorted: &[u64], permille: u64) -> Option<Interval> {
 }
 
 /// The 1-based ranks that bound a quantile with at least 95% confidence. Each binomial tail holds at most 2.5%.
-pub fn interval_ranks(count: u64, permille: u64) -> Option<(u64, u64)> {
+pub(crate) fn interval_ranks(count: u64, permille: u64) -> Option<(u64, u64)> {
     let n = count as f64;
     let p = permille as f64 / 1_000.0;
     if count == 0 || permille == 0 || permille >= 1_000 {
@@ -74,7 +74,7 @@ pub fn interval_ranks(count: u64, permille: u64) -> Option<(u64, u64)> {
 }
 
 /// The mean in thousandths, rounded to nearest, or `None` for no values.
-pub fn mean_thousandths(values: impl Iterator<Item = u64>) -> Option<u64> {
+pub(crate) fn mean_thousandths(values: impl Iterator<Item = u64>) -> Option<u64> {
     let (mut sum, mut count) = (0_u128, 0_u128);
     for value in values {
         sum += u128::from(value);
@@ -84,7 +84,7 @@ pub fn mean_thousandths(values: impl Iterator<Item = u64>) -> Option<u64> {
 }
 
 /// 95% confidence interval for a proportion, in parts per million (Wilson 1927).
-pub fn wilson_interval(hits: u64, total: u64) -> (u64, u64) {
+pub(crate) fn wilson_interval(hits: u64, total: u64) -> (u64, u64) {
     if total == 0 {
         return (0, 1_000_000);
     }
@@ -97,7 +97,8 @@ pub fn wilson_interval(hits: u64, total: u64) -> (u64, u64) {
     (to_ppm((center - spread) / denominator), to_ppm((center + spread) / denominator))
 }
 
-/// Two-sample Kolmogorov-Smirnov statistic. Both inputs must be sorted. Censored values are not compared.
+/// Two-sample Kolmogorov-Smirnov statistic: the largest gap between the CDFs of two sorted samples, or `None` if either
+/// is empty. Censored values (runs that hit the time limit) are not compared.
 pub fn ks_distance(ours: &[u64], theirs: &[u64]) -> Option<KsDistance> {
     if ours.is_empty() || theirs.is_empty() {
         return None;
@@ -130,17 +131,18 @@ pub fn ks_distance(ours: &[u64], theirs: &[u64]) -> Option<KsDistance> {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct KsDistance {
-    /// The largest difference between the two CDFs.
+    /// The largest difference between the two samples' CDFs, in parts per million.
     pub ppm: u64,
-    /// The value at which the difference is largest.
+    /// The sample value at which the two CDFs differ most.
     pub at: u64,
-    /// Whether the first sample's CDF is the higher one at that value.
+    /// Whether the first sample's CDF is the higher one where the two CDFs differ most.
     pub is_ahead: bool,
-    /// Two samples from the same distribution exceed this distance 5% of the time.
+    /// Significance threshold for `ppm`. Two samples from the same distribution exceed it 5% of the time.
     pub critical_ppm: u64,
 }
 
-/// Smirnov's critical value at the 5% level: 1.358 * sqrt((n + m) / (n * m)).
+/// Smirnov's critical value at the 5% level for sample sizes `n` and `m`, in parts per million: 1.358 * sqrt((n + m) /
+/// (n * m)).
 fn ks_critical_ppm(n: usize, m: usize) -> u64 {
     let (n, m) = (n as f64, m as f64);
     (1.358 * ((n + m) / (n * m)).sqrt() * 1e6 + 0.5) as u64

@@ -14,16 +14,16 @@ pub struct Summary {
     pub censored: u64,
     /// Number of runs excluded because measurement never started.
     pub not_started: u64,
-    /// Mean of the uncensored values, in thousandths.
+    /// Mean over the runs that produced a value within the time limit, in thousandths of the metric's unit.
     pub mean: Option<u64>,
     pub min: Option<u64>,
-    /// The largest uncensored value.
+    /// The largest value among the runs that produced one within the time limit.
     pub max: Option<u64>,
-    /// One value per entry in `QUANTILES`, or `None` if censored.
+    /// The metric's value at each quantile in `QUANTILES`, or `None` where it falls on a run that hit the time limit.
     pub quantiles: [Option<u64>; QUANTILES.len()],
     /// 95% confidence interval for the median.
     pub median_interval: Option<Interval>,
-    /// 95% confidence interval for a boolean metric, in parts per million.
+    /// 95% confidence interval for the fraction of runs in which a boolean metric is true, in parts per million.
     pub proportion_interval: Option<(u64, u64)>,
 }
 
@@ -50,14 +50,15 @@ impl Summary {
         self.quantile(500)
     }
 
-    /// Returns `None` if the quantile is censored or not in `QUANTILES`.
+    /// The metric's value at a quantile given in thousandths (500 is the median). `None` if the quantile is not in
+    /// `QUANTILES` or falls on a run that hit the time limit.
     pub fn quantile(&self, permille: u64) -> Option<u64> {
         let index = QUANTILES.iter().position(|&candidate| candidate == permille)?;
         self.quantiles[index]
     }
 }
 
-/// Sorts the values with censored ones last, dropping `NOT_STARTED`.
+/// Sorts measurements in ascending order, with runs that hit the time limit last. Drops `NOT_STARTED` runs.
 pub fn sorted_values(values: &[u64]) -> Vec<u64> {
     let mut sorted: Vec<u64> = values.iter().copied().filter(|&value| value != NOT_STARTED).collect();
     sorted.sort_unstable();

@@ -9,7 +9,8 @@ use crate::sim::{
     Kernel, MINUTE, Micros, STORE_KINDS, Simulation, Status, WriteCounts, WriteOutcome, check_linearizability,
 };
 
-/// How long a trial waits for measurement to start.
+/// Simulated time that a run waits for the script entry that starts measurement. After that, it counts as
+/// `NOT_STARTED`.
 pub const MAX_WARMUP: Micros = 10 * MINUTE;
 
 /// The metrics of one trial. Times are relative to `started_at`, and are `None` if the time limit came first.
@@ -37,7 +38,8 @@ pub struct TrialResult {
 }
 
 impl TrialResult {
-    /// The value of `metric`, or `CENSORED` or `NOT_STARTED` if there is none.
+    /// The measured value of `metric`: `CENSORED` if the time limit came first, or `NOT_STARTED` if measurement never
+    /// began.
     pub fn value(&self, metric: Metric) -> u64 {
         if !self.started {
             return NOT_STARTED;
@@ -68,7 +70,7 @@ impl TrialResult {
     }
 }
 
-/// Runs the trials of one case, reusing a single simulation.
+/// Runs and measures one scenario with seed after seed, reusing a single simulation.
 pub struct TrialRunner {
     simulation: Box<dyn Simulation>,
     scheduler: Scheduler,
@@ -93,6 +95,8 @@ struct Counters {
 }
 
 impl TrialRunner {
+    /// Creates a runner for the scenario in `case`, with invariant checks turned off.
+    ///
     /// # Errors
     /// Fails if the scenario is invalid.
     pub fn new(case: &Case) -> Result<TrialRunner, ScenarioError> {

@@ -8,7 +8,7 @@ use crate::sim::{END_OF_TIME, EventId, Kernel, MILLISECOND, Micros};
 /// The position at which to open a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SeekTarget {
-    /// This time, after all steps due by then.
+    /// The given simulated time, after all steps due by then have run.
     At(Micros),
     /// Immediately after this event.
     Event(EventId),
@@ -20,7 +20,8 @@ pub enum SeekTarget {
 
 /// Step limit for one seek, about five seconds on a slow machine.
 const MAX_STEPS: u64 = 1_000_000;
-/// Every step may check all script entries, so this many entries count as one extra step.
+/// Number of script entries that cost as much as one extra step in the step budget, since every step may check them
+/// all.
 const SCRIPT_COST_DIVISOR: u64 = 64;
 /// Limit on messages in flight and on queued events, to fit in the memory of a small machine.
 const MAX_PENDING: usize = 200_000;

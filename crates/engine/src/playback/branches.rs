@@ -4,13 +4,13 @@ use super::player::{Moment, Player};
 use super::recording::UserAction;
 use crate::sim::{Changes, Micros};
 
-/// The oldest branch is evicted beyond this limit.
+/// Maximum number of saved branches (alternative versions of a run). Beyond it, the oldest is evicted.
 const MAX_BRANCHES: usize = 26;
 
-/// Longer names are truncated.
+/// Maximum length of a branch name. Longer names are truncated.
 const MAX_NAME_CHARS: usize = 40;
 
-/// An inactive version of the run, saved when the user acted in its past.
+/// An alternative version of the run, saved when the user rewound and then took a different action.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
     /// Identifies the branch within a session, starting at 0.
@@ -18,7 +18,7 @@ pub struct Branch {
     /// When the branch diverges from the one that replaced it.
     pub at: Micros,
     pub actions: Vec<UserAction>,
-    /// The furthest moment played on this branch.
+    /// The furthest position that playback has reached on this branch.
     pub furthest: Moment,
     /// Name given by the user, or empty.
     pub name: String,

@@ -8,7 +8,7 @@ const MAX_CHECKPOINTS: usize = 64;
 
 const INTERVAL_STEPS: u64 = 4_096;
 
-/// The state of a run at the start or immediately after a step.
+/// A snapshot of a run, taken at the start or immediately after a step, from which playback can resume after a rewind.
 pub struct Checkpoint {
     pub simulation: Box<dyn Simulation>,
     pub scheduler: Scheduler,
@@ -17,7 +17,7 @@ pub struct Checkpoint {
 }
 
 impl Checkpoint {
-    pub fn capture(simulation: &mut dyn Simulation, scheduler: &Scheduler) -> Checkpoint {
+    pub(crate) fn capture(simulation: &mut dyn Simulation, scheduler: &Scheduler) -> Checkpoint {
         Checkpoint {
             digest: simulation.history().digest(),
             actions: simulation.history().actions.clone(),
@@ -58,7 +58,7 @@ impl Checkpoints {
     }
 
     /// Whether a new checkpoint should be taken at this step count.
-    pub fn is_due(&self, steps: u64) -> bool {
+    pub(crate) fn is_due(&self, steps: u64) -> bool {
         steps.is_multiple_of(INTERVAL_STEPS) && self.list.last().is_none_or(|latest| latest.scheduler.steps < steps)
     }
 
@@ -85,7 +85,11 @@ impl Checkpoints {
 
     /// Finds the latest matching checkpoint, then goes back at least `min_replay` more events so that replaying refills
     /// the event log. Falls back to the start.
-    pub fn latest_matching(&mut self, min_replay: EventId, predicate: impl Fn(&Checkpoint) -> bool) -> &mut Checkpoint {
+    pub(crate) fn latest_matching(
+        &mut self,
+        min_replay: EventId,
+        predicate: impl Fn(&Checkpoint) -> bool,
+    ) -> &mut Checkpoint {
         let latest = self.list.iter().rposition(predicate).unwrap_or(0);
         let events = self.list[latest].events();
         let index =
@@ -94,11 +98,11 @@ impl Checkpoints {
     }
 
     /// Discards the checkpoints that do not precede `action`, which is at position `index` in the recording.
-    pub fn discard_since(&mut self, action: &UserAction, index: usize) {
+    pub(crate) fn discard_since(&mut self, action: &UserAction, index: usize) {
         self.list.retain(|checkpoint| checkpoint.scheduler.steps == 0 || checkpoint.is_before(action, index));
     }
 
-    pub fn discard_after(&mut self, steps: u64) {
+    pub(crate) fn discard_after(&mut self, steps: u64) {
         self.list.retain(|checkpoint| checkpoint.scheduler.steps <= steps);
     }
 }

@@ -5,15 +5,17 @@ use super::player::Player;
 use crate::sim::cluster::term_and_role::Role;
 use crate::sim::{MILLISECOND, Micros, SECOND, Simulation};
 
-/// The longest wall-clock wait that is not fast-forwarded.
+/// The longest wall-clock wait for a node's next role change that plays at normal speed. Longer waits are
+/// fast-forwarded.
 const MAX_WAIT: Micros = 4_000 * MILLISECOND;
 /// Wall-clock time at normal speed after an action, so that the user sees messages in flight arrive or get lost.
 pub const NORMAL_SPEED_HOLD: Micros = 1_000 * MILLISECOND;
-/// Simulated time to look ahead at any speed. Some real systems take this long to detect a failure.
+/// Minimum simulated time to search ahead for the next role change. Some real systems take this long to detect a
+/// failure.
 const MIN_LOOKAHEAD: Micros = 120 * SECOND;
 /// Wall-clock duration of a fast-forward.
 const FAST_FORWARD_DURATION: Micros = 1_500 * MILLISECOND;
-/// Wall-clock time between the end of a fast-forward and the role change.
+/// Wall-clock time at normal speed between the end of a fast-forward and the role change that it skips ahead to.
 const LEAD_IN: Micros = 1_200 * MILLISECOND;
 
 /// Ratio of simulated time to wall-clock time, as (numerator, denominator).

@@ -16,7 +16,7 @@ pub fn run(
     run_to(simulation, scheduler, actions, Moment { at: until, steps: u64::MAX }, should_continue)
 }
 
-/// Like `run`, but stops at an exact moment.
+/// Runs the simulation to the exact time and step count in `until`, or until `should_continue` is false after a step.
 pub fn run_to(
     simulation: &mut dyn Simulation,
     scheduler: &mut Scheduler,
@@ -42,7 +42,7 @@ pub fn run_to(
     }
 }
 
-/// A faster `run` without a callback. It bypasses the scheduler between actions.
+/// Runs the simulation to time `until` without a per-step callback, bypassing the scheduler between actions for speed.
 pub fn run_fast(
     simulation: &mut dyn Simulation,
     scheduler: &mut Scheduler,

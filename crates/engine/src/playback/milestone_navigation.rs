@@ -4,17 +4,18 @@ use super::milestones::{Milestone, MilestoneKind};
 use super::player::Player;
 use crate::sim::{END_OF_TIME, EventId, MINUTE, Micros};
 
-/// How far to search beyond the furthest moment played. A lock delay alone can last a minute.
+/// How far past the end of the played run to simulate in search of the next milestone (notable event). A lease's lock
+/// delay alone can last a minute.
 const MAX_LOOKAHEAD: Micros = 2 * MINUTE;
 
-/// A category of milestones to jump between.
+/// A category of milestones (notable events, such as elections) that the user can jump between.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MilestoneFilter {
     /// A node starts an election.
     Election,
     /// A node becomes leader or steps down.
     LeaderChange,
-    /// An action or a random pause.
+    /// A scripted or user action, such as a crash, or a random process pause.
     Fault,
     /// A node or the store rejects a request.
     Rejection,
@@ -57,12 +58,14 @@ impl Player {
         self.seek_previous_where(|kind| filter.matches(kind))
     }
 
-    /// Like `seek_next`, for any major milestone.
+    /// Seeks to the next milestone (notable event) other than a denied vote or a commit, simulating ahead if needed.
+    /// Returns false if there is none within `MAX_LOOKAHEAD`.
     pub fn next_milestone(&mut self) -> bool {
         self.seek_next_where(|kind| !kind.is_minor())
     }
 
-    /// Like `seek_previous`, for any major milestone.
+    /// Seeks to the previous milestone (notable event) other than a denied vote or a commit. Returns false if there is
+    /// none.
     pub fn previous_milestone(&mut self) -> bool {
         self.seek_previous_where(|kind| !kind.is_minor())
     }
@@ -104,7 +107,7 @@ impl Player {
         true
     }
 
-    /// The event of the first indexed milestone that matches and is not before event number `events`.
+    /// ID of the first event, from ID `events` on, that produced a recorded milestone matching `predicate`.
     fn first_milestone_from(&self, predicate: &impl Fn(MilestoneKind) -> bool, events: EventId) -> Option<EventId> {
         let first_in = |list: &[Milestone]| {
             let later = list.iter().rev().take_while(|milestone| milestone.event >= events);

@@ -8,7 +8,7 @@ use crate::sim::{
     Verdict, Violation, WriteOutcome, is_store_rejection,
 };
 
-/// Limit per list. The oldest milestones are evicted first.
+/// Maximum length of the major and the minor milestone list. The oldest milestones are evicted first.
 const MAX_MILESTONES: usize = 4_096;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -39,7 +39,7 @@ pub enum MilestoneKind {
 
 impl MilestoneKind {
     /// Whether this kind is too frequent to mark on the timeline or to stop at by default.
-    pub fn is_minor(self) -> bool {
+    pub(crate) fn is_minor(self) -> bool {
         matches!(self, MilestoneKind::VoteDenied | MilestoneKind::Commit(_))
     }
 }
@@ -58,7 +58,7 @@ pub struct Milestone {
 pub struct Milestones {
     list: Vec<Milestone>,
     minor: Vec<Milestone>,
-    /// The first event not yet indexed.
+    /// ID of the first event that has not been checked for milestones yet.
     next_event: EventId,
 }
 
@@ -68,12 +68,13 @@ impl Milestones {
     }
 
     /// Denied votes and commits, which `list` omits.
-    pub fn minor(&self) -> &[Milestone] {
+    pub(crate) fn minor(&self) -> &[Milestone] {
         &self.minor
     }
 
-    /// Indexes new events. Call this after every step.
-    pub fn update(&mut self, simulation: &dyn Simulation, invariants_changed: bool) {
+    /// Records milestones for the events since the last call, and for new invariant violations. Call this after every
+    /// step.
+    pub(crate) fn update(&mut self, simulation: &dyn Simulation, invariants_changed: bool) {
         let history = simulation.history();
         while self.next_event < history.end() {
             if let Some(event) = history.event(self.next_event)
@@ -178,7 +179,7 @@ fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKin
     }
 }
 
-/// Whether the store's latest ledger row records corruption caused by `event`.
+/// Whether `event` is the store's latest write, and that write was stale or overwrote another leader's work.
 fn caused_corruption(event: &Event, simulation: &dyn Simulation) -> bool {
     let last = simulation.kernel().store.ledger.back();
     last.is_some_and(|row| {

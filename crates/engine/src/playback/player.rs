@@ -27,7 +27,7 @@ pub struct Player {
     /// Updates `timeline` after each step. `None` until the timeline is enabled.
     timeline_updater: Option<fn(&mut TimelineIndex, &dyn Simulation)>,
     pub(super) digest_trail: DigestTrail,
-    /// The furthest moment played on the active branch.
+    /// The furthest position that playback has reached on the active branch. Rewinding doesn't change it.
     pub(super) furthest: Moment,
     /// The moment before the last call to `step`, if nothing has run since. `step_back` returns to it.
     pub(super) step_origin: Option<Moment>,
@@ -84,12 +84,13 @@ impl Player {
         self.simulation.now()
     }
 
-    /// The furthest time played on the active branch.
+    /// The latest simulated time that playback has reached on the active branch, even if it has since been rewound.
     pub fn furthest_time(&self) -> Micros {
         self.furthest.at
     }
 
-    /// The furthest moment played on the active branch.
+    /// The furthest time and step count that playback has reached on the active branch, even if it has since been
+    /// rewound.
     pub fn furthest_moment(&self) -> Moment {
         self.furthest
     }
@@ -99,7 +100,8 @@ impl Player {
         self.moment() >= self.furthest
     }
 
-    /// Major milestones up to the furthest moment, in chronological order.
+    /// The notable events played so far, such as elections and faults, in chronological order. Omits denied votes and
+    /// commits.
     pub fn milestones(&self) -> &[Milestone] {
         self.milestones.list()
     }
@@ -120,7 +122,7 @@ impl Player {
         self.step_origin = step_origin;
     }
 
-    /// Roles and messages up to the furthest moment.
+    /// The data for drawing the timeline: node roles and messages, as far as the run has been played.
     pub fn timeline(&self) -> &TimelineIndex {
         &self.timeline
     }
@@ -132,7 +134,7 @@ impl Player {
         self.timeline.truncate(event);
     }
 
-    /// Samples of the history digest up to the furthest moment.
+    /// Hashes of the event history, sampled over the run played so far, for detecting whether a replay diverges.
     pub fn digest_trail(&self) -> &[DigestSample] {
         self.digest_trail.samples()
     }

@@ -6,7 +6,8 @@ use crate::sim::{DISABLED_RULES_KEY, Fault, Micros, SettingScope, Settings, Valu
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct UserAction {
     pub at: Micros,
-    /// Number of steps already taken at time `at`. See `Kernel::steps_this_instant`.
+    /// Number of simulation steps at time `at` that precede this action, which orders it among simultaneous events. See
+    /// `Kernel::steps_this_instant`.
     pub after_steps: u32,
     pub fault: Fault,
 }
@@ -64,7 +65,8 @@ impl Recording {
     /// Checks that the loaded protocol supports the recording.
     ///
     /// # Errors
-    /// Fails if the recording disables unknown rules, uses unsupported membership changes or needs an unloaded chunk.
+    /// Fails if the recording disables unknown rules, uses unsupported membership changes or needs code that
+    /// the web app hasn't loaded yet.
     pub fn validate(&self) -> Result<(), ScenarioError> {
         let algorithm = self.scenario.algorithm;
         if !algorithm.supports_membership_changes() && self.faults().any(Fault::changes_members) {

@@ -7,19 +7,20 @@ use super::recording::Recording;
 use super::scheduler::Scheduler;
 use crate::sim::{END_OF_TIME, EventId, Micros, Simulation};
 
-/// Stored in share links. Increment it whenever a fix changes how a recording plays. If a preset changes, keep the old
-/// value in `scenarios/legacy_presets.rs`.
+/// Version of the engine's behavior, stored in share links. Increment it whenever a fix changes how a recording plays.
+/// If a preset changes, keep the old value in `scenarios/legacy_presets.rs`.
 pub const ENGINE_REVISION: u32 = 10;
 
-/// Every other sample is dropped when this limit is reached.
+/// Maximum number of history digests (hashes) kept per run. At this limit, every other one is dropped and the sampling
+/// interval doubles.
 pub const MAX_SAMPLES: usize = 32;
 
-/// Number of events between samples at the start of a run.
+/// Initial number of events between two samples of the history digest (a hash of the events so far).
 const INITIAL_INTERVAL: EventId = 16;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DigestSample {
-    /// Number of events that the digest covers.
+    /// Number of events from the start of the run that are hashed into `digest`.
     pub events: EventId,
     pub digest: u8,
 }
@@ -37,12 +38,13 @@ impl Default for DigestTrail {
 }
 
 impl DigestTrail {
-    /// The samples in chronological order.
-    pub fn samples(&self) -> &[DigestSample] {
+    /// The sampled hashes of the event history, in chronological order.
+    pub(crate) fn samples(&self) -> &[DigestSample] {
         &self.samples
     }
 
-    /// Takes a sample if one is due. Call this after every step.
+    /// Samples the hash of the event history if enough events have passed since the last sample. Call this after every
+    /// step.
     pub(super) fn update(&mut self, simulation: &dyn Simulation) {
         let events = simulation.event_count();
         if events < self.samples.last().map_or(0, |sample| sample.events) + self.interval {
@@ -55,13 +57,13 @@ impl DigestTrail {
         }
     }
 
-    /// Discards the samples that cover `event`.
+    /// Discards the history hashes that were sampled after `event` occurred.
     pub(super) fn truncate(&mut self, event: EventId) {
         self.samples.retain(|sample| sample.events <= event);
     }
 }
 
-/// Replays `recording` and returns the time up to which it matches `samples`.
+/// Replays `recording` and returns the simulated time up to which its event history matches the hashes in `samples`.
 pub fn matches_until(recording: &Recording, samples: &[DigestSample]) -> Micros {
     let Ok(mut simulation) = recording.scenario.open_with_history(1) else { return 0 };
     let mut scheduler = Scheduler::new(recording);

@@ -32,13 +32,13 @@ impl Scheduler {
     }
 
     /// Restarts the recording with a new seed.
-    pub fn restart(&mut self, seed: u64) {
+    pub(crate) fn restart(&mut self, seed: u64) {
         self.script_runner.restart(seed);
         (self.next_action, self.steps) = (0, 0);
     }
 
     /// The next step and its time, or `None` if the run has no steps left.
-    pub fn peek(&self, simulation: &dyn Simulation, actions: &[UserAction]) -> Option<(Micros, NextStep)> {
+    pub(crate) fn peek(&self, simulation: &dyn Simulation, actions: &[UserAction]) -> Option<(Micros, NextStep)> {
         let automatic = self.peek_automatic(simulation);
         let Some(action) = actions.get(self.next_action) else { return automatic };
         let user = Some((action.at.max(simulation.now()), NextStep::User));
@@ -61,7 +61,7 @@ impl Scheduler {
     }
 
     /// Advances the clock and executes a step returned by `peek`.
-    pub fn execute(
+    pub(crate) fn execute(
         &mut self,
         simulation: &mut dyn Simulation,
         actions: &[UserAction],
@@ -88,8 +88,9 @@ impl Scheduler {
         }
     }
 
-    /// Accounts for an action that the caller injected directly.
-    pub fn record_action(&mut self, changes: &Changes, now: Micros) {
+    /// Counts a user action that the caller applied directly to the simulation as an executed step, and shows its
+    /// changes to the script.
+    pub(crate) fn record_action(&mut self, changes: &Changes, now: Micros) {
         self.steps += 1;
         self.next_action += 1;
         self.script_runner.observe(changes, now);
@@ -97,7 +98,7 @@ impl Scheduler {
 
     /// How far the simulation can run before the next action, capped at `until`. `None` if the script is waiting for a
     /// condition.
-    pub fn free_run_until(&self, actions: &[UserAction], until: Micros) -> Option<Micros> {
+    pub(crate) fn free_run_until(&self, actions: &[UserAction], until: Micros) -> Option<Micros> {
         let user = actions.get(self.next_action).map_or(until, |action| action.at.saturating_sub(1));
         let script = self.script_runner.next_due().map_or(until, |due| due.saturating_sub(1));
         self.script_runner.is_time_driven().then_some(until.min(user).min(script))

@@ -59,7 +59,7 @@ impl Player {
         }
     }
 
-    /// Seeks to the position of a user action with this time and step count.
+    /// Seeks to where a user action belongs in the run: time `at`, after `after_steps` steps at that instant.
     pub(super) fn seek_action_position(&mut self, at: Micros, after_steps: u32) {
         if (self.now(), self.simulation.kernel().steps_this_instant) > (at, after_steps) {
             self.restore_checkpoint(|checkpoint, _| {
@@ -78,7 +78,8 @@ impl Player {
         self.simulation.advance_to(at);
     }
 
-    /// Restores the latest checkpoint whose simulation and step count match, and rewinds the history to it.
+    /// Restores the latest checkpoint whose simulation and step count satisfy `predicate`, and rewinds the event
+    /// history to it.
     pub(super) fn restore_checkpoint(&mut self, predicate: impl Fn(&dyn Simulation, u64) -> bool) {
         let mut history = std::mem::take(self.simulation.history_mut());
         let first_retained = history.first();

@@ -12,11 +12,12 @@ pub struct ActionOutcome {
     pub changes: Changes,
     /// The reason that the action was rejected. A rejected action leaves the run unchanged.
     pub rejection: Option<Reason>,
-    /// Number of the branch that preserves the old future, if the action was applied in the past.
+    /// If the user acted after rewinding, the number of the branch in which the rest of the original run was saved.
     pub previous_branch: Option<u32>,
 }
 
-/// Forcing a split vote times out several nodes at the same instant, in ID order. Undo treats them as one action.
+/// Whether undo treats two actions as one. This is the case for a forced split vote, which times out several nodes at
+/// the same instant, in ID order.
 fn is_same_undo_group(previous: &UserAction, next: &UserAction) -> bool {
     match (&previous.fault, &next.fault) {
         (Fault::TimeoutNow(Target::Process(node)), Fault::TimeoutNow(Target::Process(next_node))) => {
@@ -27,7 +28,8 @@ fn is_same_undo_group(previous: &UserAction, next: &UserAction) -> bool {
 }
 
 impl Player {
-    /// Applies a user action now. If now is in the past, the old future is saved as a branch.
+    /// Applies a user action at the playback position. After a rewind, the rest of the original run is saved as a
+    /// branch.
     pub fn apply_action(&mut self, fault: Fault) -> ActionOutcome {
         let checkpoint = Checkpoint::capture(self.simulation.as_mut(), &self.scheduler);
         let first_event = self.simulation.event_count();
@@ -129,7 +131,8 @@ impl Player {
         self.after_step(changes);
     }
 
-    /// The reason that `fault` had no effect, if any. A node that rejects a command logs only one event.
+    /// Why `fault` had no effect, judging by the events from `first_event` on, or `None` if it took effect. A node that
+    /// rejects a command logs only one event.
     fn rejection_since(&self, first_event: u64, fault: &Fault) -> Option<Reason> {
         let history = self.simulation.history();
         let not_applied = (first_event..history.end())

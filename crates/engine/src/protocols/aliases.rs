@@ -1,10 +1,10 @@
 //! Maps the names of real systems and their settings to protocols, presets and settings. Preset names need no entry,
 //! and neither do spelling variants such as `tickTime` for `tick_time`.
 
-/// Standard names that scenario files accept in place of an algorithm id.
+/// (alias, algorithm id) pairs: standard names that scenario files accept in place of the id.
 pub const ALGORITHM_ALIASES: [(&str, &str); 1] = [("kafka", "appointed")];
 
-/// System names that URLs accept in place of a protocol id.
+/// (system name, protocol id) pairs: names that URLs accept in place of the id.
 pub const URL_ALIASES: [(&str, &str); 3] = [("kafka", "appointed"), ("kubernetes", "lease"), ("etcd", "raft")];
 
 /// System names (lowercase, without punctuation), each with its protocol and the closest preset.
@@ -128,7 +128,8 @@ pub const SETTING_ALIASES: &[(&str, &str, &str)] = &[
     ("followerread", "raft", "follower_reads"),
 ];
 
-/// Presets, a setting id, and that setting's exact name in the system that the presets model.
+/// The names of settings in real systems, as (presets that model the system, Conclave's setting id, exact name in the
+/// system).
 const UPSTREAM_NAMES: &[(&[&str], &str, &str)] = &[
     (&["etcd", "etcd_server"], "heartbeat", "--heartbeat-interval"),
     (&["etcd", "etcd_server"], "election_timeout", "--election-timeout"),

@@ -41,7 +41,7 @@ macro_rules! for_all_protocols {
     };
 }
 
-/// The two message kinds that the legend shows for each protocol. A protocol uses the pair whose kinds it has.
+/// Pairs of (message kind, shape) to show in the legend. Each protocol uses the pair whose two message kinds it has.
 pub static LEGEND_MESSAGES: [[(&str, Shape); 2]; 8] = [
     [("vote_request", Shape::Request), ("append", Shape::Entries)],
     [("prepare", Shape::Request), ("accept", Shape::Entries)],
@@ -54,4 +54,4 @@ pub static LEGEND_MESSAGES: [[(&str, Shape); 2]; 8] = [
 ];
 
 /// Abbreviations of protocol ids, for hand-written URLs.
-pub const SHORT_IDS: &[(&str, &str)] = &[("zk", "zookeeper")];
+pub(crate) const SHORT_IDS: &[(&str, &str)] = &[("zk", "zookeeper")];

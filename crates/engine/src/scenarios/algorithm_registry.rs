@@ -20,7 +20,7 @@ pub struct Registration {
     pub id: &'static str,
     /// Stable number used in share links. Never reuse one.
     pub key: u8,
-    /// Builds the vtable. `None` if the protocol is loaded lazily.
+    /// Builds the table of the protocol's metadata and entry points. `None` if the protocol's code is loaded on demand.
     init: Option<fn() -> ProtocolVtable>,
     vtable: OnceLock<ProtocolVtable>,
 }
@@ -66,7 +66,7 @@ impl Registration {
         Registration { id, key, init, vtable: OnceLock::new() }
     }
 
-    /// Returns `None` until the protocol is loaded.
+    /// The protocol's metadata and entry points, or `None` while its code has not been loaded yet.
     fn vtable(&self) -> Option<&ProtocolVtable> {
         match self.init {
             Some(init) => Some(self.vtable.get_or_init(init)),
@@ -106,12 +106,12 @@ impl Algorithm {
         self.0.key
     }
 
-    /// The algorithm's settings. Empty until it is loaded.
+    /// The algorithm's setting definitions. Empty until its lazily loaded code has been registered.
     pub fn fields(self) -> &'static [Field] {
         self.0.vtable().map_or(&[], |vtable| vtable.fields)
     }
 
-    /// Rules that can be disabled. Empty until the algorithm is loaded.
+    /// The protocol rules that can be disabled. Empty until the algorithm's lazily loaded code has been registered.
     pub fn switches(self) -> &'static [DisableableRule] {
         self.0.vtable().map_or(&[], |vtable| vtable.switches)
     }
@@ -129,11 +129,11 @@ impl Algorithm {
     ///
     /// # Errors
     /// Fails if `mask` includes an unknown rule.
-    pub fn check_disabled_rules(self, mask: u64) -> Result<(), ScenarioError> {
+    pub(crate) fn check_disabled_rules(self, mask: u64) -> Result<(), ScenarioError> {
         if mask >> self.switches().len() == 0 { Ok(()) } else { Err(cannot_disable_error(self.switches())) }
     }
 
-    /// The algorithm's message kinds. Empty until it is loaded.
+    /// The algorithm's message kinds. Empty until its lazily loaded code has been registered.
     pub fn message_kinds(self) -> &'static [MessageKind] {
         self.0.vtable().map_or(&[], |vtable| vtable.message_kinds)
     }
@@ -293,7 +293,7 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
     Ok(config)
 }
 
-/// Registers a lazily loaded protocol. Its code is linked into the calling chunk.
+/// Registers `P` as the lazily loaded implementation of algorithm `id`. Its code is linked into the calling wasm chunk.
 pub fn register<P: Protocol>(id: &str) {
     if let Some(Algorithm(registration)) = Algorithm::by_id(id) {
         registration.vtable.get_or_init(ProtocolVtable::new::<P>);

@@ -7,7 +7,8 @@ use super::scenario::Scenario;
 use super::script::Entry;
 use crate::sim::{Fault, FencingMode, Job, Micros, ResumeOrder, Target, WorkloadConfig};
 
-/// Faults injected into both sides of a comparison. They target roles or links, which each side resolves separately.
+/// The faults injected into both simulations of a side-by-side comparison. They target roles (such as the leader) or
+/// links, which each simulation resolves separately.
 #[derive(Clone, Copy, Debug)]
 pub struct FaultSchedule {
     /// Stable ID used in URLs.
@@ -39,7 +40,8 @@ impl FaultSchedule {
     }
 }
 
-/// Builds one side of a comparison, in which leaders write to the store while `schedule` runs.
+/// Builds one of the two scenarios in a side-by-side comparison. Leaders write to the store while `schedule` injects
+/// faults.
 pub fn comparison_scenario(algorithm: Algorithm, fencing: FencingMode, schedule: FaultSchedule) -> Scenario {
     let mut scenario = Scenario::default_view(algorithm);
     scenario.network.latency = (ms(30), ms(40));
@@ -50,9 +52,10 @@ pub fn comparison_scenario(algorithm: Algorithm, fencing: FencingMode, schedule:
     scenario
 }
 
-/// Faults start mid-job, after a few writes. At a fixed time, some algorithms would not have a leader yet.
+/// Starts the faults once the store has accepted four writes and the leader is preparing another. At a fixed time, some
+/// algorithms would not have a leader yet.
 const FAULT_TRIGGER: Condition = Condition::Working(4);
-/// Long enough for every algorithm to replace its leader.
+/// How long a fault lasts in a comparison: long enough for every algorithm to replace its leader.
 const FAULT_DURATION: Micros = ms(6_500);
 
 fn minority_partition() -> Vec<Entry> {

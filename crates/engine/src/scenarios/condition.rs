@@ -5,7 +5,8 @@ use crate::sim::{Kernel, Micros, ProcessId, Simulation, Status, Target, Verdict,
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Condition {
-    /// A running leader was elected since the closest earlier `at` or `when` entry ran, or else since the start.
+    /// A running leader was elected since the closest earlier script entry with an `at` or `when` trigger ran, or else
+    /// since the start.
     Elected,
     /// A running (neither crashed nor paused) node is leader.
     Leader,
@@ -17,9 +18,11 @@ pub enum Condition {
     QuorumFollows,
     /// The latest term has at least two candidates, and none of them can still win it.
     SplitVote,
-    /// No node has changed its role state for this long. Time before the entry started waiting does not count.
+    /// No node has changed its role, term or leader for this long. Time before the script entry started waiting does
+    /// not count.
     Quiet(Micros),
-    /// The leader has started a job but not yet sent its write, and the store has accepted at least this many writes.
+    /// The leader is preparing a write to the store but has not sent it, and the store has accepted at least this many
+    /// writes.
     Working(u32),
     /// An invariant has been violated, even if its assumptions no longer held at the time.
     Violation,
@@ -37,8 +40,8 @@ pub const NAMED_CONDITIONS: &[(&str, Condition)] = &[
 ];
 
 impl Condition {
-    /// Whether the condition holds now. `Elected` ignores the first `prior_tenures` tenures. `Quiet` depends on elapsed
-    /// time, which the caller must track, and is always false here.
+    /// Whether the condition holds now. `Elected` ignores the run's first `prior_tenures` periods of leadership.
+    /// `Quiet` depends on elapsed time, which the caller must track, and is always false here.
     pub fn holds(self, simulation: &dyn Simulation, prior_tenures: usize) -> bool {
         let kernel = simulation.kernel();
         match self {

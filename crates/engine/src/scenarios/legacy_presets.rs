@@ -25,7 +25,7 @@ const fn until(
     LegacyValue { algorithm, preset, setting, last_revision, value }
 }
 
-/// Ordered by revision.
+/// Values that presets had in earlier engine revisions, ordered by revision.
 const LEGACY_VALUES: &[LegacyValue] = &[
     // kube-controller-manager does not release its lease on exit, and client-go renews in rounds.
     until(6, "lease", "kubernetes", "release", Value::Bool(true)),

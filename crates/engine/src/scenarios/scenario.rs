@@ -23,7 +23,7 @@ pub struct Scenario {
     pub seed: u64,
     pub network: NetworkConfig,
     pub pauses: PauseConfig,
-    /// The job that leaders run against the store.
+    /// The kind and timing of the writes that leaders send to the store.
     pub workload: WorkloadConfig,
     pub store: StoreConfig,
     /// Network overrides for directed links, as (from, to, settings).
@@ -93,7 +93,8 @@ impl Scenario {
         }
     }
 
-    /// The scenario that the web app opens with: like `new`, but on a WAN if the algorithm has a `wide` preset.
+    /// The scenario that the web app opens with: five nodes and no script, on a WAN if the algorithm has a `wide`
+    /// preset.
     pub fn default_view(algorithm: Algorithm) -> Scenario {
         let mut scenario = Scenario::new(algorithm);
         if let Some(wide) = algorithm.presets().into_iter().find(|&preset| preset == "wide") {
@@ -129,7 +130,7 @@ impl Scenario {
     }
 
     /// Whether the algorithm gives its leaders fencing tokens.
-    pub fn has_tokens(&self) -> bool {
+    pub(crate) fn has_tokens(&self) -> bool {
         self.algorithm.has_tokens(self)
     }
 
@@ -138,8 +139,8 @@ impl Scenario {
         self.algorithm.config_warning(self)
     }
 
-    /// Enables fencing as specified by F-1, F-2 and F-4, with monotonic tokens. The store issues the tokens if the
-    /// algorithm has none.
+    /// Enables correct fencing: the store rejects tokens below its highest (F-1, F-2), and leaders register a monotonic
+    /// token before reading (F-4). The store issues the tokens if the algorithm has none.
     pub fn with_correct_fencing(mut self) -> Scenario {
         self.store =
             StoreConfig { fencing: FencingMode::On, grants_tokens: self.store.grants_tokens || !self.has_tokens() };

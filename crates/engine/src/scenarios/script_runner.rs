@@ -13,7 +13,7 @@ enum EntryState {
     Due(Micros),
     /// Waiting for its condition.
     Armed { since: Micros },
-    /// Has run. `tenures` is the number of tenures that had started by then.
+    /// The entry has run. `tenures` is the number of leadership periods that had started by then.
     Ran { tenures: usize },
 }
 
@@ -28,7 +28,8 @@ pub struct ScriptRunner {
     next_due: Micros,
     /// Number of entries waiting for a condition.
     armed: usize,
-    /// When a role state or process status last changed. Receiving a fencing token does not count.
+    /// When a process last changed its role, term, leader or status (up, paused or down). Receiving a fencing token
+    /// does not count.
     last_change: Micros,
 }
 
@@ -41,7 +42,7 @@ impl ScriptRunner {
     }
 
     /// Restarts the script with a new seed.
-    pub fn restart(&mut self, seed: u64) {
+    pub(crate) fn restart(&mut self, seed: u64) {
         (self.seed, self.armed, self.last_change) = (seed, 0, 0);
         for index in 0..self.states.len() {
             self.states[index] = match self.script[index].trigger {
@@ -54,7 +55,7 @@ impl ScriptRunner {
     }
 
     /// The first waiting entry whose condition holds. It must run immediately.
-    pub fn triggered_entry(&self, simulation: &dyn Simulation) -> Option<usize> {
+    pub(crate) fn triggered_entry(&self, simulation: &dyn Simulation) -> Option<usize> {
         if self.armed == 0 {
             return None;
         }
@@ -67,17 +68,17 @@ impl ScriptRunner {
     }
 
     /// The earliest known time at which an entry is due.
-    pub fn next_due(&self) -> Option<Micros> {
+    pub(crate) fn next_due(&self) -> Option<Micros> {
         (self.next_due != NEVER).then_some(self.next_due)
     }
 
     /// The first entry due at or before `now`.
-    pub fn due_entry(&self, now: Micros) -> Option<usize> {
+    pub(crate) fn due_entry(&self, now: Micros) -> Option<usize> {
         (0..self.states.len()).find(|&index| self.due_at(index) <= now)
     }
 
     /// Whether no entry is waiting for a condition, so that none can run before `next_due`.
-    pub fn is_time_driven(&self) -> bool {
+    pub(crate) fn is_time_driven(&self) -> bool {
         self.armed == 0
     }
 
@@ -95,8 +96,9 @@ impl ScriptRunner {
         changes
     }
 
-    /// Tracks the last change for `Condition::Quiet`. Call this after every step and action.
-    pub fn observe(&mut self, changes: &Changes, now: Micros) {
+    /// Records when a role or process status last changed, for `Condition::Quiet`. Call this after every step and
+    /// action.
+    pub(crate) fn observe(&mut self, changes: &Changes, now: Micros) {
         if changes.leadership {
             self.last_change = now;
             if self.armed > 0 {
@@ -105,7 +107,7 @@ impl ScriptRunner {
         }
     }
 
-    /// Schedules or arms an entry whose predecessor has just run.
+    /// Sets the due time of a script entry whose predecessor has just run, or makes it wait for its condition.
     fn schedule(&mut self, index: usize, now: Micros) {
         let Some(entry) = self.script.get(index) else { return };
         match entry.trigger {
@@ -120,7 +122,8 @@ impl ScriptRunner {
         }
     }
 
-    /// Each entry has its own random stream, so adding an entry does not change the times of earlier ones.
+    /// Draws a time in `low..=high` for script entry `index`. Each entry has its own random stream, so adding an entry
+    /// does not change the times of earlier ones.
     fn sample_time(&self, index: usize, low: Micros, high: Micros) -> Micros {
         process_stream(self.seed, StreamKind::Script, index as u16).between(low, high)
     }
@@ -139,7 +142,8 @@ impl ScriptRunner {
         self.next_due = (0..self.states.len()).map(|index| self.due_at(index)).min().unwrap_or(NEVER);
     }
 
-    /// Tenure count when the closest earlier `at` or `when` entry ran, or 0.
+    /// Number of leadership periods that had started when the last `at` or `when` entry before `index` ran, or 0 if
+    /// there is none.
     fn tenures_at_anchor(&self, index: usize) -> usize {
         let anchor = (0..index).rev().find(|&earlier| !matches!(self.script[earlier].trigger, Trigger::After(..)));
         match anchor.map(|anchor| self.states[anchor]) {

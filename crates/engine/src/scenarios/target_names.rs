@@ -2,7 +2,7 @@
 
 use crate::sim::{ProcessId, Target};
 
-/// Role targets, as spelled in scenario files.
+/// The roles that an action can target, such as the leader, with their spellings in scenario files.
 pub const ROLES: &[(&str, Target)] = &[
     ("leader", Target::Leader),
     ("old leader", Target::OldLeader),

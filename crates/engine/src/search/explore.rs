@@ -11,16 +11,17 @@ use crate::sim::faults::descriptions::ACTIONS;
 use crate::sim::{DisableableRule, Fault, Job, MILLISECOND, Members, Micros, Pcg, Relevance, SECOND, WorkloadConfig};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Expansions in the shortest round. Longer rounds use a multiple from the Luby sequence.
+/// Number of states that the shortest search round expands. Longer rounds multiply it by a term of the Luby sequence.
 const BASE_EXPANSIONS: u64 = 1_500;
 const MAX_FRONTIER: usize = 1_500;
 /// Limit on the generated script entries in one run.
 const MAX_ENTRIES: usize = 60;
 pub const MAX_RUN_TIME: Micros = 120 * SECOND;
-/// States above this limit are in a message storm and too expensive to copy.
+/// Limit on messages in flight per process. The search discards states above it as message storms too expensive to
+/// copy.
 const MAX_FLIGHTS_PER_PROCESS: usize = 200;
 const MAX_STEPS_BETWEEN_FAULTS: usize = 20_000;
-/// Three nodes are enough to show most behaviors.
+/// The reduced cluster size that the search also tries. Three nodes are enough to show most behaviors.
 const SMALL_CLUSTER: u8 = 3;
 /// Number of frontier states sampled when choosing one to expand or evict.
 const TOURNAMENT_SIZE: usize = 8;
@@ -34,7 +35,7 @@ pub struct Search {
     goal: Goal,
     allowed: Vec<&'static str>,
     seed: u64,
-    /// Cluster sizes that the rounds cycle through.
+    /// Cluster sizes (in nodes) that successive search rounds cycle through.
     sizes: Vec<u8>,
     /// Whether to generate membership changes.
     change_members: bool,
@@ -43,7 +44,7 @@ pub struct Search {
     max_entries: usize,
 }
 
-/// A state that the search can expand.
+/// A simulation state that the search can expand by injecting more faults and running on.
 struct FrontierState {
     run: MonitoredRun,
     /// Index of the state in the round's search tree.
@@ -54,7 +55,8 @@ struct FrontierState {
 }
 
 impl Search {
-    /// `allowed` lists the IDs of the actions to use. If it is empty, all but `wipe` are used.
+    /// Creates a search for a run of `scenario` that reaches `goal`. `allowed` lists the IDs of the actions to inject.
+    /// If it is empty, all but `wipe` are used.
     pub fn new(mut scenario: Scenario, goal: Goal, allowed: Vec<&'static str>, seed: u64) -> Search {
         if goal.needs_workload() && scenario.workload.job == Job::None {
             let (interval, duration) = (200 * MILLISECOND, 60 * MILLISECOND);
@@ -69,8 +71,9 @@ impl Search {
         Search { scenario, goal, allowed, seed, sizes, change_members, follower_reads, max_entries: MAX_ENTRIES }
     }
 
-    /// A search for a run with fewer entries than `counterexample`. Attempts alternate between its actions and all
-    /// allowed ones. If it is long, every third attempt starts from scratch in case another approach is shorter.
+    /// A search for a run with fewer script entries than `counterexample`. Attempts alternate between using only its
+    /// actions and using all allowed ones. If its script is long, every third attempt starts from scratch in case
+    /// another approach is shorter.
     pub(super) fn narrowed(&self, counterexample: &Scenario, attempt: u64) -> Search {
         let generated = &counterexample.script[self.fixed_entries()..];
         // A smaller cluster may need fewer faults.
@@ -97,12 +100,14 @@ impl Search {
         self.goal
     }
 
-    /// Runs one round and returns a scenario whose script reaches the goal. Polls `should_continue` for cancellation.
+    /// Runs one independent search round and returns a scenario whose script reaches the goal, if it finds one. Polls
+    /// `should_continue` for cancellation.
     pub fn round(&self, number: u64, should_continue: &dyn Fn() -> bool) -> Option<Scenario> {
         self.explore(number, BASE_EXPANSIONS * luby(number + 1), &mut 0, should_continue)
     }
 
-    /// Expands up to `expansions` states and adds the number of simulated steps to `steps`.
+    /// Searches for a scenario that reaches the goal by injecting faults into saved states, up to `expansions` times.
+    /// Adds the number of simulated steps to `steps`.
     pub(super) fn explore(
         &self,
         number: u64,
@@ -191,8 +196,8 @@ fn disabled_rules(scenario: &Scenario) -> impl Iterator<Item = &'static Disablea
     rules.filter(move |(index, _)| mask >> index & 1 == 1).map(|(_, rule)| rule)
 }
 
-/// Applies the settings under which the disabled rules matter, unless the scenario overrides them. Returns whether any
-/// rule has such a setting, in which case reads from followers may expose it too.
+/// Applies the settings that the disabled rules need in order to affect a run, unless the scenario overrides them.
+/// Returns true if any rule needs one, in which case the search also sends reads to followers.
 fn expose_disabled_rules(scenario: &mut Scenario) -> bool {
     let required_setting = |rule: &DisableableRule| {
         if let Relevance::WithSetting(key, value) = rule.relevance { Some((key, value)) } else { None }
@@ -235,7 +240,8 @@ fn sample_indices(len: usize, prefer_recent: bool, rng: &mut Pcg) -> impl Iterat
     (0..TOURNAMENT_SIZE).map(move |_| rng.between(first, last) as usize)
 }
 
-/// Runs to the next point for a fault: after a few steps, at the next role or status change, or after a random delay.
+/// Advances the run to where the next fault is injected: after a few steps, at the next role or status change, or after
+/// a random delay.
 fn advance(run: &mut MonitoredRun, rng: &mut Pcg) {
     let deadline = run.now() + 4 * SECOND;
     match rng.between(0, 9) {

@@ -50,8 +50,8 @@ enum Pattern {
     ReplaceVoters,
 }
 
-/// Groups of weighted patterns, each with the probability (ppm) that a round uses the group. Omitting groups (swarm
-/// testing) finds bugs that only show on a calm network or with slow disks, for example.
+/// Groups of weighted fault patterns, each with the probability (ppm) that a search round uses the group. Omitting
+/// groups (swarm testing) finds bugs that only show on a calm network or with slow disks, for example.
 const PATTERN_GROUPS: &[(u32, &[(Pattern, u32)])] = {
     use Pattern::*;
     &[
@@ -67,11 +67,11 @@ const PATTERN_GROUPS: &[(u32, &[(Pattern, u32)])] = {
     ]
 };
 
-/// Used in every round when membership changes are enabled.
+/// Weighted patterns that add, remove or replace members. Used in every search round if membership changes are enabled.
 const MEMBERSHIP_PATTERNS: &[(Pattern, u32)] =
     &[(Pattern::AddMember, 5), (Pattern::RemoveMember, 4), (Pattern::ReplaceVoters, 2)];
 
-/// Used in every round when followers may serve reads.
+/// A weighted pattern that sends a read to any node. Used in every search round if followers may serve reads.
 const FOLLOWER_READ_PATTERNS: &[(Pattern, u32)] = &[(Pattern::ReadAnyNode, 3)];
 
 /// The only action that is off by default, because few guarantees survive the loss of a disk.
@@ -80,12 +80,13 @@ const OPT_IN_ACTION: &str = "wipe";
 const ALWAYS_ALLOWED: [&str; 4] = ["request", "requests", "read", "heal"];
 /// Number of concurrent client writes in a burst.
 const BURST_SIZE: u16 = 70;
-/// If at most this many actions are allowed, every round uses all pattern groups.
+/// If the search is restricted to at most this many actions (not counting `ALWAYS_ALLOWED`), every round uses all of
+/// `PATTERN_GROUPS`, not a random subset.
 const SMALL_ACTION_SET: usize = 8;
-/// Attempts to draw a pattern that consists of allowed actions.
+/// Maximum attempts to draw a fault pattern that consists only of allowed actions. After that, no fault is injected.
 const MAX_DRAWS: usize = 8;
 
-/// The weighted fault patterns of one search round.
+/// Draws random faults for one search round from a weighted set of fault patterns.
 #[derive(Clone, Debug)]
 pub struct FaultGenerator {
     patterns: Vec<Pattern>,
@@ -115,14 +116,14 @@ impl FaultGenerator {
         FaultGenerator { patterns, allowed: allowed.to_vec() }
     }
 
-    /// Faults to inject at time zero. Rounds that use slow disks usually start with them.
-    pub fn initial_faults(&self, kernel: &Kernel, rng: &mut Pcg) -> Vec<Fault> {
+    /// Faults to inject at time zero: usually slow disks if this search round uses them, and otherwise none.
+    pub(crate) fn initial_faults(&self, kernel: &Kernel, rng: &mut Pcg) -> Vec<Fault> {
         let slow_disks = self.patterns.contains(&Pattern::SlowDisks) && rng.bernoulli(700_000);
         self.filter_allowed(if slow_disks { expand(Pattern::SlowDisks, kernel, rng) } else { None })
     }
 
     /// Draws the next faults to inject together. Empty if the drawn pattern does not apply to the current state.
-    pub fn next_faults(&self, kernel: &Kernel, rng: &mut Pcg) -> Vec<Fault> {
+    pub(crate) fn next_faults(&self, kernel: &Kernel, rng: &mut Pcg) -> Vec<Fault> {
         let draws = if self.allowed.is_empty() { 1 } else { MAX_DRAWS };
         let mut drawn = (0..draws).map(|_| {
             let pattern = self.patterns[rng.between(0, self.patterns.len() as u64 - 1) as usize];

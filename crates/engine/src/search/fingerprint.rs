@@ -6,15 +6,18 @@ use crate::sim::{FlightState, Inspection, Kernel, LogCell, ProcessId, Simulation
 /// Number of trailing log entries hashed per process.
 const LOG_TAIL_LEN: usize = 5;
 
-/// A message is late if its remaining delay exceeds this multiple of the maximum latency. It may still cause harm.
+/// A message counts as late in a fingerprint if its remaining delay exceeds this multiple of the maximum latency. Late
+/// messages may still cause harm.
 const LATE_FACTOR: u64 = 3;
 
-/// Hashes of a state at two levels of abstraction.
+/// Two hashes of a simulation state, one detailed and one coarse, by which the search recognizes states it has seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Fingerprint {
-    /// Covers each process's role, vote and the terms of its latest log entries.
+    /// The detailed hash, used to skip duplicates. Covers each process's role, vote and the terms of its latest log
+    /// entries.
     pub exact: u64,
-    /// Ignores node identity. Covers the last and last committed terms, the leaders and their voter counts.
+    /// The hash used to favor rarely visited states. Ignores node identity, and covers the last and last committed log
+    /// terms, the leaders and their voter counts.
     pub coarse: u64,
 }
 
@@ -90,7 +93,7 @@ fn coarse_hash(kernel: &Kernel, inspections: &[Inspection]) -> u64 {
     hashes.into_iter().fold(0, mix)
 }
 
-/// Order-independent hash of the late messages, or 0 if there are none.
+/// Order-independent hash of the messages in flight that are delayed far beyond normal latency, or 0 if there are none.
 fn late_messages_hash(kernel: &Kernel) -> u64 {
     let threshold = LATE_FACTOR * kernel.network.config.latency.1;
     let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);

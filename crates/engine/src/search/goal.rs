@@ -17,7 +17,7 @@ pub enum Goal {
     LostWrite,
     /// A read violates linearizability.
     StaleRead,
-    /// The store accepts writes from two leaders while their tenures overlap.
+    /// The store accepts writes from two nodes while both believe they are the leader.
     TwoWriters,
     /// There is no leader for this long, although a majority is running and no links are cut or dropping messages.
     LeaderlessFor(Micros),
@@ -51,7 +51,7 @@ impl GoalMonitor {
     }
 
     /// Returns true if the goal is reached. Call this after every step.
-    pub fn observe(&mut self, simulation: &dyn Simulation, changes: &Changes) -> bool {
+    pub(crate) fn observe(&mut self, simulation: &dyn Simulation, changes: &Changes) -> bool {
         let kernel = simulation.kernel();
         match self.goal {
             Goal::Violation => changes.verdicts && has_violation(simulation),
@@ -90,7 +90,7 @@ impl GoalMonitor {
     }
 }
 
-/// Ignores violations that occurred while the invariant's assumptions did not hold.
+/// Whether any invariant has been violated, ignoring violations that occurred while its assumptions did not hold.
 fn has_violation(simulation: &dyn Simulation) -> bool {
     simulation.invariants().iter().any(|status| matches!(status.verdict, Verdict::Violated(_)))
 }

@@ -10,26 +10,30 @@ use crate::sim::{Fault, MILLISECOND, MessageSelector, Micros, Pcg, ProcessId, SE
 
 /// Variations of seed, timing and targets to try before concluding that every remaining entry is needed.
 const MAX_MUTATIONS: usize = 1_500;
-/// A counterexample with more entries than this gets extra effort.
+/// A counterexample with more generated script entries than this counts as long, and the minimizer searches harder to
+/// shorten it.
 pub(super) const LONG_SCRIPT: usize = 6;
-/// Smaller clusters are not realistic.
+/// The minimizer never shrinks a cluster below this size, because smaller clusters are not realistic.
 const MIN_NODES: u8 = 3;
 /// Roles that a mutation may target instead of a specific node.
 const ROLE_TARGETS: [Target; 4] = [Target::Leader, Target::OldLeader, Target::Candidate, Target::Follower];
 /// Limit on the searches for a shorter counterexample.
 const MAX_ATTEMPTS: u64 = 200;
 const BASE_EXPANSIONS: u64 = 3_000;
-/// Caps the effort, which is one failed search per remaining entry, because fewer entries allow fewer runs.
+/// Cap on the effort spent searching for a shorter counterexample. Effort is one unit per remaining script entry,
+/// because fewer entries allow fewer runs, and each unit requires at least one failed search before giving up.
 const MAX_EFFORT: usize = 6;
-/// Steps to simulate per unit of effort before giving up, so that cheap scenarios get more searches.
+/// Minimum steps to simulate per remaining script entry (up to `MAX_EFFORT`) before giving up on a shorter
+/// counterexample, so that cheap scenarios get more searches.
 const STEPS_PER_EFFORT: u64 = 200_000;
-/// Caps the multiplier of `BASE_EXPANSIONS` for long counterexamples.
+/// When shortening a long counterexample, one search expands at most this many times `BASE_EXPANSIONS` states.
 const MAX_LUBY_FACTOR: u64 = 4;
-/// A counterexample this short is not minimized further.
+/// A counterexample with at most this many generated script entries is not minimized further.
 const MINIMAL_ENTRIES: usize = 1;
-/// Limit on the steps that one `Minimizer` simulates across all candidates.
+/// Limit on the total simulation steps that one `Minimizer` spends testing smaller scenarios. Past it, all are
+/// rejected.
 const STEP_BUDGET: u64 = 25_000_000;
-/// How much longer than the current best a candidate may take to reach the goal after its last fault.
+/// How much longer than the best counterexample so far a smaller one may take to reach the goal after its last fault.
 const GRACE: Micros = SECOND;
 /// Units to round entry times to, coarsest first.
 const ROUNDING_UNITS_MS: [Micros; 7] = [1_000, 500, 100, 50, 10, 5, 1];
@@ -42,7 +46,8 @@ pub fn time_to_goal(scenario: &Scenario, goal: Goal, until: Micros) -> Option<Mi
 }
 
 impl Search {
-    /// Returns the shortest counterexample found and the time at which it reaches the goal. Keeps the original script.
+    /// Shrinks `counterexample` and returns the shortest version found and the time at which it reaches the goal.
+    /// Script entries that the search did not generate are kept.
     pub fn minimize(&self, counterexample: Scenario) -> (Scenario, Micros) {
         let cost = |minimizer: &Minimizer| (minimizer.scenario.script.len(), minimizer.end);
         let mut best = Minimizer::new(counterexample, self.fixed_entries(), self.goal(), 0);
@@ -105,7 +110,7 @@ impl Minimizer {
         self.round_times();
     }
 
-    /// Adopts `candidate` if it still reaches the goal.
+    /// Makes `candidate` the current counterexample if it still reaches the goal. Returns whether it did.
     fn try_accept(&mut self, mut candidate: Scenario) -> bool {
         if self.steps > STEP_BUDGET {
             return false;
@@ -143,7 +148,8 @@ impl Minimizer {
         }
     }
 
-    /// Tries to remove one entry, mutating the rest if needed.
+    /// Tries to remove one script entry while still reaching the goal, mutating the rest if needed. Returns true on
+    /// success.
     fn remove_entry(&mut self) -> bool {
         // Long scripts are more fragile, so they get more mutations.
         let generated = self.generated_len().max(1);
@@ -184,7 +190,7 @@ impl Minimizer {
         false
     }
 
-    /// Looks for mutations that reach the goal sooner.
+    /// Tries random changes to the seed, timing and targets, and keeps those that reach the goal sooner.
     fn compress_time(&mut self) {
         for _ in 0..MAX_MUTATIONS / 6 {
             let mut candidate = self.scenario.clone();

@@ -14,6 +14,8 @@ pub struct MonitoredRun {
 }
 
 impl MonitoredRun {
+    /// Starts a run of `scenario` that stops when it reaches `goal`.
+    ///
     /// # Errors
     /// Fails if the scenario is invalid.
     pub fn new(scenario: &Scenario, goal: Goal) -> Result<MonitoredRun, ScenarioError> {
@@ -23,7 +25,7 @@ impl MonitoredRun {
     }
 
     /// An independent copy of the run in its current state.
-    pub fn fork(&mut self) -> MonitoredRun {
+    pub(crate) fn fork(&mut self) -> MonitoredRun {
         MonitoredRun {
             simulation: self.simulation.checkpoint(),
             scheduler: self.scheduler.clone(),
@@ -33,7 +35,7 @@ impl MonitoredRun {
     }
 
     /// Forks the run with a new seed and a different scheduler.
-    pub fn fork_with(&mut self, scheduler: &Scheduler, seed: u64) -> MonitoredRun {
+    pub(crate) fn fork_with(&mut self, scheduler: &Scheduler, seed: u64) -> MonitoredRun {
         let mut run = MonitoredRun { scheduler: scheduler.clone(), ..self.fork() };
         run.simulation.reseed(seed);
         run
@@ -52,7 +54,7 @@ impl MonitoredRun {
     }
 
     /// Runs to time `until`, or until the goal is reached.
-    pub fn run_until(&mut self, until: Micros) {
+    pub(crate) fn run_until(&mut self, until: Micros) {
         while self.reached_at.is_none() {
             if self.step(until).is_none() {
                 return self.simulation.advance_to(until.max(self.now()));
@@ -61,7 +63,7 @@ impl MonitoredRun {
     }
 
     /// Injects `fault` as a script entry would, after all events due at the current time.
-    pub fn inject(&mut self, fault: &Fault) {
+    pub(crate) fn inject(&mut self, fault: &Fault) {
         self.run_until(self.now());
         if self.reached_at.is_none() {
             let changes = self.simulation.inject(Initiator::Script, fault);

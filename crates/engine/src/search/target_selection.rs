@@ -31,7 +31,7 @@ pub(super) fn pick_victim(kernel: &Kernel, rng: &mut Pcg) -> Option<ProcessId> {
     picked.filter(|&process| kernel.is_up(process))
 }
 
-/// Returns either all running leaders or one of them. The single pick falls back to any running node.
+/// Randomly returns either all running leaders or just one, which falls back to any running node if there is no leader.
 pub(super) fn pick_leaders(kernel: &Kernel, rng: &mut Pcg) -> Vec<ProcessId> {
     let is_leader = |node| running_role(kernel, node) == Some(Role::Leader);
     if rng.bernoulli(500_000) {

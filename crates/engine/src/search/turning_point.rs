@@ -6,14 +6,15 @@ use crate::playback::{Recording, Scheduler};
 use crate::scenarios::{Scenario, Trigger};
 use crate::sim::{Micros, SECOND};
 
-/// Number of continuations simulated from each point.
+/// Number of rollouts (continuations with a new seed and no more faults) simulated from each sampled time in a run.
 pub const ROLLOUTS: u32 = 16;
-/// Number of evenly spaced points, in addition to those around each fault.
+/// Number of evenly spaced times at which to estimate the likelihood of reaching the goal, besides those around each
+/// fault.
 const SAMPLE_TIMES: u64 = 24;
-/// How long a rollout continues past the end of the original run.
+/// How long a rollout (a continuation with a new seed and no more faults) runs past the end of the original run.
 const GRACE: Micros = 3 * SECOND;
 
-/// How many of the `ROLLOUTS` from time `at` reach the goal without further faults.
+/// How many of the `ROLLOUTS` reseeded continuations from time `at` reach the search goal without further faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Likelihood {
     pub at: Micros,
@@ -50,7 +51,7 @@ fn reaches_goal(mut rollout: MonitoredRun, until: Micros) -> bool {
     rollout.reached_at.is_some()
 }
 
-/// The last time at which some rollout avoided the goal, if any did.
+/// The point of no return: the last sampled time from which some fault-free continuation avoided the goal, if any did.
 pub fn turning_point(likelihoods: &[Likelihood]) -> Option<Micros> {
     likelihoods.iter().rfind(|likelihood| likelihood.hits < ROLLOUTS).map(|likelihood| likelihood.at)
 }

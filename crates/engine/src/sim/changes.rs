@@ -3,13 +3,14 @@
 /// A summary of what one or more steps changed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Changes {
-    /// Bit `s` is set if the process in slot `s` was affected.
+    /// Bit `s` is set if the process with index (slot) `s` was affected.
     pub slots: u64,
     /// A message was sent or delivered, or a link changed.
     pub network: bool,
-    /// A process's role state or status changed.
+    /// A process's role, term, known leader, fencing token or status (up, paused or down) changed.
     pub role_states: bool,
-    /// Like `role_states`, but excludes changes to only the fencing token, which the history doesn't show.
+    /// A process's role, term, known leader or status changed. Excludes changes to only the fencing token, which the
+    /// history doesn't show.
     pub leadership: bool,
     /// An invariant's verdict changed.
     pub verdicts: bool,
@@ -22,7 +23,7 @@ impl Changes {
         Changes { slots: u64::MAX, network: true, role_states: true, leadership: true, verdicts: true, steps: 0 }
     }
 
-    pub fn merge(&mut self, other: Changes) {
+    pub(crate) fn merge(&mut self, other: Changes) {
         self.slots |= other.slots;
         self.network |= other.network;
         self.role_states |= other.role_states;

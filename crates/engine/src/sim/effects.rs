@@ -56,7 +56,7 @@ pub struct Effects<'a, P: Protocol> {
 
 impl<'a, P: Protocol> Effects<'a, P> {
     /// Creates a context for harnesses that don't use `World`, such as model checkers. `running_timers` has one bit per
-    /// timer, and `write_count` counts this incarnation's disk writes.
+    /// timer, and `write_count` counts the disk writes since the process last started.
     #[allow(clippy::too_many_arguments)]
     pub fn new(
         me: ProcessId,
@@ -71,7 +71,8 @@ impl<'a, P: Protocol> Effects<'a, P> {
         Effects { me, topology, settings, now, rng, running_timers, write_count, out }
     }
 
-    /// Takes a closure so that the effect is built in place, because copying a freshly written value is slow.
+    /// Appends an effect to the output. Takes a closure so that the effect is built in place, because copying a freshly
+    /// written value is slow.
     #[inline]
     fn push(&mut self, effect: impl FnOnce() -> EffectOf<P>) {
         self.out.extend(std::iter::once_with(effect));
@@ -88,7 +89,7 @@ impl<'a, P: Protocol> Effects<'a, P> {
         self.rng.between(low, high)
     }
 
-    pub fn send(&mut self, to: ProcessId, message: P::Message) {
+    pub(crate) fn send(&mut self, to: ProcessId, message: P::Message) {
         self.push(|| Effect::Send { to, message, after: None });
     }
 
@@ -117,7 +118,7 @@ impl<'a, P: Protocol> Effects<'a, P> {
         }
     }
 
-    pub fn is_running(&self, timer: P::Timer) -> bool {
+    pub(crate) fn is_running(&self, timer: P::Timer) -> bool {
         *self.running_timers & 1 << timer.number() != 0
     }
 
@@ -139,13 +140,13 @@ impl<'a, P: Protocol> Effects<'a, P> {
         self.push(|| Effect::Ignore(reason));
     }
 
-    /// The latest disk write of this incarnation. Pass it to `send_after` to wait for all writes so far.
-    pub fn last_write(&self) -> WriteId {
+    /// The latest disk write since this process last started. Pass it to `send_after` to wait for all writes so far.
+    pub(crate) fn last_write(&self) -> WriteId {
         WriteId(*self.write_count)
     }
 
-    /// The latest disk write of this incarnation that was started before the current event.
-    pub fn last_write_before(&self) -> WriteId {
+    /// The latest disk write that this process began before the current event and since it last started.
+    pub(crate) fn last_write_before(&self) -> WriteId {
         let new_writes = self.out.iter().filter(|effect| matches!(effect, Effect::Persist { .. })).count();
         WriteId(*self.write_count - new_writes as u32)
     }
@@ -159,7 +160,7 @@ impl<'a, P: Protocol> Effects<'a, P> {
     }
 
     /// Closes the connection to a peer. Messages in flight are lost, and both ends see the connection break.
-    pub fn close(&mut self, peer: ProcessId) {
+    pub(crate) fn close(&mut self, peer: ProcessId) {
         self.push(|| Effect::Close(peer));
     }
 }

@@ -39,17 +39,17 @@ pub struct MessageRef {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EventKind {
-    /// A process started. `incarnation` starts at 1.
+    /// A process started. `incarnation` counts its starts and is 1 for the first.
     Started { incarnation: u32 },
     /// The process lost its memory and its unfinished disk writes.
     Crashed,
     /// The process lost its disk.
     Wiped,
-    /// `random` distinguishes a random pause from an injected one.
+    /// The process was paused. `random` is true for a randomly scheduled pause and false for an injected one.
     Paused { random: bool },
-    /// `timers_first` is set if expired timers run before the queued messages.
+    /// The process resumed after a pause. `timers_first` is set if expired timers run before the queued messages.
     Resumed { timers_first: bool },
-    /// `arrives_at` is `None` if the message is lost or stalled on a cut connection.
+    /// The process sent a message. `arrives_at` is `None` if the message is lost or stalled on a cut connection.
     Sent { message: MessageRef, arrives_at: Option<Micros>, loss: Option<LossReason> },
     /// The receiver handled a message.
     Delivered { message: MessageRef },
@@ -57,7 +57,7 @@ pub enum EventKind {
     Queued { message: MessageRef },
     /// A message was lost after it was sent.
     Lost { message: MessageRef, reason: LossReason },
-    /// `timer` indexes `Timer::NAMES`.
+    /// One of the process's timers expired. `timer` indexes `Timer::NAMES`.
     TimerFired { timer: u8 },
     /// A disk write became durable.
     Persisted { write_id: u32 },
@@ -69,9 +69,11 @@ pub enum EventKind {
     Note(Note),
     /// The store applied a write whose token it had checked earlier (`check_then_apply`).
     StoreApplied,
-    /// A leader finished a workload `stage`. `number` is the latest version, job or offset that it knew of.
+    /// A leader finished a `stage` of its work against the store. `number` is the latest row version, job number or log
+    /// offset that it knew of.
     WorkloadStep { number: u64, stage: WorkerStage },
-    /// `value` is the value to write or the key to read, as an encoded `ShortText`.
+    /// The process received a client request. `value` is the value to write or the key to read, as an encoded
+    /// `ShortText`.
     ClientRequest { id: RequestId, is_read: bool, value: u64 },
     /// The process answered the client request with this ID.
     ClientResponse { id: RequestId, response: Response },
@@ -94,7 +96,8 @@ pub struct Event {
     pub kind: EventKind,
     /// The event that triggered this one, such as the send for a delivery or the event that set a timer.
     pub cause: Option<EventId>,
-    /// True for the first event of a step. The events up to the next such event belong to the same step.
+    /// True for the first event of a simulation step, such as a message delivery. The events up to the next such event
+    /// belong to the same step.
     pub starts_step: bool,
     /// The protocol rule responsible for this event.
     pub rule: Option<Rule>,

@@ -11,17 +11,17 @@ pub enum QueueItem {
     Arrival { flight: u32 },
     /// A timer expires, unless it has been extended or canceled.
     Timer { slot: u8, timer: u8 },
-    /// The oldest pending disk write of this incarnation becomes durable.
+    /// A process's oldest pending disk write becomes durable. `incarnation` identifies the boot that issued the write.
     DiskWrite { slot: u8, incarnation: u32 },
     /// A random pause starts. Ignored unless `generation` is still the process's `pause_generation`.
     PauseStart { slot: u8, generation: u32 },
-    /// A random pause ends, subject to the same check of `generation`.
+    /// A random pause ends. Ignored unless `generation` is still the process's `pause_generation`.
     PauseEnd { slot: u8, generation: u32 },
     /// A process learns that its connection to a peer changed.
     LinkChanged { slot: u8, peer: u8, up: bool },
     /// The store applies a write whose token it has already checked.
     StoreApply,
-    /// A leader's workload stage ends or times out.
+    /// The current stage of a leader's work against the store (such as a read or a write) ends or times out.
     Workload { slot: u8, generation: u32 },
 }
 
@@ -58,7 +58,7 @@ const MAX_NEAR_ENTRIES: usize = 32;
 /// most runs never need the heap.
 #[derive(Clone, Debug, Default)]
 pub struct EventQueue {
-    /// Sorted with the earliest entry last. Empty only if the whole queue is empty.
+    /// The entries due soonest, sorted with the earliest last. Empty only if the whole queue is empty.
     near: Vec<QueueEntry>,
     /// Entries that are due after everything in `near`.
     far: BinaryHeap<QueueEntry>,
@@ -66,7 +66,7 @@ pub struct EventQueue {
 }
 
 impl EventQueue {
-    pub fn next_sequence(&mut self) -> u64 {
+    pub(crate) fn next_sequence(&mut self) -> u64 {
         self.sequence += 1;
         self.sequence
     }
@@ -76,8 +76,9 @@ impl EventQueue {
         self.push_with_sequence(at, sequence, item);
     }
 
-    /// Inserts an entry with a reserved sequence number, so that deferring the insertion doesn't change the order.
-    pub fn push_with_sequence(&mut self, at: Micros, sequence: u64, item: QueueItem) {
+    /// Inserts an entry with a previously reserved sequence number, which breaks ties between entries due at the same
+    /// time. Deferring the insertion therefore doesn't change the order.
+    pub(crate) fn push_with_sequence(&mut self, at: Micros, sequence: u64, item: QueueItem) {
         let entry = QueueEntry { at, sequence, item };
         if !self.far.is_empty() && entry < self.near[0] {
             self.far.push(entry);
@@ -96,11 +97,11 @@ impl EventQueue {
         }
     }
 
-    pub fn peek(&self) -> Option<&QueueEntry> {
+    pub(crate) fn peek(&self) -> Option<&QueueEntry> {
         self.near.last()
     }
 
-    pub fn pop(&mut self) -> Option<QueueEntry> {
+    pub(crate) fn pop(&mut self) -> Option<QueueEntry> {
         let next = self.near.pop();
         if self.near.is_empty() && !self.far.is_empty() {
             self.near.extend(std::iter::from_fn(|| self.far.pop()).take(MAX_NEAR_ENTRIES / 2));
@@ -114,7 +115,7 @@ impl EventQueue {
         self.near.len() + self.far.len()
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.near.clear();
         self.far.clear();
         self.sequence = 0;

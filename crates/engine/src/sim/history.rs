@@ -35,11 +35,11 @@ impl History {
         History { capacity, digest: 0xcbf2_9ce4_8422_2325, ..History::default() }
     }
 
-    pub fn is_enabled(&self) -> bool {
+    pub(crate) fn is_enabled(&self) -> bool {
         self.capacity > 0
     }
 
-    pub fn capacity(&self) -> usize {
+    pub(crate) fn capacity(&self) -> usize {
         self.capacity
     }
 
@@ -99,7 +99,7 @@ impl History {
     }
 
     /// Discards events from `end` onward and all but the first `action_count` actions, and restores the digest.
-    pub fn rewind(&mut self, end: EventId, action_count: usize, digest: u64) {
+    pub(crate) fn rewind(&mut self, end: EventId, action_count: usize, digest: u64) {
         self.events.truncate(usize::try_from(end.saturating_sub(self.first)).unwrap_or(usize::MAX));
         self.first = self.first.min(end);
         self.actions.truncate(action_count);
@@ -107,7 +107,7 @@ impl History {
     }
 }
 
-/// An event's tag and content hash, which are folded into the history digest.
+/// A number for the event's kind and a hash of its content, which are folded into the hash of the whole history.
 fn digest_parts(kind: &EventKind) -> (u64, u64) {
     match kind {
         EventKind::Started { incarnation } => (1, u64::from(*incarnation)),

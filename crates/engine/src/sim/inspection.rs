@@ -47,13 +47,15 @@ pub struct InspectorRow {
 /// One cell in the row drawn below a node: a log entry, a Paxos slot or part of a vote.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogCell {
-    /// The cell's label.
+    /// The number displayed in the cell.
     pub number: u64,
-    /// Shown before the number (`'e'`, `'z'` or `'s'` in a Zab vote), or a space for none.
+    /// A letter shown before the number (`'e'` for epoch, `'z'` for zxid or `'s'` for server ID in a Zab vote), or a
+    /// space for none.
     pub prefix: char,
-    /// Determines the cell's color.
+    /// The term, ballot or epoch that determines the cell's color.
     pub term: Term,
-    /// Whether the entry is committed or chosen, or decided a vote comparison. Drawn solid instead of dashed.
+    /// Whether the cell is a committed or chosen entry, or the part of a vote that decided a comparison. Drawn solid
+    /// instead of dashed.
     pub settled: bool,
 }
 
@@ -90,7 +92,8 @@ pub struct QuorumCount {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReceivedVote {
     pub from: ProcessId,
-    /// Labeled components in comparison order (`e 4`, `z 12`, `s 3`), followed by the round (`r 2`).
+    /// The vote's epoch, zxid and server ID in comparison order (`e 4`, `z 12`, `s 3`), followed by the election round
+    /// (`r 2`).
     pub parts: [(char, u64); 4],
     /// Whether the vote counts toward the quorum that the server is collecting.
     pub in_quorum: bool,
@@ -108,32 +111,33 @@ pub struct TimerProgress {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Inspection {
     pub role_state: RoleState,
-    /// The second line of text inside the node, as a catalog ID and a value: `("term", 8)`.
+    /// The second line of text inside the node, as a translation key and a value: `("term", 8)`.
     pub subtitle: Option<(&'static str, DisplayValue)>,
-    /// The timer to display. If it is running, the world fills in `timer_progress`.
+    /// The number of the timer to draw. If that timer is running, `World::inspect` fills in `timer_progress`.
     pub displayed_timer: Option<u8>,
     pub timer_progress: Option<TimerProgress>,
-    /// When the leader was last heard from and when its leadership expires. Filled in by the world.
+    /// When this process last heard from the leader, and when the leader's lease or session expires. Filled in by
+    /// `World`.
     pub leader_expiry: Option<(Micros, Micros)>,
     pub vote: Option<CastVote>,
-    /// Oldest first. `log_start` is the index of the first cell.
+    /// The log entries to draw, oldest first. `log_start` is the log index of the first one.
     pub log: Vec<LogCell>,
     pub log_start: u64,
     pub card: Vec<InspectorRow>,
     pub quorum: Option<QuorumCount>,
-    /// The vote table in server order, including this server's own vote.
+    /// The votes that a Zab server holds during an election, including its own, in server order.
     pub received_votes: Vec<ReceivedVote>,
     /// The processes that this node is waiting for or watching, drawn as arrows.
     pub waits_for: Vec<ProcessId>,
-    /// Cells of `log` that other processes are watching, as (watcher, cell number).
+    /// ZooKeeper watches on the znodes shown in `log`, as (watching client, znode sequence number).
     pub watched_cells: Vec<(ProcessId, u64)>,
-    /// The text below the node, as catalog IDs and values: `("round", 2)`.
+    /// The text below the node, as translation keys and values: `("round", 2)`.
     pub caption: Vec<(&'static str, DisplayValue)>,
     pub rows: Vec<InspectorRow>,
 }
 
 impl Inspection {
-    /// Adds a row for in-memory state.
+    /// Adds an inspector row that shows a piece of in-memory state.
     pub fn add_row(&mut self, id: &'static str, value: DisplayValue) {
         self.rows.push(InspectorRow { id, value, durable: false });
     }
@@ -149,7 +153,7 @@ impl Inspection {
         Some([processes_in_row("members_before")?, processes_in_row("members")?])
     }
 
-    /// Adds a row for state that is on disk.
+    /// Adds an inspector row that shows a piece of state stored on disk.
     pub fn add_durable_row(&mut self, id: &'static str, value: DisplayValue) {
         self.rows.push(InspectorRow { id, value, durable: true });
     }

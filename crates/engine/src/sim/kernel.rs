@@ -27,9 +27,9 @@ pub struct ProcessRuntime {
     pub protocol_rng: Pcg,
     pub disk_rng: Pcg,
     pub pause_rng: Pcg,
-    /// Indexes of the flights that arrived during a pause.
+    /// The messages that arrived while the process was paused, as indexes into `Kernel::flights`.
     pub inbox: VecDeque<u32>,
-    /// Connection changes during a pause, as (inbox length at the time, peer slot, is up).
+    /// Connections that came up or broke during a pause, as (inbox length at the time, peer's process index, is up).
     pub pending_link_changes: VecDeque<(usize, u8, bool)>,
     /// When the most recent disk write will be durable.
     pub disk_free_at: Micros,
@@ -53,7 +53,7 @@ pub struct Kernel {
     pub seed: u64,
     pub now: Micros,
     pub steps: u64,
-    /// Number of steps and scripted actions at the current simulated time.
+    /// Number of steps (scheduled events) and scripted actions processed at the current simulated time.
     pub steps_this_instant: u32,
     pub event_count: EventId,
     pub queue: EventQueue,
@@ -75,11 +75,11 @@ pub struct Kernel {
     pub disruption: Disruption,
     pub workload: WorkloadConfig,
     pub store: Store,
-    /// Indexed by slot.
+    /// Each node's progress in the workload that it runs as leader, indexed by slot (process index).
     pub workers: Vec<LeaderWorker>,
-    /// Payloads of messages to and from the store, by flight index.
+    /// Payloads of in-flight messages to and from the store, at the same indexes as in `flights`.
     pub(super) store_payloads: Vec<Option<StoreMessage>>,
-    /// Bitmask over `Settings::SWITCHES` of the rules that were disabled at any point in this run.
+    /// The rules that were disabled at any point in this run. Bit `i` stands for `Settings::SWITCHES[i]`.
     pub disabled_rules: u64,
     /// False if the protocol's leaders write without a fencing token.
     pub has_fencing_tokens: bool,
@@ -136,7 +136,7 @@ impl Kernel {
     }
 
     /// Returns to the initial state with a new seed, reusing allocations.
-    pub fn reset(&mut self, seed: u64) {
+    pub(crate) fn reset(&mut self, seed: u64) {
         let topology = self.topology;
         self.seed = seed;
         self.members = Members::all_voters(topology);
@@ -189,7 +189,7 @@ impl Kernel {
     }
 
     /// Reseeds the process and link RNGs without changing any other state.
-    pub fn reseed(&mut self, seed: u64) {
+    pub(crate) fn reseed(&mut self, seed: u64) {
         for (process, runtime) in self.topology.all().zip(&mut self.runtimes) {
             runtime.protocol_rng = process_stream(seed, StreamKind::Protocol, process.code());
             runtime.disk_rng = process_stream(seed, StreamKind::Disk, process.code());
@@ -198,7 +198,7 @@ impl Kernel {
         self.network.reseed(seed);
     }
 
-    pub fn advance_to(&mut self, now: Micros) {
+    pub(crate) fn advance_to(&mut self, now: Micros) {
         debug_assert!(now >= self.now, "time runs backwards");
         if now > self.now {
             self.now = now;
@@ -207,12 +207,12 @@ impl Kernel {
     }
 
     /// Whether a process is running, meaning neither crashed nor paused.
-    pub fn is_up(&self, process: ProcessId) -> bool {
+    pub(crate) fn is_up(&self, process: ProcessId) -> bool {
         self.statuses[self.topology.slot(process)] == Status::Up
     }
 
     /// A process's local time, including clock drift.
-    pub fn local_now(&self, slot: usize) -> Micros {
+    pub(crate) fn local_now(&self, slot: usize) -> Micros {
         let runtime = &self.runtimes[slot];
         let elapsed = self.now - runtime.drift_since;
         if runtime.drift_ppm == 0 {
@@ -222,7 +222,7 @@ impl Kernel {
     }
 
     /// Converts a process's local time to simulated time, assuming its current drift.
-    pub fn world_time(&self, slot: usize, local: Micros) -> Micros {
+    pub(crate) fn world_time(&self, slot: usize, local: Micros) -> Micros {
         let clock = self.local_now(slot);
         let to_world = |local: Micros| scale(local, 1_000_000, 1_000_000 + i64::from(self.runtimes[slot].drift_ppm));
         if local < clock {
@@ -232,7 +232,7 @@ impl Kernel {
         }
     }
 
-    pub fn set_drift(&mut self, slot: usize, drift_ppm: i32) {
+    pub(crate) fn set_drift(&mut self, slot: usize, drift_ppm: i32) {
         let clock = self.local_now(slot);
         let runtime = &mut self.runtimes[slot];
         runtime.clock_at_drift = clock;
@@ -245,7 +245,7 @@ impl Kernel {
     }
 
     /// Starts a timer. `duration` is measured on the process's local clock.
-    pub fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {
+    pub(crate) fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {
         let drift = self.runtimes[slot].drift_ppm;
         // Don't round down to zero, or a process could keep setting the same timer without time advancing.
         let scaled = || scale(duration, 1_000_000, 1_000_000 + i64::from(drift)).max(duration.min(1));
@@ -254,8 +254,8 @@ impl Kernel {
         self.timers.set(slot, timer, self.now, due, self.step_event, &mut self.queue);
     }
 
-    /// Records the first event of a step.
-    pub fn begin_step(&mut self, process: ProcessId, kind: EventKind, cause: Option<EventId>) {
+    /// Starts a step (the handling of one message, timer or other scheduled item) and records its first event.
+    pub(crate) fn begin_step(&mut self, process: ProcessId, kind: EventKind, cause: Option<EventId>) {
         self.disruption = Disruption::default();
         self.rule = None;
         self.cause = cause;
@@ -264,14 +264,14 @@ impl Kernel {
         self.cause = Some(self.step_event);
     }
 
-    /// Records the first event of an action, which doesn't count as a step.
-    pub fn begin_action(&mut self, process: ProcessId, kind: EventKind) {
+    /// Records the first event of an injected action, such as a crash. An action doesn't count as a simulation step.
+    pub(crate) fn begin_action(&mut self, process: ProcessId, kind: EventKind) {
         self.begin_step(process, kind, None);
         self.disruption.from_action = true;
     }
 
     /// Records a further event in the current step.
-    pub fn record(&mut self, process: ProcessId, kind: EventKind) -> EventId {
+    pub(crate) fn record(&mut self, process: ProcessId, kind: EventKind) -> EventId {
         let id = self.event_count;
         self.push(process, kind, false);
         id
@@ -294,19 +294,19 @@ impl Kernel {
         self.event_count += 1;
     }
 
-    pub fn because(&mut self, rule: Rule) {
+    pub(crate) fn because(&mut self, rule: Rule) {
         self.rule = Some(rule);
         if self.history.is_enabled() {
             self.history.set_rule(self.step_event, rule);
         }
     }
 
-    /// The rule most recently cited in this step.
+    /// The protocol rule, such as `R-5`, that was most recently given as the reason for a decision in this step.
     pub fn rule(&self) -> Option<Rule> {
         self.rule
     }
 
-    pub fn set_rule(&mut self, rule: Option<Rule>) {
+    pub(crate) fn set_rule(&mut self, rule: Option<Rule>) {
         self.rule = rule;
     }
 

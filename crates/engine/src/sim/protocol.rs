@@ -30,7 +30,7 @@ pub trait Timer: Copy + Eq + Hash + Debug {
     /// IDs of the timers that fire regularly in normal operation.
     const ROUTINE: &'static [&'static str];
     fn number(self) -> u8;
-    /// Only called with values returned by `number`.
+    /// The timer with this number. Only called with values returned by `number`.
     fn from_number(number: u8) -> Self;
 }
 
@@ -56,7 +56,8 @@ pub trait Disk: Clone + Default + Eq + Hash + Debug {
     /// Fills in initial state that is implied by the initial state of other disks.
     fn reconcile(_disks: &mut Vec<(ProcessId, Self)>) {}
 
-    /// Like `Protocol::digest_at`, for a process that has crashed.
+    /// Identifies the write stored on this disk at a log index. Replaces `Protocol::digest_at` while the process is
+    /// down.
     fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
         None
     }
@@ -74,7 +75,7 @@ pub trait ProtocolSettings: Settings {
         0
     }
 
-    /// The catalog ID of a warning if the nodes' settings are unlikely to work.
+    /// The translation key of a warning to show if the nodes' settings are unlikely to work.
     fn warning(_nodes: &[Self]) -> Option<&'static str> {
         None
     }
@@ -96,7 +97,7 @@ pub enum LinkChange {
     Down,
 }
 
-/// Sequence number of a disk write within one incarnation of a process.
+/// Sequence number of a disk write within one incarnation of a process (from a start until the next crash).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct WriteId(pub u32);
 
@@ -144,7 +145,8 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
         fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
     }
 
-    /// The digest of the write at `index`, as in `Response::Written`. Used to detect lost writes.
+    /// Identifies the write that this process holds at `index`, the log position in `Response::Written`. Used to detect
+    /// lost writes.
     fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
         None
     }

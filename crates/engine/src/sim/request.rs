@@ -10,7 +10,7 @@ use std::fmt;
 pub struct ShortText([u8; 8]);
 
 impl ShortText {
-    pub const EMPTY: ShortText = ShortText([0; 8]);
+    pub(crate) const EMPTY: ShortText = ShortText([0; 8]);
 
     /// Returns `None` if the text is longer than eight bytes or contains a NUL byte.
     pub fn new(text: &str) -> Option<ShortText> {
@@ -23,7 +23,7 @@ impl ShortText {
         Some(ShortText(buffer))
     }
 
-    pub fn to_u64(self) -> u64 {
+    pub(crate) fn to_u64(self) -> u64 {
         u64::from_be_bytes(self.0)
     }
 

@@ -92,12 +92,12 @@ pub fn process_stream(seed: u64, kind: StreamKind, code: u16) -> Pcg {
     derive_stream(seed, (kind as u64 + 1) << 32 | u64::from(code))
 }
 
-/// The RNG for one directed link.
+/// The RNG for one directed link. `from` and `to` are `ProcessId::code` values.
 pub fn link_stream(seed: u64, from: u16, to: u16) -> Pcg {
     derive_stream(seed, 1 << 48 | u64::from(from) << 16 | u64::from(to))
 }
 
-/// Hashes the seed and stream ID first, because PCG alone gives correlated output for adjacent values.
+/// Creates an RNG from a hash of the seed and stream ID, because PCG alone gives correlated output for adjacent values.
 fn derive_stream(seed: u64, stream_id: u64) -> Pcg {
     let state = split_mix(split_mix(seed) ^ stream_id);
     Pcg::new(state, split_mix(state))

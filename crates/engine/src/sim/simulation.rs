@@ -10,7 +10,8 @@ use super::network::message::MessageKind;
 use super::time::Micros;
 use super::{DisableableRule, Field, InvariantStatus, ProcessId, Value};
 
-/// An object-safe interface to `World`, used by the player, the web app, the lab and the CLI.
+/// A simulated cluster running any protocol: the object-safe interface to `World` that the player, the web app, the lab
+/// and the CLI use.
 pub trait Simulation {
     /// The protocol-independent state, such as the clock, network, roles and metrics.
     fn kernel(&self) -> &Kernel;
@@ -21,7 +22,7 @@ pub trait Simulation {
     fn run_until(&mut self, until: Micros) -> Changes;
     /// Advances the clock without processing events. No event may be due before `until`.
     fn advance_to(&mut self, until: Micros);
-    /// Applies an action at the current time.
+    /// Applies a fault or another action, such as a crash or a heal, at the current time.
     fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes;
     /// A snapshot of one process for display.
     fn inspect(&self, process: ProcessId) -> Inspection;
@@ -35,12 +36,12 @@ pub trait Simulation {
     fn switches(&self) -> &'static [DisableableRule];
     /// The current value of a protocol setting on one process.
     fn setting(&self, process: ProcessId, key: u8) -> Value;
-    /// Starts a new history that retains up to `capacity` events. History is off by default.
+    /// Starts a new event history that retains up to `capacity` events. Events aren't retained by default.
     fn enable_history(&mut self, capacity: usize);
     /// Turns invariant checking on or off. It is on by default.
     fn set_invariant_checks(&mut self, enabled: bool);
     fn history_mut(&mut self) -> &mut History;
-    /// Clones the world without its history.
+    /// Clones the simulation without its event history.
     fn checkpoint(&mut self) -> Box<dyn Simulation>;
     /// Continues the run with a new seed. Does nothing if the protocol has no rules that can be disabled.
     fn reseed(&mut self, seed: u64);

@@ -15,7 +15,7 @@ pub struct TimerState {
     pub due: Micros,
     pub set_at: Micros,
     sequence: u64,
-    /// The time of the timer's queue entry, which may be earlier than `due`.
+    /// When the timer's entry in the event queue comes up. This is earlier than `due` if the timer was extended.
     queued_for: Micros,
     /// The event that set the timer.
     pub set_by: EventId,
@@ -26,19 +26,19 @@ const IDLE: TimerState = TimerState { due: NEVER, set_at: 0, sequence: 0, queued
 #[derive(Clone, Debug, Default)]
 pub struct Timers {
     states: Vec<[TimerState; MAX_TIMERS_PER_PROCESS]>,
-    /// For each slot, bit `t` is set while timer `t` is running.
+    /// One bitmask per process, in which bit `t` is set while timer `t` is running.
     running: Vec<u32>,
 }
 
 impl Timers {
-    pub fn reset(&mut self, slot_count: usize) {
+    pub(crate) fn reset(&mut self, slot_count: usize) {
         self.states.clear();
         self.states.resize(slot_count, [IDLE; MAX_TIMERS_PER_PROCESS]);
         self.running.clear();
         self.running.resize(slot_count, 0);
     }
 
-    pub fn running_mask_mut(&mut self, slot: usize) -> &mut u32 {
+    pub(crate) fn running_mask_mut(&mut self, slot: usize) -> &mut u32 {
         &mut self.running[slot]
     }
 
@@ -66,7 +66,7 @@ impl Timers {
         self.running[slot] &= !(1 << timer);
     }
 
-    pub fn cancel_all(&mut self, slot: usize) {
+    pub(crate) fn cancel_all(&mut self, slot: usize) {
         for timer in 0..MAX_TIMERS_PER_PROCESS as u8 {
             self.cancel(slot, timer);
         }
@@ -74,7 +74,7 @@ impl Timers {
 
     /// Whether the queue entry at time `at` should fire the timer. If the timer was extended, requeues it for its new
     /// deadline.
-    pub fn is_due(&mut self, slot: usize, timer: u8, at: Micros, queue: &mut EventQueue) -> bool {
+    pub(crate) fn is_due(&mut self, slot: usize, timer: u8, at: Micros, queue: &mut EventQueue) -> bool {
         let state = &mut self.states[slot][usize::from(timer)];
         if state.queued_for != at {
             return false;
@@ -90,15 +90,15 @@ impl Timers {
     }
 
     /// Stops a timer that has just fired.
-    pub fn mark_fired(&mut self, slot: usize, timer: u8) {
+    pub(crate) fn mark_fired(&mut self, slot: usize, timer: u8) {
         let state = &mut self.states[slot][usize::from(timer)];
         state.due = NEVER;
         state.queued_for = NEVER;
         self.running[slot] &= !(1 << timer);
     }
 
-    /// Notes that a paused process's timer has lost its queue entry. `resume` requeues it.
-    pub fn defer_while_paused(&mut self, slot: usize, timer: u8) {
+    /// Notes that a timer's queue entry was consumed while its process was paused. `resume` requeues the timer.
+    pub(crate) fn defer_while_paused(&mut self, slot: usize, timer: u8) {
         self.states[slot][usize::from(timer)].queued_for = NEVER;
     }
 

@@ -8,10 +8,10 @@ use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::normalize_name;
 use conclave_text::messages::file_errors;
 
-/// Pairs of a standard name and the original name it stands for.
+/// Pairs of an alias (the standard term) and the file format's original name for it: `("network", "wires")`.
 type Aliases = &'static [(&'static str, &'static str)];
 
-/// Fields and actions, which mean the same for every algorithm.
+/// Aliases for field and action names, which apply to every algorithm.
 const FIELDS: Aliases = &[
     ("network", "wires"),
     ("probability", "chance"),
@@ -22,7 +22,7 @@ const FIELDS: Aliases = &[
     ("step_down", "resign"),
 ];
 
-/// Settings and rules of individual algorithms. The standard name may be another algorithm's original name.
+/// Aliases for the settings and rules of individual algorithms. An alias may be another algorithm's original name.
 const SETTINGS: Aliases = &[
     ("timeout", "patience"),
     ("timeout", "silence"),
@@ -32,20 +32,21 @@ const SETTINGS: Aliases = &[
     ("no_step_down", "cling_to_office"),
 ];
 
-/// Fields of a run summary, which exercise goals refer to.
+/// Aliases for the fields of a run summary, which exercise goals refer to.
 const SUMMARY: Aliases = &[("violations", "broken"), ("term", "reign")];
 
-/// Whether `written` is `original` or its standard name.
+/// Whether a name in the input is `original` or an alias for it, as `network` is for `wires`.
 pub fn means(written: &str, original: &str) -> bool {
     written == original || [FIELDS, SETTINGS, SUMMARY].iter().any(|aliases| aliases.contains(&(written, original)))
 }
 
-/// Whether `written` means one of these original names.
-pub fn is_among(written: &str, originals: &[&str]) -> bool {
+/// Whether a name in the input is one of `originals` or an alias for one of them.
+pub(crate) fn is_among(written: &str, originals: &[&str]) -> bool {
     originals.iter().any(|original| means(written, original))
 }
 
-/// Like `means`, but for a dotted path and ignoring case and the difference between spaces, `_` and `-`.
+/// Whether the dotted path `written` matches `original`, allowing aliases and ignoring case and the difference between
+/// spaces, `_` and `-`.
 pub fn means_loosely(written: &str, original: &str) -> bool {
     let written = normalize_name(written).replace(' ', "_");
     let original = normalize_name(original).replace(' ', "_");
@@ -60,39 +61,40 @@ fn are_same(a: &str, b: &str) -> bool {
     means(a, b) || means(b, a)
 }
 
-/// The name to show in a message for an original field, action or setting.
+/// The standard term to show in messages for a field, action or setting: `network` for `wires`.
 pub fn standard(original: &str) -> &str {
     FIELDS.iter().chain(SETTINGS).find(|(_, known)| *known == original).map_or(original, |&(standard, _)| standard)
 }
 
-/// Applies `standard` to each segment of a dotted path.
+/// Replaces each segment of a dotted path with its standard term: `wires.loss` becomes `network.loss`.
 pub fn standard_path(path: &str) -> String {
     path.split('.').map(standard).collect::<Vec<_>>().join(".")
 }
 
-/// The original name of a field or action. Setting names depend on the algorithm and are returned unchanged.
-pub fn original(written: &str) -> &str {
+/// Resolves a field or action alias: `network` becomes `wires`. Setting names depend on the algorithm and are returned
+/// unchanged.
+pub(crate) fn original(written: &str) -> &str {
     FIELDS.iter().find(|(standard, _)| *standard == written).map_or(written, |&(_, original)| original)
 }
 
-/// Applies `original` to each segment of a dotted path.
+/// Resolves the aliases in a dotted path: `network.loss` becomes `wires.loss`.
 pub fn original_path(path: &str) -> String {
     path.split('.').map(original).collect::<Vec<_>>().join(".")
 }
 
-/// The index of the member with this name in either spelling. An exact match wins.
-pub fn position(members: &[Member], name: &str) -> Option<usize> {
+/// The index of the object member that has this name or its alias. An exact match wins.
+pub(crate) fn position(members: &[Member], name: &str) -> Option<usize> {
     let exact = members.iter().position(|member| member.name == name);
     exact.or_else(|| members.iter().position(|member| are_same(&member.name, name)))
 }
 
-/// The member of an object with this name in either spelling.
+/// The object member that has this name or its alias.
 pub fn member<'a>(json: &'a Json, name: &str) -> Option<&'a Member> {
     let Value::Map(members) = &json.value else { return None };
     position(members, name).map(|index| &members[index])
 }
 
-/// Reports every member that repeats an earlier one in the other spelling.
+/// Reports an error for each field that appears under both its name and its alias, such as `wires` and `network`.
 pub fn report_conflicts(input: &Located<'_>, members: &[Member], errors: &mut ErrorList) {
     let is_aliased = |segment: &str| {
         FIELDS.iter().chain(SETTINGS).any(|&(standard, original)| [standard, original].contains(&segment))

@@ -23,7 +23,8 @@ struct JsonDeserializer<'de, 'n, 'p> {
     state: &'n mut DeserializeState<'de, 'p>,
 }
 
-/// Deserializes one value. On failure, records the error and skips the value in later attempts.
+/// Deserializes one value. On failure, records the error and marks the value to be skipped when the document is
+/// retried.
 pub fn deserialize_value<'de, S: DeserializeSeed<'de>>(
     seed: S,
     input: &Located<'de>,
@@ -43,7 +44,8 @@ impl<'de, 'n, 'p> JsonDeserializer<'de, 'n, 'p> {
         }
     }
 
-    /// `known` lists the fields of the target struct, or is `None` for a map.
+    /// Starts reading this value as an object, and reports unknown fields unless they are allowed. `known` lists the
+    /// fields of the target struct, or is `None` for a map.
     fn object_access(self, known: Option<Names>) -> Result<ObjectAccess<'de, 'n, 'p>> {
         let Value::Map(members) = &self.input.json.value else {
             return Err(t!("error-expected-object-found", found = self.input.json.type_name()).into());
@@ -109,7 +111,7 @@ impl<'de> Deserializer<'de> for JsonDeserializer<'de, '_, '_> {
         }
     }
 
-    /// Only `Json` requests a tuple struct. It receives its line numbers along with its value.
+    /// Yields the line of the key, the line of the value and then the value. Only `Json` requests a tuple struct.
     fn deserialize_tuple_struct<V: Visitor<'de>>(self, _: &str, _: usize, visitor: V) -> Result<V::Value> {
         let lines = [self.key_line, self.input.json.line].into_iter();
         visitor.visit_seq(LinesAndValue { lines, value: Some(self) })
@@ -146,7 +148,8 @@ struct ListAccess<'de, 'n, 'p> {
 }
 
 impl<'de> ListAccess<'de, '_, '_> {
-    /// Not inlined, so that all element types share one copy of this code.
+    /// The next list item that hasn't already failed, and its line. Not inlined, so that all element types share one
+    /// copy.
     #[inline(never)]
     fn next_item(&mut self) -> Option<(Located<'de>, u32)> {
         let state = &*self.parent.state;
@@ -168,7 +171,8 @@ struct ObjectAccess<'de, 'n, 'p> {
     current: Option<&'de Member>,
     /// Whether `FLATTEN_FIELD` has yet to be yielded.
     flatten_pending: bool,
-    /// In a struct, a null field such as a bare `settings:` counts as absent.
+    /// Whether the target is a struct rather than a map. In a struct, a null field such as a bare `settings:` counts as
+    /// absent.
     is_struct: bool,
     parent: JsonDeserializer<'de, 'n, 'p>,
 }

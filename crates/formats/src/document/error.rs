@@ -9,7 +9,7 @@ pub const MAX_ERRORS: usize = 50;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct DocumentError {
-    /// Starts at 1.
+    /// The line of the error in the document, starting at 1.
     pub line: u32,
     /// A field path such as `script[3].cut.from`, or empty for the whole document.
     pub path: String,
@@ -48,7 +48,7 @@ pub struct Located<'a> {
 
 impl<'a> Located<'a> {
     /// The top-level value of a document.
-    pub fn root(json: &'a Json) -> Self {
+    pub(crate) fn root(json: &'a Json) -> Self {
         Located { json, path: String::new() }
     }
 
@@ -58,16 +58,16 @@ impl<'a> Located<'a> {
     }
 
     /// The field with this name or its alias. The path uses the spelling found in the file.
-    pub fn child(&self, name: &str) -> Option<Located<'a>> {
+    pub(crate) fn child(&self, name: &str) -> Option<Located<'a>> {
         aliases::member(self.json, name).map(|member| self.member(member))
     }
 
     /// Parses the optional field `name`. `Some(None)` if it is absent, `None` if it is invalid.
-    pub fn parse_optional<T>(&self, name: &str, parse: impl FnOnce(&Self) -> Option<T>) -> Option<Option<T>> {
+    pub(crate) fn parse_optional<T>(&self, name: &str, parse: impl FnOnce(&Self) -> Option<T>) -> Option<Option<T>> {
         self.child(name).map_or(Some(None), |child| parse(&child).map(Some))
     }
 
-    /// Like `child`, but treats a null field such as a bare `settings:` as absent.
+    /// The field with this name or its alias. A null field, such as a bare `settings:`, counts as absent.
     pub fn non_null_child(&self, name: &str) -> Option<Located<'a>> {
         self.child(name).filter(|input| !matches!(input.json.value, Value::Null))
     }
@@ -83,7 +83,7 @@ impl<'a> Located<'a> {
     }
 
     /// Whether this value is `ancestor` or is nested inside it.
-    pub fn is_within(&self, ancestor: &Located<'_>) -> bool {
+    pub(crate) fn is_within(&self, ancestor: &Located<'_>) -> bool {
         let rest = self.path.strip_prefix(&ancestor.path);
         rest.is_some_and(|rest| ancestor.path.is_empty() || rest.is_empty() || rest.starts_with(['.', '[']))
     }
@@ -92,7 +92,7 @@ impl<'a> Located<'a> {
         if self.path.is_empty() { name.into() } else { format!("{}.{name}", self.path) }
     }
 
-    pub fn item(&self, index: usize, json: &'a Json) -> Located<'a> {
+    pub(crate) fn item(&self, index: usize, json: &'a Json) -> Located<'a> {
         Located { json, path: format!("{}[{index}]", self.path) }
     }
 }
@@ -115,11 +115,16 @@ impl ErrorList {
     }
 
     /// Records an error at the key of one of `parent`'s members.
-    pub fn report_key<T>(&mut self, parent: &Located<'_>, member: &Member, message: impl fmt::Display) -> Option<T> {
+    pub(crate) fn report_key<T>(
+        &mut self,
+        parent: &Located<'_>,
+        member: &Member,
+        message: impl fmt::Display,
+    ) -> Option<T> {
         self.report_at_line(member.line, parent.path_to(&member.name), message)
     }
 
-    pub fn report_at_line<T>(&mut self, line: u32, path: String, message: impl fmt::Display) -> Option<T> {
+    pub(crate) fn report_at_line<T>(&mut self, line: u32, path: String, message: impl fmt::Display) -> Option<T> {
         let message = replace_control_chars(&message.to_string());
         let error = DocumentError { line, path: replace_control_chars(&path), message };
         if self.list.len() < MAX_ERRORS && !self.list.contains(&error) {
@@ -129,7 +134,7 @@ impl ErrorList {
     }
 
     /// Whether the list has reached `MAX_ERRORS`, so that parsing can stop.
-    pub fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         self.list.len() >= MAX_ERRORS
     }
 
@@ -148,7 +153,7 @@ impl ErrorList {
     }
 }
 
-/// Keeps a message on one line, since it may quote arbitrary text from the document.
+/// Replaces control characters with spaces, so that a message that quotes the document stays on one line.
 fn replace_control_chars(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }

@@ -15,7 +15,8 @@ pub fn expect_fields(input: &Located<'_>, known: &[&str], errors: &mut ErrorList
     expect_fields_with_hint(input, known, |_| None, errors)
 }
 
-/// Like `expect_fields`, but `hint` can supply a better message for an unknown field.
+/// Reports any field that isn't in `known`, with the message from `hint` if it has one. Returns false only if the value
+/// isn't an object.
 pub fn expect_fields_with_hint(
     input: &Located<'_>,
     known: &[&str],
@@ -107,9 +108,11 @@ pub fn expect_list<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<Ve
 }
 
 impl Json {
+    /// The value as a string.
+    ///
     /// # Errors
     /// The value isn't a string.
-    pub fn as_str(&self) -> Result<&str, ValueError> {
+    pub(crate) fn as_str(&self) -> Result<&str, ValueError> {
         match &self.value {
             Value::String(text) => Ok(text),
             Value::Number(number) => Err(ValueError::UnquotedNumber { number: number.clone() }),
@@ -117,7 +120,7 @@ impl Json {
         }
     }
 
-    pub fn as_bool(&self) -> Result<bool, ValueError> {
+    pub(crate) fn as_bool(&self) -> Result<bool, ValueError> {
         let text = match &self.value {
             Value::Bool(flag) => return Ok(*flag),
             Value::String(text) => text.as_str(),
@@ -134,7 +137,7 @@ impl Json {
     }
 
     /// An integer in `min..=max`. Numeric strings are accepted too, because spreadsheets export them.
-    pub fn as_integer(&self, min: u64, max: u64) -> Result<u64, ValueError> {
+    pub(crate) fn as_integer(&self, min: u64, max: u64) -> Result<u64, ValueError> {
         let parsed = match &self.value {
             Value::Number(text) | Value::String(text) => strip_zero_fraction(text.trim()).parse::<u64>().ok(),
             _ => None,

@@ -19,8 +19,13 @@ impl<'de> Located<'de> {
         self.deserialize_with_hint(&|_| None, errors)
     }
 
-    /// Like `deserialize`, but `hint` can supply a better message for an unknown field.
-    pub fn deserialize_with_hint<T: Deserialize<'de>>(&self, hint: FieldHint<'_>, errors: &mut ErrorList) -> Option<T> {
+    /// Deserializes the valid parts of this value and reports the rest. `hint` can supply a better message for an
+    /// unknown field.
+    pub(crate) fn deserialize_with_hint<T: Deserialize<'de>>(
+        &self,
+        hint: FieldHint<'_>,
+        errors: &mut ErrorList,
+    ) -> Option<T> {
         deserialize_with_recovery(self, Some(hint), errors)
     }
 }
@@ -41,22 +46,23 @@ fn deserialize_with_recovery<'de, T: Deserialize<'de>>(
     }
 }
 
-/// The errors and skipped values that carry over from one deserialization attempt to the next.
+/// The errors and skipped values so far. Serde stops at the first error, so deserialization is retried without the
+/// values that failed.
 pub struct DeserializeState<'de, 'n> {
     pub root: &'de Json,
-    /// `None` if unknown fields are allowed.
+    /// Supplies specific error messages for unknown fields. `None` if unknown fields are allowed.
     pub hint: Option<FieldHint<'n>>,
     pub errors: &'n mut ErrorList,
     skipped: Vec<Located<'de>>,
 }
 
 impl<'de> DeserializeState<'de, '_> {
-    pub fn is_skipped(&self, json: &Json) -> bool {
+    pub(crate) fn is_skipped(&self, json: &Json) -> bool {
         self.skipped.iter().any(|skipped| std::ptr::eq(skipped.json, json))
     }
 
-    /// Reports an error at `input` and skips that value in later attempts.
-    pub fn report_and_skip(&mut self, input: &Located<'de>, error: DeserializeError) -> DeserializeError {
+    /// Reports an error at `input` and marks that value to be skipped when deserialization is retried.
+    pub(crate) fn report_and_skip(&mut self, input: &Located<'de>, error: DeserializeError) -> DeserializeError {
         if let DeserializeError(Some(message)) = error {
             // If a nested value was skipped, this error is probably just a consequence.
             if !self.skipped.iter().any(|skipped| skipped.is_within(input)) {
@@ -120,7 +126,7 @@ pub fn field_names<'de, T: Deserialize<'de>>() -> &'static [&'static str] {
     names
 }
 
-/// Deserializes part of a content file, ignoring unknown fields.
+/// Deserializes part of one of the app's content files, such as a lesson, ignoring unknown fields.
 ///
 /// # Errors
 /// Returns at least one error, in line order.

@@ -29,7 +29,7 @@ const CONTENT_FILE_FIELDS: [&[&str]; 9] = [
 ];
 
 impl DocumentKind {
-    /// `None` if the fields don't identify a kind.
+    /// Infers the kind of document from its top-level fields, or returns `None` if they don't identify one.
     pub fn detect(json: &Json) -> Option<DocumentKind> {
         let has = |name: &str| json.member(name).is_some();
         if has("scenes") {
@@ -55,7 +55,7 @@ impl DocumentKind {
     }
 
     /// A message that names this kind of document and says where to open it.
-    pub fn explanation(self) -> &'static str {
+    pub(crate) fn explanation(self) -> &'static str {
         match self {
             DocumentKind::Scenario => t!("files-is-scenario"),
             DocumentKind::Experiment => t!("files-is-experiment"),

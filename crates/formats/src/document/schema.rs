@@ -35,7 +35,7 @@ pub struct ScenarioDocument {
     pub links: Json,
     #[serde(default, skip_serializing_if = "is_default")]
     pub initial: Json,
-    /// Used only by the counterexample search.
+    /// The faults that the counterexample search may inject. Ordinary runs ignore this field.
     #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Json,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -44,7 +44,7 @@ pub struct ScenarioDocument {
     pub interventions: Json,
 }
 
-/// An experiment file. Fields that a series or point can override stay untyped and are parsed later.
+/// An experiment file. Fields that a `series` or `points` entry can override stay untyped and are parsed later.
 #[derive(Default, Deserialize, Serialize)]
 pub struct ExperimentDocument {
     #[serde(default, skip_serializing_if = "is_default")]
@@ -79,7 +79,7 @@ pub struct ExperimentDocument {
     pub show: Json,
 }
 
-/// One series or point of an experiment.
+/// A named set of overrides in an experiment: one series (a curve or table row) or one point (an x value).
 #[derive(PartialEq, Default, Deserialize, Serialize)]
 pub struct VariantDocument {
     pub name: String,

@@ -39,6 +39,8 @@ pub enum SearchGoalError {
     Unknown(String),
 }
 
+/// Parses the goal of a counterexample search, such as `violation` or `leaderless for 2s`.
+///
 /// # Errors
 /// The text is not a valid goal.
 pub fn parse_search_goal(input: &str) -> Result<Goal, SearchGoalError> {
@@ -64,7 +66,7 @@ pub fn parse_search_goal(input: &str) -> Result<Goal, SearchGoalError> {
     }
 }
 
-/// Explains why a goal is impossible, if it is. An election-only protocol has no client writes or reads.
+/// Explains why a search can't reach `goal`, if it can't: an election-only protocol has no lost writes or stale reads.
 pub fn why_unreachable(goal: Goal, words: &Words) -> Option<String> {
     let needs_clients = matches!(goal, Goal::LostWrite | Goal::StaleRead);
     words.election_only_reason().filter(|_| needs_clients).map(impossible_goal)

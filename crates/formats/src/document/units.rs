@@ -5,7 +5,7 @@ use crate::syntax::parser::{Json, Value};
 use conclave_engine::sim::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};
 use serde::{Deserialize, Serialize};
 
-/// Largest first, for formatting. The parser also accepts `µs`.
+/// The duration units and their lengths, largest first for formatting. The parser also accepts `µs`.
 const UNITS: &[(&str, Micros)] = &[("h", HOUR), ("min", MINUTE), ("s", SECOND), ("ms", MILLISECOND), ("us", 1)];
 
 /// A duration field in a document, such as `"150ms"`.
@@ -28,9 +28,11 @@ impl From<DurationValue> for String {
 }
 
 impl Json {
+    /// The value as a duration, parsed from a string such as `"150ms"`.
+    ///
     /// # Errors
     /// The value isn't a duration with a unit.
-    pub fn as_duration(&self) -> Result<Micros, ValueError> {
+    pub(crate) fn as_duration(&self) -> Result<Micros, ValueError> {
         match &self.value {
             Value::String(text) => parse_duration(text),
             Value::Number(number) => Err(ValueError::NumberAsDuration { number: number.clone() }),

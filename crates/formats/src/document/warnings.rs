@@ -43,7 +43,7 @@ pub fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError
     warning.map(settings_warning).into_iter().chain(ineffective_partitions(json)).collect()
 }
 
-/// How long the run went without electing a first leader, if it hit the time or step limit.
+/// Simulates the scenario and returns how long it ran if it hit the time or step limit without ever electing a leader.
 fn leaderless_duration(recording: &Recording) -> Option<Micros> {
     const TIME_LIMIT: Micros = 10 * MINUTE;
     const MAX_STEPS: u64 = 100_000;

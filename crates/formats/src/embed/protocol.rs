@@ -166,7 +166,8 @@ pub enum Event {
         playing: bool,
         #[serde(rename = "ms", serialize_with = "serialize_ms")]
         at: Micros,
-        /// `None` for traces, whose playback speed varies with the gaps between events.
+        /// The ratio of simulated time to real time, as a fraction. `None` for traces of real logs, whose playback
+        /// speed varies with the gaps between events.
         #[serde(serialize_with = "serialize_fraction", skip_serializing_if = "Option::is_none")]
         speed: Option<(u32, u32)>,
     },

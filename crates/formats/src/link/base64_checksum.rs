@@ -3,13 +3,13 @@
 use super::LinkError;
 
 /// The format version that this build writes, and the newest that it reads.
-pub const VERSION: u32 = 1;
+pub(crate) const VERSION: u32 = 1;
 
 pub const MAX_LINK_CHARS: usize = 65_536;
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/// Five base64 characters hold 30 bits.
+/// Length of the checksum at the end of a link. Five base64 characters hold 30 bits.
 const CHECKSUM_CHARS: usize = 5;
 
 pub fn encode_envelope(bytes: &[u8]) -> String {
@@ -22,7 +22,7 @@ pub fn encode_envelope(bytes: &[u8]) -> String {
     text + "." + &suffix
 }
 
-/// Verifies the checksum and version, and returns the payload.
+/// Decodes `<version>.<base64url>.<checksum>` into its payload, verifying the checksum and version.
 ///
 /// # Errors
 /// Fails if the text is too long, corrupted or from a newer version.
@@ -30,7 +30,7 @@ pub fn decode_envelope(text: &str) -> Result<Vec<u8>, LinkError> {
     decode_envelope_with_limit(text, MAX_LINK_CHARS)
 }
 
-/// Like `decode_envelope`, with a custom length limit.
+/// Decodes `<version>.<base64url>.<checksum>`, at most `max_len` characters long, into its payload.
 ///
 /// # Errors
 /// Fails if the text is too long, corrupted or from a newer version.
@@ -50,7 +50,8 @@ pub fn decode_envelope_with_limit(text: &str, max_len: usize) -> Result<Vec<u8>,
     }
 }
 
-/// Removes punctuation before the version and anything after the checksum that starts with punctuation.
+/// Strips the punctuation around a pasted link payload: any before the version, and any after the checksum along with
+/// the text that follows.
 pub fn trim_envelope(text: &str) -> String {
     let text = text.trim_start_matches(|c: char| !c.is_ascii_alphanumeric());
     let checksum_start = text.match_indices('.').nth(1).map_or(text.len(), |(at, _)| at + 1);

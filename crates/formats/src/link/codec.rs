@@ -6,15 +6,15 @@ pub struct Encoder {
 }
 
 impl Encoder {
-    pub fn write_u8(&mut self, byte: u8) {
+    pub(crate) fn write_u8(&mut self, byte: u8) {
         self.bytes.push(byte);
     }
 
-    pub fn write_bool(&mut self, flag: bool) {
+    pub(crate) fn write_bool(&mut self, flag: bool) {
         self.write_u8(u8::from(flag));
     }
 
-    pub fn write_varint(&mut self, mut number: u64) {
+    pub(crate) fn write_varint(&mut self, mut number: u64) {
         while number >= 0x80 {
             self.write_u8(number as u8 | 0x80);
             number >>= 7;
@@ -22,17 +22,17 @@ impl Encoder {
         self.write_u8(number as u8);
     }
 
-    pub fn write_signed(&mut self, number: i32) {
+    pub(crate) fn write_signed(&mut self, number: i32) {
         self.write_varint(u64::from((number << 1 ^ number >> 31) as u32));
     }
 
-    pub fn write_str(&mut self, text: &str) {
+    pub(crate) fn write_str(&mut self, text: &str) {
         self.write_varint(text.len() as u64);
         self.bytes.extend_from_slice(text.as_bytes());
     }
 
     /// Writes a length prefix and then each item.
-    pub fn write_list<T>(&mut self, items: &[T], mut write: impl FnMut(&T, &mut Encoder)) {
+    pub(crate) fn write_list<T>(&mut self, items: &[T], mut write: impl FnMut(&T, &mut Encoder)) {
         self.write_varint(items.len() as u64);
         items.iter().for_each(|item| write(item, self));
     }
@@ -50,31 +50,31 @@ impl<'a> Decoder<'a> {
         Decoder { rest: bytes, valid: true }
     }
 
-    pub fn is_valid(&self) -> bool {
+    pub(crate) fn is_valid(&self) -> bool {
         self.valid
     }
 
-    pub fn is_at_end(&self) -> bool {
+    pub(crate) fn is_at_end(&self) -> bool {
         self.rest.is_empty()
     }
 
     /// Marks the input as invalid and discards the rest of it.
-    pub fn fail(&mut self) {
+    pub(crate) fn fail(&mut self) {
         self.valid = false;
         self.rest = &[];
     }
 
-    /// Like `fail`, but returns a placeholder for the value that couldn't be read.
-    pub fn fail_with<T>(&mut self, placeholder: T) -> T {
+    /// Marks the input as invalid and returns `placeholder` in place of the value that couldn't be read.
+    pub(crate) fn fail_with<T>(&mut self, placeholder: T) -> T {
         self.fail();
         placeholder
     }
 
-    pub fn read_u8(&mut self) -> u8 {
+    pub(crate) fn read_u8(&mut self) -> u8 {
         self.rest.split_off_first().copied().unwrap_or_else(|| self.fail_with(0))
     }
 
-    pub fn read_bool(&mut self) -> bool {
+    pub(crate) fn read_bool(&mut self) -> bool {
         match self.read_u8() {
             0 => false,
             1 => true,
@@ -82,7 +82,7 @@ impl<'a> Decoder<'a> {
         }
     }
 
-    pub fn read_varint(&mut self) -> u64 {
+    pub(crate) fn read_varint(&mut self) -> u64 {
         let mut number = 0u64;
         for shift in (0..64).step_by(7) {
             let byte = self.read_u8();
@@ -99,32 +99,32 @@ impl<'a> Decoder<'a> {
     }
 
     /// Reads a varint, and fails if it exceeds `max`.
-    pub fn read_varint_up_to(&mut self, max: u64) -> u64 {
+    pub(crate) fn read_varint_up_to(&mut self, max: u64) -> u64 {
         let number = self.read_varint();
         if number > max { self.fail_with(0) } else { number }
     }
 
-    pub fn read_u32(&mut self) -> u32 {
+    pub(crate) fn read_u32(&mut self) -> u32 {
         self.read_varint_up_to(u64::from(u32::MAX)) as u32
     }
 
-    pub fn read_signed(&mut self) -> i32 {
+    pub(crate) fn read_signed(&mut self) -> i32 {
         let number = self.read_u32();
         (number >> 1) as i32 ^ -((number & 1) as i32)
     }
 
     /// Reads a length prefix, and fails if it exceeds `max` or the number of remaining bytes.
-    pub fn read_len(&mut self, max: usize) -> usize {
+    pub(crate) fn read_len(&mut self, max: usize) -> usize {
         let count = usize::try_from(self.read_varint()).unwrap_or(usize::MAX);
         if count > max || count > self.rest.len() { self.fail_with(0) } else { count }
     }
 
     /// Reads a length prefix of at most `max` and then that many items.
-    pub fn read_list<T>(&mut self, max: usize, mut read: impl FnMut(&mut Self) -> T) -> Vec<T> {
+    pub(crate) fn read_list<T>(&mut self, max: usize, mut read: impl FnMut(&mut Self) -> T) -> Vec<T> {
         (0..self.read_len(max)).map(|_| read(self)).collect()
     }
 
-    pub fn read_str(&mut self, max_len: usize) -> &'a str {
+    pub(crate) fn read_str(&mut self, max_len: usize) -> &'a str {
         let length = self.read_len(max_len);
         let (text, rest) = self.rest.split_at(length);
         self.rest = rest;

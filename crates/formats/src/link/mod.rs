@@ -22,17 +22,19 @@ use conclave_text::messages::{describe_scenario_error, links};
 use conclave_text::t;
 use values::{read_process, write_process};
 
-/// Leaves room for a link of the maximum length that was percent-encoded three times.
+/// Longer input is rejected. The limit leaves room for a link of the maximum length that was percent-encoded three
+/// times.
 const MAX_URL_BYTES: usize = 4 * MAX_LINK_CHARS;
 
-/// Some chat apps truncate links that are longer than this.
+/// The web app warns about links longer than this, because some chat apps truncate them.
 pub const LONG_LINK_CHARS: usize = 2_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(clippy::large_enum_variant, reason = "only one value exists at a time")]
 pub enum SharedRun {
     Single(Recording),
-    /// Two scenarios and the user actions applied to both. Roles are resolved separately on each side.
+    /// Two scenarios shown side by side, and the user actions applied to both. A target such as `leader` is resolved
+    /// separately on each side.
     Pair(Box<[Scenario; 2]>, Vec<UserAction>),
 }
 
@@ -49,7 +51,7 @@ pub enum SharedSelection {
 pub struct ReplayCheck {
     pub events: EventId,
     pub digest: u32,
-    /// Digests at earlier points, used to find where a replay diverges.
+    /// Hashes of the event history at earlier points in the run, used to find where a replay diverges.
     pub marks: Vec<DigestSample>,
 }
 
@@ -62,7 +64,7 @@ pub struct ShareLink {
     pub selection: Option<SharedSelection>,
     /// The revision of the engine that created the link.
     pub engine_revision: u32,
-    /// One per run, or empty if the run was never played.
+    /// Fingerprints that detect a diverging replay: one per run, or none if the run was never played.
     pub replay_checks: Vec<ReplayCheck>,
 }
 
@@ -82,7 +84,8 @@ pub enum LinkError {
 }
 
 impl ReplayCheck {
-    /// Fingerprints a simulation in its current state. Later `marks` are ignored.
+    /// Fingerprints a simulation's event history so far. Samples in `marks` that lie beyond its current event are
+    /// ignored.
     pub fn new(simulation: &dyn Simulation, marks: &[DigestSample]) -> ReplayCheck {
         let events = simulation.event_count();
         let marks = marks.iter().filter(|mark| mark.events <= events).copied().collect();
@@ -165,7 +168,7 @@ impl ShareLink {
         Ok(link)
     }
 
-    /// The link's recordings: one, or two for a pair.
+    /// The link's recordings (a scenario and the user's actions): one, or two for a side-by-side comparison.
     pub fn recordings(&self) -> Vec<Recording> {
         match &self.shared {
             SharedRun::Single(recording) => vec![recording.clone()],
@@ -176,7 +179,7 @@ impl ShareLink {
         }
     }
 
-    /// The link's scenarios: one, or two for a pair.
+    /// The link's scenarios: one, or two for a side-by-side comparison.
     pub fn scenarios(&self) -> &[Scenario] {
         match &self.shared {
             SharedRun::Single(recording) => std::slice::from_ref(&recording.scenario),
@@ -185,7 +188,7 @@ impl ShareLink {
     }
 }
 
-/// The value of the `s` parameter, without any surrounding punctuation.
+/// The encoded run in a URL: the value of the `s` parameter, without any surrounding punctuation.
 pub fn link_payload(url: &Url) -> Option<String> {
     let parameter = url.parameters.iter().find(|parameter| parameter.key == "s")?;
     Some(base64_checksum::trim_envelope(&parameter.trimmed_value()))
@@ -208,7 +211,8 @@ fn read_link(decoder: &mut Decoder<'_>) -> Option<ShareLink> {
     Some(ShareLink { shared, moment, furthest, selection, engine_revision, replay_checks })
 }
 
-/// Writes a moment as a delta from `base`. A step count of 0 means everything that is due by that time.
+/// Writes a playback position (time and step count) as a delta from `base`. An encoded step count of 0 means after all
+/// events due by that time.
 fn write_moment(moment: Moment, base: Moment, encoder: &mut Encoder) {
     encoder.write_varint(moment.at.saturating_sub(base.at));
     let steps = moment.steps.saturating_sub(base.steps);

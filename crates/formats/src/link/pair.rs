@@ -6,8 +6,8 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{Fault, MessageSelector};
 
 impl ShareLink {
-    /// A link to both runs at the left run's time. `is_settled` means that both have processed every event due by then,
-    /// which the replay checks require.
+    /// Combines two single-run links into a comparison link, positioned at the left run's time. Replay checks are kept
+    /// only if the runs' user actions match and both have processed every event due by then (`is_settled`).
     pub fn from_pair(left: ShareLink, right: ShareLink, is_settled: bool) -> Option<ShareLink> {
         let (SharedRun::Single(one), SharedRun::Single(other)) = (left.shared, right.shared) else { return None };
         let (actions, are_identical) = merge_user_actions(&one.actions, &other.actions);

@@ -60,7 +60,7 @@ pub fn write_scenario(scenario: &Scenario, encoder: &mut Encoder) {
     }
 }
 
-/// `None` if this build doesn't know the algorithm or preset.
+/// Decodes a scenario from a link. Returns `None` if this build doesn't know the algorithm or preset.
 pub fn read_scenario(decoder: &mut Decoder<'_>) -> Option<Scenario> {
     let algorithm = Algorithm::by_key(decoder.read_u8())?;
     let mut scenario = Scenario::new(algorithm);
@@ -144,7 +144,8 @@ fn read_entry(decoder: &mut Decoder<'_>) -> Entry {
     Entry { trigger, action: read_fault(decoder) }
 }
 
-/// Tags 0 and 1 belong to the time triggers. Never reuse a tag.
+/// Encodes the condition of a `when` trigger as a tag and its arguments. Tags 0 and 1 belong to the time triggers.
+/// Never reuse a tag.
 fn write_condition(condition: Condition, encoder: &mut Encoder) {
     match condition {
         Condition::Quiet(duration) => {

@@ -3,7 +3,7 @@
 use super::codec::{Decoder, Encoder};
 use conclave_engine::sim::{DataValue, END_OF_TIME, Micros, ProcessId, Settings, Target, Value};
 
-/// The limit applies to each group of settings.
+/// The maximum number of entries in each list of settings in a link. A longer list makes the link invalid.
 const MAX_SETTINGS: usize = 64;
 const MAX_DATA_DEPTH: usize = 4;
 const MAX_DATA_ITEMS: usize = 65_536;
@@ -101,7 +101,8 @@ pub fn apply_settings<S: Settings>(settings: &mut S, changes: &[(u8, Value)]) ->
     })
 }
 
-/// Target codes start with the roles, then the store, then alternate between nodes and servers. Most fit in one byte.
+/// The roles that an action can target, indexed by their code in a link. Higher codes stand for the store, then
+/// alternate between nodes and servers. Most codes fit in one byte.
 const ROLES: [Target; 5] =
     [Target::Leader, Target::OldLeader, Target::Candidate, Target::Follower, Target::MostFollowed];
 const STORE_CODE: u64 = 5;

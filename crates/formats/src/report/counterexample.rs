@@ -11,7 +11,7 @@ use conclave_text::{EventLine, Topic, Words, describe_event, t};
 
 pub struct CounterexampleReport {
     pub recording: Recording,
-    /// Actions, leadership changes and responses to clients.
+    /// The events that lead to the outcome: actions, leadership changes and responses to clients.
     pub steps: Vec<EventLine>,
     /// A description of the final state.
     pub outcome: Headline,

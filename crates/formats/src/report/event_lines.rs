@@ -22,7 +22,7 @@ pub struct DisabledRulesLine {
 }
 
 impl DisabledRulesLine {
-    /// `None` if the run has no disabled rules.
+    /// Builds the output line that lists a run's disabled rules, or returns `None` if there are none.
     pub fn from_recording(recording: &Recording) -> Option<DisabledRulesLine> {
         let without = recording.disabled_rules();
         let algorithm = recording.scenario.algorithm.id();
@@ -232,8 +232,8 @@ impl Serialize for MessageJson {
     }
 }
 
-/// A number, or a client's value packed into the range above all counters. Packed values are written as text, because
-/// JSON parsers would round them.
+/// A `u64` that holds either a number or, if its top byte is nonzero, a client's value as packed text. Packed values
+/// are written as strings, because JSON parsers would round them.
 struct NumberOrText(u64);
 
 impl Serialize for NumberOrText {

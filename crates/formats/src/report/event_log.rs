@@ -9,7 +9,7 @@ use conclave_engine::playback::{Recording, Scheduler};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::{DEFAULT_CAPACITY, Event, Simulation};
 
-/// Limits an export to about 200 MB.
+/// An export is truncated after this many events, which is about 200 MB.
 pub const MAX_EXPORTED_EVENTS: u64 = 1_000_000;
 
 /// An exported event log, which may have been truncated.
@@ -45,8 +45,8 @@ pub fn replay_events(
     Ok(simulation)
 }
 
-/// Replays a recording up to `until`, faster than `replay_events`. The history keeps `capacity` events, and has no
-/// digest if that is 0.
+/// Replays a recording up to `until` and returns the simulation, faster than `replay_events`. The history keeps
+/// `capacity` events, and computes no digest (hash of the events) if that is 0.
 ///
 /// # Errors
 /// Fails if the scenario is invalid.

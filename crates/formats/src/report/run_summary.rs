@@ -50,7 +50,7 @@ pub struct RunSummary {
 }
 
 impl RunSummary {
-    /// Summarizes a finished run, on which `wait_until` has been called. `wall_ms` is the real time that it took.
+    /// Summarizes a run whose clock has been advanced to its end time. `wall_ms` is the real time that it took.
     pub fn new(simulation: &dyn Simulation, algorithm: Algorithm, wall_ms: Option<u64>) -> RunSummary {
         let kernel = simulation.kernel();
         let (metrics, clients) = (&kernel.metrics, &kernel.clients);

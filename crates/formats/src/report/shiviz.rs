@@ -6,7 +6,7 @@ use conclave_engine::sim::{Event, ProcessId, Simulation, Topology};
 use conclave_text::{Words, describe_disabled_rules, describe_event};
 use std::fmt::Write;
 
-/// This is already more than ShiViz can draw.
+/// An export stops after this many events, which is already more than the ShiViz visualizer can draw.
 const MAX_EVENTS: u64 = 100_000;
 
 /// ShiViz reads the first line as the parsing regex and the second, empty here, as the delimiter between executions.

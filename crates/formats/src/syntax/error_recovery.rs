@@ -3,7 +3,8 @@
 use super::parser::SyntaxError;
 use conclave_text::t;
 
-/// Each repair parses the input again, so both the number of repairs and the input size are limited.
+/// The maximum number of syntax errors to repair in one input. Each repair parses the input again, so the input size is
+/// limited too.
 pub const MAX_REPAIRS: usize = 20;
 const MAX_REPAIRABLE_BYTES: usize = 64 << 10;
 

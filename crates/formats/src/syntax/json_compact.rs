@@ -45,7 +45,8 @@ impl<N: Serialize, V: Serialize> Serialize for OrderedMap<N, V> {
 pub(super) struct LineFormatter;
 
 impl Formatter for LineFormatter {
-    /// `RawNumber` and `Json` serialize numbers as bytes to preserve their digits.
+    /// Writes the bytes verbatim as a number. `RawNumber` and `Json` serialize numbers as bytes to preserve their
+    /// digits.
     fn write_byte_array<W: ?Sized + Write>(&mut self, writer: &mut W, digits: &[u8]) -> io::Result<()> {
         writer.write_all(digits)
     }

@@ -23,7 +23,7 @@ impl Default for Json {
     }
 }
 
-/// A constructed value has no source, so its line is 0.
+/// Wraps a value that was built in code. It has no source text, so its line is 0.
 impl From<Value> for Json {
     fn from(value: Value) -> Json {
         Json { line: 0, value }

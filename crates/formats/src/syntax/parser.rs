@@ -6,7 +6,7 @@ use conclave_text::t;
 use std::borrow::Cow;
 
 /// Limits nesting so that no input can overflow the stack.
-pub const MAX_DEPTH: usize = 64;
+pub(crate) const MAX_DEPTH: usize = 64;
 
 pub const MAX_INPUT_BYTES: usize = 4 << 20;
 
@@ -79,7 +79,7 @@ impl SyntaxError {
 pub struct ParseOutput {
     /// The tree after obvious errors were repaired, or `None` if the parser couldn't recover.
     pub json: Option<Json>,
-    /// In the order in which they were found.
+    /// The syntax errors, in the order in which they were found.
     pub errors: Vec<SyntaxError>,
 }
 
@@ -95,8 +95,8 @@ pub fn parse(text: &str) -> Result<Json, SyntaxError> {
     }
 }
 
-/// Like `parse`, but continues past errors where it can and returns all of them.
-pub fn parse_with_recovery(text: &str) -> ParseOutput {
+/// Parses JSON or YAML, continuing past syntax errors where it can, and returns all of them.
+pub(crate) fn parse_with_recovery(text: &str) -> ParseOutput {
     let failure = |error| ParseOutput { json: None, errors: vec![error] };
     if text.len() > MAX_INPUT_BYTES {
         return failure(SyntaxError::new(1, t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20)));

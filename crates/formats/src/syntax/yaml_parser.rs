@@ -34,7 +34,7 @@ fn start_line(span: Span) -> u32 {
     span.start.line() as u32
 }
 
-/// An anchored value and its size, counted in values.
+/// A value with a YAML anchor (`&name`), and the number of values that an alias to it expands to.
 type Anchored = (Json, usize);
 
 struct TreeBuilder<'a> {

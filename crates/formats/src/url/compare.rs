@@ -14,7 +14,7 @@ use conclave_engine::sim::FencingMode;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Comparison {
     pub sides: [(Algorithm, bool); 2],
-    /// `None` if the runs come from a share link that matches no built-in fault schedule.
+    /// The built-in sequence of faults that both runs face. `None` if they come from a share link that matches none.
     pub schedule: Option<FaultSchedule>,
     /// Overrides the default cluster size on both sides.
     pub nodes: Option<u8>,

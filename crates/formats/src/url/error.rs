@@ -24,12 +24,12 @@ pub enum RouteError {
     LoopWithoutStop,
     #[error("{}", t!("url-invalid-seed-range", value = .0))]
     InvalidSeedRange(String),
-    /// A reference to a lab trial lacks its case or seed.
+    /// A link to one trial of a lab experiment lacks a valid `case` (configuration index) or `run` (seed) parameter.
     #[error("{}", t!("url-no-trial"))]
     IncompleteTrial,
 }
 
-/// Enough of an invalid value for the user to recognize it in a message.
+/// Maximum number of characters of an invalid value that an error message quotes, enough to recognize it.
 const MAX_ECHOED_CHARS: usize = 24;
 
 pub(super) fn truncate_value(value: &str) -> String {
@@ -42,7 +42,7 @@ impl RouteError {
     }
 
     /// Whether the error changes which run opens, not just how it is displayed.
-    pub fn affects_run(&self) -> bool {
+    pub(crate) fn affects_run(&self) -> bool {
         match self {
             Self::InvalidParameter { key, .. } => {
                 !matches!(key.as_str(), "theme" | "lang" | "speed" | "controls" | "show")

@@ -7,7 +7,7 @@ use crate::document::CustomExperiment;
 /// The id of the experiment that the user configures in a form.
 pub const CUSTOM_EXPERIMENT_ID: &str = "own";
 pub const DEFAULT_EXPERIMENT_ID: &str = "figure-16";
-/// More trials would keep a browser busy for hours.
+/// Maximum number of seeds for a lab experiment in the web app. More would keep a browser busy for hours.
 pub const MAX_WEB_TRIALS: u64 = 200_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -22,7 +22,7 @@ pub struct LabRoute {
     pub show_table: bool,
 }
 
-/// One run of an experiment, which the Play page can open.
+/// Identifies one run of a lab experiment by its case (the configuration's index) and seed. The Play page can open it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TrialId {
     pub case: usize,
@@ -85,7 +85,8 @@ impl LabRoute {
         pairs.join("&")
     }
 
-    /// The parameters that define the experiment: custom choices and overrides.
+    /// The `key=value` URL parameters that define the experiment: the custom experiment's form choices and any
+    /// overrides.
     fn experiment_parameters(&self) -> Vec<String> {
         let mut pairs = if self.experiment == CUSTOM_EXPERIMENT_ID { self.custom.parameters() } else { Vec::new() };
         for (path, value) in &self.overrides {

@@ -19,7 +19,7 @@ pub enum LearnPage {
     Exercise(String, Option<u64>),
     /// An exercise that is encoded in the URL.
     SharedExercise(String),
-    /// The form that creates an exercise from the run in this share link payload.
+    /// The form that creates an exercise from a run. Holds the run's share link payload.
     NewExercise(String),
     Trainer,
     /// A case study of a real outage.
@@ -34,7 +34,7 @@ pub enum LearnPage {
 }
 
 impl LearnPage {
-    /// Returns the page and the lesson step, starting at 1.
+    /// Parses the URL of a Learn page. Returns the page and the 1-based lesson step (1 if the URL has none).
     pub(super) fn parse(url: &Url) -> (LearnPage, usize) {
         let segment = |index: usize| url.path.get(index).map_or("", String::as_str);
         // Ids become file names, so keep only letters, digits and hyphens.

@@ -38,9 +38,9 @@ pub struct AppRoute {
 pub enum Page {
     Play(RunSpec),
     Embed(RunSpec),
-    /// The link holds both runs and their user actions. Without a link, both runs start fresh.
+    /// Two runs side by side. The link holds both runs and their user actions. Without a link, both runs start fresh.
     Compare(Comparison, Option<ShareLink>),
-    /// `step` is the lesson step, starting at 1.
+    /// A page of the Learn section. `step` is the lesson step, starting at 1.
     Learn {
         page: LearnPage,
         step: usize,
@@ -72,7 +72,7 @@ impl PageKind {
         ("logs", PageKind::Logs),
     ];
 
-    /// Falls back to `Play` if the path is empty or names an unknown page.
+    /// The page that the URL's path names, or `Play` if the path is empty or names an unknown page.
     pub fn from_url(url: &Url) -> PageKind {
         PageKind::parse(url).unwrap_or_default()
     }

@@ -24,7 +24,7 @@ const ENCODE_SET: &AsciiSet =
 /// The keys that mark a bare query such as `n=3&seed=4` as a URL. Other keys suggest a config file.
 const RUN_PARAMETERS: [&str; 9] = ["s", "n", "seed", "scene", "scenario", "alg", "timing", "job", "fencing"];
 
-/// Legitimate links are never percent-encoded more often than this.
+/// Maximum number of times to percent-decode a URL. Legitimate links are never encoded more often than this.
 const MAX_DECODE_PASSES: usize = 3;
 
 impl Parameter {
@@ -33,7 +33,7 @@ impl Parameter {
     }
 
     /// The decoded value without invisible characters or trailing punctuation. Use this for ids and numbers.
-    pub fn trimmed_value(&self) -> String {
+    pub(crate) fn trimmed_value(&self) -> String {
         trim_value(&percent_decode(&self.raw))
     }
 
@@ -43,7 +43,7 @@ impl Parameter {
     }
 
     /// The decoded value with `+` read as a space, as in an HTML form.
-    pub fn form_value(&self) -> String {
+    pub(crate) fn form_value(&self) -> String {
         percent_decode(&self.raw.replace('+', " "))
     }
 }
@@ -106,7 +106,7 @@ impl Url {
     }
 
     /// The last parameter with this key.
-    pub fn parameter(&self, key: &str) -> Option<&Parameter> {
+    pub(crate) fn parameter(&self, key: &str) -> Option<&Parameter> {
         self.parameters.iter().rev().find(|parameter| parameter.key == key)
     }
 }
@@ -116,7 +116,7 @@ pub fn percent_encode(text: &str) -> String {
     utf8_percent_encode(text, ENCODE_SET).to_string()
 }
 
-/// Returns the text unchanged if it doesn't decode to valid UTF-8.
+/// Decodes `%XX` escapes. Returns the text unchanged if the result isn't valid UTF-8.
 fn percent_decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8().map_or_else(|_| text.to_owned(), |text| text.into_owned())
 }

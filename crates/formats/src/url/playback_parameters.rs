@@ -14,7 +14,7 @@ pub fn parse_time(text: &str) -> Option<Micros> {
 }
 
 /// Parses a time, `e73` (just after event 73) or `end`.
-pub fn parse_position(text: &str) -> Option<SeekTarget> {
+pub(crate) fn parse_position(text: &str) -> Option<SeekTarget> {
     match text.strip_prefix('e') {
         Some("nd") => Some(SeekTarget::End),
         Some(event) => event.parse().ok().map(SeekTarget::Event),
@@ -30,8 +30,8 @@ pub fn format_url_time(at: Micros) -> String {
     }
 }
 
-/// Formats a position for `parse_position`. An exact `Moment` is reduced to its time.
-pub fn format_position(at: SeekTarget) -> String {
+/// Formats a playback position for a URL: a time, `e73` (event 73) or `end`. A `Moment` is reduced to its time.
+pub(crate) fn format_position(at: SeekTarget) -> String {
     match at {
         SeekTarget::At(at) | SeekTarget::Moment(Moment { at, .. }) => format_url_time(at),
         SeekTarget::Event(event) => format!("e{event}"),
@@ -39,8 +39,8 @@ pub fn format_position(at: SeekTarget) -> String {
     }
 }
 
-/// Parses `0.05`, `1/20`, `1:20` or `2` into a nonzero numerator and denominator.
-pub fn parse_speed(text: &str) -> Option<(u64, u64)> {
+/// Parses a playback speed such as `0.05`, `1/20`, `1:20` or `2` into a nonzero (numerator, denominator).
+pub(crate) fn parse_speed(text: &str) -> Option<(u64, u64)> {
     let integer = |text: &str| text.parse::<u32>().ok().map(u64::from);
     let (numerator, denominator) = match (text.split_once(['/', ':']), text.split_once('.')) {
         (Some((numerator, denominator)), _) => (integer(numerator)?, integer(denominator)?),

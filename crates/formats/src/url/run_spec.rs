@@ -24,7 +24,7 @@ pub enum RunSpec {
 }
 
 impl RunSpec {
-    /// `link` is the URL's share link, if it has a valid one.
+    /// Determines the run to open: `link` (the URL's valid share link, if any), else a lab trial, else a fresh run.
     pub(super) fn parse(url: &Url, link: Option<ShareLink>, errors: &mut Vec<RouteError>) -> RunSpec {
         if let Some(link) = link {
             return RunSpec::Shared(link);

@@ -9,7 +9,7 @@ use conclave_formats::document::{DISABLED_RULES_FIELD, aliases, setting_scopes};
 /// Permission to use an action or to change a setting.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Allowance {
-    /// An action id, or a setting's name in the form that `tune` uses.
+    /// An action id, or a setting's name as written in a script's `tune` action, which changes a setting.
     pub name: String,
     /// Maximum number of uses, or `None` for no limit.
     pub max: Option<u32>,

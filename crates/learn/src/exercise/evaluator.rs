@@ -31,7 +31,7 @@ struct Tracker {
     stats: RunStats,
 }
 
-/// A criterion and the history of its script condition, if it has one.
+/// One requirement of a goal and, if it is a script condition, since when it has been true and whether it ever was.
 struct TrackedCriterion {
     criterion: Criterion,
     true_since: Option<Micros>,
@@ -39,6 +39,8 @@ struct TrackedCriterion {
 }
 
 impl GoalEvaluator {
+    /// Creates an evaluator that checks `goal` against `recording`, starting at time 0.
+    ///
     /// # Errors
     /// The scenario is invalid.
     pub fn new(goal: &Goal, recording: Recording) -> Result<GoalEvaluator, ScenarioError> {
@@ -51,7 +53,7 @@ impl GoalEvaluator {
         Ok(GoalEvaluator { recording, simulation, scheduler, tracker })
     }
 
-    pub fn recording(&self) -> &Recording {
+    pub(crate) fn recording(&self) -> &Recording {
         &self.recording
     }
 
@@ -60,7 +62,7 @@ impl GoalEvaluator {
     }
 
     /// Simulates up to `until`. Returns false if the run exceeds the step or load limits first.
-    pub fn play_to(&mut self, until: Micros) -> bool {
+    pub(crate) fn play_to(&mut self, until: Micros) -> bool {
         let GoalEvaluator { recording, simulation, scheduler, tracker } = self;
         let limit = scheduler.steps.saturating_add(step_budget(recording));
         let (mut done, mut within_limits) = (scheduler.steps, true);
@@ -75,7 +77,7 @@ impl GoalEvaluator {
     }
 
     /// The state of each clause of the goal.
-    pub fn states(&self) -> Vec<ClauseState> {
+    pub(crate) fn states(&self) -> Vec<ClauseState> {
         let state = |tracked: &TrackedCriterion| self.state(tracked);
         let clauses = self.tracker.goal.iter();
         clauses.map(|alternatives| alternatives.iter().map(state).max().unwrap_or(ClauseState::Open)).collect()

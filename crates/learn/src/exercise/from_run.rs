@@ -78,7 +78,7 @@ impl Exercise {
         self
     }
 
-    /// Goals that the solution achieves and the baseline run does not.
+    /// The candidate goals that the solution achieves and a run without user actions does not.
     pub fn suggested_goals(&self) -> Vec<&'static str> {
         let Some(solution) = self.solution_run() else { return Vec::new() };
         let baseline = self.baseline_run(self.base.seed);

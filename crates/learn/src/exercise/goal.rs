@@ -29,7 +29,7 @@ pub enum Criterion {
     Metric(MetricCheck),
 }
 
-/// When a script condition must hold.
+/// When a goal's condition (written in scenario script syntax) must hold for the goal to be met.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Timing {
     /// At some point, continuously for at least this long.
@@ -74,7 +74,7 @@ impl Criterion {
     ///
     /// # Errors
     /// A criterion is invalid. For an unknown one, the message lists the valid goals.
-    pub fn parse_alternatives(text: &str) -> Result<Vec<Criterion>, GoalError> {
+    pub(crate) fn parse_alternatives(text: &str) -> Result<Vec<Criterion>, GoalError> {
         split_on_word(text, "or").iter().map(|alternative| Criterion::parse(alternative)).collect()
     }
 
@@ -104,7 +104,7 @@ impl Criterion {
     }
 }
 
-/// Parses the criteria that are neither script conditions nor metric checks.
+/// Parses a goal written as a fixed phrase, such as `stale read`, `2 lost writes` or `failover under 1s`.
 fn parse_phrase(name: &str) -> Option<Criterion> {
     let name = name.replace("failover", "fail over");
     match name.as_str() {
@@ -162,14 +162,14 @@ impl Goal {
     }
 
     /// Formats each clause in exercise file syntax.
-    pub fn clause_texts(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn clause_texts(&self) -> impl Iterator<Item = String> {
         self.0.iter().map(|alternatives| alternatives.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or "))
     }
 }
 
 impl Criterion {
     /// A localized description that can be embedded in a sentence.
-    pub fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         match self {
             Criterion::Condition(condition, timing) => match *timing {
                 Timing::Once(0) => describe_condition(*condition),

@@ -71,8 +71,8 @@ impl Exercise {
         self.until.max(last_action_time(submission).saturating_add(SETTLE_TIME)).min(MAX_DURATION)
     }
 
-    /// Whether the goal is met at `now`. Clauses that only hold for now count once the run reaches `end_time`.
-    pub fn is_achieved(&self, states: &[ClauseState], now: Micros, submission: &Recording) -> bool {
+    /// Whether all clauses of the goal are met at `now`. A clause that could still fail counts only from `end_time` on.
+    pub(crate) fn is_achieved(&self, states: &[ClauseState], now: Micros, submission: &Recording) -> bool {
         let required = if now >= self.end_time(submission) { ClauseState::Holds } else { ClauseState::Reached };
         states.iter().all(|&state| state >= required)
     }
@@ -105,7 +105,7 @@ impl Exercise {
     }
 
     /// Returns the submission's fault count and, if it breaks the exercise's rules, the reason.
-    pub fn check_rules(&self, submission: &Recording) -> (u32, Option<String>) {
+    pub(crate) fn check_rules(&self, submission: &Recording) -> (u32, Option<String>) {
         match diff_setup(&self.base, &submission.scenario) {
             Ok(diff) => (count_faults(submission, &diff), self.find_forbidden(submission, &diff)),
             Err(error) => (count_faults(submission, &SetupDiff::default()), Some(error.to_string())),
@@ -140,7 +140,8 @@ impl Exercise {
         self.allow.iter().flatten().any(|allowance| allowance.name == name)
     }
 
-    /// Rejects a seed that meets the goal without any faults, unless the exercise's own seed does too.
+    /// Returns a rejection message if `seed` meets the goal without any faults, unless the exercise's own seed does
+    /// too.
     fn check_trivial_seed(&self, seed: u64) -> Option<String> {
         let passes_without_faults = |seed: u64| self.evaluate(&self.baseline_run(seed)).is_ok();
         (seed != self.base.seed && passes_without_faults(seed) && !passes_without_faults(self.base.seed))
@@ -153,7 +154,7 @@ fn all_actions<'a>(submission: &'a Recording, entries: &'a [Entry]) -> impl Iter
     submission.actions.iter().map(|action| &action.fault).chain(entries.iter().map(|entry| &entry.action))
 }
 
-/// Each changed setting also counts as one fault.
+/// Counts the faults in a submission's user actions and added script entries. Each changed setting also counts as one.
 fn count_faults(submission: &Recording, diff: &SetupDiff) -> u32 {
     (all_actions(submission, &diff.entries).filter(|action| is_fault(action)).count() + diff.settings.len()) as u32
 }

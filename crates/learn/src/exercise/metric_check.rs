@@ -19,7 +19,7 @@ pub struct MetricCheck {
     expected: String,
 }
 
-/// Two-character operators come first, so that `>=` is not parsed as `>`.
+/// The comparison operators. Two-character operators come first, so that `>=` is not parsed as `>`.
 const OPERATORS: [&str; 6] = [">=", "<=", "!=", ">", "<", "="];
 
 impl MetricCheck {
@@ -41,13 +41,13 @@ impl MetricCheck {
         Ok(Some(MetricCheck { path, operator, expected }))
     }
 
-    /// Whether the summary has a comparable field at this path.
-    pub fn exists(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
+    /// Whether the run's summary has a comparable field at this check's path.
+    pub(crate) fn exists(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
         self.actual_value(simulation, algorithm).is_some()
     }
 
     /// Whether the comparison is true for the run so far.
-    pub fn holds(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
+    pub(crate) fn holds(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
         let Some(actual) = self.actual_value(simulation, algorithm) else { return false };
         let expected = match parse_duration(&self.expected) {
             Ok(duration) if self.path.ends_with("_us") => duration.to_string(),

@@ -14,7 +14,7 @@ use conclave_formats::document::{
 use conclave_formats::syntax::parser::{Json, Value};
 use conclave_text::t;
 
-/// Default for an exercise's `until` field.
+/// Minimum simulated duration of a graded run if the exercise file has no `until` field.
 const DEFAULT_DURATION: u64 = 10 * SECOND;
 
 /// Parses an exercise file and validates its base scenario.
@@ -85,7 +85,7 @@ fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Exercise
     })
 }
 
-/// Accepts a string or a list of strings.
+/// Parses a string or a list of strings into a list.
 fn parse_strings(node: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<String>> {
     match &node.json.value {
         Value::String(text) => Some(vec![text.clone()]),
@@ -93,12 +93,12 @@ fn parse_strings(node: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<Strin
     }
 }
 
-/// Accepts an inline scenario or a link to a run.
+/// Parses a run given as an inline scenario or a link.
 fn parse_run(node: &Located<'_>, errors: &mut ErrorList) -> Option<Recording> {
     parse_embedded_run(node, t!("grade-two-runs"), errors)?.recordings.pop()
 }
 
-/// Accepts a string, a list, or an object such as `{ "lost_writes": ">= 1" }`. All items must be met.
+/// Parses a goal given as a string, a list, or an object such as `{ "lost_writes": ">= 1" }`. All items must be met.
 fn parse_goal(node: &Located<'_>, errors: &mut ErrorList) -> Option<Goal> {
     let mut clauses = Vec::new();
     let mut add = |node: &Located<'_>, text: &str, errors: &mut ErrorList| match Goal::parse(text) {
@@ -147,7 +147,8 @@ fn criterion_text(name: &str, value: &Value) -> String {
     }
 }
 
-/// Accepts `crash`, `[crash, partition]`, or `{ "crash": 2 }` to limit the number of uses.
+/// Parses an exercise's allowed actions: `crash`, `[crash, partition]`, or `{ "crash": 2 }` to limit the number of
+/// uses.
 fn parse_allow(node: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList) -> Vec<Allowance> {
     let mut allowances = Vec::new();
     let mut add = |node: &Located<'_>, name: &str, max: Option<u32>, errors: &mut ErrorList| {
@@ -186,7 +187,7 @@ fn parse_allow(node: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList)
     allowances
 }
 
-/// Accepts a list of actions in the `interventions` format, or a link to a run that contains them.
+/// Parses an exercise's solution: a list of actions in the `interventions` format, or a link to a run that has them.
 fn parse_solution(node: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<Vec<UserAction>> {
     match &node.json.value {
         Value::String(_) => parse_run(node, errors).map(|run| run.actions),

@@ -13,7 +13,7 @@ pub struct Progress {
     /// Why the run would be rejected even if it met the goal.
     pub rejection: Option<String>,
     pub solved: bool,
-    /// The simulated time at which clauses that only hold for now become final.
+    /// The simulated time at which the run is graded. Goal clauses that are met provisionally become final then.
     pub end: Micros,
     /// The run's actions are exactly the exercise's own solution.
     pub is_reference_solution: bool,

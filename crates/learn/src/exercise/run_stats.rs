@@ -16,7 +16,8 @@ pub struct RunStats {
     /// Peak number of writes that were missing at the same time.
     pub max_lost_writes: u64,
     pub tenures_at_last_fault: usize,
-    /// Time of the latest fault, which `survived` does not include yet.
+    /// Time of the latest fault, which is not yet counted in `survived`, the number of faults the cluster recovered
+    /// from.
     last_fault_at: Option<Micros>,
     survived: u64,
     has_leader: bool,
@@ -35,13 +36,15 @@ struct Incumbent {
     process: ProcessId,
     /// When the leader stopped running or lost contact with the majority.
     unhealthy_since: Option<Micros>,
-    /// The leader has been unhealthy or slowed down, or an admin command asked for a leader change.
+    /// Whether replacing this leader is justified: it has been unhealthy or slowed down, or an admin asked for a
+    /// change.
     may_be_replaced: bool,
 }
 
 impl RunStats {
-    /// Must be called after every simulation step and action.
-    pub fn update(&mut self, simulation: &dyn Simulation) {
+    /// Updates the statistics from the simulation's current state. Must be called after every simulation step and
+    /// action.
+    pub(crate) fn update(&mut self, simulation: &dyn Simulation) {
         let now = simulation.now();
         let was_rejected = self.process_events(simulation);
         self.process_actions(simulation, now, was_rejected);
@@ -117,8 +120,9 @@ impl RunStats {
         }
     }
 
-    /// The latest fault counts once `MIN_FAULT_GAP` has passed and a majority follows a leader.
-    pub fn faults_survived(&self, now: Micros) -> u64 {
+    /// Number of faults that the cluster recovered from. The latest one counts once `MIN_FAULT_GAP` has passed and a
+    /// majority follows a leader.
+    pub(crate) fn faults_survived(&self, now: Micros) -> u64 {
         let has_settled = |fault_at: Micros| now - fault_at >= MIN_FAULT_GAP;
         self.survived + u64::from(self.has_leader && self.last_fault_at.is_some_and(has_settled))
     }
@@ -128,13 +132,13 @@ impl RunStats {
     }
 
     /// Duration of the longest failover, including one still in progress.
-    pub fn longest_failover(&self, now: Micros) -> Micros {
+    pub(crate) fn longest_failover(&self, now: Micros) -> Micros {
         let outage_since = self.outage_since.or(self.incumbent.and_then(|incumbent| incumbent.unhealthy_since));
         outage_since.map_or(self.longest_outage, |since| self.longest_outage.max(now - since))
     }
 
     /// Whether at least one failover has completed and none is in progress.
-    pub fn failed_over(&self) -> bool {
+    pub(crate) fn failed_over(&self) -> bool {
         self.failovers > 0 && self.outage_since.is_none()
     }
 }

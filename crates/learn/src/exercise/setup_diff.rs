@@ -10,7 +10,7 @@ use conclave_text::{Words, t};
 /// The changes that a submission makes to the base scenario.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SetupDiff {
-    /// Names of the changed settings, in the form that `tune` uses.
+    /// Names of the changed settings, as written in a script's `tune` action.
     pub settings: Vec<String>,
     /// Entries added to the script.
     pub entries: Vec<Entry>,
@@ -36,6 +36,8 @@ fn algorithm_name(algorithm: Algorithm) -> String {
     Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id())
 }
 
+/// Finds the settings that a submission changes and the script entries that it adds to the base scenario.
+///
 /// # Errors
 /// The scenarios differ in more than settings and added script entries.
 pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, SetupError> {

@@ -35,17 +35,22 @@ fn is_bare_payload(text: &str) -> bool {
     matches!(parts[..], [version, payload, _, ..] if version.parse::<u32>().is_ok() && payload.len() > 20)
 }
 
+/// Extracts the run from a student's submitted text, a link or a scenario.
+///
 /// # Errors
 /// The text does not contain exactly one valid run.
 pub fn parse_submission(text: &str) -> Result<Recording, SubmissionError> {
     parse_first_candidate(text, parse_run)
 }
 
-/// Applies `parse` to each plausible reading of the text and returns the first success.
+/// Applies `parse` to each substring of `text` that may be a link or a scenario, and returns the first success.
 ///
 /// # Errors
-/// No reading parses. Returns the first error.
-pub fn parse_first_candidate<T, E: From<SubmissionError>>(text: &str, parse: fn(&str) -> Result<T, E>) -> Result<T, E> {
+/// No candidate parses. Returns the first error.
+pub(crate) fn parse_first_candidate<T, E: From<SubmissionError>>(
+    text: &str,
+    parse: fn(&str) -> Result<T, E>,
+) -> Result<T, E> {
     let text = text.trim_matches(is_invisible);
     if text.is_empty() {
         return Err(SubmissionError::Empty.into());
@@ -60,7 +65,8 @@ pub fn parse_first_candidate<T, E: From<SubmissionError>>(text: &str, parse: fn(
     Err(first_error.unwrap_or_else(|| SubmissionError::NotALink.into()))
 }
 
-/// Plausible readings: the URL without whitespace, the URL up to its first delimiter, and the whole text.
+/// The strings to try parsing as a run: the URL without whitespace, the URL up to its first delimiter, and all of
+/// `text`.
 fn candidates(text: &str) -> Vec<String> {
     if !looks_like_run(text) {
         return if RunSource::is_reference(text) && !text.contains('=') { vec![text.to_owned()] } else { Vec::new() };
@@ -80,7 +86,7 @@ fn candidates(text: &str) -> Vec<String> {
 ///
 /// # Errors
 /// The text is such a URL.
-pub fn check_app_url(text: &str) -> Result<(), SubmissionError> {
+pub(crate) fn check_app_url(text: &str) -> Result<(), SubmissionError> {
     let is_app_url = |url: &Url| link_payload(url).is_some() || PageKind::is_explicit(url);
     if Url::looks_like_url(text) && !is_app_url(&Url::parse(text)) { Err(SubmissionError::NotALink) } else { Ok(()) }
 }

@@ -7,7 +7,8 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use std::cmp::Ordering;
 
-/// Compares a fact with a literal or another fact: `"N3.term": 2`, `"leader": "!= N1"`, `"N2.term": "= N3.term"`.
+/// An assertion that compares a named value of a run (a fact) with a literal or another fact: `"N3.term": 2`,
+/// `"leader": "!= N1"`, `"N2.term": "= N3.term"`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Claim {
     pub path: String,
@@ -27,13 +28,13 @@ enum Operator {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Operand {
-    /// A value in the form that `Fact::to_claim_text` returns.
+    /// A constant to compare with, such as `2` or `N1`, in the form that `Fact::to_claim_text` returns.
     Literal(String),
-    /// The path of another fact.
+    /// The path of another value of the run to compare with, such as `N3.term`.
     Path(String),
 }
 
-/// Two-character operators come first, so that `<=` is not parsed as `<`.
+/// The comparison operators and their symbols. Two-character ones come first, so that `<=` is not parsed as `<`.
 const OPERATORS: [(&str, Operator); 6] = [
     ("!=", Operator::NotEqual),
     ("<=", Operator::LessOrEqual),
@@ -51,7 +52,7 @@ pub enum ClaimError {
     NotComparable { path: String, found: &'static str, line: u32 },
 }
 
-/// Deserializes a JSON object of claims, for use with `deserialize_with`.
+/// Deserializes an object of assertions about a run, such as `{ "N3.term": 2 }`, for use with `deserialize_with`.
 ///
 /// # Errors
 /// See `Claim::parse_all`.
@@ -60,7 +61,7 @@ pub fn claims<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Claim>, 
 }
 
 impl Claim {
-    /// Parses each member of a JSON object as a claim.
+    /// Parses each member of a JSON object, such as `"N3.term": 2`, as an assertion about a run.
     ///
     /// # Errors
     /// The JSON is not an object, or a member is not a number, boolean or string.
@@ -81,8 +82,8 @@ impl Claim {
         Ok(Claim { path: path.to_owned(), operator, expected })
     }
 
-    /// Whether the claim is true now. A claim about an unknown fact is always false.
-    pub fn holds(&self, sim: &dyn Simulation) -> bool {
+    /// Whether the assertion is true in the simulation's current state. Always false if it refers to an unknown path.
+    pub(crate) fn holds(&self, sim: &dyn Simulation) -> bool {
         self.evaluate(sim).unwrap_or(false)
     }
 
@@ -104,7 +105,7 @@ impl Claim {
     }
 
     /// Reports the expected and actual values to the lesson's author.
-    pub fn describe_mismatch(&self, sim: &dyn Simulation) -> String {
+    pub(crate) fn describe_mismatch(&self, sim: &dyn Simulation) -> String {
         let actual = lookup(sim, &self.path).map_or_else(|| "no such value".to_owned(), |fact| fact.to_claim_text());
         let symbol = OPERATORS.iter().find(|(_, other)| *other == self.operator).map_or("=", |(symbol, _)| symbol);
         let (Operand::Literal(expected) | Operand::Path(expected)) = &self.expected;

@@ -16,11 +16,11 @@ use conclave_engine::sim::{
 use conclave_text::{format_duration, format_nodes, format_number, format_percent, message_kind, read_value, t};
 use process_facts::process_fact;
 
-/// The value of a path in a run.
+/// A value of a run that lessons look up by a path such as `leader` or `N3.term`, to show in a caption or to assert on.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fact {
     Number(u64),
-    /// Text in the form that claims use.
+    /// A non-numeric value, such as a node name, spelled as in a lesson's assertions (claims).
     Text(String),
     /// The path is valid but has no value now, such as `leader` during an election.
     Empty,
@@ -28,7 +28,7 @@ pub enum Fact {
 
 impl Fact {
     /// Formats the fact for a caption.
-    pub fn to_display_text(&self) -> String {
+    pub(crate) fn to_display_text(&self) -> String {
         match self {
             Fact::Number(number) => format_number(*number),
             Fact::Text(text) => text.clone(),
@@ -36,8 +36,8 @@ impl Fact {
         }
     }
 
-    /// Formats the fact for comparison in a claim.
-    pub fn to_claim_text(&self) -> String {
+    /// Formats the value for comparison in a lesson's assertions (claims).
+    pub(crate) fn to_claim_text(&self) -> String {
         match self {
             Fact::Number(number) => number.to_string(),
             Fact::Text(text) => text.clone(),
@@ -46,7 +46,7 @@ impl Fact {
     }
 }
 
-/// Returns the fact at `path`, or `None` if the path is unknown.
+/// The run's current value at `path`, such as `leader` or `N3.term`, or `None` if the path is unknown.
 pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
     let kernel = sim.kernel();
     let (head, rest) = path.split_once('.').unwrap_or((path, ""));
@@ -119,7 +119,7 @@ fn list(processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
     if processes.is_empty() { Some(Fact::Empty) } else { text(format_nodes(&processes)) }
 }
 
-/// Counts the processes (`leaders`), or lists them if `rest` is `list` (`leaders.list`).
+/// Counts the processes if the path suffix `rest` is empty (`leaders`), or lists them if it is `list` (`leaders.list`).
 fn count_or_list(rest: &str, processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
     match rest {
         "" => count(processes),
@@ -178,7 +178,7 @@ fn last_read_value(clients: &ClientHistory) -> Option<String> {
     reads.max().map(|(_, value)| value)
 }
 
-/// The name of a response in claims.
+/// The id by which lesson assertions refer to a response to a client, such as `written` or `refused`.
 pub fn response_id(response: &Response) -> &'static str {
     match response {
         Response::Written { .. } => "written",
@@ -212,7 +212,7 @@ fn in_flight_count(sim: &dyn Simulation, kind: &str) -> u64 {
     flights.filter(|flight| kind == "all" || Some(flight.message.kind) == index).count() as u64
 }
 
-/// A fact about the most recent simulation step, such as `step.delivered` or `step.reason`.
+/// Looks up a property of the most recent simulation step, for paths such as `step.delivered` or `step.reason`.
 fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let history = sim.history();
     let first = history.event(sim.kernel().step_event())?;
@@ -264,7 +264,7 @@ fn store_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     }
 }
 
-/// Counts the store's rows with a given writer and outcome, as in `store.N1.accepted`.
+/// Counts the writes to the store with a given writer and outcome, for paths such as `store.N1.accepted`.
 fn writer_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let (name, outcome) = key.split_once('.')?;
     let writer = resolve_name(sim, name)??;
@@ -272,7 +272,7 @@ fn writer_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     number(sim.kernel().store.ledger.iter().filter(is_match).count() as u64)
 }
 
-/// The name of a store write's outcome in claims.
+/// The id by which lesson assertions refer to the outcome of a write to the store, such as `accepted`.
 pub fn outcome_id(outcome: WriteOutcome) -> &'static str {
     match outcome {
         WriteOutcome::Accepted => "accepted",
@@ -295,7 +295,8 @@ fn setting<S: Settings>(settings: &S, key: &str) -> Option<Fact> {
     value(settings.value(field.key), field, suffix)
 }
 
-/// Converts a setting to a fact. `suffix` selects `low` or `high` of a range, or `ms` for a duration as a number.
+/// Converts a setting's value for use in lesson captions and assertions. `suffix` selects `low` or `high` of a range,
+/// or `ms` for a duration as a number.
 fn value(value: Value, field: &Field, suffix: &str) -> Option<Fact> {
     match (value, suffix) {
         (Value::Bool(on), "") => text(if on { t!("action-value-on") } else { t!("action-value-off") }.into()),

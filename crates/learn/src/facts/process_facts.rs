@@ -74,7 +74,8 @@ fn count_votes(inspection: &Inspection, state: VoterStatus) -> u64 {
     inspection.quorum.as_ref().map_or(0, |tally| tally.voters.iter().filter(|(_, vote)| *vote == state).count() as u64)
 }
 
-/// A fact from the process's inspector rows. List values also support `.length` and `.last`, as in `log.last`.
+/// Looks up `key` among the state fields that the inspector shows for a process. List values also support `.length` and
+/// `.last`, as in `log.last`.
 fn row_fact(inspection: &Inspection, key: &str) -> Option<Fact> {
     let (id, suffix) = key.split_once('.').unwrap_or((key, ""));
     let row_value = &inspection.rows.iter().chain(&inspection.card).find(|row| row.id == id)?.value;

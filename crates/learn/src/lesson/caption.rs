@@ -10,7 +10,8 @@ pub struct MissingValueError {
     key: String,
 }
 
-/// Fills in a caption's `{placeholders}`. Those that start with `was.` are looked up in `previous`.
+/// Fills in a caption's `{placeholders}` with values from the run. Those that start with `was.` are looked up in
+/// `previous`, the values recorded at the previous step.
 ///
 /// # Errors
 /// Names the first placeholder that has no value.
@@ -34,7 +35,7 @@ pub fn render_caption(
     missing.into_inner().map_or(Ok(out), |key| Err(MissingValueError { key }))
 }
 
-/// Formats a fact for display, replacing ids such as reasons and message kinds with their localized names.
+/// Formats a placeholder's value for a caption, replacing ids such as reasons and message kinds with localized names.
 fn format_fact(key: &str, fact: &Fact, words: &Words) -> String {
     match (key, fact) {
         ("step.reason", Fact::Text(id)) => words.name("reason", id),

@@ -16,7 +16,7 @@ pub struct LessonSummary {
     pub id: String,
     pub title: String,
     pub about: String,
-    /// The column of the lesson list: `start`, `five` or `breaking`.
+    /// The lesson's column in the lesson list: `start` (introduction), `five` (algorithms) or `breaking` (failures).
     pub column: String,
     #[serde(rename = "family")]
     pub algorithm: String,

@@ -23,12 +23,13 @@ const STATE_CODES: [(char, NodeState); 5] = [
     ('X', NodeState::Down),
 ];
 
-/// Serialized as `L2 F2 F1 C3 X 1-2`: each node's state and term, followed by the links that are down.
+/// A lesson's preview of the cluster. Serialized as `L2 F2 F1 C3 X 1-2`: each node's state and term, followed by the
+/// links that are down.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[serde(try_from = "String")]
 pub struct Thumbnail {
     pub nodes: Vec<(NodeState, Option<Term>)>,
-    /// Pairs of 1-based node numbers.
+    /// The network links that are down, as pairs of 1-based node numbers.
     pub cut_links: Vec<(u8, u8)>,
 }
 
@@ -66,7 +67,7 @@ impl Thumbnail {
         Thumbnail { nodes: kernel.topology.nodes().map(node_state).collect(), cut_links: cut_links.collect() }
     }
 
-    /// Parses the `Display` format.
+    /// Parses a thumbnail from its text form, such as `L2 F2 F1 C3 X 1-2`.
     pub fn parse(text: &str) -> Option<Thumbnail> {
         let mut thumbnail = Thumbnail::default();
         for token in text.split_whitespace() {

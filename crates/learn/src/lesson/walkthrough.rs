@@ -35,8 +35,10 @@ pub enum WalkthroughError {
 }
 
 impl Walkthrough {
+    /// Simulates the recording to find where each step pauses and to render its caption.
+    ///
     /// # Errors
-    /// See the free function `resolve_stops`.
+    /// The scenario is invalid, the steps are out of order, or a step's condition is never met.
     pub fn resolve_stops(&self) -> Result<Vec<Stop>, WalkthroughError> {
         resolve_stops(&self.recording, &self.steps)
     }
@@ -50,9 +52,9 @@ pub enum When {
     At(Micros),
     /// After a delay from the previous step.
     After(Micros),
-    /// As soon as all claims hold, which may be immediately after the previous step.
+    /// As soon as all of these assertions about the run hold, which may be immediately after the previous step.
     Once(Vec<Claim>),
-    /// As soon as all claims hold, but only after the simulation has advanced past the previous step.
+    /// As soon as all of these assertions about the run hold, but only after it has advanced past the previous step.
     Next(Vec<Claim>),
 }
 
@@ -111,15 +113,16 @@ pub struct Stop {
     pub caption: String,
     pub title: String,
     pub highlighted: Vec<ProcessId>,
-    /// Failed claims and unresolved placeholders. Always empty for built-in content.
+    /// Messages about the step's failed assertions and unresolved caption placeholders. Always empty for built-in
+    /// content.
     pub errors: Vec<String>,
 }
 
-/// Resolves all steps in a single pass over the recording.
+/// Finds where each step pauses and renders its caption, in a single pass over the recording.
 ///
 /// # Errors
 /// The scenario is invalid, the steps are out of order, or a step's condition is never met.
-pub fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>, WalkthroughError> {
+pub(crate) fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>, WalkthroughError> {
     let mut sim = recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(WalkthroughError::InvalidScenario)?;
     let mut scheduler = Scheduler::new(recording);
     let words = Words::for_algorithm(recording.scenario.algorithm.id());

@@ -18,7 +18,7 @@ pub struct Fork {
 }
 
 impl Fork {
-    /// Replays the recording from the start up to `moment`.
+    /// Creates an independent copy of the run at `moment` by replaying the recording from the start.
     pub fn at(recording: &Recording, moment: Moment) -> Result<Fork, PredictionError> {
         let mut sim =
             recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(PredictionError::InvalidScenario)?;
@@ -33,7 +33,7 @@ impl Fork {
     }
 
     /// Simulates until `is_done` returns true, or until `limit` after the fork point. Returns false on timeout.
-    pub fn run_until(&mut self, limit: Micros, mut is_done: impl FnMut(&dyn Simulation) -> bool) -> bool {
+    pub(crate) fn run_until(&mut self, limit: Micros, mut is_done: impl FnMut(&dyn Simulation) -> bool) -> bool {
         let mut reached = false;
         let until = self.moment.at.saturating_add(limit);
         let actions = &self.recording.actions;
@@ -45,7 +45,7 @@ impl Fork {
     }
 
     /// Events since the fork point, oldest first.
-    pub fn new_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
+    pub(crate) fn new_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         let from = self.moment.events;
         self.sim.history().events().filter(move |event| event.id >= from)
     }
@@ -58,7 +58,7 @@ impl Fork {
     }
 
     /// Assembles the question, taking the explanation from the causes of `deciding_event`.
-    pub fn into_question(
+    pub(crate) fn into_question(
         self,
         prompt: String,
         choices: Vec<Choice>,

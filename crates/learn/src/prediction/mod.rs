@@ -15,8 +15,8 @@ use conclave_text::RuleText;
 use error::PredictionError;
 
 /// Default limit on how far ahead to simulate for an outcome.
-pub const HORIZON: Micros = 2 * MINUTE;
-pub const MAX_CHOICES: usize = 4;
+pub(crate) const HORIZON: Micros = 2 * MINUTE;
+pub(crate) const MAX_CHOICES: usize = 4;
 
 /// A position in a run: the simulated time and the number of events so far.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -40,7 +40,7 @@ pub struct Choice {
 pub struct Question {
     pub prompt: String,
     pub choices: Vec<Choice>,
-    /// Index into `choices`.
+    /// Index of the correct answer in `choices`.
     pub correct: usize,
     /// First event of the simulation step that decided the outcome, if there is one.
     pub deciding_step: Option<EventId>,
@@ -63,10 +63,11 @@ pub fn build_question(recording: &Recording, moment: Moment, kind: &str) -> Resu
     question_for(fork::Fork::at(recording, moment)?, kind)
 }
 
-/// Builds a question from a fork whose RNG is reseeded at `moment`, to test whether the answer is predictable.
+/// Builds a question about what happens after `moment` with the RNG reseeded there, to test whether the answer is
+/// predictable.
 ///
 /// # Errors
-/// See `build_question`.
+/// The kind is unknown or does not apply at this moment.
 pub fn build_question_reseeded(
     recording: &Recording,
     moment: Moment,

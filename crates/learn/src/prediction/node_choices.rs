@@ -55,7 +55,7 @@ pub fn pick_nodes(fork: &Fork, preferred: &[Option<ProcessId>], max: usize) -> V
     chosen
 }
 
-/// Explains why `node` did not win, based on the events since the fork point.
+/// Explains why `node` did not become leader, based on the events after the moment that the question is asked.
 pub fn explain_loss(fork: &Fork, node: ProcessId) -> String {
     let name = node.to_string();
     let candidacy =

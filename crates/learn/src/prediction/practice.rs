@@ -39,7 +39,7 @@ impl Situation {
         (algorithm.is_empty() || self.algorithm == algorithm) && (level == 0 || self.level == level)
     }
 
-    /// The `PracticeQuestion::id` of each question that this situation can produce.
+    /// The id of each question that this template can produce, such as `raft-crash/winner`.
     pub fn question_ids(&self) -> impl Iterator<Item = String> {
         self.kinds.iter().map(|kind| format!("{}/{kind}", self.id))
     }
@@ -113,10 +113,10 @@ pub fn regenerate(situations: &[Situation], id: &str, n: u64) -> Option<Practice
     (0..MAX_ATTEMPTS).find_map(|_| instantiate(situation, kind, 1 + u64::from(rng.next_u32()) % 1_000_000))
 }
 
-/// Like `generate`, but if the question's id is in `recent`, substitutes the least recently asked question.
+/// Generates practice question number `n`. If its id is in `recent`, substitutes the least recently asked question.
 ///
 /// # Errors
-/// See `generate`.
+/// No situation matches, or no attempt produced a question.
 pub fn generate_unseen(
     situations: &[Situation],
     algorithm: &str,

@@ -3,7 +3,7 @@
 use super::{Moment, Question, build_question_reseeded};
 use conclave_engine::playback::Recording;
 
-/// Number of alternative seeds to try.
+/// Number of alternative seeds to try when testing whether a question's answer depends on randomness.
 const RESEED_COUNT: u64 = 3;
 /// Question kinds whose answer can depend on randomness.
 const RANDOM_KINDS: [&str; 2] = ["winner", "how_long"];

@@ -273,7 +273,7 @@ pub fn store(mut fork: Fork) -> QuestionResult {
     Ok(fork.into_question(format_message("ask.store", &[]), choices, correct, Some(event)))
 }
 
-/// Boundaries of the duration ranges that `how_long` offers as choices.
+/// Boundaries of the duration ranges offered as choices when asking how long it takes to elect the next leader.
 const BUCKET_BOUNDS: [Micros; 9] =
     [0, 30 * MILLISECOND, 100 * MILLISECOND, 300 * MILLISECOND, SECOND, 3 * SECOND, 10 * SECOND, 30 * SECOND, HORIZON];
 

@@ -17,6 +17,8 @@ pub struct HandoutImage {
 }
 
 impl Scene {
+    /// Renders the scene as an SVG image with alt text, for a printed handout.
+    ///
     /// # Errors
     /// The scenario is invalid, or the scene's moment is too far into the run to seek to.
     pub fn render_handout(&self, sheets: Stylesheets<'_>, theme: Theme) -> Result<HandoutImage, ReplayError> {

@@ -30,6 +30,8 @@ pub enum ImportError {
     Replay(#[from] ReplayError),
 }
 
+/// Reads a slide show from a scenes file or URL. A single scenario or link to a run becomes one scene.
+///
 /// # Errors
 /// The text contains neither scenes nor a single valid run.
 pub fn import_scenes(text: &str) -> Result<Scenes, ImportError> {

@@ -78,7 +78,7 @@ fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Scenes> 
     Some(Scenes { title, scenes: nodes.iter().filter_map(|node| parse_scene(node, errors)).collect() })
 }
 
-/// Accepts a scene object or a bare link.
+/// Parses one scene, given as an object or as a bare link to a run.
 fn parse_scene(node: &Located<'_>, errors: &mut ErrorList) -> Option<Scene> {
     if matches!(node.json.value, Value::String(_)) {
         return Some(Scene::new(parse_link(node, None, errors)?, String::new()));
@@ -91,7 +91,8 @@ fn parse_scene(node: &Located<'_>, errors: &mut ErrorList) -> Option<Scene> {
     Some(Scene { question: fields.question.0, is_interactive: fields.free, ..Scene::new(link, fields.caption.0) })
 }
 
-/// A link to the run paused at `at`. Without `at`, uses the link's own position or the default preview time.
+/// Parses a scene's run into a link paused at `at`. Without `at`, uses the link's own position or the default preview
+/// time.
 fn parse_link(node: &Located<'_>, at: Option<Micros>, errors: &mut ErrorList) -> Option<ShareLink> {
     let source = parse_embedded_run(node, t!("scenes-two-runs"), errors)?;
     if let (Some(link), None, None) = (&source.link, at, source.view.start) {

@@ -4,9 +4,9 @@ use conclave_formats::link::ShareLink;
 
 pub const MAX_SCENES: usize = 100;
 pub const MAX_TITLE_CHARS: usize = 120;
-/// Applies to a caption or a question.
+/// Maximum length of a scene's caption or question, in characters.
 pub const MAX_TEXT_CHARS: usize = 600;
-/// Some clients and servers drop longer URLs.
+/// Maximum length of a URL that encodes scenes. Some clients and servers drop longer URLs.
 pub const MAX_URL_BYTES: usize = 8_000;
 
 /// A caption's first line is shown as a heading only up to this length.

@@ -6,7 +6,7 @@ use super::schema::{SceneDocument, ScenesDocument};
 use conclave_formats::link::{LinkError, base64_checksum};
 use conclave_formats::syntax::{json_pretty, to_json_line};
 
-/// Increment this when existing releases would misread the new format.
+/// Version of the scenes file format. Increment it when existing releases would misread the new format.
 pub const FORMAT_VERSION: u64 = 1;
 
 /// The text that follows the last scene in a file.
@@ -14,7 +14,8 @@ const FILE_SUFFIX: &str = "\n  ]\n}\n";
 const SCENE_LINE_PREFIX: &str = "\n    {";
 
 impl Scene {
-    /// With `for_url`, the run is written as a bare link payload to save space.
+    /// Converts the scene to its serializable form. With `for_url`, the run is written as a bare link payload to save
+    /// space.
     fn to_document(&self, for_url: bool) -> SceneDocument {
         let payload = self.link.encode();
         SceneDocument {
@@ -35,7 +36,7 @@ impl Scenes {
         json_pretty::format_scenes(&ScenesDocument { version: Some(FORMAT_VERSION), title, scenes })
     }
 
-    /// The value of the URL's `e=` parameter.
+    /// Encodes the scenes as the value of a URL's `e=` parameter.
     pub fn to_url_payload(&self) -> String {
         let scenes: Vec<SceneDocument> = self.scenes.iter().map(|scene| scene.to_document(true)).collect();
         let title = (!self.title.is_empty()).then(|| BoundedText::new(&self.title));
@@ -46,7 +47,7 @@ impl Scenes {
     ///
     /// # Errors
     /// The payload is damaged or comes from a newer version.
-    pub fn decode_url_payload(payload: &str) -> Result<String, LinkError> {
+    pub(crate) fn decode_url_payload(payload: &str) -> Result<String, LinkError> {
         let bytes = base64_checksum::decode_envelope_with_limit(&base64_checksum::trim_envelope(payload), usize::MAX)?;
         String::from_utf8(bytes).map_err(|_| LinkError::Corrupted)
     }

@@ -5,7 +5,8 @@ use crate::parse::{LogEvent, LogEventKind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A real step-down has other events within these windows, because peers notice its cause or its effect.
+/// A "no leader" line counts as a step-down only if another event is less than this long before it or `WINDOW_AFTER`
+/// after it, because peers notice a real step-down's cause or effect.
 const WINDOW_BEFORE: LogTime = 40 * SECOND;
 const WINDOW_AFTER: LogTime = 2 * SECOND;
 

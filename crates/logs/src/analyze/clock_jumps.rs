@@ -6,10 +6,10 @@ use crate::parse::{LogEvent, LogEventKind as Kind, LogSource, MemberId, MemberNa
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
-/// More backward jumps than this suggest concatenated logs rather than an adjusted clock.
+/// A log with more backward time jumps than this is left uncorrected. It is probably several logs concatenated.
 const MAX_BACKWARD_JUMPS: usize = 3;
 
-/// Smaller differences may just be network or logging delay.
+/// Minimum clock discrepancy that counts as a forward jump. Smaller ones may just be network or logging delay.
 const MIN_JUMP: LogTime = SECOND;
 
 /// A log that outlasts all others by this much, after an equally long silence, had its clock set forward.
@@ -40,8 +40,8 @@ pub fn correct_backward_jumps(sources: &mut [LogSource], events: &mut [LogEvent]
     jumps
 }
 
-/// Removes the false silences that forward jumps leave. A jump is proven when messages appear to arrive before they
-/// were sent, although earlier ones did not.
+/// Removes the false gaps that forward clock jumps leave in logs, and returns the jumps. A jump is proven when messages
+/// appear to arrive before they were sent, although earlier ones did not.
 pub fn correct_forward_jumps(
     names: &MemberNames,
     sources: &mut [LogSource],
@@ -64,7 +64,8 @@ pub fn correct_forward_jumps(
     jumps
 }
 
-/// Adds `offset` to a source's times from `position` on.
+/// Adds `offset` to the timestamps of one log's lines and events from `position` on. `index` is that log's source
+/// index.
 fn shift(source: &mut LogSource, index: usize, events: &mut [LogEvent], position: Position, offset: LogTime) {
     source.lines[position.1..].iter_mut().for_each(|line| line.0 += offset);
     for event in events.iter_mut().skip(position.0).filter(|event| event.source == index) {
@@ -79,7 +80,8 @@ fn silence_length(source: &LogSource, silence: Position) -> LogTime {
     source.lines[silence.1].0 - source.lines[silence.1 - 1].0
 }
 
-/// The silence that hides a forward jump and the size of the jump, as proven by message timestamps.
+/// Uses message timestamps to prove a forward clock jump in the log at `index`. Returns the position of the gap that
+/// hides the jump, and the jump's size.
 fn jump_from_messages(
     names: &MemberNames,
     sources: &[LogSource],
@@ -117,8 +119,8 @@ fn jump_from_messages(
     Some((position, offset.min(silence_length(source, position))))
 }
 
-/// Detects a forward jump in a log that still talks to its peers long after their logs end, following a silence of
-/// about the same length.
+/// Detects a forward clock jump in a log that still talks to its peers long after their logs end, following a gap of
+/// about the same length. Returns the gap's position and the jump's size.
 fn jump_from_overhang(
     names: &MemberNames,
     sources: &[LogSource],

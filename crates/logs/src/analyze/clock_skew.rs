@@ -5,13 +5,13 @@ use crate::parse::{LogEvent, LogEventKind, LogSource, MemberId, MemberNames};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long after an event its line may be logged.
+/// Maximum expected delay between an event and its log line. Clock offsets up to this size are not corrected.
 const TOLERANCE: LogTime = SECOND / 4;
 
-/// The logs of one incident start and end within this time of each other.
+/// Two logs cover the same period if their starts and their ends differ by less than this, time zones aside.
 const SPAN_TOLERANCE: LogTime = 60 * SECOND;
 
-/// The minimum delay for each (sender, receiver) pair.
+/// The shortest message transit time for each (sender, receiver) pair. Clock skew can make it negative.
 type MinDelays = BTreeMap<(MemberId, MemberId), LogTime>;
 
 /// Shifts skewed logs to the median clock and returns the offsets that it corrected.
@@ -75,7 +75,8 @@ pub fn align_time_zones(names: &MemberNames, sources: &mut [LogSource], events: 
     corrections
 }
 
-/// Each reachable member's clock offset from `first`, following the most precise links.
+/// The clock offset from `first` of each member connected to it by messages, chaining the most precise pairwise
+/// estimates.
 fn offsets_relative_to(first: MemberId, min_delays: &MinDelays) -> BTreeMap<MemberId, LogTime> {
     let mut offsets = BTreeMap::from([(first, 0)]);
     let delay = |from: MemberId, to: MemberId| min_delays.get(&(from, to)).copied();
@@ -91,7 +92,7 @@ fn offsets_relative_to(first: MemberId, min_delays: &MinDelays) -> BTreeMap<Memb
     offsets
 }
 
-/// Identifies an event by its source and its index among all events.
+/// Identifies an event by the index of the log it came from and its index among all events.
 #[derive(Clone, Copy)]
 pub struct EventRef {
     pub source: usize,
@@ -103,7 +104,7 @@ pub struct Transit {
     pub from: MemberId,
     pub to: MemberId,
     pub delay: LogTime,
-    /// `None` if only the other member logged a measurement.
+    /// The sender's log event, or `None` if the transit is derived from a clock offset that only the receiver logged.
     pub sent: Option<EventRef>,
     pub received: Option<EventRef>,
 }
@@ -149,12 +150,14 @@ fn shortest_delays(names: &MemberNames, events: &[LogEvent]) -> MinDelays {
     delays
 }
 
-/// The width of the range of offsets that the messages allow. Unbounded without messages in both directions.
+/// The width of the range of clock offsets between two members that their minimum message delays allow. `LogTime::MAX`
+/// without messages in both directions.
 fn uncertainty(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime {
     outbound.zip(inbound).map_or(LogTime::MAX, |(outbound, inbound)| outbound + inbound)
 }
 
-/// Gives a member without matched messages the offset of a peer that logged their connection at the same time.
+/// Returns clock offsets for members without matched messages. Each gets the offset of a peer that logged their
+/// connection at the same time.
 fn offsets_from_connections(
     names: &MemberNames,
     events: &[LogEvent],
@@ -178,7 +181,8 @@ fn offsets_from_connections(
     connected
 }
 
-/// How far the second clock must be ahead, given that no message arrives before it is sent.
+/// How far a peer's clock must be ahead, given the minimum message delays to it (`outbound`) and from it (`inbound`)
+/// and that no message arrives before it is sent.
 fn proven_offset(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime {
     let (max_offset, min_offset) = (outbound.unwrap_or(LogTime::MAX), inbound.map_or(LogTime::MIN, |inbound| -inbound));
     match (outbound, inbound) {

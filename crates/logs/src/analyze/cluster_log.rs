@@ -5,7 +5,7 @@ use crate::parse::{LogEvent, MemberId, MemberNames, System};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
-/// Lines about the same occurrence are logged within this time of each other.
+/// Tolerance for matching log lines: lines about the same occurrence are logged within this time of each other.
 pub const SLACK: LogTime = 2 * SECOND;
 
 /// Time zone offsets are multiples of 15 minutes.
@@ -20,7 +20,7 @@ pub struct ClockOffset {
 
 impl ClockOffset {
     /// Whether the offset is a time zone difference rather than skew.
-    pub fn is_time_zone(&self) -> bool {
+    pub(crate) fn is_time_zone(&self) -> bool {
         self.offset % QUARTER_HOUR == 0
     }
 }
@@ -39,12 +39,12 @@ pub struct ClusterLog {
     pub system: &'static System,
     pub version: Option<String>,
     pub names: MemberNames,
-    /// Sorted by name.
+    /// The cluster's members, sorted by name.
     pub members: Vec<MemberId>,
     pub events: Vec<LogEvent>,
     /// Each member's indices into `events`.
     pub(super) event_indices: BTreeMap<MemberId, Vec<usize>>,
-    /// (time, winner, index of the next election with a different winner).
+    /// Every election win in time order, as (time, winner, index of the next election with a different winner).
     pub(super) elections: Vec<(LogTime, MemberId, usize)>,
     /// The timestamps of each member's lines.
     pub(super) lines: BTreeMap<MemberId, Vec<LogTime>>,
@@ -60,14 +60,14 @@ pub struct ClusterLog {
     pub timeout: Option<LogTime>,
     /// Clock skews that were corrected.
     pub clock_skews: Vec<ClockOffset>,
-    /// Clock jumps that were corrected.
+    /// Backward clock jumps that were corrected.
     pub backward_jumps: Vec<ClockOffset>,
     pub forward_jumps: Vec<ClockOffset>,
     /// Time zone offsets inferred for timestamps that have no zone.
     pub time_zones: Vec<ClockOffset>,
     /// The labels of two overlapping logs that claim the same member, and that member.
     pub duplicate_members: Vec<(String, String, MemberId)>,
-    /// Leaders in mixed files that could not be matched to a member.
+    /// Leaders that could not be matched to a member, from files that interleave several members' lines.
     pub unknown_leaders: Vec<MemberId>,
     pub unparsed_lines: u64,
     /// The first few unparsed lines.
@@ -83,13 +83,13 @@ impl ClusterLog {
         self.lines.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    pub fn losses_of(&self, id: MemberId) -> &[ContactLoss] {
+    pub(crate) fn losses_of(&self, id: MemberId) -> &[ContactLoss] {
         self.losses.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    /// When peers first lost a member after `since`. A timeout only gives an estimate, so a connection that closed
-    /// before they gave up takes precedence.
-    pub fn lost_after(&self, id: MemberId, since: LogTime) -> Option<LogTime> {
+    /// When peers first lost contact with member `id` after `since`. A timeout only gives an estimate, so a connection
+    /// that closed before they gave up takes precedence.
+    pub(crate) fn lost_after(&self, id: MemberId, since: LogTime) -> Option<LogTime> {
         let losses = self.losses_of(id);
         let losses = &losses[losses.partition_point(|loss| loss.at <= since)..];
         let closed = losses.iter().take_while(|loss| !loss.as_leader).find(|loss| loss.closed);
@@ -98,48 +98,48 @@ impl ClusterLog {
 
     /// Whether the voters lack a quorum without the given members. Always false with fewer than three known voters,
     /// because others may exist.
-    pub fn lacks_quorum(&self, without: impl IntoIterator<Item = MemberId>, at: LogTime) -> bool {
+    pub(crate) fn lacks_quorum(&self, without: impl IntoIterator<Item = MemberId>, at: LogTime) -> bool {
         let voters = self.members.iter().filter(|&&id| self.membership.is_voter(id, at)).count();
         let missing = without.into_iter().filter(|&id| self.membership.is_voter(id, at)).count();
         voters > 2 && 2 * missing >= voters
     }
 
     /// The time of the latest PID change in a member's log within `since..=at`.
-    pub fn process_start(&self, id: MemberId, since: LogTime, at: LogTime) -> Option<LogTime> {
+    pub(crate) fn process_start(&self, id: MemberId, since: LogTime, at: LogTime) -> Option<LogTime> {
         let process_starts = self.process_starts.get(&id)?;
         process_starts.iter().rev().copied().find(|start| (since..=at).contains(start))
     }
 
     /// The timestamps of a member's lines within `from..=until`.
-    pub fn lines_between(&self, id: MemberId, from: LogTime, until: LogTime) -> &[LogTime] {
+    pub(crate) fn lines_between(&self, id: MemberId, from: LogTime, until: LogTime) -> &[LogTime] {
         let lines = self.lines_of(id);
         &lines[lines.partition_point(|&line| line < from)..lines.partition_point(|&line| line <= until)]
     }
 
     /// The events within `from..=until`.
-    pub fn events_between(&self, from: LogTime, until: LogTime) -> &[LogEvent] {
+    pub(crate) fn events_between(&self, from: LogTime, until: LogTime) -> &[LogEvent] {
         let first = self.events.partition_point(|event| event.at < from);
         let end = self.events.partition_point(|event| event.at <= until);
         &self.events[first..end.max(first)]
     }
 
     /// A member's events at or after `from`.
-    pub fn events_of(&self, id: MemberId, from: LogTime) -> impl Iterator<Item = &LogEvent> {
+    pub(crate) fn events_of(&self, id: MemberId, from: LogTime) -> impl Iterator<Item = &LogEvent> {
         let event_indices = self.event_indices.get(&id).map_or(&[][..], Vec::as_slice);
         let first = event_indices.partition_point(|&index| self.events[index].at < from);
         event_indices[first..].iter().map(|&index| &self.events[index])
     }
 
     /// When a member other than `leader` was first elected after `since`.
-    pub fn replaced_at(&self, leader: MemberId, since: LogTime) -> Option<LogTime> {
+    pub(crate) fn replaced_at(&self, leader: MemberId, since: LogTime) -> Option<LogTime> {
         let next = self.elections.partition_point(|&(at, ..)| at <= since);
         let &(at, member, other) = self.elections.get(next)?;
         if member == leader { self.elections.get(other).map(|next| next.0) } else { Some(at) }
     }
 
-    /// Whether another member logged during the interval. Members may wait for a lock silently, so in lock-based
-    /// systems lines before and after are enough.
-    pub fn is_witnessed(&self, except: MemberId, from: LogTime, until: LogTime) -> bool {
+    /// Whether a member other than `except` logged between `from` and `until`. Members may wait for a lock silently, so
+    /// in lock-based systems lines before and after are enough.
+    pub(crate) fn is_witnessed(&self, except: MemberId, from: LogTime, until: LogTime) -> bool {
         self.lines.iter().filter(|(member, _)| **member != except).any(|(_, lines)| {
             let before = lines.partition_point(|&line| line <= from);
             let after = lines.partition_point(|&line| line < until);
@@ -147,18 +147,18 @@ impl ClusterLog {
         })
     }
 
-    pub fn has_log(&self, id: MemberId) -> bool {
+    pub(crate) fn has_log(&self, id: MemberId) -> bool {
         !self.lines_of(id).is_empty()
     }
 
     /// The time of a member's last line before `at`.
-    pub fn line_before(&self, id: MemberId, at: LogTime) -> Option<LogTime> {
+    pub(crate) fn line_before(&self, id: MemberId, at: LogTime) -> Option<LogTime> {
         let lines = self.lines_of(id);
         lines[..lines.partition_point(|&line| line < at)].last().copied()
     }
 
     /// The time of a member's first line after `at`.
-    pub fn line_after(&self, id: MemberId, at: LogTime) -> Option<LogTime> {
+    pub(crate) fn line_after(&self, id: MemberId, at: LogTime) -> Option<LogTime> {
         let lines = self.lines_of(id);
         lines.get(lines.partition_point(|&line| line <= at)).copied()
     }

@@ -7,13 +7,14 @@ use super::tenure::{Tenure, TenureEnd};
 use crate::parse::{LogEvent, LogEventKind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 
-/// How long a restart, handover request or store failure remains a plausible cause.
+/// How long a restart, handover request or store failure remains a plausible cause of a leader change.
 const CAUSE_WINDOW: LogTime = 30 * SECOND;
 
 /// A member that logs at least this often is not paused.
 const MAX_STEADY_GAP: LogTime = SECOND / 5;
 
-/// More lines than a leader could log while one message is in flight.
+/// A leader that logs more lines than this after its successor's election learned of it late. It could not log that
+/// many while one message is in flight.
 const MAX_IN_FLIGHT_LINES: usize = 20;
 
 /// How a leader stopped, or what evidence shows that it did.
@@ -21,28 +22,31 @@ const MAX_IN_FLIGHT_LINES: usize = 20;
 pub enum StopKind {
     /// Its log records a shutdown request.
     Requested,
-    /// A trace records the crash.
+    /// A simulator trace records the crash.
     Crashed,
     Paused,
-    /// Peers lost their connections, and its log ends or shows a restart.
+    /// Peers lost their connections to the leader, and its log ends or shows a restart.
     ConnectionLost,
-    /// Peers lost their connections, and its log is not available.
+    /// Peers lost their connections to the leader, and its log is not available.
     LogMissing,
-    /// The only evidence is a break in its own log.
+    /// The only evidence is a gap in the leader's own log.
     LogGap,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EndCause {
-    /// `requested_by` is the leader that logged the handover. `for_shutdown` means that a shutdown triggered it.
+    /// The leader handed over to `to`. `requested_by` is the leader if it logged the handover itself. `for_shutdown`
+    /// means that its shutdown triggered the handover.
     HandedOver { to: MemberId, requested_by: Option<MemberId>, for_shutdown: bool },
     /// The leader shut down, crashed or was paused.
     Stopped { back_at: Option<LogTime>, stop_kind: StopKind },
     /// The leader stopped logging, and either resumed without a restart or never logged again.
     Silent { resumed_at: Option<LogTime> },
-    /// `is_logged` is true if the leader logged the lost quorum itself.
+    /// The leader lost its quorum because the `missing` voters were down. `is_logged` is true if it logged the loss
+    /// itself.
     LostQuorum { missing: Vec<MemberId>, is_logged: bool },
-    /// `is_logged` is true if the leader logged that it stepped down.
+    /// The leader kept running but was partitioned from its peers. `is_logged` is true if it logged that it stepped
+    /// down.
     Isolated { isolation: Isolation, is_logged: bool },
     /// `by` started an election against a healthy leader, after an election timeout if `missed_heartbeats` is true.
     Deposed { by: MemberId, back_at: Option<LogTime>, missed_heartbeats: bool },
@@ -56,7 +60,7 @@ pub enum EndCause {
     Unknown,
 }
 
-/// Why `tenure` ended, or `None` if it did not. `next` is the tenure that follows it.
+/// Why a member's period as leader (`tenure`) ended, or `None` if it did not. `next` is the tenure that follows it.
 pub fn end_cause(log: &ClusterLog, outages: &[Outage], tenure: &Tenure, next: Option<&Tenure>) -> Option<EndCause> {
     let (leader, at) = (tenure.leader, tenure.until?);
     if let Some(next) = next.filter(|next| next.planned) {
@@ -150,7 +154,8 @@ fn learned_of_successor_late(log: &ClusterLog, leader: MemberId, at: LogTime) ->
     win.is_some_and(|win| log.lines_between(leader, win.at, at).len() > MAX_IN_FLIGHT_LINES)
 }
 
-/// If the leader logged without a gap after its peers lost it at `at`, the time when it gave up the role.
+/// When the leader gave up its role, provided that it logged without a gap from `at`, when its peers lost it, until
+/// then.
 fn logged_steadily_until(log: &ClusterLog, leader: MemberId, at: LogTime) -> Option<LogTime> {
     let ends_tenure = |event: &&LogEvent| {
         matches!(event.kind, LogEventKind::BecameFollower { .. } | LogEventKind::SteppedDown(_) | LogEventKind::Started)
@@ -162,7 +167,7 @@ fn logged_steadily_until(log: &ClusterLog, leader: MemberId, at: LogTime) -> Opt
     (until - at > MAX_STEADY_GAP && log.lines_between(leader, at, until).iter().all(is_steady)).then_some(until)
 }
 
-/// Infers the cause from peers' events and later lines when the leader did not log the end of its tenure.
+/// Infers from peers' events and later lines why `leader` lost leadership at `at`, when it did not log that itself.
 fn infer_unlogged_cause(log: &ClusterLog, outages: &[Outage], leader: MemberId, at: LogTime) -> EndCause {
     let is_current = |outage: &Outage| outage.covers(at) || (outage.from - at).abs() < SLACK;
     match outages.iter().find(|outage| outage.member == leader && is_current(outage)) {

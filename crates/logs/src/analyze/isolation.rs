@@ -5,7 +5,8 @@ use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, StepDownReason}
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
-/// A resumed process hears from its peers within this time. An isolated one does not.
+/// A former leader counts as isolated only if it runs for longer than this without hearing from its peers. A process
+/// that resumes from a pause hears from them sooner.
 const CATCH_UP_TIME: LogTime = 3 * SECOND / 2;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,7 +17,7 @@ pub struct Isolation {
     pub with: Option<MemberId>,
 }
 
-/// Looks for evidence that a leader kept running after it was lost or stepped down at `since`.
+/// Detects a partitioned leader: one that kept running after its peers lost it or it stepped down at `since`.
 pub fn detect_isolation(log: &ClusterLog, member: MemberId, since: LogTime) -> Option<Isolation> {
     let replaced_at = log.replaced_at(member, since)?;
     let own_events = || log.events_of(member, since - SLACK);
@@ -38,7 +39,7 @@ pub fn detect_isolation(log: &ClusterLog, member: MemberId, since: LogTime) -> O
     (kept_running || with.is_some()).then_some(Isolation { until, with })
 }
 
-/// Whether the event shows contact with peers or a restart.
+/// Whether the event shows that an isolated member regained contact with its peers or restarted.
 fn ends_isolation(event: &LogEvent) -> bool {
     match event.kind {
         LogEventKind::SteppedDown(reason) => reason == StepDownReason::HigherTerm,
@@ -54,7 +55,8 @@ fn ends_isolation(event: &LogEvent) -> bool {
     }
 }
 
-/// In systems with sentinels, finds one that lost other peers at the time, but not `member`.
+/// Finds a sentinel (a monitoring process, as in Redis) on `member`'s side of a partition: one that lost contact with
+/// other peers at the time, but not with `member`.
 fn same_side_sentinel(log: &ClusterLog, member: MemberId, since: LogTime, replaced_at: LogTime) -> Option<MemberId> {
     if !log.system.has_sentinels {
         return None;

@@ -6,17 +6,17 @@ use crate::parse::{LeaderKind, MemberId};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
-/// Shorter gaps are not reported.
+/// A period without a leader is reported only if it is longer than this.
 const MIN_GAP: LogTime = SECOND / 20;
 
 #[derive(Clone, Copy)]
 pub struct Gap {
     pub from: LogTime,
-    /// `None` if the gap lasts to the end of the logs.
+    /// When the next leader took over, or `None` if the cluster has no leader through the end of the logs.
     pub until: Option<LogTime>,
 }
 
-/// The leaderless gap after each tenure, within the same shard.
+/// For each tenure (one member's period as leader), the leaderless period that follows it in the same shard, if any.
 pub fn find_gaps(log: &ClusterLog, tenures: &[Tenure]) -> Vec<Option<Gap>> {
     let mut latest = LogTime::MIN;
     let mut latest_ends = Vec::with_capacity(tenures.len());
@@ -41,7 +41,7 @@ pub fn find_gaps(log: &ClusterLog, tenures: &[Tenure]) -> Vec<Option<Gap>> {
     tenures.iter().enumerate().map(gap_after).collect()
 }
 
-/// The tenure that follows the one at `index` in the same shard.
+/// The next tenure (one member's period as leader) after the one at `index`, within the same shard.
 pub fn next_tenure<'a>(log: &ClusterLog, tenures: &'a [Tenure], index: usize) -> Option<&'a Tenure> {
     tenures[index + 1..].iter().find(|next| match log.system.is_sharded {
         true => next.replaces == Some(tenures[index].leader),
@@ -95,7 +95,8 @@ fn leaderless_shard_time(tenures: &[Tenure]) -> LogTime {
     total
 }
 
-/// Whether the logs cover the gap after a tenure. A stopped leader's own log does not.
+/// Whether any log covers the leaderless period `from..until` after `tenure`. A stopped leader's own log does not
+/// count.
 fn is_gap_observed(log: &ClusterLog, tenure: &Tenure, from: LogTime, until: LogTime) -> bool {
     let keeps_logging = !matches!(tenure.end, Some(TenureEnd::Restarted | TenureEnd::Lost));
     keeps_logging || log.is_witnessed(tenure.leader, from, until)

@@ -6,7 +6,7 @@ use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, StepDownReason}
 use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A tenure as the leader claims it or as its peers report it.
+/// Evidence that a member led for some period (a tenure), from its own log or from its peers' logs.
 pub struct Claim {
     pub tenure: Tenure,
     /// The times at which the member acted as leader.
@@ -36,7 +36,7 @@ impl Claim {
     }
 }
 
-/// The claims that members make in their own logs.
+/// The periods of leadership that members report in their own logs.
 pub fn own_claims(log: &ClusterLog) -> Vec<Claim> {
     let mut closed: Vec<Claim> = Vec::new();
     let mut open: Vec<Claim> = Vec::new();
@@ -109,7 +109,7 @@ pub fn own_claims(log: &ClusterLog) -> Vec<Claim> {
     closed
 }
 
-/// Adds the claims that only peers report.
+/// Adds to `claims` the periods of leadership that appear only in the logs of the leader's peers.
 pub fn add_peer_reports(log: &ClusterLog, claims: &mut Vec<Claim>) {
     // A complete trace has an event from every leader.
     if log.system.is_complete {
@@ -169,7 +169,8 @@ pub fn add_peer_reports(log: &ClusterLog, claims: &mut Vec<Claim>) {
     claims.extend(upcoming);
 }
 
-/// For each member, the times at which it logged becoming leader (`None`) or giving up the role.
+/// For each member, the times at which it logged becoming leader (`None`), or a restart or role change that ends
+/// leadership.
 fn own_ends(log: &ClusterLog) -> BTreeMap<MemberId, Vec<(LogTime, Option<TenureEnd>)>> {
     let mut own: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for event in &log.events {
@@ -185,7 +186,8 @@ fn own_ends(log: &ClusterLog) -> BTreeMap<MemberId, Vec<(LogTime, Option<TenureE
     own
 }
 
-/// The index of the started claim that a peer refers to when it names `leader` at time `at`.
+/// The index of the leadership period in `claims` that a peer refers to when it names `leader` as the leader at time
+/// `at`.
 fn find_reported_claim(
     log: &ClusterLog,
     claims: &[Claim],
@@ -213,7 +215,8 @@ fn find_reported_claim(
     None
 }
 
-/// Starts the first configured master's tenure when a sentinel begins to monitor it.
+/// If the first leader was configured rather than elected, moves the start of its leadership to when a sentinel (as in
+/// Redis) begins to monitor it.
 pub fn start_at_monitoring(log: &ClusterLog, claims: &mut [Claim]) {
     let monitoring = log.events.iter().find(|event| event.kind == LogEventKind::MonitoringStarted);
     if let (Some(monitored_at), Some(first)) = (monitoring.map(|event| event.at), claims.first_mut())

@@ -9,7 +9,8 @@ const ANNOUNCEMENT_DELAY: LogTime = SECOND / 4;
 /// How often a member that waits for a lock polls it.
 const LOCK_POLL_INTERVAL: LogTime = 5 * SECOND;
 
-/// Merges ids using what each source reveals about itself: its id, address, port or host.
+/// Merges the ids that refer to one member, using what each log reveals about its writer: its id, address, port or
+/// host.
 pub fn identify_by_own_lines(names: &mut MemberNames, sources: &[LogSource]) {
     for source in sources {
         let writers: BTreeSet<MemberId> = source.writers.iter().map(|&id| names.resolve(id)).collect();
@@ -88,7 +89,8 @@ pub fn identify_by_number(names: &mut MemberNames, sources: &[LogSource]) {
     }
 }
 
-/// Matches a peer that all others lost with the one log that does not report the loss.
+/// Identifies an anonymous log as that of a peer that all others lost contact with, if it alone does not report the
+/// loss.
 pub fn identify_lost_peers(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent]) {
     let mut lost: BTreeMap<MemberId, (LogTime, BTreeSet<MemberId>)> = BTreeMap::new();
     for event in events {
@@ -115,7 +117,8 @@ pub fn identify_lost_peers(names: &mut MemberNames, sources: &[LogSource], event
     }
 }
 
-/// Matches a member that logs becoming leader with the leader that peers announce then, unless that name has a log.
+/// Identifies an unnamed member that logs becoming leader as the leader that its peers name at that time, unless that
+/// name already has a log.
 pub fn identify_leaders(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent], uses_lock: bool) {
     let writers = sources.iter().filter(|source| !source.lines.is_empty());
     let writers: BTreeSet<MemberId> =
@@ -226,7 +229,7 @@ pub fn identify_by_elimination(names: &mut MemberNames, sources: &[LogSource], e
     }
 }
 
-/// A log with only one possible member, or a member with only one possible log.
+/// Finds a (log, member) pair in which the log can belong to no other member, or the member can have no other log.
 fn find_forced_match(
     logs: &[MemberId],
     members: &[MemberId],

@@ -12,7 +12,7 @@ const STARTUP_WINDOW: LogTime = 10 * SECOND;
 pub struct Outage {
     pub member: MemberId,
     pub from: LogTime,
-    /// `None` if the member did not come back.
+    /// When the member came back up, or `None` if it did not.
     pub until: Option<LogTime>,
     /// The member's log records a shutdown request.
     pub shutdown_requested: bool,
@@ -23,7 +23,7 @@ pub struct Outage {
 }
 
 impl Outage {
-    pub fn covers(&self, at: LogTime) -> bool {
+    pub(crate) fn covers(&self, at: LogTime) -> bool {
         self.from <= at && self.until.is_none_or(|until| at < until)
     }
 }

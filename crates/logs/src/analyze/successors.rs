@@ -6,16 +6,16 @@ use super::tenure::Tenure;
 use crate::parse::{LeaderKind, MemberId};
 use std::collections::BTreeMap;
 
-/// For each claim, the indices of the claims that follow it.
+/// For each claim (a period of leadership reported in the logs), the indices of the claims that follow it.
 pub struct Successors {
-    /// The claim of the leader that replaced this one.
+    /// For each reported period of leadership, the index of the one in which another leader replaced it, if any.
     pub replaced_by: Vec<Option<usize>>,
-    /// The same leader's claim in a later term.
+    /// For each reported period of leadership, the index of the same leader's next one in a later term, if any.
     pub reelected: Vec<Option<usize>>,
 }
 
 impl Successors {
-    /// `claims` must be in time order.
+    /// Finds the successors of each reported period of leadership. `claims` must be in time order.
     pub fn new(log: &ClusterLog, claims: &[Claim]) -> Successors {
         let replaced_by = match log.system {
             // A complete trace records the end of every tenure.
@@ -27,7 +27,7 @@ impl Successors {
     }
 }
 
-/// Whether the tenure replaced another at a known time.
+/// Whether the leader took over at a known time, rather than leading by configuration or since before the logs begin.
 fn takes_over(tenure: &Tenure) -> bool {
     tenure.from.is_some() && tenure.leader_kind != LeaderKind::Configured
 }

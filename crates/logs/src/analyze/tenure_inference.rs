@@ -9,10 +9,11 @@ use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Shorter unelected tenures are dropped: the server started or resumed, and then learned of the new leader.
+/// A shorter period as leader is dropped unless it began with an election: the server only started or resumed, and then
+/// learned of the new leader.
 const MIN_TENURE: LogTime = SECOND / 7;
 
-/// All tenures in time order.
+/// Infers every tenure (a period in which one member led) from the logs, in time order.
 pub fn find_tenures(log: &ClusterLog) -> Vec<Tenure> {
     let mut claims = own_claims(log);
     add_peer_reports(log, &mut claims);
@@ -55,7 +56,7 @@ fn merge_duplicates(tenures: Vec<Tenure>) -> Vec<Tenure> {
     merged
 }
 
-/// Whether a handover was requested between the previous claim and this one.
+/// Whether the leader of `claims[index]` took over through a handover requested since the previous leader took over.
 fn is_planned(log: &ClusterLog, claims: &[Claim], index: usize) -> bool {
     let tenure = &claims[index].tenure;
     let Some(from) = tenure.from else { return false };
@@ -71,7 +72,8 @@ fn is_planned(log: &ClusterLog, claims: &[Claim], index: usize) -> bool {
     })
 }
 
-/// Determines when a claim ended, which its leader may not have noticed, and appends the resulting tenures.
+/// Determines when the leadership reported in `claims[index]` ended, which the leader may not have noticed, and appends
+/// the resulting periods to `tenures`.
 fn close_claim(log: &ClusterLog, claims: &[Claim], index: usize, successors: &Successors, tenures: &mut Vec<Tenure>) {
     let claim = &claims[index];
     let mut tenure = Tenure { planned: is_planned(log, claims, index), ..claim.tenure.clone() };

@@ -7,7 +7,8 @@ use super::export_records::{
 use super::json_exports::unwrap_json_line;
 use csv::{ReaderBuilder, StringRecord};
 
-/// Returns `None` if the file is not a table. The header row may follow a title or Excel's `sep=` line.
+/// Converts a CSV export to log lines, or returns `None` if the file is not a table. The header row may follow a title
+/// or Excel's `sep=` line.
 pub fn unwrap_csv(file: &[u8]) -> Option<String> {
     lines(file).take(SAMPLE_LINES).map(decode_line).enumerate().find_map(|(line_index, header)| {
         let delimiter = b",;\t".iter().copied().find(|&delimiter| is_header(&header, delimiter, line_index > 0))?;
@@ -27,7 +28,8 @@ fn column_index(columns: &StringRecord, name: &str) -> Option<usize> {
     columns.iter().position(|title| title.trim().eq_ignore_ascii_case(name))
 }
 
-/// A header below other lines also needs a time or writer column, because a single word could be ordinary text.
+/// Whether the line is a CSV header with a message column. Below other lines (`has_preamble`) it also needs a time or
+/// writer column, because a single word could be ordinary text.
 fn is_header(header: &str, delimiter: u8, has_preamble: bool) -> bool {
     let Some(columns) = parse_header(header, delimiter) else { return false };
     let has_column = |names: &[&str]| names.iter().any(|name| column_index(&columns, name).is_some());

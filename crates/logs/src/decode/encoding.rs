@@ -6,7 +6,7 @@ use std::io::{BufRead, Read};
 
 /// Size limit per file after decompression. The excess is ignored.
 pub const MAX_FILE_BYTES: usize = 256 << 20;
-/// Longer lines are truncated.
+/// Maximum length of a log line. Longer lines are truncated.
 pub const MAX_LINE_BYTES: usize = 16 << 10;
 
 /// Decompresses gzip and converts UTF-16 with a BOM to UTF-8. A truncated archive yields its readable part.

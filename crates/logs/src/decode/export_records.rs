@@ -4,7 +4,8 @@ use crate::file_names::file_stem;
 use std::borrow::Cow;
 use std::fmt::Write;
 
-/// Field names for the message, and below for its time and writer, in order of preference. Dots select nested fields.
+/// Names of the field that holds an exported record's log message, in order of preference. Dots select nested fields.
+/// The lists below do the same for its time and writer.
 pub const MESSAGE_FIELDS: &[&str] =
     &["message", "log", "line", "textpayload", "jsonpayload", "_raw", "content", "@message", "body", "_source"];
 pub const TIME_FIELDS: &[&str] =
@@ -36,7 +37,8 @@ pub const WRITER_FIELDS: &[&str] = &[
 /// How many lines are inspected to detect the export format.
 pub const SAMPLE_LINES: usize = 20;
 
-/// Appends `text` with a prefix in the format of `docker compose logs`, which the next stage understands.
+/// Appends each line of `text` to `out` as `writer | at line`, the `docker compose logs` format that the log parser
+/// reads.
 pub fn write_line(writer: &str, at: &str, text: &str, out: &mut String) {
     let writer: String = file_stem(writer.trim().trim_matches('/'))
         .chars()

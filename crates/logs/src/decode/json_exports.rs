@@ -8,7 +8,8 @@ use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
 
-/// Fields that only supported systems write. Lines that have one are left as they are.
+/// JSON fields that mark a line as a supported system's own log line, not a log collector's record. It is left as it
+/// is.
 const NATIVE_FIELDS: &[&str] = &["at_us", "@module", "@level"];
 
 const MAX_DEPTH: u8 = 4;
@@ -42,7 +43,7 @@ pub fn is_native_json_line(line: &str) -> bool {
     parse_json(line).is_some_and(|record| is_native_line(&record))
 }
 
-/// Unwraps a file with one record per line. Keeps any other lines as they are.
+/// Extracts the log lines from a file with one JSON record per line. Keeps any other lines as they are.
 pub fn unwrap_json_lines(file: &[u8]) -> String {
     let mut out = String::with_capacity(file.len());
     let file = file.strip_prefix(b"\xef\xbb\xbf").unwrap_or(file);
@@ -57,7 +58,7 @@ pub fn unwrap_json_lines(file: &[u8]) -> String {
     out
 }
 
-/// Unwraps a single JSON document, or a sequence of pretty-printed records.
+/// Extracts the log lines from a single JSON document, or from a sequence of pretty-printed records.
 pub fn unwrap_json_document(file: &[u8]) -> Option<String> {
     let file = decode_line(file);
     let file = file.get(file.find(['{', '['])?..=file.rfind(['}', ']'])?)?;

@@ -18,23 +18,23 @@ pub struct ParseContext<'a> {
     pub source: &'a mut LogSource,
     pub names: &'a mut MemberNames,
     pub events: &'a mut Vec<LogEvent>,
-    /// The line names its writer.
+    /// Whether the line identifies the member that wrote it.
     pub names_writer: bool,
     /// The line's writer differs from the previous line's.
     pub is_other_writer: bool,
-    /// What the line says about leadership, for attributing lines in mixed files.
+    /// What the line says about leadership, used to find its writer in a file that interleaves several members' lines.
     pub leader_hint: Option<LeaderHint>,
 }
 
 impl ParseContext<'_> {
     /// Records that the member with this id wrote the line.
-    pub fn set_writer(&mut self, id: &str) -> MemberId {
+    pub(crate) fn set_writer(&mut self, id: &str) -> MemberId {
         let id = self.names.intern(id);
         self.set_writer_id(id);
         id
     }
 
-    pub fn set_writer_id(&mut self, id: MemberId) {
+    pub(crate) fn set_writer_id(&mut self, id: MemberId) {
         self.names_writer = true;
         if self.source.writer != id {
             self.source.writer = id;
@@ -43,7 +43,7 @@ impl ParseContext<'_> {
     }
 
     /// The id of the member with this human-readable name.
-    pub fn named_member(&mut self, name: &str) -> MemberId {
+    pub(crate) fn named_member(&mut self, name: &str) -> MemberId {
         let id = self.names.intern(name);
         self.names.set_name(id, NameOrigin::Stated, name);
         id
@@ -55,29 +55,29 @@ impl ParseContext<'_> {
     }
 
     /// Records that `alias` is another name for `member`.
-    pub fn add_alias(&mut self, member: MemberId, alias: &str) {
+    pub(crate) fn add_alias(&mut self, member: MemberId, alias: &str) {
         let alias = self.names.intern(alias);
         self.names.merge(member, alias);
     }
 
     /// Records that the writer mentions `id` as a peer.
-    pub fn add_peer(&mut self, id: MemberId) {
+    pub(crate) fn add_peer(&mut self, id: MemberId) {
         self.source.peers.insert(id);
     }
 
     /// Records a name that the log states for its writer.
-    pub fn set_writer_name(&mut self, name: &str) {
+    pub(crate) fn set_writer_name(&mut self, name: &str) {
         if !self.is_writer_uncertain() {
             self.names.set_name(self.source.writer, NameOrigin::Stated, name);
         }
     }
 
     /// Emits an event about the line's writer.
-    pub fn emit(&mut self, kind: LogEventKind) {
+    pub(crate) fn emit(&mut self, kind: LogEventKind) {
         self.emit_for(self.source.writer, kind);
     }
 
-    pub fn emit_for(&mut self, member: MemberId, kind: LogEventKind) {
+    pub(crate) fn emit_for(&mut self, member: MemberId, kind: LogEventKind) {
         let is_writer_independent = matches!(
             kind,
             LogEventKind::SawLeader { .. }
@@ -113,18 +113,18 @@ impl ParseContext<'_> {
     }
 
     /// Emits `BecameLeader` for a writer that won an election.
-    pub fn emit_elected(&mut self, term: Option<u64>) {
+    pub(crate) fn emit_elected(&mut self, term: Option<u64>) {
         self.emit(LogEventKind::BecameLeader { term, leader_kind: LeaderKind::Elected, replaces: None });
     }
 
-    /// Whether this source emitted a matching event less than `age` before the line.
-    pub fn emitted_within(&self, age: LogTime, predicate: fn(LogEventKind) -> bool) -> bool {
+    /// Whether this log produced an event that matches `predicate` less than `age` before the current line.
+    pub(crate) fn emitted_within(&self, age: LogTime, predicate: fn(LogEventKind) -> bool) -> bool {
         let recent = self.events.iter().rev().take_while(|event| self.at - event.at < age);
         recent.filter(|event| event.source == self.source_index).any(|event| predicate(event.kind))
     }
 
     /// Emits an event that happened `age` before the line.
-    pub fn emit_earlier(&mut self, age: LogTime, kind: LogEventKind) {
+    pub(crate) fn emit_earlier(&mut self, age: LogTime, kind: LogEventKind) {
         if kind == LogEventKind::ActedAsLeader && self.is_writer_uncertain() {
             return;
         }
@@ -133,7 +133,7 @@ impl ParseContext<'_> {
     }
 
     /// Emits `ActedAsLeader` unless the writer is known not to lead. A former leader may log such lines for a moment.
-    pub fn emit_leader_activity(&mut self) {
+    pub(crate) fn emit_leader_activity(&mut self) {
         if self.source.is_leader || !self.source.has_role {
             (self.source.is_leader, self.source.has_role) = (true, true);
             self.emit(LogEventKind::ActedAsLeader);
@@ -141,7 +141,7 @@ impl ParseContext<'_> {
     }
 
     /// Emits `FatalError` unless it repeats a recent one.
-    pub fn emit_fatal_error(&mut self, disk_full: bool) {
+    pub(crate) fn emit_fatal_error(&mut self, disk_full: bool) {
         let is_repeat = |&(at, was_disk_full): &(LogTime, bool)| {
             self.at < at + FATAL_REPEAT_WINDOW && (was_disk_full || !disk_full)
         };
@@ -152,23 +152,23 @@ impl ParseContext<'_> {
     }
 
     /// Whether the timestamp has the subsecond precision needed to compare clocks.
-    pub fn has_precise_time(&self) -> bool {
+    pub(crate) fn has_precise_time(&self) -> bool {
         self.line.at.is_some_and(|at| at % SECOND != 0)
     }
 
     /// Records a sent message for skew detection. `message` must match what the receiver logs.
-    pub fn emit_sent(&mut self, message: &[&str]) {
+    pub(crate) fn emit_sent(&mut self, message: &[&str]) {
         if self.has_precise_time() {
             self.emit(LogEventKind::Sent(message_digest(message)));
         }
     }
 
-    pub fn emit_received(&mut self, from: &str, message: &[&str]) {
+    pub(crate) fn emit_received(&mut self, from: &str, message: &[&str]) {
         let from = self.names.intern(from);
         self.emit_received_from(from, message);
     }
 
-    pub fn emit_received_from(&mut self, from: MemberId, message: &[&str]) {
+    pub(crate) fn emit_received_from(&mut self, from: MemberId, message: &[&str]) {
         if self.has_precise_time() {
             self.emit(LogEventKind::Received { from, message: message_digest(message) });
         }

@@ -6,7 +6,7 @@ use crate::time::LogTime;
 #[derive(Clone, Debug)]
 pub struct LogEvent {
     pub at: LogTime,
-    /// The index of the `LogSource` that the line belongs to.
+    /// The index of the `LogSource` (one process's log) that the event's line belongs to.
     pub source: usize,
     /// The member that the event is about, usually the line's writer.
     pub member: MemberId,
@@ -19,9 +19,9 @@ pub enum LogEventKind {
     Started,
     /// The process received a signal or a command to stop.
     ShutdownRequested,
-    /// Only traces record crashes. A real process cannot log its own.
+    /// The process crashed. Only simulator traces record this, because a real process cannot log its own crash.
     Crashed,
-    /// Like `Crashed`, this appears only in traces.
+    /// The process was paused. Only simulator traces record this.
     Paused,
     /// The process logged an error from which it cannot recover.
     FatalError { disk_full: bool },
@@ -29,7 +29,7 @@ pub enum LogEventKind {
     Joined { is_voter: bool },
     /// The member left the cluster.
     Left,
-    /// `replaces` is the previous leader of the same shard, if known.
+    /// The member became leader. `replaces` is the previous leader of the same shard, if known.
     BecameLeader { term: Option<u64>, leader_kind: LeaderKind, replaces: Option<MemberId> },
     /// The member did something that only a leader does.
     ActedAsLeader,
@@ -61,11 +61,12 @@ pub enum LogEventKind {
     Isolated,
     /// The service that stores the lock or lease is not responding.
     StoreFailed,
-    /// A sentinel began to monitor the leader, which was a standalone server until then.
+    /// A sentinel (a monitoring process, as in Redis) began to monitor the leader, which was a standalone server until
+    /// then.
     MonitoringStarted,
-    /// The digest of a sent message. Matching it with `Received` reveals clock skew.
+    /// The member sent a message with this digest. Matching it with `Received` reveals clock skew.
     Sent(u64),
-    /// The digest of a received message.
+    /// The member received a message from `from`. `message` is its digest, for matching with `Sent`.
     Received { from: MemberId, message: u64 },
     /// The member measured its clock to be `offset` ahead of `peer`'s.
     ClockAhead { peer: MemberId, offset: LogTime },
@@ -73,7 +74,7 @@ pub enum LogEventKind {
 
 impl LogEventKind {
     /// Replaces the member id in the event with its canonical id.
-    pub fn map_members(mut self, resolve: impl Fn(MemberId) -> MemberId) -> LogEventKind {
+    pub(crate) fn map_members(mut self, resolve: impl Fn(MemberId) -> MemberId) -> LogEventKind {
         let named = match &mut self {
             LogEventKind::BecameLeader { replaces: id, .. }
             | LogEventKind::BecameFollower { leader: id, .. }
@@ -93,7 +94,7 @@ impl LogEventKind {
         self
     }
 
-    pub fn changes_membership(self) -> bool {
+    pub(crate) fn changes_membership(self) -> bool {
         matches!(self, LogEventKind::Joined { .. } | LogEventKind::Left)
     }
 
@@ -110,7 +111,7 @@ impl LogEventKind {
     }
 
     /// The member that the event mentions besides its subject.
-    pub fn other_member(self) -> Option<MemberId> {
+    pub(crate) fn other_member(self) -> Option<MemberId> {
         match self {
             LogEventKind::BecameLeader { replaces: id, .. }
             | LogEventKind::BecameFollower { leader: id, .. }
@@ -129,7 +130,7 @@ impl LogEventKind {
 /// How a member came to be leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LeaderKind {
-    /// Chosen, but not serving yet.
+    /// The member was chosen as leader but is not serving yet.
     Prospective,
     Elected,
     /// Elected with a ballot that contains its own id, so no other member can lead with it.

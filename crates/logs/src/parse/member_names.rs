@@ -30,12 +30,12 @@ struct Entry {
     /// The next id toward the canonical one.
     parent: Option<MemberId>,
     name: Option<(NameOrigin, String)>,
-    /// The id means nothing to users.
+    /// Whether to hide the member from users, because it has only an id that means nothing to them.
     hidden: bool,
 }
 
 impl MemberNames {
-    pub fn intern(&mut self, text: &str) -> MemberId {
+    pub(crate) fn intern(&mut self, text: &str) -> MemberId {
         self.find(text).unwrap_or_else(|| {
             let id = self.intern_key(text);
             self.entries[id.0 as usize].id = text.into();
@@ -48,7 +48,7 @@ impl MemberNames {
     }
 
     /// The id for a key that is unique to one member but unsuitable as a name.
-    pub fn intern_key(&mut self, key: &str) -> MemberId {
+    pub(crate) fn intern_key(&mut self, key: &str) -> MemberId {
         self.find(key).unwrap_or_else(|| {
             let id = self.new_id();
             self.ids.insert(key.into(), id);
@@ -57,20 +57,20 @@ impl MemberNames {
     }
 
     /// Creates an id with no name or aliases.
-    pub fn new_id(&mut self) -> MemberId {
+    pub(crate) fn new_id(&mut self) -> MemberId {
         self.entries.push(Entry { id: String::new(), parent: None, name: None, hidden: false });
         MemberId(self.entries.len() as u32 - 1)
     }
 
     /// The hidden placeholder for a member that cannot be identified.
-    pub fn unknown_member(&mut self) -> MemberId {
+    pub(crate) fn unknown_member(&mut self) -> MemberId {
         let id = self.intern("somebody");
         self.hide(id);
         id
     }
 
     /// The canonical id of the member that `id` refers to.
-    pub fn resolve(&self, mut id: MemberId) -> MemberId {
+    pub(crate) fn resolve(&self, mut id: MemberId) -> MemberId {
         while let Some(parent) = self.entries[id.0 as usize].parent {
             id = parent;
         }
@@ -82,7 +82,7 @@ impl MemberNames {
         &mut self.entries[root.0 as usize]
     }
 
-    pub fn merge(&mut self, one: MemberId, other: MemberId) {
+    pub(crate) fn merge(&mut self, one: MemberId, other: MemberId) {
         let (one, other) = (self.resolve(one), self.resolve(other));
         if one == other {
             return;
@@ -103,7 +103,7 @@ impl MemberNames {
         }
     }
 
-    pub fn set_name(&mut self, id: MemberId, origin: NameOrigin, name: &str) {
+    pub(crate) fn set_name(&mut self, id: MemberId, origin: NameOrigin, name: &str) {
         let entry = self.root_mut(id);
         if !name.is_empty() && entry.name.as_ref().is_none_or(|(current, _)| *current < origin) {
             entry.name = Some((origin, name.into()));
@@ -111,7 +111,7 @@ impl MemberNames {
     }
 
     /// Hides a member with a meaningless id unless it has or gets a name.
-    pub fn hide(&mut self, id: MemberId) {
+    pub(crate) fn hide(&mut self, id: MemberId) {
         let entry = self.root_mut(id);
         entry.hidden = entry.name.is_none();
     }
@@ -121,12 +121,12 @@ impl MemberNames {
         self.root_mut(id).hidden = false;
     }
 
-    pub fn is_shown(&self, id: MemberId) -> bool {
+    pub(crate) fn is_shown(&self, id: MemberId) -> bool {
         let entry = &self.entries[self.resolve(id).0 as usize];
         !entry.hidden || entry.name.is_some()
     }
 
-    pub fn origin(&self, id: MemberId) -> Option<NameOrigin> {
+    pub(crate) fn origin(&self, id: MemberId) -> Option<NameOrigin> {
         self.entries[self.resolve(id).0 as usize].name.as_ref().map(|(origin, _)| *origin)
     }
 
@@ -136,7 +136,7 @@ impl MemberNames {
     }
 
     /// Merges a member named after its file with one that the logs call by the same name.
-    pub fn merge_equal_names(&mut self) {
+    pub(crate) fn merge_equal_names(&mut self) {
         let named_by = |origin: NameOrigin| {
             let entries = self.entries.iter().zip((0..).map(MemberId));
             entries.filter_map(move |(entry, id)| Some((entry.name.clone().filter(|name| name.0 == origin)?.1, id)))
@@ -149,8 +149,8 @@ impl MemberNames {
         }
     }
 
-    /// The ids of the form `host:port`, each with its port.
-    pub fn addresses(&self) -> Vec<(MemberId, &str)> {
+    /// The members that have an id of the form `host:port`, as (member, port).
+    pub(crate) fn addresses(&self) -> Vec<(MemberId, &str)> {
         self.ids.iter().filter_map(|(text, &id)| Some((id, text.rsplit_once(':')?.1))).collect()
     }
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The clues that a line gives about its writer.
 pub struct WriterHints {
-    /// The source that the first pass assigned the line to.
+    /// The index of the `LogSource` (one process's log) that the first parsing pass assigned the line to.
     pub source: usize,
     pub at: LogTime,
     /// The PID that the line starts with, and whether it belongs to a helper process.
@@ -16,7 +16,8 @@ pub struct WriterHints {
     pub leader_hint: Option<LeaderHint>,
 }
 
-/// A leadership-related line. Anonymous lines that only a leader writes are attributed to the latest winner.
+/// What a log line says about leadership. Anonymous lines that only a leader writes are attributed to the latest
+/// election winner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LeaderHint {
     WonElection,
@@ -29,21 +30,22 @@ pub enum LeaderHint {
     NoLeader,
 }
 
-/// The writer of a line among the members that share a source.
+/// Which member wrote a line, in a log that may interleave several members' lines.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Attribution {
-    /// The source has a single writer.
+    /// The log has a single writer.
     Sole,
     Process(u32),
-    /// The member that was named most recently.
+    /// The member that a line most recently named as its writer, identified by a number unique to that member.
     Member(u32),
-    /// The winner of an election, credited with all leader-only lines until the next election.
+    /// The winner of the log's nth election, credited with all leader-only lines until the next election.
     CurrentLeader(u32),
     /// One of several members, before any line has named one.
     Unknown,
 }
 
-/// Attributes each line to a writer. `mixed` lists sources known to have several. Returns `None` if no source does.
+/// Determines the writer of each line. `mixed` holds the indices of the logs known to have several writers. Returns
+/// `None` if no log has several.
 pub fn attribute_lines(
     hints: &[Option<WriterHints>],
     mut mixed: BTreeSet<usize>,
@@ -80,14 +82,14 @@ pub fn attribute_lines(
     Some(hints.iter().map(attribute).collect())
 }
 
-/// Tracking stops after this many leaders, because each one costs time and adds little.
+/// Lines are no longer attributed to leaders after this many elections, because each one costs time and adds little.
 const MAX_LEADERS: u32 = 300;
 
-/// Tracks the current leader of each source.
+/// Tracks the current leader in each log that has several writers, to attribute leader-only lines to it.
 #[derive(Default)]
 struct LeaderTracker {
     last: BTreeMap<usize, CurrentLeader>,
-    /// The sources in which no member considers itself the leader.
+    /// The indices of the logs in which no member considers itself the leader.
     vacant: BTreeSet<usize>,
     count: u32,
 }
@@ -134,7 +136,7 @@ impl LeaderTracker {
     }
 }
 
-/// The time span of each (source, PID), excluding helper processes.
+/// The times of the first and last line of each process, keyed by (log index, PID). Excludes helper processes.
 fn process_spans(hints: &[Option<WriterHints>]) -> BTreeMap<(usize, u32), (LogTime, LogTime)> {
     let mut spans = BTreeMap::new();
     for hints in hints.iter().flatten() {
@@ -146,7 +148,7 @@ fn process_spans(hints: &[Option<WriterHints>]) -> BTreeMap<(usize, u32), (LogTi
     spans
 }
 
-/// The sources in which two processes overlap in time, which rules out a restart.
+/// The indices of the logs in which two processes overlap in time, which rules out a restart.
 fn sources_with_concurrent_processes(processes: &BTreeMap<(usize, u32), (LogTime, LogTime)>) -> BTreeSet<usize> {
     let mut spans: Vec<_> = processes.iter().map(|(&(source, _), &(from, until))| (source, from, until)).collect();
     spans.sort_unstable();

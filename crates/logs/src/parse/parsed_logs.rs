@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 const MAX_UNPARSED_SAMPLES: usize = 40;
 const MAX_SAMPLE_CHARS: usize = 240;
 
-/// Systems log their version within this many lines, if at all.
+/// Number of lines at the start of a log to search for the system's version. Systems log it by then, if at all.
 const VERSION_SEARCH_LINES: usize = 60;
 
 /// The OS error text, without its first letter so that either case matches.
@@ -51,7 +51,7 @@ impl ParsedLogs {
     }
 
     /// Adds the events in the `lines` of one log. Starts over if the log turns out to have several writers.
-    pub fn parse_log(&mut self, group: &FileGroup, lines: &[RawLine], now: LogTime, progress: &mut Progress) {
+    pub(crate) fn parse_log(&mut self, group: &FileGroup, lines: &[RawLine], now: LogTime, progress: &mut Progress) {
         let (names, source_count, event_count) = (self.names.clone(), self.sources.len(), self.events.len());
         let (unparsed_lines, sample_count) = (self.unparsed_lines, self.unparsed_samples.len());
         let bytes_read = progress.bytes_read;
@@ -69,7 +69,8 @@ impl ParsedLogs {
         }
     }
 
-    /// `attributions` gives each line's writer on the second pass over a mixed file, and is empty otherwise.
+    /// Parses one log's lines into events and returns each line's clues about its writer. `attributions` gives each
+    /// line's writer on the second pass over a file with several writers, and is empty otherwise.
     fn parse_lines(
         &mut self,
         group: &FileGroup,

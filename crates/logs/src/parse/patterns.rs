@@ -40,7 +40,7 @@ fn split_at_placeholder(pattern: &str) -> (&str, &str) {
     split_around("{}", pattern).unwrap_or((pattern, ""))
 }
 
-/// The offset of `literal`, if no whitespace precedes it.
+/// The byte offset of the first `literal` in `text`, or `None` if it is absent or any whitespace comes before it.
 fn end_before(literal: &str, text: &str) -> Option<usize> {
     let (literal, text) = (literal.as_bytes(), text.as_bytes());
     for (at, &byte) in text.iter().enumerate() {

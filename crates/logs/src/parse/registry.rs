@@ -19,10 +19,10 @@ pub const SYSTEMS: &[System] = &[
     super::systems::conclave::SYSTEM,
 ];
 
-/// Detection stops after this many lines of a file, once any of them has matched.
+/// System detection stops reading a file after this many lines, once any line has matched a supported system.
 const DETECTION_LINES: usize = 2000;
 
-/// The system with the highest total score over the sampled lines.
+/// Detects which system wrote the logs: the one whose patterns score highest over the sampled lines, if any.
 pub fn detect_system(texts: &[impl AsRef<[u8]>], now: LogTime) -> Option<&'static System> {
     let mut scores = vec![0_u64; SYSTEMS.len()];
     for file in texts {

@@ -17,19 +17,21 @@ pub struct SimulationProfile {
     pub pre_vote_setting: Option<&'static str>,
 }
 
-/// The persistent field, by its scenario file name, that determines who leads in which term.
+/// The persistent node state that a replay presets to control who leads in which term. Holds the field's scenario file
+/// name.
 #[derive(Clone, Copy, Debug)]
 pub enum DurableState {
     Nothing,
-    /// The last term.
+    /// The named field holds the node's last term.
     Term(&'static str),
-    /// A zxid `[epoch, count]`. The highest one wins.
+    /// The named field holds the node's last zxid, as `[epoch, count]`. The node with the highest one wins the
+    /// election.
     History(&'static str),
 }
 
 impl SimulationProfile {
     /// Raft with etcd's defaults.
-    pub const ETCD: SimulationProfile = SimulationProfile {
+    pub(crate) const ETCD: SimulationProfile = SimulationProfile {
         algorithm_id: "raft",
         preset: "etcd",
         overrides: &[],
@@ -39,10 +41,10 @@ impl SimulationProfile {
         pre_vote_setting: Some("pre_vote"),
     };
 
-    /// A follower checks every 1 to 2 s whether it heard from the leader in the last second, and refuses votes until
-    /// that check fails. The first candidate therefore usually wins on its second try (hashicorp/raft, raft.go,
-    /// `runFollower` and `requestVote`).
-    pub const HASHICORP: SimulationProfile = SimulationProfile {
+    /// Raft with hashicorp/raft's timing. A follower checks every 1 to 2 s whether it heard from the leader in the last
+    /// second, and refuses votes until that check fails. The first candidate therefore usually wins on its second try
+    /// (hashicorp/raft, raft.go, `runFollower` and `requestVote`).
+    pub(crate) const HASHICORP: SimulationProfile = SimulationProfile {
         preset: "paper",
         overrides: &[
             ("election_timeout", Value::Range(2 * SECOND, 4 * SECOND)),
@@ -54,7 +56,7 @@ impl SimulationProfile {
 
     /// An election timeout of 4 to 9 s and a 1 s heartbeat (nats-server, server/raft.go, `minElectionTimeoutDefault`
     /// and `hbIntervalDefault`).
-    pub const NATS: SimulationProfile = SimulationProfile {
+    pub(crate) const NATS: SimulationProfile = SimulationProfile {
         preset: "paper",
         overrides: &[
             ("election_timeout", Value::Range(4 * SECOND, 9 * SECOND)),
@@ -64,7 +66,7 @@ impl SimulationProfile {
         ..SimulationProfile::ETCD
     };
 
-    /// A lease-based profile. `timeout` is the preset's lease duration.
+    /// A profile for a system that elects by lease. `timeout` is the preset's lease duration in microseconds.
     pub const fn lease(preset: &'static str, timeout: u64) -> SimulationProfile {
         SimulationProfile {
             algorithm_id: "lease",

@@ -19,7 +19,7 @@ pub struct LogSource {
     pub file: usize,
     /// The name of the file, pod or container.
     pub label: String,
-    /// The host and program, if several write to one file.
+    /// The (host, program) that wrote this log, if several processes write to one file.
     pub process: Option<(String, String)>,
     pub port: Option<String>,
     /// The address from which the process responds to peers.
@@ -28,21 +28,22 @@ pub struct LogSource {
     pub is_mixed: bool,
     /// Holds the lines of a mixed file before the first one that names its writer.
     pub is_unattributed: bool,
-    /// Holds only the leader-only lines of one election's winner in a mixed file.
+    /// This source holds only the leader-specific lines of one election winner, taken from a file that several members
+    /// share.
     pub is_leader_only: bool,
     /// The members that this source mentions as peers.
     pub peers: BTreeSet<MemberId>,
     /// No single member could have written all of the lines.
     pub is_inconsistent: bool,
-    /// The state that the process entered last, in the log's own words.
+    /// The state that the process entered last, as the log names it.
     pub state: &'static str,
     /// The time and writer of each line, in file order.
     pub lines: Vec<(LogTime, MemberId)>,
-    /// Where timestamps jump backward.
+    /// The positions in this log at which the timestamp jumps backward by more than a second.
     pub backward_jumps: Vec<Position>,
-    /// Gaps of more than a second.
+    /// The positions in this log at which more than a second passed between two lines.
     pub silences: Vec<Position>,
-    /// The PID of the latest line. `process_starts` has the time and writer of each PID change.
+    /// The PID in the latest line. The `process_starts` field has the time and writer of each PID change.
     pub pid: Option<u32>,
     pub process_starts: Vec<(LogTime, MemberId)>,
     pub term: Option<u64>,
@@ -57,7 +58,7 @@ pub struct LogSource {
     /// The node loaded a cluster configuration from an earlier run.
     pub is_configured: bool,
     pub leader: Option<MemberId>,
-    /// A peer that a later line refers to, usually the last one to request a vote.
+    /// A peer remembered for a later line that does not name it, usually the last candidate to request a vote.
     pub pending_peer: Option<MemberId>,
     /// The replication offset of the pending partial resync.
     pub resync_offset: String,
@@ -72,13 +73,13 @@ pub struct LogSource {
     pub first_follower_at: Option<LogTime>,
     /// The election timeout or lease duration, if the log states it.
     pub timeout: Option<LogTime>,
-    /// A timeout rather than a handover triggered the election, or the member just lost its leader.
+    /// Set when the member times out or loses its leader, so that a later line can tell a failover from a handover.
     pub timed_out: bool,
-    /// When a connection closed whose peer has not been named yet.
+    /// When a connection closed, kept until a later line names the peer at its other end.
     pub disconnected_at: Option<LogTime>,
     /// Maps connection ids to peers.
     pub connections: BTreeMap<String, MemberId>,
-    /// When each peer was given up on and, for a former leader, when it was rediscovered as a follower.
+    /// For each peer that this member considers failed: since when, and when it came back as a follower if it had led.
     pub lost_peers: BTreeMap<MemberId, (LogTime, Option<LogTime>)>,
 }
 
@@ -87,25 +88,25 @@ impl LogSource {
         LogSource { owner, writer: owner, file, label: label.into(), is_caught_up: true, ..LogSource::default() }
     }
 
-    pub fn first_time(&self) -> Option<LogTime> {
+    pub(crate) fn first_time(&self) -> Option<LogTime> {
         self.lines.first().map(|&(at, _)| at)
     }
 
-    pub fn last_time(&self) -> Option<LogTime> {
+    pub(crate) fn last_time(&self) -> Option<LogTime> {
         self.lines.last().map(|&(at, _)| at)
     }
 
-    pub fn time_span(&self) -> Option<(LogTime, LogTime)> {
+    pub(crate) fn time_span(&self) -> Option<(LogTime, LogTime)> {
         self.first_time().zip(self.last_time())
     }
 
     /// Whether other members' lines may be interleaved with this source's.
-    pub fn is_interleaved(&self) -> bool {
+    pub(crate) fn is_interleaved(&self) -> bool {
         self.is_mixed || self.is_leader_only
     }
 
-    /// True if the lines are inconsistent or name a writer as its own peer.
-    pub fn has_several_writers(&self, names: &MemberNames) -> bool {
+    /// Whether several members wrote this log: its lines are inconsistent, or a writer also appears as a peer.
+    pub(crate) fn has_several_writers(&self, names: &MemberNames) -> bool {
         let peers: BTreeSet<MemberId> = self.peers.iter().map(|&id| names.resolve(id)).collect();
         self.is_inconsistent || self.writers.iter().any(|&id| peers.contains(&names.resolve(id)))
     }

@@ -7,7 +7,7 @@ use crate::split::LogLine;
 /// A system whose logs can be parsed.
 pub struct System {
     pub id: &'static str,
-    /// How strongly a line indicates this system. 0 means no match.
+    /// Rates how likely it is that this system wrote a line, for format detection. 0 means no match.
     pub score: fn(&LogLine) -> u32,
     pub parse: fn(&mut ParseContext),
     /// The text that precedes the version number in startup lines.
@@ -22,7 +22,7 @@ pub struct System {
     pub uses_terms: bool,
     /// The holder of a lock or lease is the leader.
     pub uses_lock: bool,
-    /// Nothing needs to be inferred, because every tenure ends with an explicit event.
+    /// The logs record the end of every leadership explicitly, so no outages or step-downs need to be inferred.
     pub is_complete: bool,
     /// How to simulate the system, if any algorithm fits.
     pub simulation: Option<SimulationProfile>,

@@ -13,9 +13,9 @@ use conclave_render::stage::{SVG_DEFS, fmt_num};
 use conclave_text::t;
 use std::fmt::Write;
 
-/// The animation ends after this many changes.
+/// The most frames in an exported animation. Later state changes are left out.
 const MAX_KEYFRAMES: usize = 120;
-/// How long each change is shown.
+/// How long each frame of the animation is shown.
 const KEYFRAME_MS: u64 = 900;
 const FINAL_HOLD_MS: u64 = 2_000;
 

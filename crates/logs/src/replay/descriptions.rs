@@ -15,12 +15,12 @@ impl ObservedRun {
     }
 
     /// Whether each shard has its own leader.
-    pub fn is_sharded(&self) -> bool {
+    pub(crate) fn is_sharded(&self) -> bool {
         self.known_system().is_some_and(|system| system.is_sharded)
     }
 
     /// Whether some members only elect the leader.
-    pub fn has_sentinels(&self) -> bool {
+    pub(crate) fn has_sentinels(&self) -> bool {
         self.known_system().is_some_and(|system| system.has_sentinels)
     }
 
@@ -130,7 +130,7 @@ impl ObservedRun {
         if event.inferred { text + t!("logs-event-inferred") } else { text }
     }
 
-    /// The event list entry for an event.
+    /// The text, time and topic that the event list shows for the event with this index.
     pub fn event_line(&self, event: usize) -> Option<EventLine> {
         let observed = self.events.get(event)?;
         let (topic, routine) = (observed.topic(), observed.is_routine());

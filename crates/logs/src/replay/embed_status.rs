@@ -32,7 +32,7 @@ impl RunStatus for ObservedStatus<'_> {
         !self.run.is_sharded()
     }
 
-    /// Rejected writes appear only in the storage service's own logs.
+    /// Always `None`, because rejected writes appear only in the storage service's own logs.
     fn last_rejected_write(&self) -> Option<RejectedWrite> {
         None
     }

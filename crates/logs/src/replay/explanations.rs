@@ -5,11 +5,12 @@ use super::observed_run::ObservedRun;
 use conclave_text::t;
 use conclave_text::why::{Explanation, Question, Step, describe_checks};
 
-/// Longer chains are truncated.
+/// The most events in the cause chain of a "Why?" explanation. Longer chains are truncated.
 const MAX_STEPS: usize = 100;
 
 impl ObservedRun {
-    /// Answers a question after `event_count` events. The current state is explained by the last leader change.
+    /// Answers a "Why?" question as of the first `event_count` events. A question about the current state is answered
+    /// with the causes of the last leader change.
     pub fn explain(&self, question: Question, event_count: usize) -> Explanation {
         match question {
             Question::Event(event) => {

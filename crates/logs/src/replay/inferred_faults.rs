@@ -5,7 +5,7 @@ use conclave_engine::playback::timeline::LaneState;
 use conclave_engine::sim::{Fault, Micros, ProcessId, ResumeOrder, SECOND, Target};
 use std::collections::BTreeSet;
 
-/// Longer quiet periods are shortened to this.
+/// The most simulated time with a stable leader between two faults. Longer observed periods are shortened to this.
 const MAX_QUIET: Micros = 12 * SECOND;
 const MAX_FAULTS: usize = 40;
 const MAX_SCHEDULE_LENGTH: Micros = 120 * SECOND;
@@ -15,9 +15,9 @@ type MakeFault = fn(Target) -> Fault;
 
 #[derive(Clone, Copy, Debug)]
 pub struct InferredFault {
-    /// The time in the schedule, in which quiet periods are shortened.
+    /// When to inject the fault, measured from the first fault, with long periods of stable leadership shortened.
     pub at: Micros,
-    /// `None` means the lock service.
+    /// The index of the affected member, or `None` for the lock service.
     pub member: Option<usize>,
     pub make_fault: MakeFault,
     /// The leader just before the fault.
@@ -25,8 +25,8 @@ pub struct InferredFault {
 }
 
 impl InferredFault {
-    /// `processes` maps each member to the simulated process that stands in for it.
-    pub fn to_fault(&self, processes: &[ProcessId]) -> Fault {
+    /// Builds the fault to inject into a simulation. `processes` maps each member index to its simulated process.
+    pub(crate) fn to_fault(&self, processes: &[ProcessId]) -> Fault {
         (self.make_fault)(Target::Process(self.member.map_or(ProcessId::Server(1), |member| processes[member])))
     }
 }
@@ -36,7 +36,7 @@ impl InferredFault {
 pub struct FaultSchedule {
     pub faults: Vec<InferredFault>,
     pub length: Micros,
-    /// The observed time without a leader during the schedule.
+    /// The total time that the real cluster had no leader in the period that these faults cover.
     pub leaderless: Micros,
 }
 
@@ -48,7 +48,7 @@ struct LeaderSpan {
 
 impl ObservedRun {
     /// The faults inferred for the first `member_count` members at or after `since`.
-    pub fn inferred_faults(&self, member_count: usize, since: Micros) -> FaultSchedule {
+    pub(crate) fn inferred_faults(&self, member_count: usize, since: Micros) -> FaultSchedule {
         let mut faults: Vec<(Micros, Option<usize>, MakeFault)> = Vec::new();
         let mut leader_spans: Vec<LeaderSpan> = Vec::new();
         let lanes = self.lanes();
@@ -126,7 +126,7 @@ impl ObservedRun {
     }
 }
 
-/// The time without a leader in an interval, and the length of the period with a leader at its end.
+/// For `from..until`: the total time without a leader, and how long there has been a leader without a break by `until`.
 fn leaderless_and_quiet(leader_spans: &[LeaderSpan], from: Micros, until: Micros) -> (Micros, Micros) {
     let (mut leaderless, mut covered, mut since) = (0, from, from);
     for span in leader_spans.iter().filter(|span| span.until > from && span.from < until) {

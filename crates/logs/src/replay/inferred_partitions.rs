@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A period during which a member or the lock service was unreachable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Partition {
-    /// `None` means the lock service.
+    /// The index of the unreachable member, or `None` for the lock service.
     pub member: Option<usize>,
     pub from: Micros,
     /// `None` if the partition lasts to the end of the logs.
@@ -47,7 +47,8 @@ struct UnresponsiveLeader {
 }
 
 impl UnresponsiveLeader {
-    /// Whether it had been active for too long to have just resumed when it heard from its peers at `at`.
+    /// Whether the leader was partitioned rather than paused, given that it heard from its peers again at `at`. True if
+    /// it started an election over `CATCH_UP_TIME` earlier or, with `sees_leader`, stepped down that early.
     fn was_isolated(&self, at: Micros, sees_leader: bool) -> bool {
         let is_long_ago = |since: Option<Micros>| since.is_some_and(|since| at - since > CATCH_UP_TIME);
         is_long_ago(self.election_at) || sees_leader && is_long_ago(self.stepped_down_at)

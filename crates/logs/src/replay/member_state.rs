@@ -28,7 +28,7 @@ pub struct MemberState {
     pub role: Option<Role>,
     /// The member's term, if the log gives it.
     pub term: Option<u64>,
-    /// Selects the tenure's color: the term if known, otherwise the tenure's ordinal.
+    /// The number that selects the color of a leadership period: its term if known, otherwise its position in the run.
     pub term_color: Option<u64>,
     pub follows: Option<usize>,
     pub vote: Option<Vote>,
@@ -39,8 +39,8 @@ pub struct MemberState {
 }
 
 impl MemberState {
-    /// False for an unresponsive leader, which may or may not still lead.
-    pub fn is_leader(&self) -> bool {
+    /// Whether the member is up and has the leader role. False for an unresponsive leader, which may no longer lead.
+    pub(crate) fn is_leader(&self) -> bool {
         self.liveness == Liveness::Up && self.role == Some(Role::Leader)
     }
 }
@@ -56,8 +56,8 @@ impl ObservedRun {
     }
 }
 
-/// Updates `members` with one event and counts new tenures in `tenure_count`. Sentinels monitor a leader without
-/// following it.
+/// Applies one event to `members`, and increments `tenure_count` when a new leadership period begins. `has_sentinels`
+/// is set for systems whose sentinels monitor a leader without following it.
 pub(super) fn apply_event(
     members: &mut [MemberState],
     event: &ObservedEvent,

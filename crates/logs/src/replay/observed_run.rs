@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ObservedRun {
-    /// The system's id in the summary.
+    /// The id of the system that wrote the logs, such as `etcd`, as given in the trace's summary line.
     pub system: String,
-    /// Empty if the logs do not state a version.
+    /// The system's software version, or empty if the logs do not state it.
     pub version: String,
     pub members: Vec<String>,
-    /// In time order.
+    /// All logged and inferred events, in time order.
     pub events: Vec<ObservedEvent>,
     /// The Unix time of the first line in microseconds, or 0 if the logs have no date.
     pub start_time: LogTime,
@@ -52,7 +52,8 @@ pub enum ObservedKind {
     Started,
     Down,
     Unresponsive,
-    /// `already`: the member led before the first line. `own_term`: no other member can lead in this term.
+    /// The member became leader. `already`: it led before the logs begin. `own_term`: no other member can lead in this
+    /// term.
     BecameLeader {
         already: bool,
         own_term: bool,
@@ -78,7 +79,7 @@ pub enum ObservedKind {
     },
     ShutdownRequested,
     FatalError(Option<Reason>),
-    /// A learner has no vote.
+    /// The member joined the cluster, as a non-voting learner if `is_learner` is set.
     Joined {
         is_learner: bool,
     },
@@ -99,11 +100,11 @@ pub enum Reason {
 
 impl ObservedRun {
     /// The registry entry of the system that wrote the logs.
-    pub fn known_system(&self) -> Option<&'static System> {
+    pub(crate) fn known_system(&self) -> Option<&'static System> {
         SYSTEMS.iter().find(|system| system.id == self.system)
     }
 
-    /// Parses a trace. Returns `None` if it has no summary line.
+    /// Parses the JSON lines that log analysis produces (a trace). Returns `None` if there is no summary line.
     pub fn parse(text: &str) -> Option<ObservedRun> {
         let summary = text.lines().rev().find(|line| line.starts_with("{\"kind\":\"summary\""))?;
         let summary: SummaryJson = serde_json::from_str(summary).ok()?;
@@ -142,7 +143,7 @@ impl ObservedRun {
     }
 
     /// Converts a time in the run to Unix microseconds.
-    pub fn to_unix(&self, at: Micros) -> LogTime {
+    pub(crate) fn to_unix(&self, at: Micros) -> LogTime {
         self.start_time.saturating_add(LogTime::try_from(at).unwrap_or(LogTime::MAX))
     }
 }

@@ -27,7 +27,7 @@ impl ObservedRun {
         render_document_with(&DocumentInfo { signature, link: "", sheets, theme }, size, &time_label, "", "", &body)
     }
 
-    /// The diagram as Mermaid text, which GitHub and many wikis render.
+    /// Formats the events in `window` as a sequence diagram in Mermaid syntax, which GitHub and many wikis render.
     pub fn export_mermaid(&self, window: TimeRange) -> String {
         let title = t!("logs-image-credit", cluster = self.describe_cluster());
         let format_time = |at| self.format_time(at);

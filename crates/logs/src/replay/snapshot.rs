@@ -17,7 +17,7 @@ use conclave_text::t;
 pub const STAGE_HEIGHT_PX: f64 = 400.0;
 const TIMELINE_MARGIN_PX: f64 = 20.0;
 
-/// The headline and the rendered stage at one moment.
+/// The one-sentence summary (headline) and the drawing of the cluster at one moment.
 #[derive(PartialEq)]
 pub(super) struct Snapshot {
     pub headline: Headline,

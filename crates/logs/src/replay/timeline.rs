@@ -34,7 +34,7 @@ const MIN_RANGE: Micros = 50_000;
 const DAY: Micros = 24 * HOUR;
 
 impl ObservedRun {
-    /// Each member's states over time.
+    /// Builds the timeline's rows: each member's states over time, and the periods of split brain.
     pub fn lanes(&self) -> Lanes {
         let mut members = vec![MemberState::default(); self.members.len()];
         let mut lanes: Vec<Vec<Span>> = vec![Vec::new(); self.members.len()];
@@ -98,7 +98,8 @@ impl ObservedRun {
     }
 }
 
-/// A member's lane span, or `None` if its state is unknown. A tenure without a term number has a color but no label.
+/// The timeline segment for a member's state from `at` onward, or `None` if the state is unknown. A leadership period
+/// without a term number has a color but no label.
 fn lane_span(member: &MemberState, (event, at): (u64, Micros), term_word: &'static str) -> Option<Span> {
     let state = match (member.liveness, member.role) {
         (Liveness::Unknown, _) => return None,

@@ -24,7 +24,8 @@ impl ObservedRun {
         self.known_system()?.simulation
     }
 
-    /// The simulated run and a time just before its first fault. The algorithm's chunk must be loaded.
+    /// Recreates the observed run as a simulation, and returns it with a time just before its first fault. In the web
+    /// app, the algorithm's code must already be loaded.
     pub fn to_recording(&self) -> Option<(Recording, Micros)> {
         let nodes = self.members.len().min(MAX_DRAWN_MEMBERS);
         let (mut recording, schedule) = self.warm_up_recording(nodes as u8)?;
@@ -85,7 +86,7 @@ fn action_at(at: Micros, fault: Fault) -> UserAction {
     UserAction { at, after_steps: 0, fault }
 }
 
-/// The persistent field's initial value for a node after `previous_term`.
+/// The name and value of the on-disk field (term or last zxid) that starts a simulated node at `previous_term`.
 fn initial_field(state: DurableState, previous_term: u64, is_next_leader: bool) -> Option<(String, DataValue)> {
     match state {
         DurableState::Term(name) if previous_term > 0 => Some((name.into(), DataValue::Number(previous_term))),
@@ -97,7 +98,7 @@ fn initial_field(state: DurableState, previous_term: u64, is_next_leader: bool) 
     }
 }
 
-/// Changes a setting, given by its scenario file name. Ignores unknown names and invalid values.
+/// Applies `change` to the setting that scenario files call `name`. Ignores unknown names and invalid values.
 pub(super) fn update_setting(scenario: &mut Scenario, name: &str, change: impl Fn(Value) -> Value) {
     let Some(field) = field_by_id(scenario.algorithm.fields(), name) else { return };
     let value = scenario.setting(field.key).map(change);

@@ -10,13 +10,13 @@ use conclave_engine::sim::{Fault, Initiator, MILLISECOND, Micros, ProcessId, Sim
 use conclave_formats::document::CustomExperiment;
 use conclave_formats::url::{AppRoute, CUSTOM_EXPERIMENT_ID, LabRoute, Page};
 
-/// The number of runs per variant.
+/// How many runs, each with its own seed, are simulated for one what-if configuration.
 pub const RUNS: u64 = 1000;
 
 /// How often to check whether the followers have given up on an isolated leader.
 const POLL_INTERVAL: Micros = 20 * MILLISECOND;
 
-/// A variant of the observed configuration.
+/// A configuration under which to simulate the observed faults: the original, or one with a single change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WhatIf {
     Baseline,
@@ -26,7 +26,7 @@ pub enum WhatIf {
     Members(u8),
 }
 
-/// Simulates one variant with successive seeds.
+/// Simulates the observed faults under one what-if configuration, with successive seeds.
 pub struct WhatIfRunner {
     pub what_if: WhatIf,
     simulation: Box<dyn Simulation>,
@@ -46,13 +46,14 @@ pub struct LeaderlessStats {
 }
 
 impl LeaderlessStats {
-    /// Whether `length` is within the simulated range, with some margin.
+    /// Whether an observed leaderless time is within the simulated range, widened by 20% of the median (at least
+    /// 100 ms).
     pub fn is_consistent_with(self, length: Micros) -> bool {
         let margin = (self.median / 5).max(100 * MILLISECOND);
         (self.low.saturating_sub(margin)..=self.high + margin).contains(&length)
     }
 
-    /// How much longer the median is than `other`'s, or `None` if they are about equal.
+    /// This median minus `other`'s, in microseconds. `None` if they differ by at most 50 ms or 10% of `other`'s.
     pub fn significant_difference(self, other: LeaderlessStats) -> Option<i64> {
         let difference = self.median as i64 - other.median as i64;
         (difference.unsigned_abs() > (other.median / 10).max(50 * MILLISECOND)).then_some(difference)
@@ -60,14 +61,15 @@ impl LeaderlessStats {
 }
 
 impl ObservedRun {
-    /// The observed time without a leader since the first fault. `None` if nothing failed or no algorithm fits. The
-    /// algorithm's chunk must be loaded.
+    /// How long the real cluster had no leader after the first fault. `None` if nothing failed or no algorithm
+    /// simulates the system. In the web app, the algorithm's code must already be loaded.
     pub fn observed_leaderless(&self) -> Option<Micros> {
         let (_, schedule) = self.warm_up_recording(self.members.len().min(MAX_DRAWN_MEMBERS) as u8)?;
         (!schedule.faults.is_empty()).then_some(schedule.leaderless)
     }
 
-    /// The variants that apply, each with the URL of a lab experiment that explores it further.
+    /// The what-if configurations available for this system, each with the URL of a lab experiment that explores it
+    /// further.
     pub fn what_if_options(&self) -> Vec<(WhatIf, String)> {
         let Some(profile) = self.simulation_profile() else { return Vec::new() };
         let nodes = self.members.len().clamp(3, MAX_DRAWN_MEMBERS) as u8;
@@ -104,7 +106,8 @@ impl ObservedRun {
         pre_vote.into_iter().chain(timeouts).chain([members]).collect()
     }
 
-    /// Prepares the simulation of a variant. The algorithm's chunk must be loaded.
+    /// Prepares to simulate the observed faults under `what_if`. In the web app, the algorithm's code must already be
+    /// loaded.
     pub fn what_if_runner(&self, what_if: WhatIf) -> Option<WhatIfRunner> {
         let profile = self.simulation_profile()?;
         let nodes = match what_if {

@@ -6,16 +6,16 @@ use crate::parse::{LogEventKind as Kind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
-/// How long a shutdown request, fatal error or removal can explain later events.
+/// For how long a shutdown request, fatal error or removal counts as the cause of later events.
 const SHUTDOWN_WINDOW: LogTime = 30 * SECOND;
 
-/// The index of the most recent event of each kind, per member where it is a map.
+/// The indices of the most recent events that could cause later ones, by kind. The maps hold one index per member.
 #[derive(Default)]
 struct LatestEvents {
-    /// The member went down, became unresponsive or stepped down.
+    /// For each member, the latest event in which it went down, became unresponsive or stepped down.
     gone: BTreeMap<MemberId, usize>,
     started: BTreeMap<MemberId, usize>,
-    /// A shutdown request, fatal error or removal from the cluster.
+    /// For each member, its latest shutdown request, fatal error or removal from the cluster.
     stopping: BTreeMap<MemberId, usize>,
     lost_leader: BTreeMap<MemberId, usize>,
     pre_vote: BTreeMap<MemberId, usize>,
@@ -28,7 +28,7 @@ struct LatestEvents {
     handover: Option<usize>,
     /// The latest store failure since the last leader change.
     store_failed: Option<usize>,
-    /// The end of a tenure that has no successor yet.
+    /// The event that ended the last leader's tenure, as long as no new leader has taken over.
     vacancy: Option<usize>,
     leader: Option<MemberId>,
 }

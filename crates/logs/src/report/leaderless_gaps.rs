@@ -10,8 +10,8 @@ use conclave_text::t;
 use std::collections::BTreeSet;
 
 impl Reporter<'_> {
-    /// Describes the gap after a tenure if it has a known reason or lasts to the end of the logs.
-    pub fn describe_gap(&self, index: usize) -> Option<String> {
+    /// Describes the leaderless period after the leader tenure at `index`, if it has a known reason or never ends.
+    pub(crate) fn describe_gap(&self, index: usize) -> Option<String> {
         let Gap { from, until } = self.gaps[index]?;
         let is_planned = self.successor(index).is_some_and(|next| next.planned);
         let reason = if is_planned { String::new() } else { self.explain_gap(from, until) };
@@ -22,8 +22,8 @@ impl Reporter<'_> {
         }
     }
 
-    /// A clause with the length of the gap before `tenure`, unless that gap has its own sentence.
-    pub fn describe_preceding_gap(&self, tenure: &Tenure) -> String {
+    /// A clause that says how long there was no leader before `tenure`. Empty if another sentence already covers that.
+    pub(crate) fn describe_preceding_gap(&self, tenure: &Tenure) -> String {
         let ended = tenure.from.and_then(|from| self.tenure_by_gap_end.get(&from).copied());
         let unreported = ended.filter(|&index| self.gap_sentences[index].is_none()).and_then(|index| self.gaps[index]);
         match unreported.map(|gap| gap.from).zip(tenure.from) {
@@ -32,7 +32,7 @@ impl Reporter<'_> {
         }
     }
 
-    /// The reasons for a gap. `end` is `None` if it lasts to the end of the logs.
+    /// Text that explains why there was no leader from `from` to `end` (`None` means the end of the logs).
     fn explain_gap(&self, from: LogTime, end: Option<LogTime>) -> String {
         let until = end.unwrap_or(self.log.last);
         let events = self.log.events_between(from, until);
@@ -85,7 +85,7 @@ impl Reporter<'_> {
         self.tenures.get(first).filter(|tenure| tenure.from == Some(at))
     }
 
-    /// The next leader, if it already held the lock during the gap but failed to start serving.
+    /// The next leader, if it already held the lock in this leaderless period but failed to start serving.
     fn failed_lock_holder(&self, from: LogTime, until: LogTime) -> Option<MemberId> {
         let next = self.tenure_starting_at(until)?.leader;
         let is_failure = |kind| {
@@ -95,7 +95,7 @@ impl Reporter<'_> {
         events.iter().any(|event| event.member == next && is_failure(event.kind)).then_some(next)
     }
 
-    /// The last voting sentinel that came back before the election, and when it did.
+    /// Of the Redis sentinels that voted in this leaderless period, the last to recover before the election, and when.
     fn returning_sentinel(&self, from: LogTime, until: LogTime) -> Option<(LogTime, MemberId)> {
         let events = self.log.events_between(from, until);
         let election_at = events.iter().find(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }))?.at;

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 const MAX_REPORTED_CHANGES: usize = 7;
 
 impl Reporter<'_> {
-    pub fn describe_membership_changes(&self) -> Option<String> {
+    pub(crate) fn describe_membership_changes(&self) -> Option<String> {
         let mut last: BTreeMap<MemberId, &LogEvent> = BTreeMap::new();
         for event in &self.log.events {
             // Every member logs the same change, so keep only the first report.

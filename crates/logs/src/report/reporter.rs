@@ -13,9 +13,9 @@ pub struct Reporter<'a> {
     pub outages: Vec<Outage>,
     /// The leaderless gap after each tenure, if any.
     pub gaps: Vec<Option<Gap>>,
-    /// The sentence that explains each gap, if any.
+    /// For each entry of `gaps`, the sentence that explains why there was no leader, if any.
     pub gap_sentences: Vec<Option<String>>,
-    /// Maps the end of each gap to the index of the tenure before it.
+    /// Maps the end time of each leaderless period to the index of the leader tenure that preceded it.
     pub tenure_by_gap_end: BTreeMap<LogTime, usize>,
     pub vocab: log_report::Vocabulary,
 }
@@ -30,14 +30,14 @@ impl Reporter<'_> {
     }
 
     /// Formats a time as `23:35:45.119`, adding the date if the logs span several days.
-    pub fn format_time(&self, at: LogTime) -> String {
+    pub(crate) fn format_time(&self, at: LogTime) -> String {
         match same_day(self.log.first, self.log.last) {
             true => format_clock(at),
             false => format!("{}, {}", format_date(at), format_clock(at)),
         }
     }
 
-    pub fn successor(&self, index: usize) -> Option<&Tenure> {
+    pub(crate) fn successor(&self, index: usize) -> Option<&Tenure> {
         next_tenure(self.log, self.tenures, index)
     }
 }

@@ -11,10 +11,10 @@ use conclave_text::messages::log_report;
 use conclave_text::t;
 use std::collections::BTreeSet;
 
-/// With more changes than this, the report omits those in the middle.
+/// The most leader changes that the report lists. If there are more, those in the middle are omitted.
 const MAX_CHANGES: usize = 7;
 const MAX_CAUSES: usize = 20;
-/// How long before a win its votes may be logged.
+/// How far back from an election win the report looks for the votes that led to it.
 const ELECTION_WINDOW: LogTime = 10 * SECOND;
 
 pub struct Report {

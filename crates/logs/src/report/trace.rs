@@ -51,7 +51,7 @@ enum Details<'a> {
         #[serde(rename = "reign")]
         term: Option<u64>,
     },
-    /// `numbers` holds the index, the term (or 0) and a digest of the value.
+    /// A committed log entry. `numbers` holds its index, its term (or 0) and a digest of its value.
     Commit {
         #[serde(rename = "tale")]
         name: &'static str,
@@ -67,7 +67,7 @@ pub struct UnparsedJson<'a> {
     pub lines: Cow<'a, [String]>,
 }
 
-/// The trace as a file: its events, samples of unparsed lines and the summary. This is the input of the replay stage.
+/// Formats the analysis as JSON lines for replay: the events, samples of unparsed lines and the summary.
 pub fn format_trace(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> String {
     let mut lines = Vec::new();
     trace_lines(log, tenures).for_each(|event| append_json_line(&event, &mut lines));
@@ -76,7 +76,7 @@ pub fn format_trace(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> St
     String::from_utf8(lines).unwrap_or_default()
 }
 
-/// The trace, one line per event.
+/// The logged and inferred events as JSON line records, one per event.
 pub fn trace_lines<'a>(log: &'a ClusterLog, tenures: &[Tenure]) -> impl Iterator<Item = TraceLine<'a>> {
     let events = collect_events(log, tenures);
     let causes = event_causes(log, &events);

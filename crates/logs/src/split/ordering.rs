@@ -6,7 +6,7 @@ use crate::progress::Progress;
 use crate::time::{LogTime, SECOND};
 use std::borrow::Cow;
 
-/// A file is sorted if more than one line in this many is older than the line before it.
+/// A file counts as shuffled, and gets sorted by time, if over one line in this many is older than the line before it.
 const DISORDER_RATIO: usize = 10;
 
 /// A line's bytes, and its parsed form if that can borrow from them.

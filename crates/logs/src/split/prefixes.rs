@@ -38,7 +38,7 @@ pub struct LogLine<'a> {
 
 impl LogLine<'_> {
     /// The PID in the tag, and whether it belongs to a helper process (Redis role `C`).
-    pub fn pid(&self) -> Option<(u32, bool)> {
+    pub(crate) fn pid(&self) -> Option<(u32, bool)> {
         if self.tag.is_empty() {
             return None;
         }

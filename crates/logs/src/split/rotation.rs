@@ -6,7 +6,7 @@ use crate::file_names::{are_rotations, file_label};
 use crate::time::LogTime;
 use std::cmp::Reverse;
 
-/// A file and its rotations.
+/// A log file together with its older, rotated files.
 pub struct FileGroup<'a> {
     /// The index of the group's first file in the input.
     pub file: usize,
@@ -16,7 +16,7 @@ pub struct FileGroup<'a> {
     pub parts: Vec<&'a [u8]>,
 }
 
-/// Groups the files that have these `names` and `texts`, keeping the input order.
+/// Groups each log file with its rotated files, keeping the input order. `texts` holds the contents for `names`.
 pub fn group_rotations<'a>(names: &[&str], texts: &'a [impl AsRef<[u8]>], now: LogTime) -> Vec<FileGroup<'a>> {
     let mut groups = Vec::new();
     for (file, name) in names.iter().enumerate() {

@@ -27,14 +27,14 @@ use conclave_text::messages::captions::{playback_speed, time_range};
 use conclave_text::t;
 use std::fmt::Write;
 
-/// The most messages in one animation.
+/// The most messages in one animation. Exporting a span with more fails.
 const MAX_MESSAGES: usize = 600;
 /// How long the final frame is held before the animation loops.
 const HOLD_MS: u64 = 2_000;
 /// How many times the displayed time is updated per loop.
 const CLOCK_TICKS: u64 = 50;
 
-/// Playback time at 1/20 of real speed, limited to between 4 and 8 s.
+/// How long the animation plays `span`: 20 times its simulated length, limited to between 4 and 8 s.
 fn play_duration_ms(span: TimeSpan) -> u64 {
     ((span.to - span.from) / MILLISECOND * 20).clamp(4_000, 10_000 - HOLD_MS)
 }
@@ -160,7 +160,8 @@ impl Animation {
 }
 
 impl AnimationWriter {
-    /// Animates a message along its track, and then its loss marker. `occupied` holds the labels placed so far.
+    /// Animates a message along its path, then the cross that marks its loss, if any. `occupied` holds the bounds of
+    /// the labels placed so far.
     fn write_flight(
         &mut self,
         body: &mut String,

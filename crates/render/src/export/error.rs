@@ -20,7 +20,8 @@ pub enum ExportError {
     Replay(#[from] ReplayError),
     #[error("{}", t!("picture-range-empty"))]
     EmptySpan,
-    /// `items` names what was counted, such as "messages".
+    /// The span has `count` items, which reaches or exceeds `limit`. `items` names what was counted, such as
+    /// "messages".
     #[error("{}", t!("picture-range-too-long", items, count, limit))]
     SpanTooLong { items: &'static str, count: usize, limit: usize },
 }

@@ -6,7 +6,7 @@ use super::svg_document::FOOTER_HEIGHT_PX;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ImageSize {
-    /// Matches the web app at 1280 × 800, with the ledger and the legend.
+    /// Matches the web app at 1280 × 800, including the legend and the list of writes to the store.
     #[default]
     Desktop,
     /// Matches the web app on a phone, with only the nodes.
@@ -14,29 +14,29 @@ pub enum ImageSize {
 }
 
 impl ImageSize {
-    pub fn width(self) -> f64 {
+    pub(crate) fn width(self) -> f64 {
         self.choose(STAGE_WIDTH_PX, 375.0)
     }
 
-    pub fn header_height(self) -> f64 {
+    pub(crate) fn header_height(self) -> f64 {
         self.choose(HEADER_HEIGHT_PX, 118.0)
     }
 
-    pub fn stage_height(self) -> f64 {
+    pub(crate) fn stage_height(self) -> f64 {
         self.choose(STAGE_HEIGHT_PX, 340.0)
     }
 
     /// Extra height below the stage for an animation's clock.
-    pub fn clock_height(self) -> f64 {
+    pub(crate) fn clock_height(self) -> f64 {
         self.choose(0.0, 30.0)
     }
 
-    pub fn footer_height(self) -> f64 {
+    pub(crate) fn footer_height(self) -> f64 {
         self.choose(FOOTER_HEIGHT_PX, 66.0)
     }
 
     /// Characters per title line, characters per explanation line, and the total number of lines.
-    pub fn headline_limits(self) -> (usize, usize, usize) {
+    pub(crate) fn headline_limits(self) -> (usize, usize, usize) {
         match self {
             ImageSize::Desktop => (usize::MAX, 128, 3),
             ImageSize::Phone => (22, 42, 5),

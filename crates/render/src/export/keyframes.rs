@@ -26,13 +26,13 @@ impl AnimationClock {
     }
 
     /// The loop's duration as a CSS time, such as `9.5s`.
-    pub fn loop_duration(&self) -> String {
+    pub(crate) fn loop_duration(&self) -> String {
         format_thousandths(self.play_ms + self.hold_ms, "s")
     }
 
     /// Keyframes that make an element visible only during `windows`. A window that reaches the end of the span lasts
     /// through the hold.
-    pub fn visibility_keyframes(&self, windows: &[(Micros, Micros)]) -> String {
+    pub(crate) fn visibility_keyframes(&self, windows: &[(Micros, Micros)]) -> String {
         let starts_visible = windows.first().is_some_and(|&(start, _)| start <= self.from);
         let mut css = format!("0%{{visibility:{}}}", if starts_visible { "visible" } else { "hidden" });
         for &(start, end) in windows {
@@ -74,7 +74,7 @@ impl Layer {
     }
 
     /// Each distinct, non-empty markup with the time windows in which it is visible.
-    pub fn variants(&self, to: Micros) -> Vec<(&str, Vec<(Micros, Micros)>)> {
+    pub(crate) fn variants(&self, to: Micros) -> Vec<(&str, Vec<(Micros, Micros)>)> {
         let mut variants: Vec<(&str, Vec<(Micros, Micros)>)> = Vec::new();
         for (index, (since, markup)) in self.states.iter().enumerate() {
             let until = self.states.get(index + 1).map_or(to, |(next, _)| *next);
@@ -119,8 +119,9 @@ impl AnimationWriter {
         format!("style=\"animation-name:{name}\"")
     }
 
-    /// Writes markup that is visible only during `windows`. Without animation, the final frame decides.
-    pub fn write_during(&mut self, body: &mut String, windows: &[(Micros, Micros)], markup: &str, attrs: &str) {
+    /// Writes markup that is visible only during `windows`. If animation is off, it shows only if it is in the final
+    /// frame.
+    pub(crate) fn write_during(&mut self, body: &mut String, windows: &[(Micros, Micros)], markup: &str, attrs: &str) {
         let always = windows.first().is_some_and(|&(from, until)| from <= self.clock.from && until >= self.clock.to);
         if always {
             let _ = writeln!(body, "<g{attrs}>{markup}</g>");

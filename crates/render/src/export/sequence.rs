@@ -13,7 +13,7 @@ use conclave_text::messages::captions::{message_label, participant, time_range};
 use conclave_text::{Topic, describe_event, format_instant, loss_id, message_kind, t};
 use std::collections::BTreeMap;
 
-/// The most rows in one diagram.
+/// The most rows in one sequence diagram. Exporting a span that needs more fails.
 const MAX_ROWS: usize = 240;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -60,7 +60,11 @@ impl SequenceDiagram {
     ///
     /// # Errors
     /// Fails if `replay_span` fails or the diagram would have too many rows.
-    pub fn from_recording(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<Self, ExportError> {
+    pub(crate) fn from_recording(
+        recording: &Recording,
+        span: TimeSpan,
+        context: &ExportContext,
+    ) -> Result<Self, ExportError> {
         let end = replay_span(recording, span, |_| {})?;
         let mut diagram = SequenceDiagram::default();
         let mut in_flight = BTreeMap::new();

@@ -6,7 +6,7 @@ use conclave_engine::sim::{Job, Simulation};
 use conclave_text::{Topic, Words, describe_event, format_instant, t};
 use std::fmt::Write;
 
-/// Draws the store's ledger if leaders write to it, or else the most recent events.
+/// Draws the column right of the cluster: the store's latest writes if leaders write to it, or else recent events.
 pub fn render_side_column(words: &Words, sim: &dyn Simulation, layout: &Layout) -> String {
     let Some(rect) = layout.store else { return String::new() };
     let store = &sim.kernel().store;

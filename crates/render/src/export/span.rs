@@ -6,13 +6,13 @@ use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless};
 use conclave_engine::sim::{DEFAULT_CAPACITY, MILLISECOND, Micros, SECOND, Simulation};
 use conclave_text::t;
 
-/// The most events in an exported span.
+/// The event limit for an exported time span. The export fails if the span reaches it.
 const MAX_EVENTS: usize = 20_000;
 /// By default, an export shows the run this long after the first leader is elected.
 const DELAY_AFTER_FIRST_LEADER: Micros = 400 * MILLISECOND;
-/// The time shown for a run that has elected no leader by then.
+/// How long to simulate while waiting for a first leader. If none is elected, an export shows this time by default.
 const LEADER_SEARCH_LIMIT: Micros = 10 * SECOND;
-/// The length of a span with a missing bound.
+/// The length of an exported time span if the user omits its start or end.
 const DEFAULT_LENGTH: Micros = SECOND;
 
 /// An inclusive range of simulated time.

@@ -13,7 +13,7 @@ use crate::stage::{
 use conclave_engine::sim::{Micros, ProcessId, Simulation, Status, TimerProgress};
 use std::fmt::Write;
 
-/// Matches the stage of the web app at 1280 × 800.
+/// The width of the cluster drawing in an export, which matches the web app at 1280 × 800.
 pub const STAGE_WIDTH_PX: f64 = 936.0;
 pub const STAGE_HEIGHT_PX: f64 = 456.0;
 
@@ -96,7 +96,7 @@ pub fn render_vote_counts(scene: &Scene, layout: &Layout) -> String {
     scene.tallies.as_ref().map_or_else(String::new, render)
 }
 
-/// The SVG transform that moves a node to its position.
+/// The SVG transform that moves the node at index `slot` to its position.
 pub fn node_transform(layout: &Layout, slot: usize) -> String {
     layout.spots.get(slot).map_or_else(String::new, |spot| format!("translate({})", spot.center))
 }
@@ -121,7 +121,8 @@ pub fn has_ring(node: &NodeModel) -> bool {
     node.timer.is_some() && node.status != Status::Down
 }
 
-/// Draws a timer ring on its gray track. `attrs` is added to the ring's element.
+/// Draws the ring around a node that shows its timer's remaining time, over a gray circle. `attrs` is added to the
+/// ring.
 pub fn timer_ring(timer: Option<&TimerProgress>, now: Micros, layout: &Layout, slot: usize, attrs: &str) -> String {
     let Some(spot) = layout.spots.get(slot) else { return String::new() };
     let radius = fmt_num(spot.radius + 8.0);

@@ -189,7 +189,7 @@ fn custom_properties(body: &str) -> impl Iterator<Item = (String, String)> {
     })
 }
 
-/// The values of `--rc` and `--rw` for each term class.
+/// The term color variables (`--rc` and `--rw`) that the `stage` style sheet defines, by term class, such as `r1`.
 fn term_color_properties(stage: &str) -> BTreeMap<String, Properties> {
     let is_term_class = |selector: &str| TERM_CLASSES.contains(&selector.trim_start_matches('.'));
     let rules = parse_rules(stage).into_iter().filter(|(selector, _)| is_term_class(selector));

@@ -47,7 +47,7 @@ impl<'a> ExportContext<'a> {
         }
     }
 
-    /// `Conclave, Raft, seed 4127`, followed by a note on disabled rules.
+    /// Text that identifies the run, such as `Conclave, Raft, seed 4127`, followed by a note on any disabled rules.
     pub fn signature(&self) -> String {
         captions::signature(self.protocol, &self.disabled_rules, self.seed)
     }
@@ -92,7 +92,7 @@ pub fn render_document(
     render_document_with(&info, size, time_label, description, style, body)
 }
 
-/// Like `render_document`, for callers that have no `ExportContext`.
+/// Wraps `body` in a standalone SVG document with a title, alt text, styles and a footer. Needs no `ExportContext`.
 pub fn render_document_with(
     info: &DocumentInfo,
     size: (f64, f64),

@@ -4,12 +4,12 @@ use conclave_engine::protocols::LEGEND_MESSAGES;
 use conclave_engine::sim::Simulation;
 use conclave_engine::sim::network::message::{Purpose, Shape};
 
-/// The stage elements that a protocol uses, which determine the legend's entries.
+/// The visual elements that a protocol uses in the cluster drawing, which determine the legend's entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StageFeatures {
-    /// Nodes cast votes, which are drawn as slips.
+    /// Nodes cast votes, which are drawn as small paper ballots ("slips").
     pub votes: bool,
-    /// Nodes persist promises and accepted values, which are drawn as cards.
+    /// Nodes persist promises and accepted values, which are shown in a small box ("card") next to each node.
     pub cards: bool,
     /// Terms are numbered, and so have colors.
     pub terms: bool,

@@ -123,7 +123,7 @@ impl Rect {
         self.y + self.h
     }
 
-    pub fn center(self) -> Point {
+    pub(crate) fn center(self) -> Point {
         Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 
@@ -224,7 +224,7 @@ impl Track {
     }
 
     /// The SVG transform that moves a glyph to `fraction` of the track.
-    pub fn svg_transform(&self, fraction: f64) -> String {
+    pub(crate) fn svg_transform(&self, fraction: f64) -> String {
         let at = self.local_point(fraction);
         if self.bend == 0.0 { format!("translate({})", fmt_num(at.x)) } else { format!("translate({at})") }
     }

@@ -38,15 +38,15 @@ pub fn loss_marker() -> &'static str {
     "<circle class=\"lost\" r=\"9.5\"/><path class=\"bx\" d=\"M-3.6-3.6l7.2 7.2m0-7.2l-7.2 7.2\"/>"
 }
 
-/// The longest text that fits on a seal. Timestamps used as tokens are longer.
+/// The most characters that fit on a seal, the round badge that shows a term or token. Timestamp tokens are longer.
 const MAX_SEAL_CHARS: usize = 5;
 
-/// The term as text if it is too long for a seal and must be printed next to it.
+/// The term as text, if it is too long for its round badge (seal) and must be printed next to it.
 pub fn seal_overflow_text(term: Option<Term>) -> Option<String> {
     Some(format_term(term)).filter(|text| text.chars().count() > MAX_SEAL_CHARS)
 }
 
-/// Draws a small seal labeled with a term or ballot. The seal is blank if the label is too long.
+/// Draws a seal: a small scalloped badge labeled with a term or ballot. It is blank if the label is too long.
 pub fn render_seal(at: Point, radius: f64, term: Option<Term>) -> String {
     let scallops = if radius > 20.0 { 16 } else { 10 };
     let text = if seal_overflow_text(term).is_some() { String::new() } else { format_term(term) };

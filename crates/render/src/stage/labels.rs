@@ -43,13 +43,13 @@ pub fn truncate_start(name: &str, max_chars: usize) -> String {
     }
 }
 
-/// The catalog message `stage-GROUP-ID`. The groups are `message` and `bubble` (message kinds), `line` (inside a node),
-/// `caption` and `row` (next to a node), `value`, and `unit` (what a tally counts).
+/// Looks up the translated text `stage-GROUP-ID`. The groups are `message` and `bubble` (message kinds), `line` (inside
+/// a node), `caption` and `row` (next to a node), `value`, and `unit` (what a vote tally counts).
 pub fn stage_message(group: &str, id: &str) -> Option<Message> {
     catalog::find(&["stage-", group, "-", id].concat())
 }
 
-/// A stage label without variables.
+/// The translated label `stage-GROUP-ID`, which takes no variables, or a name derived from `id` if there is none.
 pub fn stage_label(group: &str, id: &str) -> String {
     stage_message(group, id).map_or_else(|| fallback_name(id), |message| message.text().into())
 }
@@ -84,7 +84,7 @@ pub fn node_subtitle(node: &NodeModel, is_small: bool) -> String {
     if is_small && !value.is_empty() { value } else { label_with_value("line", id, &value) }
 }
 
-/// A stage label with its value, which may be empty.
+/// The translated label `stage-GROUP-ID` with `value` filled in. `value` may be empty.
 fn label_with_value(group: &str, id: &str, value: &str) -> String {
     let mut text = match stage_message(group, id) {
         Some(message) => message.format(|_| Some(value.into())),

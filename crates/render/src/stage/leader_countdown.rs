@@ -81,15 +81,16 @@ pub fn predict_successor(
 }
 
 impl LeaderCountdown {
-    /// When the bar last changed. It shrinks in steps so that most frames need no redraw.
+    /// When the countdown bar last changed. It shrinks in 50 steps so that most frames need no redraw.
     pub fn last_step_at(&self, now: Micros) -> Micros {
         const STEPS: u64 = 50;
         let total = self.expires_at.saturating_sub(self.renewed_at).max(1);
         self.renewed_at + now.saturating_sub(self.renewed_at) * STEPS / total * total / STEPS
     }
 
-    /// Draws the bar at `at`, with its label to the right. The bar shrinks from `width` so that both fit `available`.
-    pub fn render(&self, at: Point, (width, available): (f64, f64), font_size: f64, now: Micros) -> String {
+    /// Draws the countdown bar at `at`, with its label to the right. The bar is `width` wide, or narrower if bar and
+    /// label would not fit in `available`.
+    pub(crate) fn render(&self, at: Point, (width, available): (f64, f64), font_size: f64, now: Micros) -> String {
         let (total, remaining) =
             (self.expires_at.saturating_sub(self.renewed_at).max(1), self.expires_at.saturating_sub(now));
         let fraction = remaining.min(total) as f64 / total as f64;

@@ -8,7 +8,7 @@ use conclave_text::messages::stage;
 use conclave_text::t;
 use std::fmt::Write;
 
-/// The fraction of a cut link at which its barrier is drawn.
+/// Where the barrier symbol on a cut link is drawn, as a fraction of the link's length.
 pub const BARRIER_FRACTION: f64 = 0.2;
 
 /// Draws all links. In the ring layout, links that cross a partition have no barriers, because the partition line shows

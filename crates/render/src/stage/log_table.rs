@@ -24,7 +24,7 @@ pub struct LogRow {
     pub missing: u64,
 }
 
-/// Returns `None` if the nodes have no logs.
+/// Builds a table that compares the nodes' latest log entries, one row per node. `None` if the nodes have no logs.
 pub fn build_log_table(sim: &dyn Simulation) -> Option<LogTable> {
     let inspections: Vec<_> = sim.kernel().topology.nodes().map(|process| (process, sim.inspect(process))).collect();
     let is_log = |cells: &[LogCell]| cells.iter().all(|cell| cell.prefix == ' ');

@@ -49,7 +49,7 @@ pub fn route_message(id: MessageId, copy: u8, layout: &Layout) -> Track {
     candidates.clone().find(is_free).or_else(|| candidates.next()).unwrap_or_default()
 }
 
-/// The points on the store's edge where a track may end, best first.
+/// The points on the store's edge where a message's path may end, best first, each with its clearance in pixels.
 fn store_anchors(layout: &Layout) -> Vec<(Point, f64)> {
     let store = layout.store.unwrap_or(Rect::new(0.0, 0.0, 0.0, layout.config.height));
     let y_offset = |step: i32| 20.0 * f64::from(step / 2 * (1 - step % 2 * 2));

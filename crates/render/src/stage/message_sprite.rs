@@ -25,7 +25,7 @@ pub struct MessageSprite {
     pub lost_glyph: &'static str,
     /// Bounds of the label, if there is space for it.
     pub label: Option<Rect>,
-    /// The fraction of the track at which the message stops. A lost message stops early if a node would hide it.
+    /// The fraction of its path at which the message stops. A lost message stops early if a node would hide it.
     pub max_progress: f64,
     /// The part of the track where the speech bubble covers nothing, if the message has a bubble.
     pub bubble_range: Option<(f64, f64)>,
@@ -89,11 +89,11 @@ impl MessageSprite {
     }
 
     /// Wraps `markup` in a rotation that cancels the track's, so that it stays upright.
-    pub fn upright(&self, markup: &str) -> String {
+    pub(crate) fn upright(&self, markup: &str) -> String {
         format!("<g transform=\"rotate({})\">{markup}</g>", fmt_num(-self.track.degrees))
     }
 
-    pub fn render_label(&self, class: &str) -> String {
+    pub(crate) fn render_label(&self, class: &str) -> String {
         let (x, y, anchor) = self.label_offset;
         let text = escape_xml(&self.label_text);
         let (x, y) = (fmt_num(x), fmt_num(y));
@@ -116,7 +116,8 @@ pub fn is_blocked_by_partition(message: &VisibleMessage, is_partitioned: bool) -
     is_partitioned && matches!(message.delivery, Delivery::Lost(LossReason::LinkCut, _) | Delivery::Stalled)
 }
 
-/// The message's track and the fraction at which its label goes: halfway, or the last visible point before its loss.
+/// The message's path and the fraction of it at which its label goes: halfway, or the last visible point before it
+/// stops.
 fn track_and_stop(message: &VisibleMessage, layout: &Layout) -> (Track, f64) {
     let track = route_message(message.id, message.copy, layout);
     let mut progress = match message.delivery {
@@ -151,7 +152,7 @@ fn loss_marker_rects(message: &VisibleMessage, in_flight: &[VisibleMessage], lay
     lost.map(marker_rect).collect()
 }
 
-/// Whether a node, its vote slip or its details block covers this point.
+/// Whether a node, its vote icon or the details next to it cover this point.
 fn is_obscured(layout: &Layout, at: Point) -> bool {
     layout.spots.iter().any(|spot| {
         at.distance(spot.center) < spot.outer_radius() + 8.0
@@ -160,7 +161,8 @@ fn is_obscured(layout: &Layout, at: Point) -> bool {
     })
 }
 
-/// Finds the first free position for a label: above, below, right or left of `at`.
+/// Finds the first free position for a label: above, below, right or left of `at`. Returns the label's bounds, its x
+/// and y offset from `at`, and its `text-anchor`.
 fn place_label(layout: &Layout, occupied: &[Rect], at: Point, width: f64) -> Option<(Rect, f64, f64, &'static str)> {
     let Point { x, y } = at;
     let candidates = [

@@ -3,7 +3,7 @@
 use conclave_engine::sim::cluster::term_and_role::{FencingToken, RoleState};
 use conclave_engine::sim::{CastVote, DisplayValue, InspectorRow, LogCell, Members, Micros, ProcessId, Status};
 
-/// The most cells that a log strip shows. Older entries appear only as a count.
+/// The most log entries shown next to a node. Older entries appear only as a count.
 pub const MAX_STRIP_CELLS: usize = 7;
 
 /// A node's place in the cluster configuration.
@@ -17,7 +17,7 @@ pub enum Membership {
 }
 
 impl Membership {
-    pub fn from_members(members: Members, process: ProcessId) -> Membership {
+    pub(crate) fn from_members(members: Members, process: ProcessId) -> Membership {
         match process {
             ProcessId::Node(_) if members.may_vote(process) => Membership::Voter,
             ProcessId::Node(_) if members.learners.contains(process) => Membership::Learner,
@@ -52,7 +52,7 @@ pub struct NodeModel {
     pub drift_ppm: i32,
     /// The number of messages queued while the process is paused.
     pub inbox_len: usize,
-    /// Set if the node is one of several leaders and not every voter follows it.
+    /// The voters that follow this node. Set only if it is one of several leaders and not every voter follows it.
     pub followers: Option<Vec<ProcessId>>,
     /// Name of the timer that the timer ring shows.
     pub timer: Option<&'static str>,

@@ -8,7 +8,7 @@ use conclave_engine::sim::{Flight, FlightState, Kernel, LossReason, MILLISECOND,
 /// The most messages drawn at once.
 const MAX_MESSAGES: usize = 120;
 
-/// The resolution of a timer ring, which is redrawn once per step.
+/// The number of steps in which the countdown ring around a node empties. The ring is redrawn once per step.
 pub const RING_STEPS: u64 = 300;
 
 /// A message that is drawn on the stage: in flight, stalled or recently lost.
@@ -29,9 +29,9 @@ pub struct VisibleMessage {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Delivery {
     Arrives,
-    /// Lost at this position on the track, in thousandths.
+    /// Lost for this reason, at this position along its path, in thousandths of the path's length.
     Lost(LossReason, u16),
-    /// Queued at the barrier of a cut link.
+    /// Queued on a cut link, and drawn at the link's barrier symbol.
     Stalled,
 }
 
@@ -129,7 +129,7 @@ fn loss_position(flight: &Flight, reason: LossReason) -> u16 {
     }
 }
 
-/// The time left on a timer in ring steps, and whether that is less than 20%.
+/// The time left on a timer, in steps from 0 to `RING_STEPS`, and whether less than 20% remains.
 pub fn ring_remaining(ring: &TimerProgress, now: Micros) -> (u64, bool) {
     let total = ring.due_at.saturating_sub(ring.set_at).max(1);
     let remaining = ring.due_at.saturating_sub(now).min(total);

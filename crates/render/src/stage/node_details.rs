@@ -11,7 +11,7 @@ use std::fmt::Write;
 
 const CELL_WIDTH_PX: f64 = 17.0;
 
-/// Draws a node's details, relative to the node's center.
+/// Draws what is shown next to a node (its vote, caption, and log entries or state box), relative to the node's center.
 pub fn render_details(node: &NodeModel, spot: &NodeSpot) -> String {
     let mut svg = String::new();
     let is_caption_only = spot.block.is_some_and(|(rect, _)| rect.h <= CAPTION_HEIGHT_PX);

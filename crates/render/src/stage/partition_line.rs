@@ -140,10 +140,11 @@ fn curve_around_arc(layout: &Layout, (first, last): (usize, usize)) -> Vec<Point
     curve
 }
 
-/// Half the width of the corridor from the center to an enclosed node.
+/// Half the width of the corridor that the partition line forms from the ring's center to a node that it encloses.
 const CORRIDOR_HALF_WIDTH_PX: f64 = 18.0;
 
-/// SVG path data with a corridor from the center to each member, and a loop around it.
+/// SVG path data for a partition line that encloses `members`: a corridor from the center to each, and a loop around
+/// it.
 fn loop_around_nodes(layout: &Layout, members: &[usize]) -> String {
     let (cos, sin) = cos_sin(180.0 / f64::from(layout.config.nodes.max(3)));
     let mut path = String::new();

@@ -7,10 +7,10 @@ pub const CAPTION_HEIGHT_PX: f64 = 16.0;
 pub const STRIP_HEIGHT_PX: f64 = 15.0;
 pub const CARD_HEIGHT_PX: f64 = 32.0;
 
-/// A stage narrower than this uses smaller details blocks.
+/// A stage narrower than this uses less space for the details (caption, log entries or state) next to each node.
 const NARROW_BREAKPOINT_PX: f64 = 800.0;
 
-/// Width of a details block: enough for seven log cells and "+12".
+/// Width of the details shown next to a node: enough for seven log entries and an overflow count such as "+12".
 const BLOCK_WIDTH_PX: f64 = 150.0;
 
 /// The minimum distance from a node's center down to its Restart or Resume button.
@@ -29,7 +29,8 @@ pub fn recovery_button_rect(layout: &Layout, slot: usize) -> Option<Rect> {
     Some(Rect::from_center(Point::new(spot.center.x, y), width, height))
 }
 
-/// Height of a details block: a caption above a log strip or a card. Cards lose the caption when space is tight.
+/// Height of a node's details: a caption above its log entries or state box. The box loses the caption if space is
+/// tight.
 pub fn block_height(config: &StageConfig) -> f64 {
     match config.cards {
         _ if !config.shows_node_state() => CAPTION_HEIGHT_PX,
@@ -39,8 +40,8 @@ pub fn block_height(config: &StageConfig) -> f64 {
     }
 }
 
-/// Assigns each node the first free position for its details block. In a ring of more than six nodes, only the selected
-/// node shows its block, so blocks may overlap each other.
+/// Puts each node's details (caption, and log entries or state box) at the first free position. In a ring of more than
+/// six nodes, only the selected node shows its details, so their areas may overlap.
 pub fn place_blocks(layout: &mut Layout) {
     if layout.config.is_compact() || layout.config.is_dense() {
         return;
@@ -140,7 +141,7 @@ mod tests {
         StageConfig { width, height, nodes, store: true, headline: true, ..StageConfig::default() }
     }
 
-    /// Asserts that nodes, badges, slips and fixed areas are on the stage and do not overlap.
+    /// Asserts that nodes, badges, vote icons and fixed areas are on the stage and do not overlap.
     fn assert_no_overlap(layout: &Layout, case: &str) {
         let bounds = Rect::new(0.0, 0.0, layout.config.width, layout.config.height);
         let areas = [layout.headline, layout.store, layout.legend];

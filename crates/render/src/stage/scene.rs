@@ -38,7 +38,7 @@ impl Scene {
     }
 }
 
-/// All processes in slot order: nodes, then servers.
+/// All processes in index order: nodes first, then the coordination service's servers.
 pub fn all_processes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
     let topology = sim.kernel().topology;
     (0..topology.process_count()).map(move |slot| topology.process_at(slot))
@@ -95,7 +95,8 @@ fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
     others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
 }
 
-/// The followers of one of several leaders. `None` if all voters follow it. The headline covers a sole leader.
+/// The voters that follow `process`, if it is one of several leaders and not all voters follow it. `None` for a sole
+/// leader, which the headline already describes.
 fn partial_followers(sim: &dyn Simulation, process: ProcessId) -> Option<Vec<ProcessId>> {
     let kernel = sim.kernel();
     let slot = kernel.topology.slot(process);

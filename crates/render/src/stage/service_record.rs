@@ -13,10 +13,11 @@ use conclave_text::t;
 /// The height of the service box at which text is drawn at scale 1.
 const BASE_HEIGHT_PX: f64 = 130.0;
 
-/// Two columns, each with a label and a value.
+/// The state of a lease store or Kafka controller for display: two columns, each with a label and a value.
 pub type ServiceRecord = [(&'static str, String); 2];
 
-/// Returns `None` for a ZooKeeper server, which shows its znode queue instead.
+/// The lease or appointed leader that a server has on record. `None` for ZooKeeper, which shows its znode queue
+/// instead.
 pub fn service_record(inspection: &Inspection) -> Option<ServiceRecord> {
     let row = |id| row_value(inspection, id);
     let number = |id| if let Some(DisplayValue::Number(number)) = row(id) { Some(*number) } else { None };
@@ -34,7 +35,8 @@ fn render_text(class: &str, x: f64, y: f64, font_size: f64, text: &str) -> Strin
     format!("<text class=\"record{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{text}</text>")
 }
 
-/// Draws the two columns on either side of the server, scaled to fit the service box.
+/// Draws the state of a lease store or controller in two columns, one on each side of the server, scaled to fit its
+/// box.
 pub fn render_record(
     record: &ServiceRecord,
     leader: Option<(ProcessId, Option<Term>, bool)>,
@@ -87,7 +89,7 @@ pub fn render_unavailable(layout: &Layout) -> String {
     render_text(" name", at.x, at.y + 0.35 * font_size, font_size, t!("stage-service-unavailable"))
 }
 
-/// Describes the record for screen readers.
+/// Describes the state of a lease store or controller for screen readers.
 pub fn describe_record(record: &ServiceRecord) -> String {
     let [(left, left_value), (right, right_value)] = record;
     format!("{left}: {left_value}. {right}: {right_value}.")

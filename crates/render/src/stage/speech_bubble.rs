@@ -8,7 +8,7 @@ use super::motion::{Delivery, VisibleMessage};
 use conclave_engine::sim::network::message::{MessageKind, Shape};
 use conclave_engine::sim::{FIRST_STORE_KIND, MessageId, ProcessId, STORE_KINDS};
 
-/// The text of a message's bubble, if it gets one. Only the earliest message of each kind with enough space does.
+/// The text of a message's speech bubble, if any. Of each message kind, only the earliest with enough space gets one.
 pub fn bubble_text(
     message: &VisibleMessage,
     in_flight: &[VisibleMessage],
@@ -47,7 +47,8 @@ fn bubble_width(text: &str) -> f64 {
     26.0 + 8.4 * text.chars().count() as f64
 }
 
-/// The longest range of a track, as fractions, in which a bubble covers no node and no tally.
+/// The longest part of a message's path, as start and end fractions, where its speech bubble covers no node or vote
+/// tally.
 pub fn bubble_range(track: &Track, text: &str, id: MessageId, layout: &Layout) -> Option<(f64, f64)> {
     const STEPS: u8 = 24;
     let (cos, sin) = cos_sin(track.degrees);

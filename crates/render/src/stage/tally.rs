@@ -28,13 +28,13 @@ pub struct Tally {
     pub unit: &'static str,
     pub binding: bool,
     pub needed: u8,
-    /// Granted votes come first.
+    /// Each voter and the state of its vote, with granted votes first.
     pub seats: Vec<(ProcessId, SeatState)>,
     /// The old and the new voters during joint consensus, which needs a majority of each.
     pub joint_voters: Option<[Vec<ProcessId>; 2]>,
-    /// Whether the owner has already won the election, regardless of the current responses.
+    /// Whether the node that collects these votes has already won the election, regardless of the current responses.
     pub is_leader: bool,
-    /// Whether the owner can reach too few running nodes to form a quorum.
+    /// Whether the node that collects these votes can reach too few running nodes to form a quorum.
     pub lacks_quorum: bool,
 }
 
@@ -43,8 +43,8 @@ impl Tally {
         count_granted(&self.seats)
     }
 
-    /// The seats and the quorum size of each required majority.
-    pub fn majorities(&self) -> Vec<(Vec<(ProcessId, SeatState)>, u8)> {
+    /// The voters, their votes and the quorum size of each required majority: one, or two during joint consensus.
+    pub(crate) fn majorities(&self) -> Vec<(Vec<(ProcessId, SeatState)>, u8)> {
         let Some(joint_voters) = &self.joint_voters else { return vec![(self.seats.clone(), self.needed)] };
         let majority = |voters: &Vec<ProcessId>| {
             let seats = self.seats.iter().copied().filter(|(process, _)| voters.contains(process)).collect();

@@ -9,15 +9,16 @@ use conclave_text::messages::stage;
 use conclave_text::t;
 use std::fmt::Write;
 
-/// One row of seats with its alternative labels, longest first. Joint consensus has two rows.
+/// One row of a vote tally: a marker (seat) per voter and alternative labels, longest first. Joint consensus has two
+/// rows.
 struct SeatRow {
     seats: Vec<(ProcessId, SeatState)>,
     needed: u8,
     labels: Vec<String>,
 }
 
-/// A way to draw a tally: whether it must be near its node, whether it has seats, and which label it uses. A label
-/// without seats needs to be near its node, unless it names the node, as distant joint consensus labels do.
+/// A way to draw a vote tally: whether it must be near its node, whether it has a marker per voter, and its label's
+/// index. A label without markers must be near its node unless it names the node, as distant joint consensus labels do.
 type Variant = (bool, bool, Option<usize>);
 const SINGLE_VARIANTS: [Variant; 3] = [(false, true, Some(0)), (false, true, None), (true, false, Some(0))];
 const JOINT_VARIANTS: [Variant; 7] = [
@@ -33,7 +34,7 @@ const JOINT_VARIANTS: [Variant; 7] = [
 /// Gap between a node's timer ring and its tally.
 const NODE_GAP_PX: f64 = 7.0;
 
-/// A tally with its position. The seats or the labels are omitted if space is tight.
+/// A vote tally with its position. The per-voter markers (seats) or the labels are omitted if space is tight.
 pub struct PlacedTally<'a> {
     tally: &'a Tally,
     rows: Vec<SeatRow>,
@@ -49,7 +50,7 @@ impl PlacedTally<'_> {
         self.tally.owner
     }
 
-    /// Bounds of the seats, excluding the labels.
+    /// Bounds of the per-voter markers (seats), excluding the labels.
     pub fn seats_rect(&self) -> Rect {
         Rect { w: if self.has_seats { seats_width(&self.rows, self.seat_radius) } else { 0.0 }, ..self.rect }
     }

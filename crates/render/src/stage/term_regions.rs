@@ -8,7 +8,7 @@ use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::{Status, insertion_sort_by_key};
 use std::fmt::Write;
 
-/// How far a region extends beyond the timer rings of its nodes.
+/// How far the colored region around the nodes of one term extends beyond their timer rings.
 const PADDING_PX: f64 = 8.0;
 
 pub fn render_regions_for_nodes<'a>(nodes: impl Iterator<Item = &'a NodeModel>, layout: &Layout) -> String {

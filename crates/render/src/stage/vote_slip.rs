@@ -4,7 +4,7 @@ use super::geometry::{Rect, fmt_num};
 use super::labels::{escape_xml, term_class};
 use conclave_engine::sim::cluster::term_and_role::Term;
 
-/// Draws a paper slip with a folded corner, in the term color.
+/// Draws the icon for a vote: a paper ballot with a folded corner, labeled with `text`, in the term's color.
 pub fn render_slip(rect: Rect, text: &str, term: Option<Term>, class: &str) -> String {
     const FOLD_PX: f64 = 6.0;
     let (x, y, w, h) = (fmt_num(rect.x), fmt_num(rect.y), rect.w, rect.h);

@@ -20,7 +20,8 @@ const MARGIN_HEADLINE_HEIGHT_PX: f64 = 240.0;
 /// The right edge of each vote field, measured from the table's left edge. The check mark follows the last.
 const COLUMN_ENDS_PX: [f64; 4] = [46.0, 75.0, 104.0, 132.0];
 
-/// Draws the selected server's table if it has one, or else that of the server whose tally is shown, or the first.
+/// Draws the votes that one Zab server has received: the selected server if it has a vote table, or else the server
+/// whose tally is shown, or else the first.
 pub fn render_vote_table(tallies: &Tallies, layout: &Layout, selected: Option<ProcessId>) -> String {
     let table_of = |process: Option<ProcessId>| tallies.vote_tables.iter().find(|(owner, _)| Some(*owner) == process);
     let tally_owner = tallies.items.first().map(|tally| tally.owner);
@@ -58,7 +59,7 @@ fn render_table(owner: ProcessId, table: &[ReceivedVote], rect: Rect, with_legen
     svg + "</g>"
 }
 
-/// Finds the first free position: on the left below the headline, or else right of the ring.
+/// Finds a free position for the vote table: on the left below the headline, or else right of the ring.
 fn place_table(layout: &Layout, rows: usize) -> Option<Rect> {
     if layout.config.is_compact() || layout.config.is_dense() {
         return None;

@@ -4,24 +4,24 @@ use super::labels::escape_xml;
 use conclave_engine::sim::{Job, LedgerEntry, WriteOutcome};
 use conclave_text::{display_number, format_number};
 
-/// What became of the work in a ledger row, judging by the available rows.
+/// The outcome of the work behind one write to the store, judging by the recorded writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WorkStatus {
     /// The write was rejected or was a retry, so it had no effect.
     Skipped,
-    /// A seat was sold, a record was appended, or a job finished.
+    /// The work took effect: a database sold a seat, a partition leader appended a record, or a scheduled job finished.
     Done,
-    /// The job has started and not yet finished.
+    /// The scheduled job has started and not yet finished.
     Started,
-    /// The job never finished, and a later job has started.
+    /// The scheduled job never finished, and a later job has started.
     Abandoned,
-    /// Another leader later did the same work, in the row with this index.
+    /// Another leader later did the same work. Holds the index of that later write.
     Overwritten(usize),
     /// Another leader had already done the same work.
     Duplicate,
 }
 
-/// The status of each row. `rows` may be sorted oldest first or newest first.
+/// The outcome of each write to the store in `rows`, which may be sorted oldest first or newest first.
 pub fn work_statuses(job: Job, rows: &[LedgerEntry]) -> Vec<WorkStatus> {
     rows.iter().map(|row| work_status(job, row, rows)).collect()
 }
@@ -56,7 +56,7 @@ fn is_skipped(row: &LedgerEntry) -> bool {
     matches!(row.outcome, WriteOutcome::Rejected | WriteOutcome::Duplicate)
 }
 
-/// A 20 × 20 icon for the kind of job.
+/// A 20 × 20 icon for the leader's workload: a database, a scheduler or a log partition.
 pub fn job_icon(job: Job) -> &'static str {
     match job {
         Job::None => "",
@@ -72,7 +72,8 @@ pub fn job_icon(job: Job) -> &'static str {
     }
 }
 
-/// Draws a row's work item and its display number, 32 × 22 and centered on the origin.
+/// Draws the numbered icon for one write to the store (a ticket, job run or log record), 32 × 22 and centered on the
+/// origin.
 pub fn render_work_item(job: Job, row: &LedgerEntry, status: WorkStatus) -> String {
     let (shape, x) = match job {
         Job::None => ("", 0.0),
@@ -103,8 +104,8 @@ fn ticket_shape(status: WorkStatus) -> &'static str {
     }
 }
 
-/// A capsule and the x offset of its number. The capsule is open while the job runs, solid when done, torn if
-/// abandoned, and doubled if the job ran twice.
+/// The SVG capsule for one run of a scheduled job, and the x offset of its number. The capsule is open while the job
+/// runs, solid when done, torn if abandoned, and doubled if the job ran twice.
 fn job_run_shape(status: WorkStatus) -> (&'static str, f64) {
     match status {
         WorkStatus::Skipped => {
@@ -124,7 +125,8 @@ fn job_run_shape(status: WorkStatus) -> (&'static str, f64) {
     }
 }
 
-/// A linked log cell and the x offset of its number. A second record at the same log offset is drawn on a branch.
+/// The SVG box for an appended log record, and the x offset of its number. A second record at the same log offset is
+/// drawn on a branch.
 fn log_cell_shape(status: WorkStatus) -> (&'static str, f64) {
     match status {
         WorkStatus::Skipped => ("<rect class=\"work dashed\" x=\"-12\" y=\"-8.5\" width=\"27\" height=\"17\"/>", 1.5),

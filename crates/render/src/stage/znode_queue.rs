@@ -30,7 +30,7 @@ pub struct ServiceModel {
     /// The number of servers that are up, and the total.
     pub servers_up: (usize, usize),
     pub leader: Option<ProcessId>,
-    /// Set for a service without a znode queue, such as a lease store or a controller.
+    /// The displayed state of a service without a znode queue, such as a lease store or a controller.
     pub record: Option<ServiceRecord>,
     /// The leader named in `record`, its term, and whether it holds a lease.
     pub recorded_leader: Option<(ProcessId, Option<Term>, bool)>,

@@ -5,14 +5,15 @@ use conclave_engine::playback::timeline::TimelineIndex;
 use conclave_engine::playback::{Milestone, MilestoneKind};
 use conclave_engine::sim::Micros;
 
-/// Space to the left of the older election, as a fraction of the window.
+/// Space to the left of the second-to-last election, as a fraction of the visible time window.
 const LEFT_PADDING: f64 = 0.04;
-/// Headroom added when the window is resized, so that it does not have to grow again right away.
+/// The factor by which a resized time window exceeds the needed length, so that it does not have to grow again right
+/// away.
 const GROWTH_FACTOR: f64 = 1.25;
 /// The window shrinks once it is this many times longer than needed.
 const SHRINK_THRESHOLD: f64 = 2.5;
 
-/// Constraints on the length of a window that ends shortly after the playhead.
+/// The inputs for choosing the length of the timeline's visible window, which ends shortly after the current time.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct AutoZoom {
     /// Time since the second-to-last election, or since the start if there were fewer than two.

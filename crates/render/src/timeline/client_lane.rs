@@ -10,7 +10,7 @@ use conclave_text::{describe_event, describe_stale_read, read_value, t};
 
 /// The most rows of overlapping requests. Any further requests share the last row.
 const MAX_ROWS: usize = 3;
-/// Narrower bars are hard to see and to click.
+/// The minimum width of a client request's bar. Narrower bars are hard to see and to click.
 const MIN_BAR_WIDTH_PX: f64 = 4.0;
 
 pub const CLIENT_LANE: ClientLaneRenderer = ClientLaneRenderer { draw, hit_test, describe };

@@ -5,11 +5,11 @@ use super::draw::TimelineScene;
 use super::hit_test::Hit;
 use std::sync::OnceLock;
 
-/// The entry points of the client lane.
+/// The functions that draw, hit-test and describe the timeline's row of client requests.
 pub struct ClientLaneRenderer {
     pub draw: fn(&TimelineScene<'_>, f64, &mut DisplayList),
     pub hit_test: fn(&TimelineScene<'_>, f64) -> Option<Hit>,
-    /// Describes the request that a `Hit` refers to.
+    /// Describes the client request that a hit test found under the pointer.
     pub describe: fn(&TimelineScene<'_>, &Hit) -> Option<String>,
 }
 

@@ -48,7 +48,7 @@ impl Color {
     }
 
     /// Whether this is a term color on its second cycle, which is drawn with dashed lines.
-    pub fn is_repeat(self) -> bool {
+    pub(crate) fn is_repeat(self) -> bool {
         matches!(self, Color::Term(7..))
     }
 
@@ -107,7 +107,7 @@ pub struct Path {
     pub data: String,
     pub color: Color,
     pub paint: Paint,
-    /// In percent.
+    /// The opacity in percent.
     pub opacity: u8,
 }
 
@@ -142,15 +142,15 @@ pub struct DisplayList {
 }
 
 impl DisplayList {
-    pub fn fill(&mut self, color: Color, data: PathBuilder) {
+    pub(crate) fn fill(&mut self, color: Color, data: PathBuilder) {
         self.path(color, Paint::Fill, 100, data);
     }
 
-    pub fn stroke(&mut self, color: Color, width: f64, data: PathBuilder) {
+    pub(crate) fn stroke(&mut self, color: Color, width: f64, data: PathBuilder) {
         self.path(color, Paint::Stroke(width, if color.is_repeat() { (9.0, 4.0) } else { (0.0, 0.0) }), 100, data);
     }
 
-    pub fn dashed(&mut self, color: Color, width: f64, dash: (f64, f64), data: PathBuilder) {
+    pub(crate) fn dashed(&mut self, color: Color, width: f64, dash: (f64, f64), data: PathBuilder) {
         self.path(color, Paint::Stroke(width, dash), 100, data);
     }
 
@@ -175,7 +175,7 @@ impl PathBuilder {
         self.push_command('L', to);
     }
 
-    pub fn rect(&mut self, x: f64, y: f64, width: f64, height: f64) {
+    pub(crate) fn rect(&mut self, x: f64, y: f64, width: f64, height: f64) {
         self.push_command('M', (x, y));
         self.0.push('h');
         self.number(width);
@@ -186,14 +186,14 @@ impl PathBuilder {
         self.0.push('z');
     }
 
-    pub fn polygon(&mut self, corners: &[(f64, f64)]) {
+    pub(crate) fn polygon(&mut self, corners: &[(f64, f64)]) {
         for (index, &corner) in corners.iter().enumerate() {
             self.push_command(if index == 0 { 'M' } else { 'L' }, corner);
         }
         self.0.push('z');
     }
 
-    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64) {
+    pub(crate) fn circle(&mut self, (x, y): (f64, f64), radius: f64) {
         self.push_command('M', (x - radius, y));
         for width in [2.0 * radius, -2.0 * radius] {
             self.0.push('a');

@@ -16,7 +16,7 @@ pub struct TimelineScene<'a> {
     pub words: &'a Words,
     pub sim: &'a dyn Simulation,
     pub index: &'a TimelineIndex,
-    /// Sorted by time.
+    /// The run's notable events, such as faults, leader changes and violations, sorted by time.
     pub milestones: &'a [Milestone],
     pub layout: &'a TimelineLayout,
     /// The time at the playhead.
@@ -117,7 +117,7 @@ pub fn draw_timeline(scene: &TimelineScene<'_>, with_playhead: bool) -> DisplayL
     list
 }
 
-/// Draws the track of the slim timeline, with the simulated part darker.
+/// Draws the background bar of the collapsed (slim) timeline, with the part simulated so far darker.
 fn draw_track(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     let layout = scene.layout;
     let height = layout.lane_height() * if layout.is_band() { 1.0 } else { 0.3 };

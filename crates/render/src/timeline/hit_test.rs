@@ -9,18 +9,18 @@ use conclave_engine::playback::timeline::Segment;
 use conclave_engine::sim::{EventId, MessageId};
 use conclave_text::{describe_event, message_kind, sentence_case, t};
 
-/// The maximum distance from the pointer to an arrow.
+/// How close the pointer must be to a message's arrow to count as pointing at it, in pixels.
 const TOLERANCE_PX: f64 = 5.0;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Hit {
-    /// The event to seek to.
+    /// The event that playback jumps to when the user clicks here.
     pub event: EventId,
-    /// Set if the target is a message.
+    /// The message whose arrow is under the pointer. `None` for a marker or a client request.
     pub message: Option<MessageId>,
 }
 
-/// The nearest target within the tolerance, if any.
+/// The marker, client request or message arrow nearest to the pointer at `(x, y)`. `None` if nothing is close.
 pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
     let layout = scene.layout;
     if y < layout.top() {
@@ -48,7 +48,7 @@ pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
     Some(Hit { event: segment.sent_event, message: Some(MessageId { from, to, nth: segment.sequence }) })
 }
 
-/// Describes the target in one sentence.
+/// Describes the event or message under the pointer in one sentence.
 pub fn describe_hit(scene: &TimelineScene<'_>, hit: &Hit) -> String {
     if hit.message.is_none() {
         if let Some(text) = client_lane_renderer().and_then(|renderer| (renderer.describe)(scene, hit)) {

@@ -7,7 +7,7 @@ use conclave_engine::sim::Micros;
 pub trait LaneSource {
     fn layout(&self) -> &TimelineLayout;
 
-    /// The x coordinate of the latest known time.
+    /// The x coordinate at which the timeline's data ends, such as the latest simulated time.
     fn known_x(&self) -> f64;
 
     fn lanes(&self) -> &Lanes;

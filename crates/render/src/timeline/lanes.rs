@@ -121,8 +121,8 @@ fn is_leader(span: &Span) -> bool {
     span.state == LaneState::Leader || span.state == LaneState::Paused && span.role == Role::Leader
 }
 
-/// The center y and the height of a leader's bar. In the slim timeline, two concurrent leaders split the height, with
-/// the earlier one on top.
+/// The center y and the height of a leader's bar. In the collapsed (slim) timeline, two concurrent leaders split the
+/// height, with the earlier one on top.
 fn bar_extent(source: &dyn LaneSource, (row, span, until): (usize, &Span, Micros), y: f64) -> Extent {
     let layout = source.layout();
     let height = bar_height(layout);
@@ -195,7 +195,7 @@ fn add_bar_label(source: &dyn LaneSource, row: usize, span: &Span, xs: XRange, e
     }
 }
 
-/// Adds the line of a server or the store, which is dotted while it is down or paused.
+/// Adds the lane line of a coordination server or the store, dotted while that process is down or paused.
 fn add_server_line(scene: &TimelineScene<'_>, slot: usize, y: f64, paths: &mut LanePaths) {
     let layout = scene.layout;
     let (from, until) = layout.time_range();

@@ -84,8 +84,8 @@ pub struct TimelineLayout {
 }
 
 impl TimelineLayout {
-    /// Whether a slim timeline is tall enough to label its leaders and markers.
-    pub fn is_band(&self) -> bool {
+    /// Whether the timeline is collapsed into one track (`slim`) but still tall enough to label leaders and markers.
+    pub(crate) fn is_band(&self) -> bool {
         self.slim && self.height >= 4.0 * self.rem
     }
 
@@ -104,7 +104,7 @@ impl TimelineLayout {
         if self.slim && !self.is_band() { self.height } else { self.height - 1.5 * self.rem }
     }
 
-    pub fn lane_height(&self) -> f64 {
+    pub(crate) fn lane_height(&self) -> f64 {
         let rows = if self.slim { 1 } else { self.lanes.len().max(1) };
         (self.bottom() - self.top()) / rows as f64
     }
@@ -129,7 +129,7 @@ impl TimelineLayout {
     }
 
     /// The smallest round interval between ticks at which their labels do not overlap.
-    pub fn tick_step(&self) -> Micros {
+    pub(crate) fn tick_step(&self) -> Micros {
         let min_step = (self.micros_per_px() * 5.6 * self.rem) as Micros;
         for (unit, counts) in TICK_STEPS {
             if let Some(count) = counts.iter().find(|&count| unit * count >= min_step) {
@@ -139,7 +139,7 @@ impl TimelineLayout {
         min_step
     }
 
-    /// The row of the process in `slot`, if it has a lane.
+    /// The timeline row of the process whose index in `topology` is `slot`. `None` if it has no lane.
     pub fn row(&self, topology: Topology, slot: u8) -> Option<usize> {
         let lane = match topology.process_at(usize::from(slot)) {
             ProcessId::Node(node) => Lane::Node(node),

@@ -6,10 +6,10 @@ use conclave_engine::playback::{Milestone, MilestoneKind};
 use conclave_engine::sim::{Initiator, Target};
 use conclave_text::{describe_fault, sentence_case, t};
 
-/// Markers closer than this would overlap.
+/// The minimum distance between two markers, in pixels. Closer markers would overlap.
 const MIN_SPACING_PX: f64 = 7.0;
 
-/// A milestone and its x coordinate.
+/// An icon above the lanes: the notable event (milestone) that it stands for, and its x coordinate.
 #[derive(Clone, Copy, Debug)]
 pub struct Marker<'a> {
     pub x: f64,
@@ -51,7 +51,8 @@ fn is_alarm(kind: MilestoneKind) -> bool {
     matches!(kind, Rejection | Corruption | WriteLost | Violation(_))
 }
 
-/// Whether a milestone gets a marker. Scripted client requests and elections are frequent and shown in the lanes.
+/// Whether a notable event gets a marker above the lanes. Scripted client requests and election starts get none,
+/// because they are frequent and the lanes already show them.
 fn has_marker(scene: &TimelineScene<'_>, milestone: &Milestone) -> bool {
     match milestone.kind {
         MilestoneKind::Action(index) => {

@@ -10,10 +10,10 @@ use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{FIRST_STORE_KIND, LossReason, ProcessId, Topology, is_store_rejection};
 
-/// The most messages in the window that are drawn as individual arrows.
+/// If more messages than this were sent in the visible time range, they are not drawn as individual arrows.
 pub const MAX_ARROWS: usize = 420;
 
-/// The fraction of its arrow at which a lost message ends.
+/// How far toward its receiver a lost message's arrow is drawn, as a fraction of the full length.
 const LOSS_FRACTION: f64 = 0.75;
 
 /// Whether the messages in the window are drawn as individual arrows.

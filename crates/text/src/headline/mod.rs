@@ -37,11 +37,11 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     headline_with(words, sim, notes::read_note)
 }
 
-/// The type of `notes::read_note`.
+/// A function that returns the headline's sentence about client reads, if any, such as `notes::read_note`.
 pub type ReadNote = fn(&Words, &dyn Simulation) -> Option<String>;
 
-/// A headline whose note about reads comes from the caller, so that the web app can load the linearizability checker
-/// on demand.
+/// Builds the headline shown above a run, with `read_note` supplying the sentence about client reads. This lets the web
+/// app load the linearizability checker on demand.
 pub fn headline_with(words: &Words, sim: &dyn Simulation, read_note: ReadNote) -> Headline {
     let cluster = ClusterView::new(words, sim);
     let mut result = cluster
@@ -327,8 +327,9 @@ impl<'a> ClusterView<'a> {
     }
 }
 
-/// Says which node times out next. After the first election this is conditional, as a heartbeat may be in flight.
-pub fn describe_next_timeout(words: &Words, sim: &dyn Simulation, node: ProcessId, remaining: Micros) -> String {
+/// Says that `node` times out in `remaining`. Once a leader has been elected, the wording is conditional, because a
+/// heartbeat may be in flight.
+pub(crate) fn describe_next_timeout(words: &Words, sim: &dyn Simulation, node: ProcessId, remaining: Micros) -> String {
     let id = if sim.kernel().metrics.tenures.is_empty() { "waits" } else { "runs" };
     words.sentence("headline", id, |key| match key {
         "node" => Some(node.to_string()),

@@ -30,7 +30,7 @@ pub fn joint_tally(inspection: &Inspection) -> Option<String> {
 }
 
 /// Describes the rules that are or were disabled. Empty if none ever was.
-pub fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
+pub(crate) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
     let kernel = sim.kernel();
     if kernel.disabled_rules == 0 {
         return String::new();
@@ -51,7 +51,7 @@ pub fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
 }
 
 /// Describes membership and snapshot installation. Empty if there is nothing to report.
-pub fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String {
+pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String {
     let kernel = sim.kernel();
     let members = kernel.members;
     let format_set = |nodes: NodeSet| format_nodes(&nodes.nodes().collect::<Vec<ProcessId>>());
@@ -84,7 +84,7 @@ pub fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String
     text
 }
 
-/// Whether `read_note` may have anything to say about this run.
+/// Whether the run has client reads, and few enough requests for the headline to check them for staleness.
 pub fn has_checked_reads(sim: &dyn Simulation) -> bool {
     let clients = &sim.kernel().clients;
     clients.count() <= MAX_CHECKED_REQUESTS && clients.all().any(|(_, request)| request.is_read)

@@ -9,7 +9,8 @@ use conclave_engine::sim::{Job, Micros, ProcessId, SECOND, Status, WorkerStage, 
 const RECENT_REJECTION_WINDOW: Micros = SECOND;
 
 impl ClusterView<'_> {
-    /// The headline for recent corruption. Later headlines mention the corruption in a note.
+    /// The headline for a write that corrupted the store within the past second. Later headlines mention it only in a
+    /// note.
     pub(super) fn corrupted_store(&self) -> Option<Headline> {
         let kernel = self.sim.kernel();
         let worst = store_writes::recent_corruption(kernel)?;

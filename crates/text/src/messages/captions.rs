@@ -26,7 +26,7 @@ pub fn disabled_rules_note(words: &Words, disabled: &[&str]) -> String {
 }
 
 /// A suffix such as ` (2 rules disabled)`. Empty if no rule is disabled.
-pub fn disabled_rules_count(disabled: &[&str]) -> String {
+pub(crate) fn disabled_rules_count(disabled: &[&str]) -> String {
     if disabled.is_empty() { String::new() } else { t!("picture-rules-disabled", count = disabled.len()) }
 }
 
@@ -59,14 +59,15 @@ pub fn omitted_events(count: usize) -> String {
     t!("picture-events-omitted", count = format_number(count as u64))
 }
 
-/// The two labeled values in the box of a lease service.
+/// The (label, value) rows in the lease service's box: the holder, and how often the lease was acquired and written.
 pub fn lease_rows(holder: Option<ProcessId>, holders: u64, version: u64) -> [(&'static str, String); 2] {
     let held = holder.map_or_else(|| t!("stage-lease-free").into(), |node| t!("stage-lease-held", node));
     let counts = t!("stage-lease-counts", holders = format_number(holders), writes = format_number(version));
     [(t!("stage-lease"), held), (t!("stage-lease-history"), counts)]
 }
 
-/// The two labeled values in the box of a Kafka controller. A large ISR is counted instead of listed.
+/// The (label, value) rows in the Kafka controller's box: the leader with its epoch, and the in-sync replicas (ISR). A
+/// large ISR is counted instead of listed.
 pub fn controller_rows(leader: Option<ProcessId>, epoch: u64, in_sync: &[ProcessId]) -> [(&'static str, String); 2] {
     let epoch = format_number(epoch);
     let leader = match leader {
@@ -80,7 +81,8 @@ pub fn controller_rows(leader: Option<ProcessId>, epoch: u64, in_sync: &[Process
     [(t!("stage-controller"), leader), (t!("stage-controller-isr"), replicas)]
 }
 
-/// The countdown until a silent leader is replaced, as a prefix and a time (`5.9 s`) that can be styled separately.
+/// The countdown until a silent leader's lease (if `renews`) or session expires, as a prefix and a time (`5.9 s`) that
+/// can be styled separately.
 pub fn countdown(node: ProcessId, remaining: Micros, renews: bool) -> (String, String) {
     let time = match remaining / SECOND {
         0 => format!("{} ms", remaining.div_ceil(10 * MILLISECOND) * 10),

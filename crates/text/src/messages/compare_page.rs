@@ -2,7 +2,7 @@
 
 use crate::t;
 
-/// The label of a scenario that is applied to both runs.
+/// The label of the fault scenario `id`, such as `crash`, that the Compare page applies to both runs.
 pub fn scenario_label(id: &str) -> &'static str {
     match id {
         "minority" => t!("compare-scenario-minority"),

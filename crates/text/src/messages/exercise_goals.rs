@@ -58,7 +58,8 @@ pub fn to_sentence(goal: &str) -> String {
     crate::lookup::sentence_case(goal) + "."
 }
 
-/// Identifies an unnamed answer in the grader's `same_as` column. This is CSV data, so it is not translated.
+/// The label `row N`, which identifies a submission without a student name in the grader's `same_as` (duplicate)
+/// column. This is CSV data, so it is not translated.
 pub fn row_label(number: usize) -> String {
     format!("row {number}")
 }

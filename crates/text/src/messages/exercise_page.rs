@@ -23,7 +23,8 @@ pub fn fault_count(count: u32, par: Option<u32>) -> String {
     }
 }
 
-/// Describes the action with this scenario file name. Returns `None` for other names, such as settings.
+/// The display text for the action that scenario files call `name`, such as `crash`. `None` for other names, such as
+/// settings.
 pub fn action_name(name: &str) -> Option<&'static str> {
     Some(match name {
         "crash" => t!("exercise-action-crash"),
@@ -60,7 +61,7 @@ pub fn action_name(name: &str) -> Option<&'static str> {
     })
 }
 
-/// The label of the setting with this scenario file name, such as `pre_vote` or `store.fencing`.
+/// The label of the setting that scenario files call `name`, such as `pre_vote` or `store.fencing`.
 pub fn setting_label(words: &Words, name: &str) -> String {
     words.name("setting", name.rsplit('.').next().unwrap_or(name))
 }

@@ -116,7 +116,7 @@ fn median_with_interval(metric: Metric, median: u64, summary: &Summary) -> Strin
     t!("lab-summary-with-interval", median, low, high)
 }
 
-/// Summarizes one case: `Median 171 ms (95% CI: 168 ms to 174 ms), p99 415 ms.`
+/// Summarizes a metric for one configuration of an experiment: `Median 171 ms (95% CI: 168 ms to 174 ms), p99 415 ms.`
 pub fn summary_sentence(name: &str, metric: Metric, summary: &Summary, limit: Micros) -> String {
     let runs = format_number(summary.runs);
     let result = if metric.unit() == Unit::Boolean {
@@ -155,7 +155,8 @@ pub fn slider_name(setting: &str, thumb: usize, thumbs: usize) -> String {
     }
 }
 
-/// The placeholder in an empty plot.
+/// The hint in an empty plot, which says that the experiment will run `trials` times for each of `cases`
+/// configurations.
 pub fn empty_plot_hint(trials: u64, cases: usize) -> String {
     t!("lab-empty-plot", runs = format_number(trials), cases)
 }

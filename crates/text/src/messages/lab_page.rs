@@ -51,8 +51,8 @@ pub fn experiment_groups() -> [ExperimentGroup; 4] {
     ]
 }
 
-/// Describes the rules that are disabled in these cases, or in every case if `cases` is empty. `effects` has one clause
-/// per rule, from `rule_effects`.
+/// Describes the rules that an experiment disables in the configurations named in `cases`, or in all of them if `cases`
+/// is empty. `effects` has one clause per rule, from `rule_effects`.
 pub fn disabled_rules(cases: &[String], effects: &[String]) -> String {
     let (count, effects) = (effects.len(), effects.join("; "));
     match cases {

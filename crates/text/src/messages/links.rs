@@ -16,7 +16,8 @@ pub fn comparison_link_copied(length: usize, limit: usize) -> String {
     format!("{copied} {warning}")
 }
 
-/// Explains why a replay diverges from the shared run at `since`. `created` and `current` are engine revisions.
+/// Explains why replaying a link diverges from the shared run at time `since`. `created` is the engine revision that
+/// made the link, and `current` is this build's.
 pub fn replay_diverges(created: u32, current: u32, since: Micros) -> String {
     let cause = match created.cmp(&current) {
         Ordering::Less => t!("url-older-engine", created, current),

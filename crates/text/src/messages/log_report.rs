@@ -46,7 +46,7 @@ pub fn vocabulary(system: &str) -> Vocabulary {
 }
 
 /// Formats `n1, n2 and n3`.
-pub fn format_names(names: &[&str]) -> String {
+pub(crate) fn format_names(names: &[&str]) -> String {
     match names {
         [] => String::new(),
         [one] => (*one).into(),

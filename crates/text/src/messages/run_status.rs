@@ -10,7 +10,8 @@ pub fn speed(numerator: u32, denominator: u32) -> String {
     }
 }
 
-/// The quorum and fault tolerance of a cluster. An even size tolerates no more failures than the odd size below it.
+/// Describes a cluster's quorum and fault tolerance, noting that an even size tolerates no more failures than the odd
+/// size below it.
 pub fn cluster_size(nodes: usize, quorum: usize, failures: usize) -> String {
     match nodes.is_multiple_of(2) && failures > 0 {
         true => t!("settings-cluster-size-even", nodes, quorum, failures),

@@ -4,7 +4,7 @@ use crate::formatting::{format_duration, format_instant, format_number};
 use crate::lookup::{Words, sentence_case};
 use crate::t;
 
-/// The goals offered in the dialog: the input syntax and the label of each.
+/// The outcomes that the counterexample search dialog offers to look for, as (goal syntax, label) pairs.
 pub fn goals() -> [(&'static str, &'static str); 5] {
     [
         ("violation", t!("search-goal-violation")),
@@ -37,7 +37,8 @@ pub fn search_not_found((runs, elapsed_ms): (u64, f64)) -> String {
     t!("search-not-found", runs = format_number(runs), seconds = (elapsed_ms / 1_000.0).round())
 }
 
-/// Says until when the outcome could still have been avoided, or that it was unavoidable.
+/// Says until what simulated time (in microseconds) a counterexample's outcome was avoidable. `None` means it never
+/// was.
 pub fn avoidable_until(until: Option<u64>) -> String {
     match until {
         Some(until) => t!("search-avoidable-until", ms = format_instant(until)),
@@ -66,7 +67,8 @@ pub fn cli_progress(rounds: u64, elapsed: u64) -> String {
     t!("search-cli-progress", rounds = format_number(rounds), time = format_duration(elapsed))
 }
 
-/// Reports a counterexample on the command line. Minimizing cut its script from `before` to `after` entries.
+/// Reports on the command line that search round `round` found a counterexample after `elapsed`, which reaches its goal
+/// at simulated time `at` (both in microseconds). Minimizing cut its script from `before` to `after` entries.
 pub fn cli_found(round: u64, elapsed: u64, before: usize, after: usize, at: u64) -> String {
     let (round, time) = (format_number(round), format_duration(elapsed));
     t!("search-cli-found", round, time, before, after, ms = format_instant(at))

@@ -2,7 +2,8 @@
 
 use crate::t;
 
-/// The tally of one configuration during joint consensus, in three lengths, longest first.
+/// Formats `count` of `needed` for the old or new configuration during joint consensus. Returns three versions, longest
+/// first.
 pub fn joint_tally(is_old: bool, count: usize, needed: u8, unit: &str) -> [String; 3] {
     let configuration = if is_old { t!("stage-tally-old") } else { t!("stage-tally-new") };
     [

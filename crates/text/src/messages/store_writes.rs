@@ -37,7 +37,8 @@ pub fn workload_description(workload: Job) -> &'static str {
     }
 }
 
-/// The buyer of a seat. Two writers pick different customers for the same seat.
+/// The name of the customer to whom `writer` sells a seat in the seat-booking workload. Two writers pick different
+/// customers for the same seat.
 fn customer_name(writer: ProcessId, number: u64) -> &'static str {
     let index = (u64::from(writer.number()) + 4 * number) % 9;
     t!("ledger-customers").split(' ').nth(index as usize).unwrap_or_default()
@@ -52,7 +53,7 @@ fn job_name(number: u64) -> &'static str {
     }
 }
 
-/// Describes a write, following the writer's name: `sells to Cleo`, `starts payroll`.
+/// Describes a write to the store as a phrase to put after the writer's name: `sells to Cleo`, `starts payroll`.
 pub fn describe_write(workload: Job, row: &LedgerEntry) -> String {
     match workload {
         Job::None => t!("ledger-writes").into(),
@@ -78,12 +79,12 @@ pub fn describe_outcome(row: &LedgerEntry) -> String {
 }
 
 /// Explains a rejected write: `rejected: token 7 is lower than 8`.
-pub fn describe_rejection(token: FencingToken, highest: FencingToken) -> String {
+pub(crate) fn describe_rejection(token: FencingToken, highest: FencingToken) -> String {
     t!("ledger-rejected-because", comparison = compare_tokens(token, highest))
 }
 
 /// Compares a write's token with the highest one seen: `7 is lower than 8`.
-pub fn compare_tokens(token: FencingToken, highest: FencingToken) -> String {
+pub(crate) fn compare_tokens(token: FencingToken, highest: FencingToken) -> String {
     match token == highest {
         true => t!("ledger-token-not-higher", token, highest),
         false => t!("ledger-token-lower", token, highest),
@@ -140,7 +141,8 @@ pub fn summarize_corruption(workload: Job, stats: &WriteStats) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
-/// The label next to the badge of the highest token. A ballot is spelled out in full.
+/// The label next to the badge that shows the store's highest fencing token. It includes the full token if that is a
+/// ballot.
 pub fn highest_token_label(token: FencingToken) -> String {
     if token.node > 0 { t!("ledger-highest-token-value", token) } else { t!("ledger-highest-token").into() }
 }

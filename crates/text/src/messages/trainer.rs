@@ -14,7 +14,7 @@ pub fn columns() -> [&'static str; 4] {
     ]
 }
 
-/// The rows of the progress table: a prefix of the stored keys, and its label.
+/// The rows of the learner's progress table, as (prefix of the saved progress keys, label) pairs.
 pub fn rows() -> [(&'static str, &'static str); 4] {
     [
         ("interview/", t!("trainer-row-interview")),

@@ -9,7 +9,7 @@ use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::{Action, Event, EventId, EventKind, Fault, LossReason, ProcessId, Response};
 
-/// The maximum number of votes listed in addition to the deciding one.
+/// The most votes that the explanation of an election win lists in addition to the deciding one.
 const MAX_LISTED_VOTERS: usize = 5;
 
 impl<'a> Explainer<'a> {

@@ -10,7 +10,8 @@ use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{FlightState, ProcessId, Status};
 
 impl<'a> Explainer<'a> {
-    /// Explains how far the entry at `index` (1-based) in the process's log is from being committed.
+    /// Explains whether the entry at `index` (1-based) in the process's log is committed and, if not, which nodes lack
+    /// it.
     pub(super) fn explain_commit_status(&mut self, process: ProcessId, index: u64) {
         let Some((term, is_committed)) = self.entry(process, index) else {
             return self.add_note(t!("why-entry-gone", node = process, index = format_number(index)));

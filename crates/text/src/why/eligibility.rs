@@ -3,11 +3,13 @@
 use super::explainer::Explainer;
 use conclave_engine::sim::{Event, ProcessId, Rule, Status};
 
-/// The reason id of each limit, and the rule that imposes it.
+/// The conditions that bar a node from leading (too much replication lag, too few reachable nodes), as (reason id,
+/// rule).
 const LIMITS: [(&str, Rule); 2] = [("lags_too_far", Rule::new('L', 10)), ("too_few_answer", Rule::new('B', 10))];
 
 impl Explainer<'_> {
-    /// Adds the last time a limit blocked this process since the previous tenure ended.
+    /// Adds the last event since the previous leadership ended in which replication lag or too few reachable nodes kept
+    /// `process` from leading.
     pub(super) fn explain_ineligibility(&mut self, process: ProcessId) {
         let tenures = &self.sim.kernel().metrics.tenures;
         let leaderless_since = tenures.iter().filter_map(|tenure| tenure.until).max().unwrap_or(0);

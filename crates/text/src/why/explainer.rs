@@ -58,17 +58,17 @@ impl<'a> Explainer<'a> {
         self.add_event_with_remark(id, String::new());
     }
 
-    /// Adds an event and cites `rule`, if given, instead of the last rule applied in the event's step.
+    /// Adds an event to the explanation and cites `rule`, if given, instead of the rule recorded with the event.
     pub fn add_event_with_rule(&mut self, id: EventId, rule: Option<Rule>) {
         self.push_event(id, String::new(), rule);
     }
 
-    /// Adds an event followed by a remark.
+    /// Adds an event to the explanation, with `remark` appended to its description.
     pub fn add_event_with_remark(&mut self, id: EventId, remark: String) {
         self.push_event(id, remark, None);
     }
 
-    /// Adds the event if there is one.
+    /// Adds `event` to the explanation, or does nothing for `None`.
     pub fn add_if_found(&mut self, event: Option<&Event>) {
         if let Some(event) = event {
             self.add_event(event.id);

@@ -157,7 +157,8 @@ pub fn run_question(sim: &dyn Simulation) -> Question {
     }
 }
 
-/// The question behind the headline. With one leader and no other problem, a lost write or stale read comes first.
+/// The question that "Why?" answers for the current headline. With one leader and no other problem, it asks about a
+/// lost write or stale read if there is one.
 fn headline_question(sim: &dyn Simulation) -> Question {
     let general = run_question(sim);
     let clients = &sim.kernel().clients;

@@ -3,7 +3,7 @@
 use super::explainer::Explainer;
 use conclave_engine::sim::Rule;
 
-/// An aspect of a protocol for which its catalog names a rule.
+/// A topic, such as winning an election, for which an explanation can cite the current protocol's rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum RuleTopic {
     /// How a node becomes leader.

@@ -17,11 +17,11 @@ use plotters::style::text_anchor::HPos;
 const MAX_POINTS: usize = 240;
 const FULL_PPM: f64 = 1e6;
 
-/// The simulated distribution of one case.
+/// The cumulative distribution curve for one case (one configuration in the experiment).
 struct Curve {
     case: usize,
     name: String,
-    /// Sorted, with censored values last.
+    /// The value measured in each trial, sorted. Censored trials, which hit the time limit, come last.
     values: Vec<u64>,
     is_highlighted: bool,
 }
@@ -91,7 +91,8 @@ fn fit_axes(canvas: &PlotCanvas, loaded: &LoadedExperiment, curves: &[Curve]) ->
     Axes::new(canvas, x, y, 1.5)
 }
 
-/// Returns the downsampled step function of a distribution with `total` trials, in pixels.
+/// Returns the pixel coordinates of a downsampled CDF step curve. `uncensored` holds the values of those of the `total`
+/// trials that finished within the time limit.
 fn step_path(uncensored: &[u64], total: usize, axes: &Axes) -> Vec<(f64, f64)> {
     let mut path = Vec::new();
     let Some(&first) = uncensored.first() else { return path };
@@ -171,7 +172,7 @@ fn push_unique<'a>(legend_items: &mut Vec<&'a str>, item: &'a str) {
     }
 }
 
-/// Labels a curve with its name, its share of censored trials and, if it is highlighted, its median.
+/// Labels a curve with its name, the share of trials that hit the time limit and, if it is highlighted, its median.
 fn draw_label(canvas: &PlotCanvas, axes: &Axes, curve: &Curve, loaded: &LoadedExperiment, labels: &mut LabelPlacer) {
     let uncensored = curve.uncensored();
     if curve.values.is_empty() {

@@ -23,7 +23,8 @@ struct Dot {
     description: String,
 }
 
-/// The index of a series, and the points that a formula or a publication gives for it.
+/// A comparison line from a formula or a publication: the index of the simulated series it belongs to, and its (x, y)
+/// points.
 type Formula = (usize, Vec<(f64, f64)>);
 
 pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResults]) -> Vec<Hotspot> {
@@ -102,7 +103,7 @@ fn series_dots(experiment: &Experiment, results: &[CaseResults], series: usize, 
     (0..experiment.points.len()).filter_map(dot_at).collect()
 }
 
-/// Returns a point's x value, or its index if the parameter isn't numeric.
+/// Returns the x value of the sweep step at index `point`, or the index itself if the varied parameter isn't numeric.
 fn x_value(experiment: &Experiment, point: usize) -> f64 {
     experiment.points[point].x.map_or(point as f64, |x| x as f64)
 }
@@ -127,7 +128,7 @@ fn fit_axes(canvas: &PlotCanvas, experiment: &Experiment, lines: &[Vec<Dot>], fo
     Axes::new(canvas, x, y, margin)
 }
 
-/// Infers the x axis unit from the name of the first point.
+/// Infers the x axis unit from the label of the first x value: `1%` is a proportion, `5ms` a time, and `3` a count.
 fn x_unit(experiment: &Experiment) -> AxisUnit {
     let first = experiment.points.first().map_or("", |point| point.name.as_str());
     if first.contains('%') {
@@ -139,7 +140,8 @@ fn x_unit(experiment: &Experiment) -> AxisUnit {
     }
 }
 
-/// Returns the points of an inline or formula reference. These need no trials.
+/// Returns the (x, y) points of a comparison line that the experiment lists or gives as a formula, which needs no
+/// trials. Returns `None` for measured data.
 fn formula_points(experiment: &Experiment, series: usize, points: &ReferencePoints) -> Option<Vec<(f64, f64)>> {
     if let ReferencePoints::Inline(points) = points {
         return Some(points.iter().map(|&(x, y)| (x as f64, y as f64)).collect());
@@ -159,7 +161,8 @@ fn formula_points(experiment: &Experiment, series: usize, points: &ReferencePoin
     Some(experiment.points.iter().filter_map(evaluate).collect())
 }
 
-/// The predicted probability of a split vote among the nodes that are up at the start of `scenario`.
+/// The predicted probability of a split vote, in parts per million, among the nodes that are up at the start of
+/// `scenario`. `x` is the one-way latency, in millionths of the width of the election timeout range.
 pub fn split_vote_ppm(scenario: &Scenario, x: u64) -> u64 {
     let down = scenario.initial.iter().filter(|initial| initial.down).count() as u64;
     let nodes = u64::from(scenario.nodes);
@@ -202,7 +205,7 @@ fn label_lines(canvas: &PlotCanvas, axes: &Axes, experiment: &Experiment, lines:
     }
 }
 
-/// Matches the stylesheet's narrowest breakpoint.
+/// Whether the canvas is narrower than 36 rem, the stylesheet's narrowest breakpoint.
 fn is_narrow(canvas: &PlotCanvas) -> bool {
     canvas.width < 36.0 * canvas.rem
 }

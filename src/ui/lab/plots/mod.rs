@@ -17,7 +17,8 @@ pub struct Hotspot {
     pub x: f64,
     pub y: f64,
     pub case: usize,
-    /// The metric's index. Together with `case` and `value`, it identifies the trial.
+    /// Index of the plotted metric. With `case` (the configuration) and `value`, it identifies the trial that a click
+    /// opens.
     pub metric: usize,
     pub value: u64,
     /// The text shown on hover.

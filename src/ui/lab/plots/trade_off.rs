@@ -17,13 +17,14 @@ use conclave_text::t;
 pub struct TradeOffPoint {
     pub case: usize,
     pub name: String,
-    /// Median of the first metric in the first series, in microseconds.
+    /// Median failover time in microseconds, taken from the first metric of the experiment's first series.
     pub failover: u64,
-    /// Mean of the second metric in the second series, per hour.
+    /// Mean number of unnecessary elections per hour, taken from the second metric of the experiment's second series.
     pub false_elections: f64,
 }
 
-/// Returns the plot's points and the index of the knee, if there is one.
+/// Returns the points that plot false elections against failover time, and the index of the knee (where the curve bends
+/// most), if there is one.
 pub fn compute_points(experiment: &Experiment, results: &[CaseResults]) -> (Vec<TradeOffPoint>, Option<usize>) {
     let point_at = |point: usize| {
         let (failover_case, quiet_case) = (experiment.case_at(0, point)?, experiment.case_at(1, point)?);

@@ -8,7 +8,7 @@ use crate::ui::lab::worker_pool::{Job, WorkerPool, WorkerReply};
 use conclave_formats::url::MAX_WEB_TRIALS;
 use leptos::prelude::*;
 
-/// Maximum trials per case in the automatic preview.
+/// Maximum trials per configuration in the preview that runs automatically when an experiment is selected.
 const PREVIEW_TRIALS: u64 = 500;
 
 impl LabState {

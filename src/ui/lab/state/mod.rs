@@ -15,7 +15,8 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::rc::Rc;
 
-/// Results shown per case during an experiment. Sorting all of them on every redraw would make the page stutter.
+/// Maximum results shown per configuration while an experiment runs. Sorting all of them on every redraw would make the
+/// page stutter.
 const MAX_LIVE_RESULTS: usize = 2_000;
 
 /// A copyable handle to the Lab page's state.
@@ -150,7 +151,7 @@ impl LabState {
         true
     }
 
-    /// Calls `read` with the loaded experiment, if there is one, and tracks it.
+    /// Calls `read` with the loaded experiment, if there is one, and subscribes the caller to changes of experiment.
     pub fn with_experiment<R>(&self, read: impl FnOnce(&Experiment) -> R) -> Option<R> {
         self.loaded.with(|loaded| loaded.as_ref().map(|loaded| read(&loaded.experiment)))
     }
@@ -159,7 +160,8 @@ impl LabState {
         self.results.with_value(|results| read(results))
     }
 
-    /// Calls `read` with the results to display, limited to `MAX_LIVE_RESULTS` per case during an experiment.
+    /// Calls `read` with the results to display: at most `MAX_LIVE_RESULTS` per configuration while the experiment
+    /// runs.
     pub fn with_visible_results<R>(&self, read: impl FnOnce(&[CaseResults]) -> R) -> R {
         if self.progress.with_untracked(|progress| progress.phase != Phase::Running) {
             return self.with_results(read);
@@ -168,7 +170,8 @@ impl LabState {
         read(&self.with_results(|results| results.iter().map(truncate).collect::<Vec<_>>()))
     }
 
-    /// Returns the results in seed order, up to the first missing seed of each case.
+    /// Returns each configuration's trial results in seed order, up to the first gap, which a stopped experiment can
+    /// leave.
     pub fn samples(&self, experiment: &Experiment) -> Samples {
         let first_seed = self.scheduler.with_value(|scheduler| scheduler.first_seed);
         let mut samples = Samples::empty(experiment, first_seed);

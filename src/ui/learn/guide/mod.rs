@@ -17,7 +17,7 @@ use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Longest wall-clock time that playback from one stop to the next should take.
+/// Longest wall-clock time that playback from one walkthrough step to the next should take.
 const MAX_TRANSITION_TIME: Micros = 5_000 * MILLISECOND;
 
 /// Whether the guide or the user controls playback. The CSS and browser tests match these variant names in `data-mode`.
@@ -25,7 +25,7 @@ const MAX_TRANSITION_TIME: Micros = 5_000 * MILLISECOND;
 pub enum GuideMode {
     /// No walkthrough is active.
     Idle,
-    /// The run is paused at a stop.
+    /// The run is paused at a walkthrough step or at the answer to its question.
     Held,
     /// The run is playing toward a `Destination`.
     Running,
@@ -69,7 +69,7 @@ pub struct Guide {
     /// True once playback has reached the answer to the current step's question.
     pub revealed: RwSignal<bool>,
     destination: StoredValue<Option<Destination>>,
-    /// Where playback paused for the last question, kept for replay.
+    /// The point at which the last prediction question was resolved, kept so that Replay can pause there again.
     last_outcome: StoredValue<Option<Destination>>,
     /// The number of user actions that the run had when it was opened.
     initial_action_count: StoredValue<usize>,

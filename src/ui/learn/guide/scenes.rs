@@ -53,13 +53,13 @@ impl Guide {
         self.session.action_count() != self.initial_action_count.get_value()
     }
 
-    /// Whether the current scene is unlocked and its run is unmodified, so that its caption still applies.
+    /// Whether the scene's caption still applies: the scene is interactive, and the user hasn't changed its run.
     pub fn is_caption_current(&self) -> bool {
         self.session.undoable_action.track();
         self.scene(self.step.get()).is_some_and(|scene| scene.is_interactive) && !self.is_modified()
     }
 
-    /// Whether the guide is at a step. A scene counts even while its run is playing.
+    /// Whether a walkthrough is paused at a step, or scenes are being presented (even while a scene's run is playing).
     pub fn is_at_step(&self) -> bool {
         self.mode.get() == GuideMode::Held || self.has_scenes()
     }

@@ -88,7 +88,7 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
     }
 }
 
-/// Each variant holds the file name.
+/// Why a scenes file couldn't be read. Each variant holds the file name.
 #[derive(Debug, thiserror::Error)]
 enum FileError {
     #[error("{}", t!("files-too-large", name = .0))]

@@ -4,7 +4,8 @@ use super::storage;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// A checklist of rubric points. Unchecked points are kept in `missed`, each with the ID of its interview card.
+/// A checklist of the points that a good interview answer covers. Unchecked points are kept in `missed`, each with the
+/// ID of its interview question.
 #[component]
 pub fn RubricChecklist(points: Vec<String>, card_id: String, missed: RwSignal<Vec<(String, String)>>) -> impl IntoView {
     // Every point counts as missed until it is checked.
@@ -41,7 +42,8 @@ pub fn MissedPoints(missed: RwSignal<Vec<(String, String)>>) -> impl IntoView {
     }
 }
 
-/// Records each card as answered correctly, unless one of its points was missed.
+/// Saves each interview question in `card_ids` as answered correctly, or incorrectly if `missed` has one of its rubric
+/// points.
 pub fn record_results(missed: &[(String, String)], card_ids: &[String]) {
     for card in card_ids {
         let is_correct = !missed.iter().any(|(_, card_id)| card_id == card);

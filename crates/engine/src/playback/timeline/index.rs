@@ -9,17 +9,18 @@ use crate::sim::{
 };
 use std::cell::OnceCell;
 
-/// Limit for `find_flight`, far above what a realistic run reaches.
+/// `find_flight` gives up if more messages than this are in flight. Realistic runs stay far below it.
 const MAX_FLIGHTS_SCANNED: usize = 2_048;
 
 #[derive(Clone, Debug, Default)]
 pub struct TimelineIndex {
-    /// The first event not yet indexed.
+    /// ID of the first event that has not been added to the timeline yet.
     next_event: EventId,
     pub lanes: Lanes,
     pub messages: Messages,
     pub traffic: Traffic,
-    /// All actions up to the furthest moment. The simulation's history drops later ones on a rewind.
+    /// All scripted and user actions played so far. Kept here because the simulation's history drops later ones on a
+    /// rewind.
     pub actions: Vec<Action>,
     /// Client requests and responses up to the furthest moment.
     pub clients: ClientHistory,
@@ -29,8 +30,9 @@ pub struct TimelineIndex {
 }
 
 impl TimelineIndex {
-    /// Indexes new events. Call this after every step, while the kernel still has the messages in flight.
-    pub fn update(&mut self, simulation: &dyn Simulation) {
+    /// Adds the events since the last call to the timeline. Call this after every step, while the simulation still has
+    /// the messages in flight.
+    pub(crate) fn update(&mut self, simulation: &dyn Simulation) {
         let history = simulation.history();
         let end = history.end();
         if self.next_event >= end {

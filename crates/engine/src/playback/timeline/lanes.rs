@@ -3,7 +3,7 @@
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
 use crate::sim::{Event, EventId, EventKind, Micros};
 
-/// Limit per lane. The oldest half is evicted when it is reached.
+/// Maximum number of state changes kept in one process's timeline row. At this limit, the oldest half is evicted.
 const MAX_SPANS: usize = 16_384;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,7 +16,7 @@ pub enum LaneState {
     Down,
 }
 
-/// A process's state from `event` until the next span in its lane.
+/// A period on the timeline in which a process stays in one state. It lasts from `event` until the process's next span.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Span {
     pub event: EventId,
@@ -24,9 +24,9 @@ pub struct Span {
     pub state: LaneState,
     /// The role that the process believes it has, even while paused.
     pub role: Role,
-    /// Set for leaders and candidates.
+    /// The process's term if it is a leader or a candidate, and `None` for a follower.
     pub term: Option<Term>,
-    /// Text ID of the protocol's name for the role.
+    /// Translation key of the protocol's own name for the role. Empty for a follower.
     pub title: &'static str,
 }
 
@@ -38,17 +38,19 @@ pub struct Lanes {
 }
 
 impl Lanes {
-    /// Builds lanes from existing spans and multi-leader transitions, both in chronological order.
+    /// Builds the timeline rows from each process's state spans and the times at which multiple leaders began or ceased
+    /// to exist, both in chronological order.
     pub fn new(lanes: Vec<Vec<Span>>, multi_leader: Vec<(EventId, Micros, bool)>) -> Lanes {
         Lanes { lanes, multi_leader }
     }
 
-    /// The spans of one process in chronological order. Before the first span, the process had not started.
+    /// The state spans of the process at index `slot`, in chronological order. Before the first, the process had not
+    /// started.
     pub fn spans(&self, slot: usize) -> &[Span] {
         self.lanes.get(slot).map_or(&[], Vec::as_slice)
     }
 
-    /// The spans of one process that overlap a time range.
+    /// The state spans of the process at index `slot` that overlap the time from `from` to `until`.
     pub fn within(&self, slot: usize, from: Micros, until: Micros) -> &[Span] {
         let spans = self.spans(slot);
         let first = spans.partition_point(|span| span.at <= from).saturating_sub(1);
@@ -56,7 +58,8 @@ impl Lanes {
         &spans[first.min(end)..end]
     }
 
-    /// Restricts the lanes to a time range and omits spans that end within `resolution` of the previous visible one.
+    /// Copies the timeline rows for a time range, omitting state spans too short to draw: those that end within
+    /// `resolution` of the previous visible one.
     pub fn downsample(&self, (from, until): (Micros, Micros), resolution: Micros) -> Lanes {
         let lane = |slot: usize| {
             let spans = self.within(slot, from, until);
@@ -124,7 +127,7 @@ impl Lanes {
     }
 }
 
-/// The role, term and title to draw. All followers look the same.
+/// The role, term and role label to draw on the timeline. Followers get no term or label, so they all look the same.
 fn displayed_role(role_state: &RoleState) -> (Role, Option<Term>, &'static str) {
     match role_state.role {
         Role::Follower => (Role::Follower, None, ""),

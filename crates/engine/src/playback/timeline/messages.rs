@@ -3,7 +3,8 @@
 use crate::sim::network::message::Shape;
 use crate::sim::{Event, EventId, EventKind, Flight, LossReason, MILLISECOND, MessageRef, Micros, SECOND};
 
-/// About ten minutes of traffic for nine nodes. The oldest quarter is evicted when this is reached.
+/// Maximum number of messages kept for the timeline, about ten minutes of traffic for nine nodes. At this limit, the
+/// oldest quarter is evicted.
 const MAX_SEGMENTS: usize = 1 << 18;
 
 /// Limit on the recorded duplicates of one message.
@@ -32,7 +33,7 @@ pub struct Segment {
     pub end_at: Micros,
     /// The message's term, or `NO_TERM`.
     pub term: u64,
-    /// Sequence number on the directed link.
+    /// The message's sequence number among those from this sender to this receiver.
     pub sequence: u32,
     pub from: u8,
     pub to: u8,
@@ -72,7 +73,7 @@ impl Segment {
 
 #[derive(Clone, Debug, Default)]
 pub struct Messages {
-    /// Ordered by send time.
+    /// The recorded messages, ordered by send time.
     list: Vec<Segment>,
 }
 
@@ -132,7 +133,7 @@ impl Messages {
         }
     }
 
-    /// Number of segments for the message at `index`, up to `MAX_COPIES`.
+    /// Number of recorded copies of the message at `index`, counting network duplicates, up to `MAX_COPIES`.
     fn count_copies(&self, index: usize) -> usize {
         let sent_event = self.list[index].sent_event;
         let end = self.list.partition_point(|segment| segment.sent_event <= sent_event);

@@ -5,14 +5,15 @@ use crate::sim::{MILLISECOND, Micros};
 
 const INITIAL_WIDTH: Micros = 16 * MILLISECOND;
 
-/// Adjacent buckets are merged when this limit is reached.
+/// Maximum number of time buckets in the message histogram. At this limit, adjacent buckets are merged.
 const MAX_BUCKETS: usize = 1 << 16;
 
 #[derive(Clone, Debug)]
 pub struct Traffic {
     width: Micros,
     slots: usize,
-    /// `[routine, other]` counts, indexed by bucket and then slot. They saturate at 255.
+    /// Messages sent, as `[heartbeats and plain replies, other]`, indexed by time bucket and then by process. Counts
+    /// saturate at 255.
     counts: Vec<[u8; 2]>,
 }
 
@@ -23,12 +24,13 @@ impl Default for Traffic {
 }
 
 impl Traffic {
-    /// Duration of one bucket.
+    /// Duration of one time bucket in the histogram of sent messages.
     pub fn width(&self) -> Micros {
         self.width
     }
 
-    /// `[routine, other]` messages that a process sent in the buckets starting in `from..until`.
+    /// Number of messages that the process at index `slot` sent in the time buckets starting in `from..until`, as
+    /// `[heartbeats and plain replies, other]`.
     pub fn sent(&self, slot: usize, from: Micros, until: Micros) -> [u32; 2] {
         let bucket = |at: Micros| usize::try_from(at.div_ceil(self.width)).unwrap_or(usize::MAX);
         let mut sum = [0, 0];

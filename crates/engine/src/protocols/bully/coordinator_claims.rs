@@ -27,7 +27,8 @@ impl Bully {
         self.challenge(fx);
     }
 
-    /// Treats a heartbeat as a repeated claim. It never ends an election, because it may predate the election.
+    /// Handles a heartbeat as a repeated claim to be coordinator. It never ends an election in progress, because it may
+    /// predate that election.
     pub(super) fn on_heartbeat(&mut self, from: ProcessId, fx: &mut Fx<'_>) {
         self.on_heartbeat_claim(from, fx);
         if fx.settings.requires_quorum() && self.coordinator() == Some(from) {
@@ -63,7 +64,8 @@ impl Bully {
         fx.set_timer(BullyTimer::Silence, fx.settings.silence_timeout);
     }
 
-    /// Starts an election against a lower claimant, unless one is in progress or has just ended.
+    /// Starts an election because a node with a lower ID claims to be coordinator, unless one is in progress or has
+    /// just ended.
     fn challenge(&mut self, fx: &mut Fx<'_>) {
         if self.incarnation_write.is_some() {
             return fx.ignore(Reason("still_starting"));

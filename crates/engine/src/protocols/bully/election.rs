@@ -6,7 +6,8 @@ use super::rule_switches::Switch;
 use crate::sim::{NodeSet, ProcessId, Reason};
 
 impl Bully {
-    /// Sends Election to every higher node and waits T for an OK. The highest node announces itself at once (B-2).
+    /// Sends Election to every higher node and waits the answer timeout (T) for an OK. The highest node announces
+    /// itself at once (B-2). If a quorum is required, every node first sends Election to all of its peers.
     pub(super) fn start_election(&mut self, fx: &mut Fx<'_>) {
         self.attempt.number += 1;
         fx.cancel_timer(BullyTimer::Silence);
@@ -86,7 +87,8 @@ impl Bully {
         }
     }
 
-    /// No OK arrived within T, so all higher nodes are presumed dead (B-5).
+    /// Becomes coordinator because no higher node replied OK within the answer timeout (B-5). If a required quorum is
+    /// missing, restarts the election instead (B-10).
     pub(super) fn on_answer_timeout(&mut self, fx: &mut Fx<'_>) {
         if self.state != State::Electing {
             return;
@@ -99,7 +101,7 @@ impl Bully {
         self.start_election(fx);
     }
 
-    /// Restarts the election at B-2 because no announcement followed the OK (B-6).
+    /// Restarts the election (B-2) because a higher node replied OK but no Coordinator announcement followed (B-6).
     pub(super) fn on_coordinator_timeout(&mut self, fx: &mut Fx<'_>) {
         if !matches!(self.state, State::Waiting { .. }) || fx.settings.switches.contains(Switch::SkipElectionRestart) {
             return;

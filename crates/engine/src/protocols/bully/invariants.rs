@@ -8,7 +8,8 @@ type View<'a> = WorldView<'a, Bully>;
 
 const HIGHEST_LIVE_WINS: usize = 0;
 
-/// Kinds of violation, reported as the first number of a `Violation`.
+/// Violation code for a node that won although a higher node was alive. This code and those below are reported as the
+/// first number of a `Violation`.
 const BEAT_HIGHER_NODE: u64 = 1;
 const FOLLOWS_LOWER_NODE: u64 = 2;
 const TWO_COORDINATORS: u64 = 3;
@@ -27,15 +28,16 @@ struct NodeSnapshot {
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Invariants {
-    /// Indexed by slot.
+    /// The last observed state of each node, by process index.
     snapshots: Vec<NodeSnapshot>,
     /// Time of the last boot, crash or injected action.
     changed_at: Micros,
-    /// Last time that the synchrony assumption did not hold.
+    /// Last time that Bully's synchrony assumption was broken, such as by a lost or late message, a pause or clock
+    /// drift.
     asynchronous_at: Option<Micros>,
     /// Start of the current period with more than one coordinator.
     split_brain_since: Option<Micros>,
-    /// Whether convergence has been checked since the last change.
+    /// Whether the check that all live nodes follow the highest one has run since the last boot, crash or fault.
     converged: bool,
 }
 
@@ -65,7 +67,8 @@ impl InvariantChecker<Bully> for Invariants {
 }
 
 impl Invariants {
-    /// Suspends the invariant while the system is not synchronous, and resumes it once the cluster has converged.
+    /// Suspends the invariant that the highest live node wins while the system is not synchronous, and resumes it once
+    /// the nodes agree on the coordinator again.
     fn check_synchrony(&mut self, view: &View<'_>, verdicts: &mut Verdicts) {
         if let Some(reason) = asynchrony_reason(view) {
             self.asynchronous_at = Some(view.now);
@@ -153,7 +156,8 @@ impl Invariants {
         self.converged = true;
     }
 
-    /// The first live node that doesn't follow the highest live node or, without a quorum, has a coordinator (B-10).
+    /// The first live node with the wrong coordinator. Each should follow the highest live node, or no node if too few
+    /// are alive for a quorum (B-10).
     fn find_dissenter(&self, view: &View<'_>) -> Option<ProcessId> {
         let live = view.processes.iter().flatten().count() as u64;
         let has_quorum = view.settings.iter().all(|settings| live >= settings.quorum);
@@ -173,7 +177,7 @@ impl Invariants {
     }
 }
 
-/// The longest convergence time that any node's settings allow.
+/// Time allowed for all live nodes to agree on a coordinator after a fault: the maximum over all nodes' settings.
 fn convergence_time(view: &View<'_>) -> Micros {
     view.settings.iter().map(|settings| settings.convergence_time()).max().unwrap_or(0)
 }

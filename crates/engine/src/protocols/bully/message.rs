@@ -22,7 +22,8 @@ pub enum BullyMessage {
     Coordinator { reply_to: Option<Attempt> },
     /// The coordinator's periodic claim to lead.
     Heartbeat,
-    /// Counts the sender toward the quorum of a candidate's attempt, or of the coordinator (B-10).
+    /// Tells a candidate or the coordinator that the sender is reachable and counts toward its quorum (B-10). `attempt`
+    /// is the candidate's election attempt, or `None` in reply to a heartbeat.
     Here { attempt: Option<Attempt> },
 }
 

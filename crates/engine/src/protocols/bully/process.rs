@@ -15,7 +15,7 @@ pub(super) const fn rule(number: u8) -> Rule {
     Rule::new('B', number)
 }
 
-/// A node's position in the election.
+/// A node's current phase in the Bully algorithm.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
     /// No election is in progress. The coordinator may still be unknown.
@@ -34,7 +34,8 @@ pub struct Bully {
     pub(super) node_count: u8,
     pub state: State,
     pub(super) attempt: Attempt,
-    /// Latest attempt of each lower node, indexed by node number minus one. Announcements echo it.
+    /// Latest election attempt seen from each lower node, indexed by node number minus one. Coordinator messages echo
+    /// it.
     pub(super) peer_attempts: Vec<Option<Attempt>>,
     /// Disk write of the new incarnation number; `None` once it is durable.
     pub(super) incarnation_write: Option<WriteId>,
@@ -44,14 +45,15 @@ pub struct Bully {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum BullyTimer {
-    /// T: no OK arrived.
+    /// The answer timeout (T). Fires if no higher node replies OK to an Election message.
     Answer,
-    /// T': no announcement followed the OK.
+    /// The coordinator timeout (T'). Fires if a higher node replied OK but no Coordinator announcement followed.
     Coordinator,
     Heartbeat,
-    /// No heartbeat arrived from the coordinator.
+    /// Fires if no heartbeat arrives from the coordinator within `silence_timeout`.
     Silence,
-    /// Runs for T after an announcement, during which the election still counts as in progress (B-9).
+    /// Runs for one answer timeout after this node announces itself as coordinator. Until it fires, the election still
+    /// counts as in progress (B-9).
     Settling,
     /// The coordinator checks that it still has a quorum (B-10).
     QuorumCheck,
@@ -86,7 +88,7 @@ impl Bully {
     }
 
     /// The current or most recent election attempt.
-    pub fn attempt(&self) -> Attempt {
+    pub(crate) fn attempt(&self) -> Attempt {
         self.attempt
     }
 

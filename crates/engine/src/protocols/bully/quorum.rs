@@ -5,7 +5,8 @@ use super::process::{Bully, BullyTimer, Fx, State, rule};
 use crate::sim::{NodeSet, ProcessId, Reason};
 
 impl Bully {
-    /// Whether enough nodes have replied, counting this one.
+    /// Whether the nodes that have replied, plus this one, reach the configured quorum. Always true if none is
+    /// required.
     pub(super) fn has_quorum(&self, fx: &Fx<'_>) -> bool {
         !fx.settings.requires_quorum() || self.responders.len() as u64 + 1 >= fx.settings.quorum
     }

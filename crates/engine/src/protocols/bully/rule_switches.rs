@@ -13,8 +13,8 @@ crate::protocols::rule_switches::switches! {
     AcceptAnyClaim = "any_claim", Rule::new('B', 7);
     /// The answer timeout covers only a one-way delay. This matters only if the timeout is tight for the network.
     HalveAnswerTimeout = "short_answer_timeout", Rule::new('B', 2), Relevance::WithSetting(ANSWER_TIMEOUT_KEY, Value::Duration(42 * MILLISECOND));
-    /// Replies to earlier attempts are accepted.
+    /// A node accepts replies to its earlier election attempts as if they were current.
     SkipAttemptCheck = "no_attempt_number", Rule::new('B', 9);
-    /// Replies to an earlier incarnation are accepted.
+    /// A node reuses its incarnation number after a restart, so it accepts replies meant for it before the crash.
     ReuseIncarnation = "no_incarnation", Rule::new('B', 9);
 }

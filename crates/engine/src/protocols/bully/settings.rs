@@ -17,9 +17,10 @@ pub enum Acceptance {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct BullySettings {
-    /// T: how long to wait for an OK. Twice the maximum one-way delay plus processing time.
+    /// How long a node waits for an OK after sending Election (T): twice the maximum one-way delay plus processing
+    /// time.
     pub answer_timeout: Micros,
-    /// T': how long to wait for the announcement after an OK. At least 2T.
+    /// How long a node waits for the Coordinator announcement after an OK (T'). At least twice `answer_timeout`.
     pub coordinator_timeout: Micros,
     pub heartbeat_interval: Micros,
     /// A follower suspects the coordinator after this long without a heartbeat.
@@ -64,21 +65,22 @@ impl BullySettings {
         self.quorum > 1
     }
 
-    /// T, or half of it under `Switch::HalveAnswerTimeout`.
+    /// How long to wait for an OK: `answer_timeout`, or half of it under `Switch::HalveAnswerTimeout`.
     pub(super) fn effective_answer_timeout(&self) -> Micros {
         if self.switches.contains(Switch::HalveAnswerTimeout) { self.answer_timeout / 2 } else { self.answer_timeout }
     }
 
     /// Time after the last crash, boot or fault by which every live node follows the highest one. Covers failure
     /// detection, at most one missed announcement, and a complete election.
-    pub fn convergence_time(&self) -> Micros {
+    pub(crate) fn convergence_time(&self) -> Micros {
         let quorum_time = if self.requires_quorum() { self.silence_timeout + 2 * self.answer_timeout } else { 0 };
         let election_time = self.answer_timeout + self.coordinator_timeout;
         self.silence_timeout + self.heartbeat_interval + 2 * election_time + self.answer_timeout + quorum_time
     }
 
-    /// Whether the timeouts satisfy the inequalities that the algorithm assumes (B-2).
-    pub fn has_consistent_timeouts(&self) -> bool {
+    /// Whether the timeouts meet the algorithm's assumptions (B-2): the coordinator timeout is at least twice the
+    /// answer timeout, and the silence timeout covers a heartbeat interval plus the answer timeout.
+    pub(crate) fn has_consistent_timeouts(&self) -> bool {
         self.coordinator_timeout >= 2 * self.answer_timeout
             && self.silence_timeout >= self.heartbeat_interval + self.answer_timeout
     }

@@ -136,7 +136,7 @@ impl Broker {
         Message::Fetch { epoch, offset: self.log_end_offset(), last_epoch }
     }
 
-    /// Schedules a retry after twice `fetch_wait`, the time within which even an idle leader responds.
+    /// Schedules a follower's fetch retry after twice `fetch_wait`. Even an idle leader responds within `fetch_wait`.
     fn reset_fetch_timer(&self, fx: &mut Fx<'_>) {
         fx.set_timer(Timer::Fetch, 2 * fx.settings.fetch_wait);
     }

@@ -13,20 +13,20 @@ pub struct Controller {
     pub(super) partition: PartitionState,
     /// Disk write of the latest partition state. Messages to brokers wait until it is durable.
     last_write: WriteId,
-    /// Indexed by broker id; index 0 is unused.
+    /// Each broker's session, indexed by broker id. Index 0 is unused.
     sessions: Vec<Session>,
 }
 
 /// A broker's registration with the controller.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct Session {
-    /// Measured on the controller's clock.
+    /// When the broker's last heartbeat arrived, on the controller's clock.
     last_heartbeat: Micros,
-    /// `None` until the broker's first heartbeat.
+    /// The broker's boot time, which identifies its current incarnation. `None` until its first heartbeat.
     incarnation: Option<Micros>,
 }
 
-/// ZooKeeper expires sessions only at multiples of its tick time.
+/// ZooKeeper's tick time. Sessions expire only at multiples of it.
 const ZOOKEEPER_TICK: Micros = 3 * SECOND;
 /// Time from controller start to the first preferred leader check in ZooKeeper mode.
 const FIRST_REBALANCE_DELAY: Micros = 5 * SECOND;
@@ -65,7 +65,7 @@ impl Controller {
         self.sessions.get(usize::from(broker)).is_some_and(|session| fx.now < session.expires_at(fx.settings))
     }
 
-    /// The leader's last heartbeat and the expiry time of its session.
+    /// The times of the leader's last heartbeat and of its session expiry, or `None` if the partition has no leader.
     pub(super) fn leader_session_window(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
         let session = self.sessions.get(usize::from(self.partition.leader)).filter(|_| self.partition.leader != 0)?;
         Some((session.last_heartbeat, session.expires_at(settings)))

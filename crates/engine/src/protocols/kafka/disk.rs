@@ -17,7 +17,7 @@ pub struct PartitionState {
     pub leader_epoch: u32,
     /// The leader's broker id, or 0 while the partition is offline.
     pub leader: u8,
-    /// Bit n is set if broker n is in the ISR.
+    /// The in-sync replica set (ISR) as a bit mask: bit n is set if broker n is a member.
     pub isr: u32,
     /// Incremented on every update. An `AlterIsr` request must carry the current version.
     pub version: u64,
@@ -26,8 +26,8 @@ pub struct PartitionState {
 }
 
 impl PartitionState {
-    /// Sort key for partition states: newer states compare greater.
-    pub fn revision(&self) -> (u32, u64) {
+    /// (controller epoch, version), a sort key by which newer partition states compare greater.
+    pub(crate) fn revision(&self) -> (u32, u64) {
         (self.controller_epoch, self.version)
     }
 
@@ -60,7 +60,8 @@ impl protocol::Disk for Disk {
         }
     }
 
-    /// Accepts a broker's `log`, as a list of epochs.
+    /// Sets a broker's initial disk from a scenario file. The only field is `log`, a list of each record's leader
+    /// epoch.
     fn set_initial_field(
         &mut self,
         _: Topology,

@@ -14,7 +14,8 @@ pub struct Invariants {
     leaders: BTreeMap<u32, ProcessId>,
     /// All committed records in order, each with the epoch in which it was committed.
     committed: Vec<(Entry, u32)>,
-    /// Per slot: the last epoch that the broker led, and how many of its committed records have been checked.
+    /// For each broker, by process index: the last epoch that it led, and how many of its committed records have been
+    /// checked.
     checked: Vec<(u32, usize)>,
 }
 

@@ -37,8 +37,9 @@ pub struct Follower {
 }
 
 impl Follower {
-    /// Mirrors Kafka's `Replica.updateFetchStateOrThrow`: a follower that reaches the log end as of its previous fetch
-    /// counts as caught up at that time, however fast new records arrive.
+    /// Updates the follower's progress after a fetch at `offset`. As in Kafka's `Replica.updateFetchStateOrThrow`, a
+    /// follower that reaches the log end as of its previous fetch counts as caught up at that time, however fast new
+    /// records arrive.
     fn record_fetch(&mut self, offset: u32, leader_end: u32, now: Micros) {
         if offset >= leader_end {
             self.caught_up_at = now;
@@ -51,7 +52,8 @@ impl Follower {
         self.last_fetch = Some((now, leader_end));
     }
 
-    /// Mirrors Kafka's `ReplicaState.isCaughtUp`: a silent follower isn't lagging if there is nothing new to fetch.
+    /// Whether the follower has the leader's whole log, or had it within the last `lag_time`. As in Kafka's
+    /// `ReplicaState.isCaughtUp`, a silent follower isn't lagging if there is nothing new to fetch.
     fn is_caught_up(&self, leader_end: u32, now: Micros, lag_time: Micros) -> bool {
         self.last_fetch.is_some() && self.end_offset >= leader_end || now <= self.caught_up_at + lag_time
     }
@@ -136,7 +138,8 @@ impl Broker {
         }
     }
 
-    /// The offset to which a diverged follower must truncate, based on leader epochs and not the high watermark.
+    /// The offset to which a follower must truncate its log, or `None` if the log hasn't diverged. Based on leader
+    /// epochs, not the high watermark.
     fn truncation_offset(&self, offset: u32, last_epoch: u32) -> Option<u32> {
         let last_offset = offset.checked_sub(1)?;
         if self.disk.log.get(last_offset as usize).is_some_and(|entry| entry.epoch == last_epoch) {

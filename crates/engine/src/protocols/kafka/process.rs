@@ -18,7 +18,7 @@ pub(super) const fn rule(number: u8) -> Rule {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Timer {
-    /// A broker sends a heartbeat; the controller expires sessions.
+    /// On a broker, triggers the next heartbeat. On the controller, triggers the check for expired sessions.
     Heartbeat,
     /// A follower retries its fetch; a leader answers delayed fetches.
     Fetch,

@@ -11,7 +11,8 @@ const SERVICE: ProcessId = ProcessId::Server(1);
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Candidate {
     pub(super) me: u8,
-    /// Differs per incarnation, so that a restarted process doesn't inherit the lease. 0 with `stable_identity`.
+    /// Identifies this process in the lease record. It changes on restart, so that the new process doesn't inherit the
+    /// lease. Always 0 with `stable_identity`.
     identity: Micros,
     /// Id of the latest request. Responses to earlier requests are stale.
     pub(super) request_id: u64,
@@ -19,14 +20,15 @@ pub struct Candidate {
     pub(super) observed: Option<(Lease, Micros)>,
     /// Send time of the outstanding `Put`.
     pub(super) put_sent_at: Option<Micros>,
-    /// The lease's transition count while this candidate is the leader.
+    /// While this candidate is the leader, its term: the number of times that the lease has been acquired.
     pub(super) leader_term: Option<u64>,
     /// The lease may have expired, and the grace period is running.
     in_jeopardy: bool,
     pub(super) resigning: bool,
-    /// Whether writes to the store carry the transition count as a fencing token.
+    /// Whether writes to the store carry a fencing token: the number of times that the lease has been acquired.
     pub(super) uses_sequencer: bool,
-    /// Whether the deadline timer is set. With `renews_in_rounds`, it is set only during a round.
+    /// Whether the timer for the renewal deadline is set. With `renews_in_rounds`, it is set only while a renewal is
+    /// being attempted.
     pub(super) deadline_running: bool,
 }
 
@@ -62,7 +64,8 @@ impl Candidate {
         lease.holder == self.me && lease.identity == self.identity
     }
 
-    /// When another holder's last renewal was observed, and when its lease expires (L-2).
+    /// The local times at which this candidate saw another holder's last renewal and at which that lease expires (L-2).
+    /// `None` if no other node holds the lease.
     pub(super) fn expiry_window(&self) -> Option<(Micros, Micros)> {
         let (lease, observed_at) = self.observed.filter(|(lease, _)| lease.holder != 0 && !self.is_own(lease))?;
         Some((observed_at, observed_at + lease.duration))

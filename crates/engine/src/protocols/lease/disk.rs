@@ -28,7 +28,8 @@ impl protocol::Disk for Disk {
         self.lease = *lease;
     }
 
-    /// Accepts the service's `transitions`.
+    /// Sets the lease service's initial disk from a scenario file. The only field is `transitions`, the number of times
+    /// that the lease has been acquired.
     fn set_initial_field(
         &mut self,
         _: Topology,

@@ -28,7 +28,8 @@ impl Inspect for Process {
         inspection.add_durable_row("version", DisplayValue::Number(disk.lease.version));
     }
 
-    /// `None` if the service expires leases, because its expiry timer already shows the deadline.
+    /// When this candidate saw the holder's last renewal, and when that lease expires. `None` if the service expires
+    /// leases, because its expiry timer already shows the deadline.
     fn leader_expiry(&self, settings: &LeaseSettings) -> Option<(Micros, Micros)> {
         match self {
             Process::Candidate(candidate) if !settings.server_side_expiry => candidate.expiry_window(),

@@ -12,7 +12,8 @@ pub struct Invariants {
     transitions: u64,
     version: u64,
     holder: u8,
-    /// Last time that the assumptions behind `NO_OVERLAP` did not hold.
+    /// Last time that a pause, clock drift or unsafe settings suspended the check that leases never overlap
+    /// (`NO_OVERLAP`).
     suspended_at: Option<Micros>,
 }
 

@@ -9,7 +9,8 @@ crate::protocols::rule_switches::switches! {
     SkipVersionCheck = "last_writer_wins", Rule::new('L', 3);
     /// A candidate acquires the lease even though another candidate holds it.
     StealHeldLease = "take_what_is_held", Rule::new('L', 2);
-    /// The deadline counts from the response instead of the request, which matters only if it leaves no margin.
+    /// The holder counts its renewal deadline from the service's response instead of from its request. This matters
+    /// only if the deadline leaves no margin before the lease expires.
     DeadlineFromResponse = "count_from_the_answer", Rule::new('L', 4), Relevance::WithSetting(RENEW_DEADLINE_KEY, Value::Duration(2_990 * MILLISECOND));
     /// A holder that can't renew stays leader.
     IgnoreRenewDeadline = "never_give_up", Rule::new('L', 5);

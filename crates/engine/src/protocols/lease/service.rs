@@ -18,8 +18,8 @@ pub struct Service {
 }
 
 impl Service {
-    /// Gives a held lease its full duration again, since the time of the last renewal is unknown (Consul,
-    /// agent/consul/session_ttl.go, initializeSessionTimers).
+    /// Starts the lease service from its disk. A held lease gets its full duration again, since the time of the last
+    /// renewal is unknown (Consul, agent/consul/session_ttl.go, initializeSessionTimers).
     pub(super) fn boot(disk: &Disk, fx: &mut Fx<'_>) -> Service {
         let service = Service { disk: disk.clone(), last_write: WriteId(0), lock_delay_until: 0 };
         service.reset_expiry_timer(fx);
@@ -62,7 +62,8 @@ impl Service {
         self.reset_expiry_timer(fx);
     }
 
-    /// With `server_side_expiry`, counts the lease's duration from the last renewal received (L-9).
+    /// With `server_side_expiry`, restarts the timer that expires the lease, so its duration counts from the last
+    /// renewal received (L-9).
     fn reset_expiry_timer(&self, fx: &mut Fx<'_>) {
         let lease = self.disk.lease;
         if fx.settings.server_side_expiry && lease.holder != 0 {

@@ -20,23 +20,24 @@ pub struct LeaseSettings {
     pub lock_delay: Micros,
     /// Whether a holder clears the record when it resigns.
     pub release: bool,
-    /// Send the transition count with every write as a fencing token, like Chubby's sequencer and Consul's LockIndex. A
-    /// plain lease has no token (docs/protocols/fencing.md).
+    /// Send the lease's acquisition count with every write as a fencing token, like Chubby's sequencer and Consul's
+    /// LockIndex. A plain lease has no token (docs/protocols/fencing.md).
     pub sequencer: bool,
     /// A restarted node recognizes its own lease, as Patroni does by member name. Otherwise each incarnation has a new
     /// identity and waits for its predecessor's lease to expire.
     pub stable_identity: bool,
-    /// Renew in rounds like client-go: each round gets a full `renew_deadline`, and the holder steps down only when one
-    /// fails. Otherwise the deadline counts from the last renewal, and a holder steps down as soon as it sees another.
+    /// Renew in rounds of retries like Kubernetes' client-go: each round gets a full `renew_deadline`, and the holder
+    /// steps down only when one fails. Otherwise the deadline counts from the last renewal, and a holder steps down as
+    /// soon as it sees another holder.
     pub renews_in_rounds: bool,
     /// The service expires unrenewed leases and notifies candidates of changes. Otherwise candidates detect expiry on
     /// their own clocks when they poll.
     pub server_side_expiry: bool,
     /// How long a holder stays leader after its lease may have expired, in case only the service was unavailable.
     pub grace_period: Micros,
-    /// This node's replication lag behind the last holder.
+    /// How many bytes this node's replica lags behind the last lease holder. Compared with `max_lag_bytes`.
     pub lag_bytes: u64,
-    /// A node with more lag than this doesn't acquire the lease. 0 means no limit.
+    /// A node whose replication lag (`lag_bytes`) exceeds this doesn't acquire the lease. 0 means no limit.
     pub max_lag_bytes: u64,
     /// Disabled rules.
     pub switches: Switches,
@@ -118,7 +119,8 @@ impl LeaseSettings {
         }
     }
 
-    /// A lock in Consul's Go client: a 15 s session TTL, renewed at half and expired at twice that. Default lock delay.
+    /// Settings of a lock in Consul's Go client: a 15 s session TTL, renewed after half the TTL and expired after twice
+    /// the TTL, with Consul's default lock delay.
     pub fn consul() -> LeaseSettings {
         LeaseSettings {
             lease_duration: 30 * SECOND,

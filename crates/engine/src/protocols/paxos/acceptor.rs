@@ -33,7 +33,7 @@ impl Paxos {
         self.send_when_durable(from, PaxosMessage::Promise { ballot, accepted }, fx);
     }
 
-    /// The acceptances from `first_slot` on, as a Promise reports them.
+    /// The values that this acceptor has accepted in log slots from `first_slot` on, with their ballots, for a Promise.
     pub(super) fn report_acceptances(&self, first_slot: Slot) -> Vec<AcceptedSlot> {
         let accepted = self.accepted.range(first_slot..);
         accepted.map(|(&slot, &Acceptance { ballot, value })| AcceptedSlot { slot, ballot, value }).collect()

@@ -58,8 +58,9 @@ impl Disk for PaxosDisk {
         }
     }
 
-    /// Accepts `"promised": [3, 2]`, `"used": 4`, and `"accepted": [[1, [3, 2], "v"]]` or
-    /// `"accepted": {"1": [[3, 2], "v"]}`.
+    /// Sets a node's initial disk from a scenario file. Accepts `"promised": [3, 2]` (a ballot), `"used": 4` (the last
+    /// ballot number), and `"accepted": [[1, [3, 2], "v"]]` or `"accepted": {"1": [[3, 2], "v"]}` (slot, ballot and
+    /// value).
     fn set_initial_field(
         &mut self,
         topology: Topology,

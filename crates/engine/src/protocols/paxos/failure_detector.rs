@@ -21,7 +21,8 @@ impl Paxos {
         self.start_leader_timer(fx.settings.leader_timeout, fx);
     }
 
-    /// P-12: waits for `deferral_timeout`, because another node is running an election.
+    /// P-12: postpones this node's own election by `deferral_timeout`, because another node is running one with
+    /// `ballot`.
     pub(super) fn defer_to(&mut self, ballot: Ballot, fx: &mut Fx<'_>) {
         if self.phase == (Phase::Follower { leader: Some(ballot) }) {
             return;

@@ -13,7 +13,7 @@ use crate::sim::{
 };
 use std::collections::BTreeMap;
 
-/// How many of the latest slots are shown.
+/// Number of most recent log slots shown when a node is inspected.
 const MAX_VISIBLE_SLOTS: u64 = 24;
 
 impl Inspect for Paxos {
@@ -155,7 +155,7 @@ fn acceptor_rows(promised: Ballot, accepted: &BTreeMap<Slot, Acceptance>) -> Vec
     vec![row("promised", format_ballot(promised)), row("accepted", latest)]
 }
 
-/// Adds one cell per slot. An empty cell is a gap.
+/// Adds a strip with one cell per log slot to the node inspector. An empty cell is a gap in the log.
 fn add_slot_strip(slots: &BTreeMap<Slot, Acceptance>, is_chosen: impl Fn(Slot) -> bool, inspection: &mut Inspection) {
     let Some(&last) = slots.keys().next_back() else { return };
     inspection.log_start = last.saturating_sub(MAX_VISIBLE_SLOTS - 1).max(1);

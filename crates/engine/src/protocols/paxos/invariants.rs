@@ -57,9 +57,9 @@ pub struct Invariants {
     initial_ballot: Ballot,
     /// The value of each client write, indexed by request id minus 1.
     requested_values: Vec<u64>,
-    /// The highest slot acknowledged to a client.
+    /// The highest log slot whose write has been acknowledged to a client.
     acknowledged: u64,
-    /// Unanswered reads, each with the value of `acknowledged` when it arrived.
+    /// Unanswered client reads, each with the highest log slot that had been acknowledged when the read arrived.
     pending_reads: BTreeMap<RequestId, u64>,
     /// When clock drift last exceeded the bound that leases assume.
     last_drift_at: Option<Micros>,
@@ -173,7 +173,8 @@ impl Invariants {
         }
     }
 
-    /// Checks SafeAt (Voting.tla): in each lower ballot, all of some quorum voted for this value or can no longer vote.
+    /// Checks that an accepted value is safe (SafeAt in Voting.tla): for each lower ballot, every member of some quorum
+    /// either voted for the same value or can no longer vote in that ballot.
     fn check_safe_at(
         &self,
         slot: Slot,

@@ -24,7 +24,7 @@ pub struct Proposal {
     pub slot: Slot,
     pub value: Value,
     pub accepts: NodeSet,
-    /// The last heartbeat sent before this proposal.
+    /// Sequence number of the last heartbeat sent before this proposal, used to decide when to resend the proposal.
     heartbeat_seq: u64,
 }
 
@@ -41,7 +41,7 @@ pub(super) struct PendingHeartbeat {
 pub struct Leader {
     pub ballot: Ballot,
     pub next_slot: Slot,
-    /// The last slot taken over from earlier ballots.
+    /// The last log slot that this leader took over from earlier ballots when it was elected.
     pub last_inherited_slot: Slot,
     pub proposals: VecDeque<Proposal>,
     /// The nodes that replied to a heartbeat in the previous interval and in the current one.
@@ -50,13 +50,15 @@ pub struct Leader {
     pub(super) rejections: NodeSet,
     /// Client writes that are waiting for their slot to be chosen.
     pub(super) pending_writes: VecDeque<(Slot, RequestId)>,
-    /// Waiting reads, each with the first heartbeat that can confirm it.
+    /// Waiting client reads, each with the sequence number of the first heartbeat whose acknowledgment by a quorum lets
+    /// it be served.
     pub(super) pending_reads: Vec<(RequestId, u64)>,
     pub(super) heartbeat_seq: u64,
     pub(super) pending_heartbeats: VecDeque<PendingHeartbeat>,
-    /// The latest heartbeat that a quorum has acknowledged.
+    /// Sequence number of the latest heartbeat that a quorum has acknowledged.
     pub(super) confirmed_seq: u64,
-    /// When the confirmed heartbeat was sent. The lease is measured from this time (P-13).
+    /// Send time of the latest heartbeat that a quorum acknowledged. The leader's lease is measured from this time
+    /// (P-13).
     pub(super) lease_start: Option<Micros>,
     pub(super) lease_end: Micros,
 }
@@ -133,7 +135,8 @@ impl Paxos {
         self.propose(slot, value, fx);
     }
 
-    /// Phase 2a for one slot. The leader's own acceptance counts once it is durable.
+    /// Proposes `value` for one log slot by sending Accept (phase 2a). The leader's own acceptance counts once it is
+    /// durable.
     fn propose(&mut self, slot: Slot, value: Value, fx: &mut Fx<'_>) {
         let chosen = self.chosen_up_to();
         let Phase::Leading(leader) = &mut self.phase else { return };
@@ -143,7 +146,8 @@ impl Paxos {
         self.accept(ballot, slot, value, fx);
     }
 
-    /// P-5 on the leader, which counts only acceptances of its own ballot.
+    /// Counts an Accepted message for the leader's own ballot, and marks the slot's value as chosen once a quorum has
+    /// accepted it (P-5).
     pub(super) fn count_accepted_as_leader(&mut self, from: ProcessId, ballot: Ballot, slot: Slot, fx: &mut Fx<'_>) {
         let Phase::Leading(leader) = &mut self.phase else { return fx.ignore(Reason("not_the_leader")) };
         if ballot != leader.ballot {
@@ -248,7 +252,8 @@ impl Paxos {
         self.discover_leader(fx.settings.deferral_timeout, fx);
     }
 
-    /// P-14: steps down if the store has seen a higher ballot (P-11).
+    /// Handles a write that the store rejected: steps down if the store's fencing token is a higher ballot (P-14,
+    /// P-11).
     pub(super) fn on_fenced(&mut self, token: Ballot, fx: &mut Fx<'_>) {
         self.observe_ballot(token);
         if self.ballot().is_none_or(|own_ballot| own_ballot >= token) {

@@ -20,7 +20,8 @@ impl Paxos {
         }
     }
 
-    /// P-5 in single-decree mode: keeps each acceptor's highest acceptance until a value is chosen.
+    /// In single-decree mode, records each acceptor's highest acceptance, and learns the value once a quorum has
+    /// accepted it in the same ballot (P-5).
     fn count_accepted_as_learner(&mut self, from: ProcessId, vote: Acceptance, fx: &mut Fx<'_>) {
         if !self.chosen.is_empty() {
             return fx.ignore(Reason("already_chosen"));

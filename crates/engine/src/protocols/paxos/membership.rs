@@ -8,18 +8,19 @@ use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use crate::sim::{Members, MembershipChange, NodeSet, Reason, Topology};
 
-/// The voters until the log contains a voter set.
+/// The nodes that vote until a membership change in the log replaces them.
 pub(super) fn initial_voters(settings: &PaxosSettings, topology: Topology) -> NodeSet {
     NodeSet::up_to(if settings.members == 0 { topology.nodes } else { settings.members.min(topology.nodes) })
 }
 
-/// The last voter set in `values`.
+/// The voting nodes named by the last membership change in `values`, if there is one.
 pub(super) fn latest_voters(values: &[Value]) -> Option<NodeSet> {
     values.iter().rev().find_map(|value| value.voters())
 }
 
 impl Paxos {
-    /// Voter sets that this node has accepted beyond its chosen prefix.
+    /// The voter sets of the membership changes that this node has accepted beyond the part of the log known to be
+    /// chosen.
     fn pending_voter_sets(&self) -> impl Iterator<Item = NodeSet> {
         self.accepted.range(self.chosen_up_to() + 1..).filter_map(|(_, acceptance)| acceptance.value.voters())
     }
@@ -64,7 +65,8 @@ impl Paxos {
         fx.ignore(Reason(reason));
     }
 
-    /// Drops the lease that the old voters granted, and steps down if the leader is no longer a voter.
+    /// Handles a chosen membership change: drops the lease that the old voters granted, and steps down if the leader is
+    /// no longer a voter.
     pub(super) fn on_voters_chosen(&mut self, fx: &mut Fx<'_>) {
         let Phase::Leading(leader) = &mut self.phase else { return };
         fx.because(rule(17));

@@ -27,19 +27,21 @@ pub enum NackReason {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PaxosMessage {
-    /// Phase 1a, for all slots from `first_slot` on.
+    /// Phase 1a: asks acceptors to promise `ballot` for all log slots from `first_slot` on.
     Prepare { ballot: Ballot, first_slot: Slot },
-    /// Phase 1b.
+    /// Phase 1b: the acceptor promises to reject ballots below `ballot` and reports the values that it has accepted.
     Promise { ballot: Ballot, accepted: Vec<AcceptedSlot> },
-    /// Phase 2a. `chosen` is the last slot of the leader's chosen prefix.
+    /// Phase 2a: asks acceptors to accept `value` in `slot`. The leader knows all slots up to `chosen` to be chosen.
     Accept { ballot: Ballot, slot: Slot, value: Value, chosen: Slot },
-    /// Phase 2b.
+    /// Phase 2b: the acceptor reports that it has accepted `value` for `slot` in `ballot`.
     Accepted { ballot: Ballot, slot: Slot, value: Value },
     /// Rejects `ballot` and reports the ballot that the acceptor has promised.
     Nack { ballot: Ballot, promised: Ballot, reason: NackReason },
-    /// Asserts leadership and reports the leader's chosen prefix. `seq` counts the heartbeats in this ballot.
+    /// Asserts leadership and reports that all log slots up to `chosen` are chosen. `seq` counts the heartbeats in this
+    /// ballot.
     Heartbeat { ballot: Ballot, seq: u64, chosen: Slot },
-    /// Reports the sender's chosen prefix, and grants a lease if leases are enabled.
+    /// Acknowledges heartbeat `seq`, and grants a lease if leases are enabled. The sender has learned all slots up to
+    /// `chosen`.
     HeartbeatReply { ballot: Ballot, seq: u64, chosen: Slot },
     /// Chosen values from `first_slot` on, for a lagging node.
     Chosen { ballot: Ballot, first_slot: Slot, values: Vec<Value> },
@@ -51,7 +53,7 @@ pub enum PaxosMessage {
 
 impl PaxosMessage {
     /// The ballot that the message refers to.
-    pub fn ballot(&self) -> Ballot {
+    pub(crate) fn ballot(&self) -> Ballot {
         use PaxosMessage::*;
         match *self {
             Prepare { ballot, .. }

@@ -41,7 +41,8 @@ impl Paxos {
         fx.send(from, PaxosMessage::ProbeReply { ballot, seq, has_leader });
     }
 
-    /// Counts a probe reply. A reported leader counts only if its heartbeat is newer than `abandoned_heartbeat`.
+    /// Counts a peer's reply to the question whether it has a leader. A reported leader counts only if its heartbeat is
+    /// newer than the last one known when this node timed out on a leader.
     pub(super) fn on_probe_reply(&mut self, from: ProcessId, latest: HeartbeatId, has_leader: bool, fx: &mut Fx<'_>) {
         fx.because(rule(16));
         self.observe_ballot(latest.0);
@@ -101,7 +102,8 @@ impl Paxos {
         self.send_heartbeat(fx);
     }
 
-    /// Probes for a leader if probes are enabled. Otherwise waits `timeout` to hear from one.
+    /// Asks the peers whether they have a leader, if such probes are enabled. Otherwise waits `timeout` to hear from a
+    /// leader.
     pub(super) fn discover_leader(&mut self, timeout: Micros, fx: &mut Fx<'_>) {
         if self.uses_probes(fx) { self.start_probe(fx) } else { self.start_leader_timer(timeout, fx) }
     }

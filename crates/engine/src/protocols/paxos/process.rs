@@ -31,7 +31,7 @@ pub enum Phase {
     Follower { leader: Option<Ballot> },
     /// Probing for a live leader (P-16). `leader` is the latest heartbeat reported so far.
     Probing { replies: NodeSet, leader: Option<HeartbeatId> },
-    /// The probe found no leader. The node will start an election unless another node does so first.
+    /// A quorum of nodes reported no live leader. This node will start an election unless another node does so first.
     Waiting,
     /// Phase 1: collecting promises and the acceptances that they report.
     Preparing {
@@ -73,15 +73,16 @@ pub struct Paxos {
     pub(super) highest_seen: Ballot,
     /// The latest heartbeat that this node has sent, received or learned of from a probe.
     pub(super) last_heartbeat: HeartbeatId,
-    /// The latest known heartbeat when this node last timed out on a leader.
+    /// The latest heartbeat known when this node last timed out on a leader. Only a newer one shows that a leader is
+    /// alive.
     pub(super) abandoned_heartbeat: HeartbeatId,
-    /// Consecutive failed attempts, for exponential backoff.
+    /// Number of consecutive failed attempts to get a ballot through, for exponential backoff.
     pub(super) failed_attempts: u32,
     /// In single-decree mode, the client write that this node is trying to get chosen.
     pub(super) pending_write: Option<(RequestId, Value)>,
     // Learner state.
     pub(super) chosen: Vec<Value>,
-    /// The voters as of the end of `chosen`.
+    /// The voting nodes, after applying every membership change in `chosen`.
     pub(super) voters: NodeSet,
     /// Chosen values that follow a gap in the log.
     pub(super) chosen_after_gap: BTreeMap<Slot, Value>,
@@ -95,9 +96,9 @@ pub enum PaxosTimer {
     LeaderTimeout,
     Round,
     Backoff,
-    /// Expires with the lease that this node holds as leader.
+    /// Fires when the lease that this node holds as leader expires.
     Lease,
-    /// Expires with the lease that this acceptor granted.
+    /// Fires when the lease that this acceptor granted to a leader expires.
     GrantedLease,
     /// The random delay between a probe that found no leader and the election.
     Election,
@@ -140,7 +141,7 @@ impl Paxos {
         &self.chosen
     }
 
-    /// The last slot of the chosen prefix, or 0.
+    /// The highest log slot up to which this node knows every chosen value, or 0 if there is none.
     pub(super) fn chosen_up_to(&self) -> Slot {
         self.chosen.len() as Slot
     }
@@ -325,7 +326,8 @@ impl Protocol for Paxos {
 }
 
 impl Paxos {
-    /// Discards the state that disabled rules say is lost in a crash.
+    /// After a restart, forgets the promises, accepted values or ballot numbers if the rule that persists them is
+    /// disabled.
     fn apply_forget_switches(&mut self, fx: &Fx<'_>) {
         if fx.settings.switches.contains(Switch::ForgetPromises) {
             self.promised = self.accepted.values().map(|accepted| accepted.ballot).max().unwrap_or_default();

@@ -116,7 +116,7 @@ impl Paxos {
         self.send_accept(ballot, value, fx);
     }
 
-    /// Phase 2a in single-decree mode. Called at most once per ballot.
+    /// Sends Accept for `value` (phase 2a) in single-decree mode. Called at most once per ballot.
     fn send_accept(&mut self, ballot: Ballot, value: Value, fx: &mut Fx<'_>) {
         fx.because(rule(3));
         self.phase = Phase::Accepting { ballot, value: Some(value), accepts: NodeSet::default() };
@@ -224,7 +224,7 @@ impl Paxos {
     }
 }
 
-/// P-3: keeps the value with the highest ballot among the reports for each slot.
+/// Merges one acceptance reported in a Promise into `reports`, keeping the highest-ballot value for each slot (P-3).
 fn merge_report(reports: &mut BTreeMap<Slot, Acceptance>, report: &AcceptedSlot, fx: &Fx<'_>) {
     if fx.settings.switches.contains(Switch::IgnoreReportedValues) {
         return;

@@ -22,7 +22,7 @@ pub struct PaxosSettings {
     pub leader_timeout: Micros,
     /// The maximum random delay added to the leader timeout.
     pub jitter: Micros,
-    /// The leader timeout after seeing another node's Prepare (P-12).
+    /// How long a node holds off its own election after seeing another node's Prepare (P-12).
     pub deferral_timeout: Micros,
     /// How long a proposer waits for a quorum before retrying.
     pub round_timeout: Micros,
@@ -33,10 +33,12 @@ pub struct PaxosSettings {
     /// Enables leader leases (P-13).
     pub leases: bool,
     pub lease_duration: Micros,
-    /// How much faster a follower's clock may run than the leader's.
+    /// How much faster a follower's clock may run than the leader's, in parts per million. The leader shortens its
+    /// lease accordingly.
     pub max_drift_ppm: u32,
     pub lease_margin: Micros,
-    /// The range of the delay between a probe that finds no leader and the election (P-16). `(0, 0)` disables probes.
+    /// The (min, max) random delay before an election, once a probe of the peers has found no leader (P-16). `(0, 0)`
+    /// disables probes.
     pub election_timeout: (Micros, Micros),
     /// The leader steps down unless a quorum acknowledges each heartbeat before the next is due (P-15).
     pub check_quorum: bool,
@@ -52,7 +54,7 @@ impl PaxosSettings {
     }
 
     /// How long the leader may rely on its lease, after subtracting clock drift and the safety margin (P-13).
-    pub fn usable_lease(&self) -> Micros {
+    pub(crate) fn usable_lease(&self) -> Micros {
         let adjusted =
             u128::from(self.lease_duration) * u128::from(1_000_000 - self.max_drift_ppm.min(1_000_000)) / 1_000_000;
         (adjusted as Micros).saturating_sub(self.lease_margin)
@@ -80,7 +82,8 @@ impl PaxosSettings {
         }
     }
 
-    /// The cocagne/paxos defaults: a 1 s heartbeat, a 5 s liveness window, deferral for 1.5 windows and no leases.
+    /// The defaults of the cocagne/paxos library: a 1 s heartbeat, a 5 s leader timeout (its liveness window), 1.5
+    /// times that after another node's Prepare, and no leases.
     fn cocagne() -> PaxosSettings {
         PaxosSettings {
             heartbeat: SECOND,

@@ -14,7 +14,7 @@ pub enum Value {
 }
 
 impl Value {
-    /// The written text as a number, for event fields. 0 if the value is not a client write.
+    /// The text of a client write, packed into a `u64` for event fields. 0 for any other value.
     pub fn number(self) -> u64 {
         match self {
             Value::NoOp | Value::Voters(_) => 0,
@@ -26,7 +26,7 @@ impl Value {
         if let Value::Voters(nodes) = self { Some(nodes) } else { None }
     }
 
-    pub fn digest(self) -> WriteDigest {
+    pub(crate) fn digest(self) -> WriteDigest {
         (self.request().unwrap_or(0).into(), self.number())
     }
 

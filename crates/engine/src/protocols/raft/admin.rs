@@ -30,7 +30,7 @@ impl Raft {
         fx.cancel_timer(Timer::LeaderContact);
     }
 
-    /// Steps down if the store has seen a higher fencing token (F-2).
+    /// Handles a write that the store fenced off: the leader steps down if the store's `token` exceeds its term (F-2).
     pub(super) fn on_fenced(&mut self, token: FencingToken, fx: &mut Fx<'_>) {
         if !self.is_leader() || token.number <= self.current_term {
             return fx.ignore(reason::NOTHING_TO_DO);

@@ -30,9 +30,9 @@ impl Raft {
         self.handle_entries(from, request, fx);
     }
 
-    /// rejects a request from an earlier term. With PreVote or CheckQuorum, the reply lets a server with a higher
-    /// term rejoin, and etcd replies only in that case. The reply carries round 0, so a sender that has since
-    /// been reelected cannot count it toward a read.
+    /// rejects a request from a leader of an earlier term. With PreVote or CheckQuorum, the reply makes that
+    /// leader step down, so that this server can rejoin; etcd replies only in that case. The reply carries read
+    /// confirmation round 0, so a sender that has since been reelected cannot count it toward a read.
     fn reject_stale_leader(&self, from: ProcessId, fx: &mut Fx<'_>) {
         let must_reply = fx.settings.pre_vote || fx.settings.check_quorum;
         fx.because(if must_reply { rules::REPLY_TO_STALE_LEADER } else { rules::LOWER_TERM });

@@ -6,7 +6,8 @@ use super::server::{Fx, Raft};
 use super::timer::Timer;
 
 impl Raft {
-    /// runs once per minimum election timeout. As in etcd, a leader that steps down keeps its term.
+    /// R-21 (CheckQuorum): the leader steps down unless a quorum has replied since the last check. Runs once per
+    /// minimum election timeout. As in etcd, a leader that steps down keeps its term.
     pub(super) fn on_quorum_check(&mut self, fx: &mut Fx<'_>) {
         if self.is_blocked_on_disk(fx) {
             // The blocked loop sent no heartbeats and counted no ticks, so skip this check.

@@ -35,8 +35,8 @@ impl protocol::Disk for Disk {
         }
     }
 
-    /// Accepts `term`, `vote`, `log` (a list of terms) and `snapshot` (the index and term of the last entry in the
-    /// snapshot, which precedes the log).
+    /// Sets one field of a server's initial disk from a scenario file: `term`, `vote`, `log` (a list of terms) or
+    /// `snapshot` (the index and term of the last entry in the snapshot, which precedes the log).
     fn set_initial_field(
         &mut self,
         topology: Topology,

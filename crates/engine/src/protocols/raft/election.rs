@@ -25,7 +25,8 @@ impl Raft {
         self.campaign(false, fx);
     }
 
-    /// increments the term, votes for itself, restarts the election timer and sends RequestVote to the voters.
+    /// starts an election. The server increments its term, votes for itself, restarts its election timer and sends
+    /// RequestVote to the voters. `force` marks a leadership transfer.
     pub(super) fn campaign(&mut self, force: bool, fx: &mut Fx<'_>) {
         fx.because(rules::CAMPAIGN);
         fx.cancel_timer(Timer::LeaderContact);
@@ -53,7 +54,7 @@ impl Raft {
         RequestVote { term, last_index, last_term: self.log.term_at(last_index).unwrap_or(0), force, priority }
     }
 
-    /// a candidate counts only replies from its current term, and each voter once.
+    /// tallies a RequestVote reply. A candidate counts only replies from its current term, and each voter once.
     pub(super) fn on_request_vote_reply(&mut self, from: ProcessId, term: u64, granted: bool, fx: &mut Fx<'_>) {
         if term > self.current_term {
             return self.advance_term(term, fx);
@@ -95,7 +96,8 @@ impl Raft {
         self.become_leader(fx);
     }
 
-    /// in etcd, a candidate that can no longer win becomes a follower. In the paper, it waits for its timeout.
+    /// checks whether too many voters have rejected the candidate for it to win. In etcd, it then becomes a
+    /// follower. In the Raft paper, it waits for its election timeout.
     pub(super) fn count_rejections(&mut self, fx: &mut Fx<'_>) {
         let (Role::Candidate { votes } | Role::PreCandidate { votes }) = &self.role else { return };
         let can_win = self.is_quorum(NodeSet::up_to(fx.topology.nodes) - votes.rejected, 0);

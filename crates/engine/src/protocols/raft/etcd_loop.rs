@@ -8,8 +8,8 @@ use crate::sim::ProcessId;
 use crate::sim::protocol::WriteId;
 
 impl Raft {
-    /// Sends a message, delayed as etcd would if the settings say so (R-6c). A leader's message waits for the writes of
-    /// earlier events. Any other server's message also waits for the writes of this event.
+    /// Sends a message, first waiting for the disk if the settings model etcd (R-6c). A leader waits for the disk
+    /// writes of earlier events. Any other server also waits for those of the current event.
     pub(super) fn send(&self, to: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match self.is_leader() {
             true if fx.settings.etcd_server => fx.send_after(fx.last_write_before(), to, message),
@@ -24,7 +24,8 @@ impl Raft {
         }
     }
 
-    /// Whether the latest heartbeat is still waiting for the disk. The loop counts no ticks while it is blocked.
+    /// Whether an etcd leader's latest heartbeat is still waiting for a disk write. etcd's event loop counts no ticks
+    /// during that wait.
     pub(super) fn is_blocked_on_disk(&self, fx: &Fx<'_>) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let WriteId(last_write) = fx.last_write();

@@ -109,8 +109,8 @@ fn add_vote_tally(label_id: &'static str, binding: bool, votes: &Votes, raft: &R
     inspection.add_row("refused", DisplayValue::Processes(rejected));
 }
 
-/// Adds the leader's rows and its quorum tally: the followers that replied within one election timeout or, during joint
-/// consensus, those that have persisted the joint configuration.
+/// Adds the leader's state to the inspector, with a tally of the voters that count toward its quorum: those that
+/// replied within one election timeout or, during joint consensus, those that have persisted the joint configuration.
 fn add_leader_state(leader: &Leader, raft: &Raft, inspection: &mut Inspection) {
     let (me, topology, members) = (raft.me, raft.topology, raft.members());
     let is_joint = !members.outgoing_voters.is_empty();

@@ -53,7 +53,7 @@ impl Log {
     }
 
     /// A digest that distinguishes the entry at `index` from other entries at the same index.
-    pub fn digest(&self, index: u64) -> Option<WriteDigest> {
+    pub(crate) fn digest(&self, index: u64) -> Option<WriteDigest> {
         self.entry(index).map(|entry| match entry.command {
             Command::Write(text) => (entry.term, text.to_u64()),
             _ => (entry.term, 0),
@@ -66,7 +66,7 @@ impl Log {
     }
 
     /// Up to `limit` entries that follow `index`.
-    pub fn entries_after(&self, index: u64, limit: usize) -> &[Entry] {
+    pub(crate) fn entries_after(&self, index: u64, limit: usize) -> &[Entry] {
         let start = usize::try_from(index).unwrap_or(usize::MAX).min(self.entries.len());
         let end = start.saturating_add(limit).min(self.entries.len());
         &self.entries[start..end]
@@ -90,7 +90,7 @@ impl Log {
     }
 
     /// The last index that the snapshot covers, or 0.
-    pub fn snapshot_index(&self) -> u64 {
+    pub(crate) fn snapshot_index(&self) -> u64 {
         self.snapshot_index
     }
 
@@ -105,12 +105,12 @@ impl Log {
     }
 
     /// The index of the latest configuration entry, or 0.
-    pub fn config_index(&self) -> u64 {
+    pub(crate) fn config_index(&self) -> u64 {
         self.config_index
     }
 
     /// The latest configuration entry at or before `index`, with its index.
-    pub fn config_up_to(&self, index: u64) -> Option<(u64, Members)> {
+    pub(crate) fn config_up_to(&self, index: u64) -> Option<(u64, Members)> {
         if self.config_index() == 0 {
             return None;
         }
@@ -120,8 +120,9 @@ impl Log {
         })
     }
 
-    /// The highest index up to `index` whose term is at most `term`.
-    pub fn find_conflict_by_term(&self, index: u64, term: u64) -> u64 {
+    /// The highest index up to `index` whose term is at most `term`. After a rejected AppendEntries, this is the last
+    /// place where the two logs can still match.
+    pub(crate) fn find_conflict_by_term(&self, index: u64, term: u64) -> u64 {
         let mut index = index.min(self.last_index());
         while self.term_at(index).is_some_and(|found| found > term) {
             index -= 1;
@@ -129,8 +130,9 @@ impl Log {
         index
     }
 
-    /// Whether a log with this last entry is at least as up to date, by term and then by length (R-5, Raft 5.4.1).
-    pub fn is_no_newer_than(&self, last_term: u64, last_index: u64) -> bool {
+    /// Whether a candidate's log that ends at `last_term` and `last_index` is at least as up to date as this one.
+    /// Compares last terms, then lengths (R-5, Raft 5.4.1).
+    pub(crate) fn is_no_newer_than(&self, last_term: u64, last_index: u64) -> bool {
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 }

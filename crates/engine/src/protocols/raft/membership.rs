@@ -142,12 +142,14 @@ impl Raft {
         }
     }
 
-    /// Clears the forced configuration. Also called on hearing from a leader, which shows that the cluster recovered.
+    /// Removes and returns the configuration that an operator forced, if any. Also called on hearing from a leader,
+    /// which shows that the cluster recovered.
     pub(super) fn take_forced_members(&mut self) -> Option<Members> {
         self.membership.forced.take()
     }
 
-    /// starts a change only after the previous change and an entry from the current term are committed.
+    /// Starts a membership change. R-27: the leader refuses until the previous change and an entry from its current
+    /// term are committed.
     pub(super) fn change_members(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
         if step == MembershipChange::ForceReplace {
             return self.force_members(nodes, fx);
@@ -233,7 +235,8 @@ impl Raft {
         }
     }
 
-    /// The extra count that a removed leader gives itself: 1 if R-28 is disabled, otherwise 0.
+    /// The number of replicas that a leader adds for itself after being removed from the voters, when it decides what
+    /// is committed: 1 if R-28 is disabled, otherwise 0.
     pub(super) fn removed_leader_count(&self, fx: &Fx<'_>) -> usize {
         let is_removed = !self.members().may_vote(self.me);
         usize::from(is_removed && fx.settings.switches.contains(Switch::CountRemovedLeader))

@@ -26,7 +26,8 @@ pub struct AppendEntries {
     pub prev_term: u64,
     pub entries: Vec<Entry>,
     pub leader_commit: u64,
-    /// The leader's current read confirmation round, which the reply echoes.
+    /// The number of the heartbeat round with which the leader confirms its leadership for reads. The reply echoes it
+    ///
     pub round: u64,
     /// Marks an InstallSnapshot. `entries` then models the snapshot and holds everything up to `prev_index`.
     pub is_snapshot: bool,
@@ -60,7 +61,8 @@ pub enum Message {
         granted: bool,
     },
     PreVoteRequest(RequestVote),
-    /// `term` is the proposed term if the pre-vote is granted, and the voter's own term otherwise.
+    /// A voter's answer to a pre-vote request. `term` is the proposed term if granted, and the voter's own term
+    /// otherwise.
     PreVoteReply {
         term: u64,
         granted: bool,
@@ -73,7 +75,7 @@ pub enum Message {
     ReadIndex(ReadIndex),
 }
 
-/// Message kind numbers, for `Fault::Drop` and tests.
+/// This constant and the following ones number the message kinds, so that `Fault::Drop` and tests can select one.
 pub const REQUEST_VOTE: u8 = 0;
 pub const REQUEST_VOTE_REPLY: u8 = 1;
 pub const PRE_VOTE_REQUEST: u8 = 2;

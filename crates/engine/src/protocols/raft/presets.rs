@@ -76,7 +76,7 @@ impl Settings {
     /// TiKV's defaults (components/raftstore/src/store/config.rs): an election timeout of 10 to 19 ticks of 1 s and a
     /// heartbeat every 2 ticks. The commit index is sent with the next message (peer.rs, skip_bcast_commit), and the
     /// leader serves lease reads (peer.rs, RequestInspector).
-    pub fn tikv() -> Settings {
+    pub(crate) fn tikv() -> Settings {
         Settings {
             election_timeout: (10 * SECOND, 19 * SECOND),
             heartbeat: 2 * SECOND,
@@ -92,7 +92,7 @@ impl Settings {
 
     /// CockroachDB's leader leases (pkg/base/config.go). Every second, stores extend their support for the leader
     /// by 3 s. They wait up to 2 s more before an election. The last 0.5 s of a lease is a margin for clock skew.
-    pub fn cockroachdb() -> Settings {
+    pub(crate) fn cockroachdb() -> Settings {
         Settings {
             election_timeout: (3 * SECOND, 5 * SECOND),
             heartbeat: SECOND,

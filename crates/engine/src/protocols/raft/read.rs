@@ -44,7 +44,7 @@ pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
     nodes.iter().any(is_unsafe).then_some("lease_without_loyalty")
 }
 
-/// Suspends the stale read invariant if the read mode doesn't guarantee it.
+/// Marks the stale read invariant as not guaranteed in the lease and local read modes, which can return stale data.
 pub(super) fn suspend_if_not_guaranteed(settings: &Settings, invariant: usize, verdicts: &mut Verdicts) {
     match settings.read_mode {
         ReadMode::ReadIndex => {}
@@ -54,7 +54,8 @@ pub(super) fn suspend_if_not_guaranteed(settings: &Settings, invariant: usize, v
 }
 
 impl Raft {
-    /// a read needs a commit in the current term, then a quorum's replies to a round begun after the request.
+    /// Handles a client read. R-16: by default, the leader replies only after it has committed an entry in its term and
+    /// a quorum has acknowledged a heartbeat sent after the request.
     pub(super) fn on_read(&mut self, id: RequestId, fx: &mut Fx<'_>) {
         if fx.settings.read_mode == ReadMode::Local {
             fx.because(LOCAL_READ);
@@ -105,7 +106,8 @@ impl Raft {
         self.serve_reads(fx);
     }
 
-    /// Serves the reads whose round a quorum has acknowledged, counting the leader itself.
+    /// Serves the pending reads for which a quorum, counting the leader, has acknowledged the confirming heartbeat
+    /// round.
     pub(super) fn serve_reads(&mut self, fx: &mut Fx<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
         if leader.pending_reads.is_empty() {
@@ -136,7 +138,8 @@ impl Raft {
         self.send(read.origin, Message::ReadIndex(reply), fx);
     }
 
-    /// R-16b: with lease reads, a round's number is its start time, so a reply shows when the request was sent.
+    /// R-16b: with lease reads, sets the heartbeat round number to the current time. Replies echo the number, which
+    /// tells the leader when it sent the acknowledged heartbeat.
     pub(super) fn start_lease_round(&mut self, fx: &Fx<'_>) {
         if fx.settings.read_mode == ReadMode::Lease
             && let Role::Leader(leader) = &mut self.role
@@ -145,8 +148,8 @@ impl Raft {
         }
     }
 
-    /// Whether a quorum, counting the leader, acknowledged a round that began within the lease duration. A leadership
-    /// transfer voids the lease, because the target doesn't wait for it to expire.
+    /// Whether the leader holds a read lease: a quorum, counting itself, acknowledged a heartbeat sent within the lease
+    /// duration. A leadership transfer voids the lease, because the target doesn't wait for it to expire.
     fn has_lease(&self, fx: &Fx<'_>) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let is_within_lease = |round: Micros| round > 0 && fx.now < round + lease_duration(fx.settings);

@@ -21,7 +21,7 @@ impl Raft {
         keep_up_to + 1
     }
 
-    /// Writes a change that is already in the in-memory log: `entries` replace everything after `keep_up_to`.
+    /// Writes a change of the in-memory log to disk: `entries` replace everything after index `keep_up_to`.
     pub(super) fn persist_log(&mut self, keep_up_to: u64, entries: Vec<Entry>, fx: &mut Fx<'_>) {
         self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: self.log.last_index() });
         fx.persist(Record::Log { keep_up_to, entries, snapshot_index: self.log.snapshot_index });

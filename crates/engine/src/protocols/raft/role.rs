@@ -32,10 +32,11 @@ pub struct Progress {
     pub next_index: u64,
     /// The highest index known to be durable on the server. Never decreases within a term.
     pub match_index: u64,
-    /// The latest round that the server has acknowledged.
+    /// The latest heartbeat round that the server has acknowledged, which the leader uses to confirm reads.
     pub round: u64,
-    /// Set when the server rejects entries that it has already acknowledged, and 0 otherwise. The rejection counts as
-    /// stale unless the server repeats it in this round or a later one.
+    /// The heartbeat round that tests whether the server really lost entries that it had acknowledged, or 0 if none is
+    /// in doubt. Its rejection of those entries counts as a delayed message unless repeated in this round or a later
+    /// one.
     pub recheck_round: u64,
     /// Heartbeats sent since the server last replied, capped at `heartbeats_per_timeout` + 1.
     pub missed_heartbeats: u8,
@@ -51,7 +52,7 @@ impl Progress {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leader {
-    /// Progress of each node. The leader's own element tracks its disk writes.
+    /// The replication progress of each node. The leader's own element tracks its disk writes.
     pub progress: Vec<Progress>,
     /// The index of the first entry from the leader's term.
     pub term_start_index: u64,
@@ -59,7 +60,7 @@ pub struct Leader {
     pub recently_active: NodeSet,
     /// Heartbeats per election timeout. A follower that misses more counts as unresponsive.
     pub heartbeats_per_timeout: u8,
-    /// The latest read confirmation round.
+    /// The number of the latest heartbeat round. A quorum's replies to a round confirm leadership for reads.
     pub round: u64,
     /// The disk write that must complete before the latest heartbeat is sent (R-6c).
     pub blocking_write: WriteId,
@@ -73,7 +74,7 @@ pub struct Leader {
 
 impl Leader {
     /// Whether `node` has replied within about one election timeout.
-    pub fn is_responsive(&self, node: ProcessId) -> bool {
+    pub(crate) fn is_responsive(&self, node: ProcessId) -> bool {
         self.progress[progress_index(node)].missed_heartbeats <= self.heartbeats_per_timeout
     }
 
@@ -93,7 +94,8 @@ pub struct PendingWrite {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct PendingRead {
     pub id: RequestId,
-    /// The round that a quorum must acknowledge. `None` until the leader has committed an entry in its term.
+    /// The heartbeat round that a quorum must acknowledge before the read is served. `None` until the leader has
+    /// committed an entry in its term.
     pub round: Option<u64>,
     /// The read index: the commit index when the round began. The read must reflect every entry up to it.
     pub index: u64,

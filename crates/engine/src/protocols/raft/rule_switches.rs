@@ -35,7 +35,7 @@ crate::protocols::rule_switches::switches! {
     AlwaysResetTimer = "restart_timer_anyway", Rule::new('R', 4);
     /// Servers don't reply to a stale leader.
     IgnoreStaleLeader = "silent_to_stale_leader", Rule::new('R', 23);
-    /// RequestVote lacks the `force` flag during a leadership transfer.
+    /// RequestVote lacks the `force` flag during a leadership transfer, so voters that still have a leader ignore it.
     OmitTransferFlag = "no_force", Rule::new('R', 24);
     /// Servers don't reply to a PreVote from a lower term.
     IgnoreStalePreVote = "silent_to_low_pre_vote", Rule::new('R', 20);

@@ -25,9 +25,9 @@ pub(super) type Fx<'a> = Effects<'a, Raft>;
 /// A disk write that has been issued but is not durable yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum UnsavedWrite {
-    /// The term and vote.
+    /// A write of the current term and vote.
     Vote { term: u64 },
-    /// The log up to `up_to`, which is lowered if the log is truncated in the meantime.
+    /// A write of the log through index `up_to`, which is lowered if the log is truncated before the write completes.
     Log { up_to: u64 },
 }
 
@@ -40,7 +40,8 @@ pub struct Raft {
     pub log: Log,
     pub commit_index: u64,
     pub role: Role,
-    /// With etcd's rules, the election timeout to reuse until the role or term changes. If 0, each reset picks anew.
+    /// The random election timeout that etcd's rules reuse until the role or term changes. If 0, every timer reset
+    /// draws a new one.
     pub(super) randomized_timeout: Micros,
     /// The last log index that is durable on this server's disk.
     pub(super) durable_index: u64,
@@ -73,7 +74,7 @@ impl Raft {
     }
 
     /// Whether this is a leader that has committed an entry in its term, so its commit index is current.
-    pub fn has_committed_in_term(&self) -> bool {
+    pub(crate) fn has_committed_in_term(&self) -> bool {
         matches!(&self.role, Role::Leader(leader) if self.commit_index >= leader.term_start_index)
     }
 }

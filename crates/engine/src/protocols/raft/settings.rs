@@ -13,7 +13,7 @@ pub struct Settings {
     /// and CheckQuorum use the same timeout on all servers.
     pub timeout_override: Option<(Micros, Micros)>,
     pub heartbeat: Micros,
-    /// Timeouts are multiples of this duration. 0 disables ticks.
+    /// The length of one logical clock tick, as in etcd. Timeouts are multiples of it. 0 disables ticks.
     pub tick: Micros,
     /// The offset of this server's ticks on its own clock, or 0 to start ticks with each timer. etcd members start at
     /// different times, so their ticks are never aligned.
@@ -46,7 +46,7 @@ pub struct Settings {
     pub priority: u64,
     /// The number of initial voters, starting at node 1. 0 means all nodes except the learners.
     pub members: u8,
-    /// The number of initial learners, which follow the voters.
+    /// The number of initial learners (non-voting members). They get the node numbers after those of the voters.
     pub learners: u8,
     /// Take a snapshot after this many committed entries. 0 disables snapshots.
     pub snapshot_every: u64,
@@ -58,7 +58,7 @@ pub struct Settings {
 
 impl Settings {
     /// The shortest election timeout. It also limits leader stickiness and leadership transfers.
-    pub fn minimum_election_timeout(&self) -> Micros {
+    pub(crate) fn minimum_election_timeout(&self) -> Micros {
         self.election_timeout.0
     }
 
@@ -98,7 +98,7 @@ impl Default for Settings {
     }
 }
 
-/// Keys of the settings that built-in scenarios use.
+/// This constant and the following ones are the numeric keys by which built-in scenarios refer to Raft settings.
 pub const READS: u8 = 12;
 pub const MEMBERS: u8 = 14;
 pub const LEARNERS: u8 = 15;

@@ -18,7 +18,8 @@ pub(super) struct PendingSnapshot {
 }
 
 impl Raft {
-    /// takes a snapshot if enough entries were committed since the last one. Later effects cite `resume_rule`.
+    /// takes a snapshot if `snapshot_every` entries were committed since the last one. Afterward, the trace
+    /// attributes the caller's actions to `resume_rule`.
     pub(super) fn maybe_compact(&mut self, resume_rule: Rule, fx: &mut Fx<'_>) {
         let threshold = fx.settings.snapshot_every;
         let limit =

@@ -20,7 +20,8 @@ impl Raft {
         self.persist_vote(fx);
     }
 
-    /// R-1 without the disk write. The caller persists the term together with the vote, once the vote is decided.
+    /// adopts a higher term, clears the vote and becomes a follower, all in memory. The caller persists the term
+    /// together with the vote, once the vote is decided.
     pub(super) fn set_term(&mut self, term: u64, fx: &mut Fx<'_>) {
         self.current_term = term;
         self.voted_for = None;

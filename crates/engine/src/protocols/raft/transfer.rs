@@ -9,7 +9,8 @@ use super::timer::Timer;
 use crate::sim::ProcessId;
 
 impl Raft {
-    /// stops accepting writes, brings the target up to date and sends it TimeoutNow.
+    /// starts a leadership transfer. The leader stops accepting writes, brings the target up to date and sends it
+    /// TimeoutNow.
     pub(super) fn start_transfer(&mut self, target: Option<ProcessId>, fx: &mut Fx<'_>) {
         fx.because(rules::TRANSFER);
         let target = target.or_else(|| self.best_transfer_target(fx));

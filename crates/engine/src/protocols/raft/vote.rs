@@ -56,7 +56,7 @@ impl Raft {
         if up_to_date { self.priority_rejection(request, fx) } else { Some(reason::LOG_NOT_UP_TO_DATE) }
     }
 
-    /// persists the term and vote before replying. A repeated request is granted again.
+    /// Votes for `candidate`, persisting the term and vote before replying. A repeated request is granted again.
     fn grant_vote(&mut self, candidate: ProcessId, is_new_term: bool, fx: &mut Fx<'_>) {
         let is_first_vote = self.voted_for.is_none();
         self.voted_for = Some(candidate);
@@ -81,7 +81,7 @@ impl Raft {
         self.send(candidate, Message::RequestVoteReply { term: self.current_term, granted: false }, fx);
     }
 
-    /// With etcd's rules, a server that knows the term's leader and has not voted in that term grants no vote.
+    /// Whether etcd's rules forbid granting a vote: the server has not voted in this term but already knows its leader.
     pub(super) fn is_vote_closed(&self, fx: &Fx<'_>) -> bool {
         fx.settings.etcd_rules && self.voted_for.is_none() && self.leader().is_some()
     }

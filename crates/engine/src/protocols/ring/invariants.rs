@@ -19,13 +19,13 @@ struct NodeSnapshot {
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Invariants {
-    /// Indexed by slot.
+    /// The last observed state of each node, indexed by node number minus 1.
     snapshots: Vec<NodeSnapshot>,
     /// Time of the last boot, crash or injected action.
     changed_at: Micros,
-    /// Last time that the synchrony assumption did not hold.
+    /// The last time that the synchrony assumption (bounded delays, no partitions or pauses) did not hold.
     asynchronous_at: Option<Micros>,
-    /// Whether convergence has been checked since the last change.
+    /// Whether the check that all nodes follow one leader has run since the last boot, crash or injected action.
     converged: bool,
 }
 
@@ -99,7 +99,8 @@ impl Invariants {
         self.snapshots[slot].is_leader && !previous.is_leader
     }
 
-    /// Checks that no higher node had already rejoined the ring when the winner entered the election.
+    /// Checks that the highest id won: no node with a higher id had rejoined the ring before the winner entered the
+    /// election.
     fn check_winner(&mut self, view: &WorldView<'_, Ring>, winner: usize, verdicts: &mut Verdicts) {
         verdicts.record_check(HIGHEST_WINS);
         let started_at = self.snapshots[winner].participant_since;
@@ -128,7 +129,8 @@ impl Invariants {
     }
 }
 
-/// A live node that doesn't follow the common leader, paired with the node that it disagrees about.
+/// Finds a live node that doesn't follow the common leader. Returns that node and the disputed leader (the node itself
+/// if it knows of none), or `None` if all live nodes agree.
 fn find_disagreement(view: &WorldView<'_, Ring>) -> Option<[ProcessId; 2]> {
     let mut live = view.processes.iter().flatten();
     let first = live.next()?;
@@ -149,12 +151,12 @@ fn report_violation(invariant: usize, view: &WorldView<'_, Ring>, verdicts: &mut
     verdicts.record_violation(invariant, nodes.map(Some), [0; 3]);
 }
 
-/// The longest convergence time that any node's settings allow.
+/// The time allowed for all nodes to agree on a leader after a fault: the maximum over all nodes' settings.
 fn convergence_time(view: &WorldView<'_, Ring>) -> Micros {
     view.settings.iter().map(|settings| settings.convergence_time()).max().unwrap_or(0)
 }
 
-/// Why the system is not synchronous right now, if it isn't.
+/// The reason why the ring's timing assumptions (synchrony) don't hold right now, or `None` if they do.
 fn asynchrony_reason(view: &WorldView<'_, Ring>) -> Option<&'static str> {
     view.why_not_synchronous(view.settings.iter().map(|settings| settings.ack_timeout).min().unwrap_or(0))
 }

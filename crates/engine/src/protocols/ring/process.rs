@@ -19,9 +19,9 @@ pub(super) const fn rule(number: u8) -> Rule {
 pub enum State {
     /// No election is in progress. The leader may still be unknown.
     Follower { leader: Option<ProcessId> },
-    /// Has sent its own id or forwarded a higher one.
+    /// The node is taking part in an election: it has sent its own id or forwarded a higher one.
     Participant,
-    /// The node's own id has circled the ring.
+    /// The node won the election, because its own id circled the ring.
     Leader,
 }
 

@@ -25,7 +25,7 @@ pub struct RingSettings {
     pub ack_timeout: Micros,
     pub heartbeat_interval: Micros,
     pub direction: Direction,
-    /// Disabled rules.
+    /// The protocol rules that are disabled for this run.
     pub switches: Switches,
 }
 

@@ -21,7 +21,7 @@ impl Ring {
         self.successors().find(|&node| !self.is_skipped(node))
     }
 
-    pub fn is_skipped(&self, node: ProcessId) -> bool {
+    pub(crate) fn is_skipped(&self, node: ProcessId) -> bool {
         self.skipped & 1 << node.number() != 0
     }
 

@@ -24,7 +24,7 @@ impl Leading {
         }
     }
 
-    /// This server and the learners that have reached at least `progress`.
+    /// The leader (`me`) and the followers and observers whose handshake with it has reached at least `progress`.
     pub(super) fn servers_with(&self, progress: Progress, me: u8) -> NodeSet {
         let reached = self.learners.iter().filter(|(_, learner)| learner.progress >= progress);
         reached.map(|(&server, _)| server).chain([me]).map(ProcessId::Node).collect()
@@ -172,7 +172,8 @@ impl Zab {
         leading.epoch_write = Some(fx.persist(Record::AcceptedEpoch(epoch)));
     }
 
-    /// Continues once the accepted or current epoch is durable. Only then may the leader count itself toward a quorum.
+    /// Resumes the leader's discovery or synchronization phase once its new epoch is on disk. Only then may the leader
+    /// count itself toward a quorum.
     pub(super) fn on_epoch_saved(&mut self, fx: &mut Fx<'_>) {
         let ServerRole::Leading(leading) = &mut self.role else { return };
         leading.epoch_write = None;

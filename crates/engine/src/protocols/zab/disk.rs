@@ -9,7 +9,8 @@ use crate::sim::{DataValue, ProcessId, Topology, ValidationError, WriteDigest, p
 pub struct Txn {
     pub zxid: Zxid,
     pub value: u64,
-    /// The server that received the client request. Both this and `request` are 0 for an initial transaction.
+    /// The server that received the client request. Both this and `request` are 0 for a transaction from the scenario's
+    /// initial state.
     pub origin: u8,
     pub request: u32,
 }
@@ -31,18 +32,18 @@ pub struct Disk {
 
 impl Disk {
     /// The zxid of the last logged transaction, committed or not. Elections compare this value.
-    pub fn last_zxid(&self) -> Zxid {
+    pub(crate) fn last_zxid(&self) -> Zxid {
         let epoch_start = Zxid::new(self.empty_epoch, 0);
         self.history.last().map_or(epoch_start, |txn| txn.zxid.max(epoch_start))
     }
 
     /// The transactions that follow the snapshot.
-    pub fn log(&self) -> &[Txn] {
+    pub(crate) fn log(&self) -> &[Txn] {
         &self.history[self.snapshot_len as usize..]
     }
 
     /// Number of transactions up to and including `zxid`.
-    pub fn count_up_to(&self, zxid: Zxid) -> usize {
+    pub(crate) fn count_up_to(&self, zxid: Zxid) -> usize {
         self.history.partition_point(|txn| txn.zxid <= zxid)
     }
 }

@@ -19,7 +19,8 @@ impl Zab {
         }
     }
 
-    /// Pings the learners. On every full tick, also checks that the leader still has a quorum (Z-23).
+    /// The leader pings its followers and observers. On every full tick, it also checks that it still has a quorum
+    /// (Z-23).
     pub(super) fn on_half_tick(&mut self, fx: &mut Fx<'_>) {
         let ServerRole::Leading(leading) = &mut self.role else { return };
         fx.set_timer(Timer::HalfTick, fx.settings.tick_time / 2);

@@ -120,7 +120,8 @@ impl Zab {
         self.count_votes(fx);
     }
 
-    /// Starts the finalize wait if a quorum agrees with this server's vote (Z-4).
+    /// If a quorum agrees with this server's vote, starts the short wait for a better vote that ends the election
+    /// (Z-4).
     fn count_votes(&mut self, fx: &mut Fx<'_>) {
         let (own_ballot, voter_sets) = (self.ballot(fx.settings), self.voter_sets());
         if own_ballot.vote.leader == 0 {

@@ -71,7 +71,8 @@ impl Disk {
         Ok(())
     }
 
-    /// The zxid of a `log` item: either an explicit pair or the next zxid in the given epoch.
+    /// Parses one item of a scenario file's initial `log` into a zxid. The item is an `[epoch, counter]` pair, or an
+    /// epoch, which stands for the next zxid in that epoch.
     fn next_zxid(&self, txn: &DataValue) -> Result<Zxid, ValidationError> {
         let last = self.last_zxid();
         if let DataValue::List(pair) = txn {

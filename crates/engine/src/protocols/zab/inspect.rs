@@ -154,7 +154,7 @@ fn phase_id(server: &Zab) -> &'static str {
     }
 }
 
-/// The server's state until it starts serving, and its epoch afterward.
+/// The label and value of a server's status line: its state until it starts serving clients, and its epoch afterward.
 fn status_line(state: &'static str, phase: ZabPhase, epoch: u32) -> (&'static str, DisplayValue) {
     match phase {
         ZabPhase::Discovery | ZabPhase::Synchronization => ("state", DisplayValue::CatalogId(state)),
@@ -197,7 +197,7 @@ fn vote_table(server: &Zab, looking: &Looking) -> Vec<ReceivedVote> {
     (1..=server.server_count).filter_map(row).collect()
 }
 
-/// Shows the server's vote until it starts serving, and its history afterward.
+/// Fills the row of cells drawn below a server: its vote until it starts serving, and its transactions afterward.
 fn add_cells(server: &Zab, phase: ZabPhase, inspection: &mut Inspection) {
     match phase {
         ZabPhase::Discovery | ZabPhase::Synchronization => inspection.log = vote_cells(server, None),

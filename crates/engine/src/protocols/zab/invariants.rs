@@ -25,7 +25,7 @@ struct ServerSnapshot {
     incarnation: u32,
     accepted_epoch: u32,
     current_epoch: u32,
-    /// Length of the delivered prefix of the history.
+    /// The number of transactions, from the start of its history, that the server has delivered (applied).
     delivered: usize,
     /// Number of transactions checked so far. `last_zxid` is the last of them.
     history_len: usize,
@@ -35,9 +35,9 @@ struct ServerSnapshot {
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Invariants {
-    /// Indexed by slot.
+    /// The last observed state of each server, indexed by server id minus 1.
     snapshots: Vec<ServerSnapshot>,
-    /// The leader of each epoch, with its incarnation.
+    /// The leader of each epoch, with its incarnation (the number of times that the server had started).
     leaders: BTreeMap<u32, (ProcessId, u32)>,
     /// The length of the leader's history at the start of each epoch.
     initial_history_len: BTreeMap<u32, usize>,

@@ -36,7 +36,7 @@ impl Txn {
     }
 
     /// The value that the client wrote, or 0 for a reconfiguration.
-    pub fn client_value(&self) -> u64 {
+    pub(crate) fn client_value(&self) -> u64 {
         if self.voters().is_some() { 0 } else { self.value }
     }
 }

@@ -11,7 +11,7 @@ use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpo
 pub enum Message {
     /// A vote in Fast Leader Election.
     Notification(Ballot),
-    /// A packet between a leader and a learner. The learner chooses the `connection` number.
+    /// A packet between a leader and a learner (a follower or observer). The learner chooses the `connection` number.
     Zab { connection: u64, packet: Packet },
 }
 
@@ -23,7 +23,8 @@ pub enum Packet {
     Refused,
     /// LEADERINFO: proposes the new epoch.
     LeaderInfo { epoch: u32 },
-    /// ACKEPOCH. `current_epoch` is `None` if the follower had already accepted the epoch; such an ack doesn't count.
+    /// ACKEPOCH: acknowledges the new epoch and reports the follower's current epoch and last zxid. `current_epoch` is
+    /// `None` if the follower had already accepted the new epoch; such an ack doesn't count toward the quorum.
     AckEpoch { current_epoch: Option<u32>, zxid: Zxid },
     /// DIFF: the missing transactions up to `to` will follow.
     Diff { to: Zxid },

@@ -31,11 +31,11 @@ pub struct Zab {
     pub(super) next_voters: Voters,
     /// Logged transactions that are not durable yet.
     pub(super) pending_writes: VecDeque<(WriteId, Zxid)>,
-    /// Length of the delivered prefix of the history.
+    /// The number of transactions, from the start of its history, that this server has delivered (applied).
     pub(super) delivered: usize,
     /// The election round (ZooKeeper's logical clock).
     pub(super) round: u32,
-    /// Tentative while LOOKING, and final afterward.
+    /// This server's vote for a leader: tentative while LOOKING, and final afterward.
     pub(super) vote: Vote,
     /// Number of the last connection that this server opened.
     pub(super) connection: u64,
@@ -71,7 +71,7 @@ impl Zab {
         self.round
     }
 
-    /// Whether a quorum agrees with the server's vote and the finalize wait is running.
+    /// Whether a quorum agrees with the server's vote and the server is waiting for a better one before it finalizes.
     pub fn is_finalizing(&self) -> bool {
         matches!(&self.role, ServerRole::Looking(looking) if looking.finalizing)
     }

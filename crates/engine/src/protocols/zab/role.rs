@@ -26,7 +26,7 @@ pub struct Looking {
     pub resend_interval: u64,
     /// A quorum agrees, and the server is waiting for a better vote before it finalizes.
     pub finalizing: bool,
-    /// The field that decided the comparison when the server last changed its vote.
+    /// The vote field (epoch, zxid or server id) that made the server last switch to a better vote.
     pub decided_by: Option<VoteField>,
 }
 
@@ -44,7 +44,7 @@ pub struct Following {
     pub connection: u64,
     pub connect_attempts: u32,
     pub phase: ZabPhase,
-    /// `None` until the leader sends DIFF, TRUNC or SNAP.
+    /// How the leader is bringing this follower up to date. `None` until the leader sends DIFF, TRUNC or SNAP.
     pub sync_mode: Option<SyncMode>,
     /// Whether NEWLEADER has arrived. Later proposals go straight to the log.
     pub got_new_leader: bool,
@@ -61,7 +61,7 @@ pub struct Leading {
     pub phase: ZabPhase,
     /// Whether followers can connect.
     pub port_open: bool,
-    /// 0 until a quorum has reported its accepted epochs.
+    /// The leader's new epoch, or 0 until a quorum has reported its accepted epochs.
     pub epoch: u32,
     pub epoch_write: Option<WriteId>,
     pub learners: BTreeMap<u8, Learner>,
@@ -79,11 +79,11 @@ pub struct Learner {
     pub connection: u64,
     pub accepted_epoch: u32,
     pub progress: Progress,
-    /// `None` until synchronization starts.
+    /// How the leader brings this learner up to date (DIFF, TRUNC or SNAP). `None` until synchronization starts.
     pub sync_mode: Option<SyncMode>,
     /// The last zxid reported in ACKEPOCH, and later the highest zxid acknowledged.
     pub acked: Zxid,
-    /// The last tick until which the learner may stay silent.
+    /// The leader disconnects this learner if its tick count passes this value. Hearing from the learner extends it.
     pub deadline: u32,
     /// The oldest unacknowledged proposal, and the tick since which the leader has waited for its ack.
     pub oldest_unacked: Option<(Zxid, u32)>,
@@ -91,13 +91,13 @@ pub struct Learner {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Progress {
-    /// Sent FOLLOWERINFO.
+    /// The learner has opened the connection with FOLLOWERINFO.
     Connected,
-    /// Sent ACKEPOCH for an epoch that it had already accepted, which doesn't count toward the quorum.
+    /// The learner sent ACKEPOCH for an epoch that it had already accepted, which doesn't count toward the quorum.
     AckedKnownEpoch,
     AckedNewEpoch,
     /// The leader has sent its history.
     Synchronizing,
-    /// Acknowledged NEWLEADER.
+    /// The learner has acknowledged NEWLEADER, so it has the leader's history.
     Synced,
 }

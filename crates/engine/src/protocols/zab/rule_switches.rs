@@ -19,7 +19,8 @@ crate::protocols::rule_switches::switches! {
     SkipLeaderCheck = "no_leader_check", Rule::new('Z', 6);
     /// A server becomes leader on votes from any round.
     SkipRoundCheck = "no_round_check", Rule::new('Z', 6);
-    /// A server carries its adopted vote into a newer round.
+    /// On joining a newer election round, a server keeps the vote that it adopted from a peer instead of returning to
+    /// its initial vote.
     KeepOldVote = "keep_old_vote", Rule::new('Z', 3);
     /// The leader chooses its epoch without consulting a quorum.
     SkipEpochQuorum = "epoch_alone", Rule::new('Z', 12);
@@ -29,7 +30,7 @@ crate::protocols::rule_switches::switches! {
     ServeBeforeQuorum = "serve_before_quorum", Rule::new('Z', 19);
     /// A leader that has lost its quorum doesn't step down.
     SkipQuorumCheck = "zombie_leader", Rule::new('Z', 23);
-    /// Final votes match only if all fields are equal.
+    /// The votes of LEADING and FOLLOWING servers match only if all fields are equal, not just the leader and epoch.
     RequireIdenticalVotes = "settled_by_every_field", Rule::new('Z', 7);
     /// A leader accepts followers whose history is newer than its own.
     AcceptNewerFollowers = "never_yields", Rule::new('Z', 14);

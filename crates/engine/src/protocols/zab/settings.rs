@@ -30,7 +30,8 @@ pub struct ZabSettings {
     pub port_open_delay: Micros,
     /// Number of servers, lowest ids first, that start as voters. The rest are observers. 0 means all.
     pub initial_voters: u8,
-    /// Number of servers, lowest ids first, that have weight and may lead. 0 means all.
+    /// Number of servers, lowest ids first, that have voting weight: only they count toward a quorum and may lead. 0
+    /// means all.
     pub weighted_servers: u8,
     /// Number of committed transactions kept in the log. Older ones exist only in the snapshot.
     pub log_retention: u32,
@@ -40,7 +41,7 @@ pub struct ZabSettings {
     pub counter_limit: u32,
     /// Send votes in an older release's format, as some servers do during a rolling upgrade.
     pub old_format: bool,
-    /// Disabled rules.
+    /// The protocol rules that are disabled for this run.
     pub switches: Switches,
 }
 
@@ -86,12 +87,12 @@ impl ZabSettings {
     }
 
     /// Whether a server has weight. A server without weight votes, but never leads or counts toward a quorum.
-    pub fn has_weight(&self, server: u8) -> bool {
+    pub(crate) fn has_weight(&self, server: u8) -> bool {
         self.weighted_servers == 0 || server <= self.weighted_servers
     }
 
     /// Whether `agreeing` contains a strict majority of the weighted servers in both voter sets.
-    pub fn is_quorum(&self, voter_sets: [NodeSet; 2], agreeing: NodeSet) -> bool {
+    pub(crate) fn is_quorum(&self, voter_sets: [NodeSet; 2], agreeing: NodeSet) -> bool {
         let weighted_count =
             if self.weighted_servers == 0 { MAX_SERVERS } else { self.weighted_servers.min(MAX_SERVERS) };
         voter_sets.into_iter().all(|voters| {

@@ -49,7 +49,9 @@ pub fn choose_sync_mode(peer_zxid: Zxid, memory: &[Txn], log: &[Txn], last: Zxid
     (SyncMode::Snap, last)
 }
 
-/// Finds where the follower's history joins `log`. `None` if its last transaction is unknown and from another epoch.
+/// Compares a follower's last zxid with `log`, and returns DIFF or TRUNC with the zxid after which to send
+/// transactions. `None` if the follower needs a snapshot, as when its last transaction is unknown and from another
+/// epoch.
 fn find_sync_point(peer_zxid: Zxid, log: &[Txn]) -> Option<(SyncMode, Zxid)> {
     let next = log.partition_point(|txn| txn.zxid <= peer_zxid);
     let below = log[..next].last().map(|txn| txn.zxid);
@@ -209,7 +211,8 @@ impl Zab {
         following.snapshot = Some(history);
     }
 
-    /// Installs a snapshot. This waits for NEWLEADER, so a follower that loses the leader earlier keeps its history.
+    /// Replaces the follower's history with the leader's snapshot. Called only on NEWLEADER, so a follower that loses
+    /// the leader earlier keeps its history.
     fn replace_history(&mut self, history: Vec<Txn>, fx: &mut Fx<'_>) {
         self.delivered = self.delivered.min(history.len());
         self.pending_writes.clear();

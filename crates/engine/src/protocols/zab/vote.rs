@@ -29,7 +29,7 @@ pub struct Ballot {
     /// The election round (logical clock) in which the vote was cast.
     pub round: u32,
     pub state: State,
-    /// Sent by an older release, whose votes have no epoch.
+    /// Whether the sender runs an older ZooKeeper release, whose votes have no epoch.
     pub old_format: bool,
 }
 
@@ -42,7 +42,8 @@ pub enum VoteField {
 }
 
 impl Vote {
-    /// Compares by epoch, then zxid, then server id (Z-1). A candidate without weight never wins.
+    /// Whether this vote is better than `other`, by epoch, then zxid, then server id (Z-1). A candidate without voting
+    /// weight never wins.
     pub fn beats(&self, other: &Vote, settings: &ZabSettings) -> bool {
         if !settings.has_weight(self.leader) {
             return false;
@@ -57,7 +58,7 @@ impl Vote {
     }
 
     /// The first field in which two votes differ.
-    pub fn deciding_field(&self, other: &Vote) -> VoteField {
+    pub(crate) fn deciding_field(&self, other: &Vote) -> VoteField {
         if self.epoch != other.epoch {
             VoteField::Epoch
         } else if self.zxid != other.zxid {
@@ -69,9 +70,10 @@ impl Vote {
 }
 
 impl Ballot {
-    /// Whether two ballots match (Z-7). If either server is LOOKING, vote and round must be equal. Final votes need
-    /// only the same leader and epoch, since zxid and round drift, or just the same leader if their formats differ.
-    pub fn agrees_with(&self, other: &Ballot, settings: &ZabSettings) -> bool {
+    /// Whether two ballots count as the same vote (Z-7). If either sender is LOOKING, vote and round must be equal.
+    /// Otherwise zxid and round may have drifted, so only the leader and epoch must be equal, or just the leader if one
+    /// ballot is in the old format.
+    pub(crate) fn agrees_with(&self, other: &Ballot, settings: &ZabSettings) -> bool {
         let either_looking = self.state == State::Looking || other.state == State::Looking;
         if either_looking || settings.switches.contains(Switch::RequireIdenticalVotes) {
             return self.vote == other.vote && self.round == other.round;
@@ -90,8 +92,8 @@ pub fn quorum_agrees(ballots: &Ballots, ballot: &Ballot, settings: &ZabSettings,
     settings.is_quorum(voter_sets, agreeing.map(|(&server, _)| ProcessId::Node(server)).collect())
 }
 
-/// Whether the elected server really leads (Z-6). Another server must itself report LEADING; this server must be in the
-/// ballot's round.
+/// Whether `elected` can be accepted as the leader (Z-6). If it is another server, its own ballot must say LEADING. If
+/// it is this server (`me`), `own_round` must equal the `round` in which it was elected.
 pub fn check_leader(
     ballots: &Ballots,
     elected: u8,

@@ -21,12 +21,12 @@ impl Zxid {
     }
 
     /// Whether this zxid marks the start of an epoch, before its first transaction.
-    pub fn is_epoch_start(self) -> bool {
+    pub(crate) fn is_epoch_start(self) -> bool {
         self.counter == 0
     }
 
     /// Whether this zxid may be logged directly after `last`.
-    pub fn follows(self, last: Zxid) -> bool {
+    pub(crate) fn follows(self, last: Zxid) -> bool {
         if self.epoch == last.epoch { self.counter == last.counter + 1 } else { self > last && self.counter == 1 }
     }
 }

@@ -28,7 +28,7 @@ pub struct Client {
     pub(super) guid: Option<u64>,
     pub(super) own_znode: Option<Znode>,
     pub(super) is_leader: bool,
-    /// Creator of the lowest znode in the last list of children.
+    /// The client that this one takes to be the leader: the creator of the lowest znode in the last list of children.
     pub(super) leader: Option<u8>,
     pub(super) watched_znode: Option<Znode>,
     pub(super) switches: Switches,
@@ -65,7 +65,7 @@ impl Client {
         client
     }
 
-    /// The fencing token for writes to the store: normally the czxid of the client's znode.
+    /// The fencing token for writes to the store: normally the zxid that created the client's znode (its czxid).
     pub(super) fn fencing_token(&self, znode: &Znode) -> u64 {
         match () {
             () if self.switches.contains(Switch::UseSequenceAsToken) => u64::from(znode.sequence) + 1,
@@ -78,7 +78,8 @@ impl Client {
         self.connection_state == ConnectionState::Connected
     }
 
-    /// The creator of the lowest znode last seen. The client names itself only while it is the leader.
+    /// The leader as far as this client knows: the creator of the lowest znode that it last saw. The client names
+    /// itself only while it is the leader.
     pub(super) fn known_leader(&self) -> Option<ProcessId> {
         let leader = if self.is_leader { Some(self.me) } else { self.leader.filter(|&leader| leader != self.me) };
         leader.map(ProcessId::Node)
@@ -222,7 +223,8 @@ impl Client {
         self.connect(fx);
     }
 
-    /// Closes the session, the recipe's equivalent of forcing an election timeout. The client sees a normal expiry.
+    /// Asks the server to close the session, which the client then sees as a normal expiry. This is the recipe's
+    /// equivalent of forcing an election timeout.
     pub(super) fn close_session(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(8));
         self.send(ClientRequest::CloseSession, fx);

@@ -3,7 +3,7 @@
 use crate::sim::Micros;
 use std::collections::BTreeMap;
 
-/// The zxid of the transaction that opened the session.
+/// A session's id, which is the zxid of the transaction that opened the session.
 pub type SessionId = u64;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -28,7 +28,7 @@ pub struct Znode {
 pub enum Operation {
     /// Opens a session with the negotiated timeout.
     CreateSession { client: u8, timeout: Micros },
-    /// Requested by the client, or by the leader when the session expires.
+    /// Ends a session and deletes its znodes. Requested by the client, or by the leader when the session expires.
     CloseSession { session: SessionId, expired: bool },
     /// Creates an ephemeral sequential znode.
     Create { session: SessionId, guid: u64 },
@@ -38,7 +38,7 @@ pub enum Operation {
     Sync { session: SessionId },
 }
 
-/// The connection that gets the reply. All zeros for an operation that no client requested.
+/// The client connection that requested an operation and gets the reply. All zeros if no client requested it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Origin {
     pub server: u8,
@@ -69,7 +69,7 @@ pub enum Outcome {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct DataTree {
     pub zxid: u64,
-    /// Equals the number of children ever created.
+    /// The sequence number for the next znode: the number of children created since the parent znode was created.
     pub next_sequence: u32,
     pub sessions: BTreeMap<SessionId, Session>,
     pub znodes: BTreeMap<u32, Znode>,
@@ -77,7 +77,7 @@ pub struct DataTree {
 
 impl Operation {
     /// The session that made the request, or `None` for a session creation or expiry.
-    pub fn requesting_session(&self) -> Option<SessionId> {
+    pub(crate) fn requesting_session(&self) -> Option<SessionId> {
         match *self {
             Operation::CreateSession { .. } | Operation::CloseSession { expired: true, .. } => None,
             Operation::CloseSession { session, .. }
@@ -90,7 +90,7 @@ impl Operation {
 
 impl DataTree {
     /// Applies a transaction deterministically and appends the znodes that it removes to `deleted`.
-    pub fn apply(&mut self, txn: &Txn, deleted: &mut Vec<Znode>) -> Outcome {
+    pub(crate) fn apply(&mut self, txn: &Txn, deleted: &mut Vec<Znode>) -> Outcome {
         self.zxid = txn.zxid;
         match txn.operation {
             Operation::CreateSession { client, timeout } => {

@@ -5,7 +5,7 @@ use crate::sim::{DataValue, ProcessId, Topology, ValidationError, protocol};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// The newest epoch that this server has claimed or granted.
+    /// The newest epoch that this server has asked to lead, or has agreed to let another server lead.
     pub accepted_epoch: u32,
     /// The epoch of the leader whose state this server has.
     pub current_epoch: u32,
@@ -17,7 +17,7 @@ pub struct Disk {
 
 impl Disk {
     /// The zxid of the last logged transaction, committed or not.
-    pub fn last_zxid(&self) -> u64 {
+    pub(crate) fn last_zxid(&self) -> u64 {
         self.uncommitted.last().map_or(self.tree.zxid, |txn| txn.zxid)
     }
 }

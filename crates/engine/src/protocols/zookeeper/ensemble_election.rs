@@ -19,18 +19,18 @@ use std::collections::{BTreeMap, BTreeSet};
 pub enum ServerState {
     /// The server knows of no leader.
     Looking { leaderless_peers: BTreeSet<u8> },
-    /// The server is collecting grants for a new epoch.
+    /// The server is a candidate: it has asked to lead `epoch`, and the servers in `granted` have agreed.
     Claiming { epoch: u32, granted: BTreeSet<u8> },
-    /// A majority has granted the server's claim.
+    /// The server leads the ensemble, because a majority has agreed to its new epoch.
     Leading(Leading),
-    /// The server has received the leader's snapshot.
+    /// The server follows `leader` in `epoch` and has received its snapshot.
     Following { leader: u8, epoch: u32 },
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leading {
     pub epoch: u32,
-    /// Whether a majority has this leader's state.
+    /// Whether a majority has logged this leader's state, so that the leader may serve clients.
     pub established: bool,
     pub followers: BTreeMap<u8, Follower>,
     /// The highest zxid that is durable on the leader's own disk.
@@ -91,14 +91,16 @@ impl Server {
         }
     }
 
-    /// Time allowed for a claim to `epoch`: the outage, doubled per failed claim in case disks or links are slow.
+    /// How long a server waits for a majority to let it lead `epoch`: the `outage` setting, doubled per failed attempt
+    /// in case disks or links are slow. The doubling stops at the sync timeout.
     fn claim_timeout(&self, epoch: u32, fx: &Fx<'_>) -> Micros {
         let outage = fx.settings.outage;
         let failed_claims = epoch.saturating_sub(self.disk.current_epoch).saturating_sub(1).min(16);
         (outage << failed_claims).min(fx.settings.sync_timeout().max(outage))
     }
 
-    /// Claims the next epoch after the outage, provided that a majority has no leader.
+    /// Asks the other servers to let this one lead the next epoch, once the configured `outage` has passed. Keeps
+    /// looking for a leader instead unless a majority reports having none.
     pub(super) fn claim_epoch(&mut self, fx: &mut Fx<'_>) {
         match &self.state {
             ServerState::Looking { leaderless_peers } if leaderless_peers.len() + 1 >= MAJORITY => {}

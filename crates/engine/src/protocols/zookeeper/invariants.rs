@@ -23,13 +23,13 @@ struct ProcessSnapshot {
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Invariants {
-    /// Indexed by slot.
+    /// The last observed state of each process: the clients first, then the servers.
     snapshots: Vec<ProcessSnapshot>,
     /// The most recent tree that any server has applied.
     newest_tree: DataTree,
     /// Fingerprint of the tree after each recent zxid, for comparison with servers that reach it later.
     fingerprints: BTreeMap<u64, u64>,
-    /// The highest czxid that has been at the front of the queue.
+    /// The highest creation zxid (czxid) that the lowest znode, which is the leader's, has had so far.
     leader_czxid: u64,
 }
 

@@ -77,7 +77,7 @@ pub enum PeerMessage {
     NoLeader,
     /// Asks to lead `epoch`. `last_logged` is the sender's current epoch and last zxid.
     Claim { epoch: u32, last_logged: (u32, u64) },
-    /// Accepts a `Claim`.
+    /// Agrees to let the sender of a `Claim` lead `epoch`.
     Grant { epoch: u32 },
     /// The leader's complete state.
     Snapshot { epoch: u32, tree: DataTree, uncommitted: Vec<Txn> },

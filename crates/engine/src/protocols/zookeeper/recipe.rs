@@ -25,7 +25,7 @@ pub enum Step {
     Leading,
     /// Waiting for its own znode to be deleted.
     Resigning,
-    /// Has left the election for good.
+    /// The client has resigned and will not rejoin the election.
     Resigned,
 }
 

@@ -19,7 +19,7 @@ pub struct Server {
     pub(super) disk: Disk,
     pub(super) pending_writes: VecDeque<(WriteId, PendingWrite)>,
     pub(super) state: ServerState,
-    /// Keyed by client number.
+    /// The open client connections, keyed by client number.
     pub(super) connections: BTreeMap<u8, Connection>,
     /// Sessions that were active since the leader's last heartbeat.
     pub(super) touched_sessions: Vec<SessionId>,
@@ -35,7 +35,7 @@ pub enum PendingWrite {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Connection {
     pub number: u64,
-    /// `None` until the session is opened or validated.
+    /// The client's session, or `None` until it is opened or the leader has confirmed that it is still alive.
     pub session: Option<SessionId>,
     /// Sequence numbers of the watched znodes. Each watch fires once.
     pub watches: BTreeSet<u32>,
@@ -119,8 +119,8 @@ impl Server {
         }
     }
 
-    /// Whether the client has seen newer state, comparing epochs first. A zxid from an earlier epoch that isn't in this
-    /// log was lost with a disk, so the client must not wait for it.
+    /// Whether a client that has seen this epoch and zxid is ahead of this server, comparing epochs first. A zxid from
+    /// an earlier epoch that isn't in this log was lost with a disk, so the client must not wait for it.
     fn is_behind(&self, (epoch, zxid): EpochZxid) -> bool {
         match epoch.cmp(&self.disk.current_epoch) {
             Ordering::Less => zxid.min(self.disk.last_zxid()) > self.disk.tree.zxid,
@@ -129,7 +129,7 @@ impl Server {
         }
     }
 
-    /// Completes a reconnection with the leader's verdict on the session (K-8).
+    /// Completes a client's reconnection once the leader has reported whether its session is still `alive` (K-8).
     pub(super) fn on_validated(&mut self, session: SessionId, alive: bool, origin: Origin, fx: &mut Fx<'_>) {
         fx.because(rule(8));
         let Some(conn) = self.find_connection(origin) else { return fx.ignore(Reason("connection_closed_before")) };

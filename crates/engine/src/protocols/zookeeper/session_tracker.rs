@@ -85,7 +85,8 @@ impl Server {
         }
     }
 
-    /// Records the connection that a session now uses. A lower connection number means that the message was delayed.
+    /// Records the server and connection that a session now uses. Ignores a lower connection number than the recorded
+    /// one, which indicates a delayed message.
     fn set_session_owner(&mut self, session: SessionId, origin: Origin) {
         if let ServerState::Leading(leading) = &mut self.state
             && leading.session_owners.get(&session).is_none_or(|&(_, connection)| connection <= origin.connection)
@@ -111,12 +112,14 @@ impl Server {
     }
 }
 
-/// At least 1 ms, because a drifting clock would otherwise keep firing the timer just before the tick.
+/// The time from `now` to the next tick. At least 1 ms, because a drifting clock would otherwise keep firing the timer
+/// just before the tick.
 fn time_to_next_tick(now: Micros, tick: Micros) -> Micros {
     (tick - now % tick).max(MILLISECOND)
 }
 
-/// Rounds up like ZooKeeper: a session expires within (timeout, timeout + tick] of the last contact.
+/// When a session expires: `last_contact + timeout`, rounded up to the next tick as in ZooKeeper. That is within
+/// (timeout, timeout + tick] of the last contact.
 fn expiry_time(last_contact: Micros, timeout: Micros, tick: Micros) -> Micros {
     ((last_contact + timeout) / tick + 1) * tick
 }

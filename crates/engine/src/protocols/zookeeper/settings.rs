@@ -30,7 +30,7 @@ pub struct RecipeSettings {
     pub min_session_timeout: Micros,
     /// The longest timeout that servers grant. 0 means 20 ticks.
     pub max_session_timeout: Micros,
-    /// Disabled rules.
+    /// The protocol rules that are disabled for this run.
     pub switches: Switches,
 }
 
@@ -62,7 +62,7 @@ impl RecipeSettings {
     }
 
     /// Clamps a requested session timeout to the configured limits, which default to 2 and 20 ticks.
-    pub fn negotiate_timeout(&self, requested: Micros) -> Micros {
+    pub(crate) fn negotiate_timeout(&self, requested: Micros) -> Micros {
         let limit = |configured, ticks| if configured == 0 { ticks * self.tick_time } else { configured };
         requested.max(limit(self.min_session_timeout, 2)).min(limit(self.max_session_timeout, 20))
     }

@@ -16,7 +16,7 @@ pub enum Timer {
     Expire,
     /// Ensemble follower: the leader has been silent for too long.
     Silence,
-    /// Server: the outage is over, so claim the next epoch.
+    /// Server: the configured leaderless period (`outage`) is over, so try to become the leader of the next epoch.
     Takeover,
     /// Client: treat the session as expired without hearing from a server.
     LocalExpiry,

@@ -18,7 +18,7 @@ pub const fn node(number: u8) -> Target {
 /// Latency range within one data center.
 pub const LAN_LATENCY: (Micros, Micros) = (ms(10), ms(20));
 
-/// The algorithm's default scenario, with leaders running `job` against a store that has fencing off.
+/// The algorithm's default scenario, with leaders writing to the store (workload `job`) and fencing off.
 pub fn with_workload(algorithm: &str, job: Job) -> Scenario {
     let algorithm = Algorithm::by_id(algorithm).unwrap_or(Algorithm::first());
     let mut scenario = Scenario::default_view(algorithm);

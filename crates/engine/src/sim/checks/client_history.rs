@@ -12,7 +12,8 @@ pub enum RequestOutcome {
     Pending,
     /// Acknowledged. `index` and `digest` identify the write in the log.
     Written { index: u64, digest: Option<WriteDigest>, is_lost: bool },
-    /// `found` is the value read, 0 if there was none, or `None` if the protocol doesn't record it.
+    /// The read was answered. `found` is the value read, 0 if there was none, or `None` if the protocol doesn't record
+    /// it.
     Read { found: Option<u64> },
     /// The request had no effect.
     Rejected,
@@ -61,11 +62,11 @@ impl WriteCounts {
 
 #[derive(Clone, Debug, Default)]
 pub struct ClientHistory {
-    /// Indexed by request ID minus 1.
+    /// Every client request that reached a node, indexed by request ID minus 1.
     requests: Vec<ClientRequest>,
     /// Writes whose target was not a running process.
     unroutable_writes: u64,
-    /// Total length of the write stalls that have ended.
+    /// Total length of the finished write stalls, which are periods in which a write was waiting and nothing committed.
     stall_time: Micros,
     /// Start of the current stall, in which a write is waiting and nothing commits.
     stalled_since: Option<Micros>,
@@ -77,7 +78,7 @@ pub struct ClientHistory {
 }
 
 impl ClientHistory {
-    pub fn reset(&mut self) {
+    pub(crate) fn reset(&mut self) {
         self.requests.clear();
         *self = ClientHistory { requests: std::mem::take(&mut self.requests), ..ClientHistory::default() };
     }
@@ -96,7 +97,13 @@ impl ClientHistory {
         (1..).zip(&self.requests)
     }
 
-    pub fn record_request(&mut self, at: (Micros, EventId), to: ProcessId, is_read: bool, value: u64) -> RequestId {
+    pub(crate) fn record_request(
+        &mut self,
+        at: (Micros, EventId),
+        to: ProcessId,
+        is_read: bool,
+        value: u64,
+    ) -> RequestId {
         let outcome = RequestOutcome::Pending;
         self.requests.push(ClientRequest { process: to, is_read, value, outcome, invoked: at, completed: None });
         if !is_read {
@@ -107,14 +114,14 @@ impl ClientHistory {
     }
 
     /// Records a write that found no running node.
-    pub fn record_unroutable_write(&mut self, now: Micros) {
+    pub(crate) fn record_unroutable_write(&mut self, now: Micros) {
         self.unroutable_writes += 1;
         self.has_abandoned_write = true;
         self.stalled_since.get_or_insert(now);
     }
 
     /// Records a response and the digest of the value written or read. Returns true if it acknowledges a write.
-    pub fn record_response(
+    pub(crate) fn record_response(
         &mut self,
         completed: (Micros, EventId),
         id: RequestId,
@@ -149,7 +156,7 @@ impl ClientHistory {
     }
 
     /// Marks all requests pending at a crashed process as unanswered.
-    pub fn record_crash(&mut self, process: ProcessId) {
+    pub(crate) fn record_crash(&mut self, process: ProcessId) {
         let pending = self.requests.iter_mut().filter(|request| request.outcome == RequestOutcome::Pending);
         for request in pending.filter(|request| request.process == process) {
             request.outcome = RequestOutcome::Unanswered;
@@ -187,20 +194,21 @@ impl ClientHistory {
     }
 
     /// The request ID, log index and digest of each lost write.
-    pub fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
+    pub(crate) fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
         self.all().filter_map(|(id, request)| match request.outcome {
             RequestOutcome::Written { index, digest: Some(digest), is_lost: true } => Some((id, index, digest)),
             _ => None,
         })
     }
 
-    pub fn has_acknowledged_writes(&self) -> bool {
+    pub(crate) fn has_acknowledged_writes(&self) -> bool {
         self.acknowledged_writes > 0
     }
 
-    /// Rechecks all acknowledged writes, or just `only`. `is_present` returns `None` if it can't tell.
-    /// Returns `(id, value, is_lost)` for each write that was newly lost or recovered.
-    pub fn update_lost_writes(
+    /// Rechecks whether each acknowledged write (or just `only`) is lost. `is_present` looks up a write by log index
+    /// and digest, and returns `None` if it can't tell. Returns `(id, value, is_lost)` for each write that was newly
+    /// lost or recovered.
+    pub(crate) fn update_lost_writes(
         &mut self,
         only: Option<RequestId>,
         is_present: impl Fn(u64, WriteDigest) -> Option<bool>,

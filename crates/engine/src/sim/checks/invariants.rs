@@ -15,11 +15,11 @@ pub struct Invariant {
     pub needs_durable_disks: bool,
 }
 
-/// The invariant added when leaders write to the store with fencing tokens.
+/// The store's fencing invariant, checked in addition to the protocol's when leaders write with fencing tokens.
 static STORE_INVARIANT: Invariant =
     Invariant { id: "store_tokens_never_go_back", guaranteed: true, needs_durable_disks: false };
 
-/// The details of an invariant violation. Each invariant defines the meaning of `numbers` in its catalog text.
+/// The details of an invariant violation. `numbers` fills the placeholders in the invariant's localized message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Violation {
     pub at: Micros,
@@ -38,8 +38,8 @@ pub enum Verdict {
     Violated(Violation),
     /// No longer guaranteed because `process` lost its disk. Includes the first violation since then, if any.
     Voided { at: Micros, process: ProcessId, violation: Option<Violation> },
-    /// Not guaranteed while an assumption of the protocol fails, as named by the catalog ID `reason`. Includes the
-    /// first violation since then, if any.
+    /// Not guaranteed while an assumption of the protocol fails. `reason` is the ID of the text that names the
+    /// assumption. Includes the first violation since the suspension, if any.
     Suspended { at: Micros, reason: &'static str, violation: Option<Violation> },
     /// The protocol does not have this property. See `Invariant::guaranteed`.
     NotGuaranteed,
@@ -59,12 +59,12 @@ pub struct Verdicts {
     pub statuses: Vec<InvariantStatus>,
     pub now: Micros,
     pub event: u64,
-    /// Set when a verdict changes and cleared by the world.
+    /// Set when a verdict changes, and cleared by the simulation loop (`World`).
     pub changed: bool,
 }
 
 impl Verdicts {
-    /// `with_store` appends the store's invariant to the protocol's.
+    /// Creates the initial verdicts for `invariants`, followed by the store's fencing invariant if `with_store` is set.
     pub fn new(invariants: &'static [Invariant], with_store: bool) -> Verdicts {
         let mut verdicts = Verdicts { statuses: Vec::new(), now: 0, event: 0, changed: false };
         verdicts.reset(invariants, with_store);
@@ -72,7 +72,7 @@ impl Verdicts {
     }
 
     /// Resets all verdicts, reusing the allocation.
-    pub fn reset(&mut self, invariants: &'static [Invariant], with_store: bool) {
+    pub(crate) fn reset(&mut self, invariants: &'static [Invariant], with_store: bool) {
         let initial_status = |invariant: &'static Invariant| InvariantStatus {
             invariant,
             verdict: if invariant.guaranteed { Verdict::Holds } else { Verdict::NotGuaranteed },
@@ -104,15 +104,20 @@ impl Verdicts {
         self.changed = true;
     }
 
-    /// Records a violation only if a lost disk has already voided the invariant.
-    pub fn record_violation_if_voided(&mut self, index: usize, processes: [Option<ProcessId>; 2], numbers: [u64; 3]) {
+    /// Records a violation only if the invariant is already no longer guaranteed because a process lost its disk.
+    pub(crate) fn record_violation_if_voided(
+        &mut self,
+        index: usize,
+        processes: [Option<ProcessId>; 2],
+        numbers: [u64; 3],
+    ) {
         if matches!(self.statuses[index].verdict, Verdict::Voided { .. }) {
             self.record_violation(index, processes, numbers);
         }
     }
 
     /// Suspends an invariant because an assumption of the protocol no longer holds.
-    pub fn suspend(&mut self, index: usize, reason: &'static str) {
+    pub(crate) fn suspend(&mut self, index: usize, reason: &'static str) {
         let verdict = &mut self.statuses[index].verdict;
         if *verdict == Verdict::Holds {
             *verdict = Verdict::Suspended { at: self.now, reason, violation: None };
@@ -129,7 +134,7 @@ impl Verdicts {
         }
     }
 
-    pub fn void_after_disk_loss(&mut self, process: ProcessId) {
+    pub(crate) fn void_after_disk_loss(&mut self, process: ProcessId) {
         for status in &mut self.statuses {
             let can_be_voided = matches!(status.verdict, Verdict::Holds | Verdict::Suspended { .. });
             if status.invariant.needs_durable_disks && can_be_voided {
@@ -144,11 +149,11 @@ impl Verdicts {
 pub struct WorldView<'a, P: Protocol> {
     pub now: Micros,
     pub topology: Topology,
-    /// Protocol state by slot, or `None` for a crashed process.
+    /// Each process's in-memory protocol state, by process index (slot), or `None` if it is crashed.
     pub processes: &'a [Option<P>],
-    /// Durable state by slot.
+    /// Each process's durable state, by process index (slot).
     pub disks: &'a [P::Disk],
-    /// Number of times each slot's process has started.
+    /// Number of times each process has started, by process index (slot).
     pub incarnations: &'a [u32],
     pub settings: &'a [P::Settings],
     /// Process status and network state.
@@ -160,13 +165,13 @@ impl<P: Protocol> WorldView<'_, P> {
         self.processes[self.topology.slot(process)].as_ref()
     }
 
-    pub fn disk(&self, process: ProcessId) -> &P::Disk {
+    pub(crate) fn disk(&self, process: ProcessId) -> &P::Disk {
         &self.disks[self.topology.slot(process)]
     }
 
-    /// The catalog ID of the reason, if any, why `timeout` expiring would not prove a crash. A round trip must finish
-    /// within the timeout, so one-way latency must be less than half of it.
-    pub fn why_not_synchronous(&self, timeout: Micros) -> Option<&'static str> {
+    /// The text ID of the reason, if any, why `timeout` expiring would not prove a crash: message loss, delay, a pause
+    /// or clock drift. A round trip must finish within the timeout, so one-way latency must be less than half of it.
+    pub(crate) fn why_not_synchronous(&self, timeout: Micros) -> Option<&'static str> {
         let kernel = self.kernel;
         if kernel.disruption.message_lost {
             return Some("message_lost");

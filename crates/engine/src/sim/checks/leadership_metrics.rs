@@ -9,7 +9,7 @@ pub struct Tenure {
     pub process: ProcessId,
     pub term: Option<Term>,
     pub from: Micros,
-    /// `None` while the tenure is ongoing.
+    /// When the node stopped acting as leader, or `None` if it still does.
     pub until: Option<Micros>,
 }
 
@@ -47,15 +47,15 @@ pub struct Metrics {
     no_leader: bool,
     no_majority: bool,
     multiple_leaders: bool,
-    /// One bit per slot for each running or paused node that believes it is the leader.
+    /// Bit mask, by process index (slot), of the running or paused nodes that believe they are the leader.
     leader_mask: u32,
     running_leader_mask: u32,
-    /// Ongoing tenures, as indexes into `tenures`.
+    /// Each node that still believes it is the leader, with the index of that leadership period in `tenures`.
     open_tenures: Vec<(ProcessId, usize)>,
 }
 
 impl Metrics {
-    pub fn reset(&mut self) {
+    pub(crate) fn reset(&mut self) {
         self.tenures.clear();
         self.open_tenures.clear();
         self.tokens.clear();
@@ -69,7 +69,7 @@ impl Metrics {
         };
     }
 
-    /// Adds the time since the last update to the totals.
+    /// Adds the time since the last update to the leaderless and multi-leader totals that currently apply.
     pub fn advance(&mut self, now: Micros) {
         let duration = now - self.updated_at;
         self.updated_at = now;
@@ -84,7 +84,7 @@ impl Metrics {
         tenures.map(|(index, _)| self.tenure_overlap(index, now)).sum()
     }
 
-    /// How long the tenure at `index` overlapped with later tenures of other nodes.
+    /// How long the leadership period `tenures[index]` overlapped with later ones of other nodes.
     pub fn tenure_overlap(&self, index: usize, now: Micros) -> Micros {
         let tenure = &self.tenures[index];
         let until = tenure.until.unwrap_or(now);
@@ -98,7 +98,7 @@ impl Metrics {
         overlap
     }
 
-    pub fn record_token(&mut self, at: Micros, process: ProcessId, token: FencingToken) {
+    pub(crate) fn record_token(&mut self, at: Micros, process: ProcessId, token: FencingToken) {
         let is_known = |issued: &IssuedToken| (issued.process, issued.token) == (process, token);
         if !self.tokens.iter().rev().any(is_known) {
             self.tokens.push(IssuedToken { at, process, token });
@@ -106,7 +106,7 @@ impl Metrics {
     }
 
     /// The highest token issued to any leader.
-    pub fn highest_token(&self) -> Option<FencingToken> {
+    pub(crate) fn highest_token(&self) -> Option<FencingToken> {
         self.tokens.iter().map(|issued| issued.token).max()
     }
 
@@ -125,7 +125,7 @@ impl Metrics {
     }
 
     /// Updates the metrics after a process's role state or status changes.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         now: Micros,
         slot: usize,

@@ -7,7 +7,8 @@ use super::client_history::{ClientHistory, RequestOutcome};
 use crate::sim::{EventId, RequestId, ShortText};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Limit on the search states tracked at once. Reaching it takes about a dozen concurrent writes that are all read.
+/// Limit on the search states tracked at once. Past it, the key's reads go unchecked. Reaching it takes about a dozen
+/// concurrent writes that are all read.
 const MAX_STATES: usize = 50_000;
 
 /// A read whose result is inconsistent with every linearization.
@@ -21,13 +22,13 @@ pub struct StaleRead {
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LinearizabilityReport {
-    /// In order of completion.
+    /// The reads that violate linearizability, in order of completion.
     pub stale_reads: Vec<StaleRead>,
     /// Whether some reads went unchecked because there were too many concurrent operations.
     pub incomplete: bool,
 }
 
-/// Checks all completed reads.
+/// Checks the client history for linearizability and reports each completed read that returned a stale value.
 pub fn check_linearizability(clients: &ClientHistory) -> LinearizabilityReport {
     let reads = clients.all().filter(|(_, request)| matches!(request.outcome, RequestOutcome::Read { found: Some(_) }));
     let keys: BTreeSet<u64> = reads.map(|(_, read)| read.value).collect();
@@ -52,7 +53,7 @@ struct Operation {
     /// The value written or read.
     value: u64,
     invoked: EventId,
-    /// `EventId::MAX` if the operation never completed.
+    /// The event at which the operation completed, or `EventId::MAX` if it never did.
     completed: EventId,
 }
 
@@ -107,7 +108,7 @@ impl KeyHistory {
         self.last_read_at.get(&value).is_some_and(|&last| last >= now)
     }
 
-    /// Returns `None` if the search exceeds `MAX_STATES`.
+    /// Finds the reads of this key that violate linearizability. Returns `None` if the search exceeds `MAX_STATES`.
     fn stale_reads(&self) -> Option<Vec<StaleRead>> {
         let invocations = self.ops.iter().enumerate().map(|(index, op)| (op.invoked, false, index));
         let completions = self.ops.iter().enumerate().map(|(index, op)| (op.completed, true, index));
@@ -144,7 +145,8 @@ impl KeyHistory {
         Some(stale_reads)
     }
 
-    /// The states in which operation `index` has taken effect, possibly after other writes in progress.
+    /// The states reachable from `states` in which operation `index` has taken effect, possibly after other writes in
+    /// progress. Returns `None` if the search exceeds `MAX_STATES`.
     fn linearize(
         &self,
         index: usize,
@@ -189,8 +191,8 @@ impl KeyHistory {
         Some(next_states)
     }
 
-    /// Finds the latest write, or else read, of another value that began after `read`'s value became visible and
-    /// completed before `read` began.
+    /// Finds an operation that proves `read` stale: the latest write (or else read) of another value that began after
+    /// `read`'s value became visible and completed before `read` began.
     fn witness(&self, read: &Operation) -> Option<RequestId> {
         let same_value = self.ops.iter().filter(|op| op.value == read.value && op.invoked < read.completed);
         let writes = same_value.clone().filter(|op| !op.is_read).map(|write| write.completed);
@@ -319,7 +321,8 @@ mod tests {
         assert_eq!(recorder.stale_reads().len(), 1);
     }
 
-    /// Brute-force reference implementation that tries every order.
+    /// Whether the operations in the bit mask `remaining` are linearizable from the initial `value`. A brute-force
+    /// reference implementation that tries every order.
     fn is_linearizable(ops: &[Operation], value: u64, remaining: u32) -> bool {
         let is_remaining = |index: &usize| remaining >> index & 1 == 1;
         let first_completion =

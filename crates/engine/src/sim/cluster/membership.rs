@@ -14,7 +14,7 @@ pub struct Members {
 
 impl Members {
     /// A membership in which every node is a voter.
-    pub const fn all_voters(topology: Topology) -> Members {
+    pub(crate) const fn all_voters(topology: Topology) -> Members {
         let empty = NodeSet::up_to(0);
         Members { voters: NodeSet::up_to(topology.nodes), outgoing_voters: empty, learners: empty }
     }

@@ -3,7 +3,7 @@
 use super::process_id::ProcessId;
 use std::ops::{BitAnd, BitOr, Sub};
 
-/// A set of nodes numbered 1 to 31, which exceeds the maximum cluster size.
+/// A bit set of nodes numbered 1 to 31, which is enough for the largest cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct NodeSet(u32);
 
@@ -27,7 +27,7 @@ impl NodeSet {
     }
 
     /// Adds a node. Returns true if it was not already present.
-    pub fn insert(&mut self, node: ProcessId) -> bool {
+    pub(crate) fn insert(&mut self, node: ProcessId) -> bool {
         let before = self.0;
         self.0 |= NodeSet::bit(node);
         self.0 != before
@@ -51,7 +51,7 @@ impl NodeSet {
     }
 
     /// Whether this set contains more than half of `all`.
-    pub fn is_majority_of(self, all: NodeSet) -> bool {
+    pub(crate) fn is_majority_of(self, all: NodeSet) -> bool {
         (self & all).len() > all.len() / 2
     }
 }

@@ -36,7 +36,7 @@ impl ProcessId {
         }
     }
 
-    /// The inverse of `code`.
+    /// Decodes a process ID from the stable numeric encoding that `code` returns.
     pub fn from_code(code: u16) -> Option<ProcessId> {
         match code {
             1..=255 => Some(ProcessId::Node(code as u8)),
@@ -57,7 +57,7 @@ impl fmt::Display for ProcessId {
     }
 }
 
-/// The processes in a world. Slots are assigned to nodes first, then servers, then the store.
+/// The processes in a simulation. Each has an array index, called its slot: nodes first, then servers, then the store.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Topology {
     pub nodes: u8,
@@ -65,7 +65,7 @@ pub struct Topology {
 }
 
 impl Topology {
-    /// Number of slots, including the store's.
+    /// Number of process indexes (slots): one for each node and server, plus one for the store.
     pub fn slot_count(self) -> usize {
         usize::from(self.nodes) + usize::from(self.servers) + 1
     }
@@ -112,11 +112,11 @@ impl Topology {
     }
 
     /// The nodes and servers, without the store.
-    pub fn processes(self) -> impl Iterator<Item = ProcessId> {
+    pub(crate) fn processes(self) -> impl Iterator<Item = ProcessId> {
         (0..self.process_count()).map(move |slot| self.process_at(slot))
     }
 
-    pub fn node_slots(self) -> Range<usize> {
+    pub(crate) fn node_slots(self) -> Range<usize> {
         0..usize::from(self.nodes)
     }
 

@@ -54,7 +54,8 @@ pub struct RoleState {
 }
 
 impl PartialEq for RoleState {
-    /// Runs after every event, so it compares label pointers first to avoid a string comparison.
+    /// Compares all fields. This runs after every event, so it compares label pointers first to avoid a string
+    /// comparison.
     fn eq(&self, other: &RoleState) -> bool {
         (std::ptr::eq(self.label_id, other.label_id) || self.label_id == other.label_id)
             && self.role == other.role

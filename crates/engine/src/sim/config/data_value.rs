@@ -14,7 +14,7 @@ pub enum DataValue {
     Map(Vec<(String, DataValue)>),
 }
 
-/// Larger numbers are rejected so that terms, ballots and epochs can't overflow during a run.
+/// The largest number accepted in a scenario file, so that terms, ballots and epochs can't overflow during a run.
 const MAX_NUMBER: u64 = 2_000_000_000;
 
 impl DataValue {
@@ -31,18 +31,18 @@ impl DataValue {
         }
     }
 
-    pub fn as_list(&self) -> Result<&[DataValue], ValidationError> {
+    pub(crate) fn as_list(&self) -> Result<&[DataValue], ValidationError> {
         match self {
             DataValue::List(items) => Ok(items),
             _ => Err("list".into()),
         }
     }
 
-    pub fn as_numbers(&self) -> Result<Vec<u64>, ValidationError> {
+    pub(crate) fn as_numbers(&self) -> Result<Vec<u64>, ValidationError> {
         self.as_list()?.iter().map(DataValue::as_number).collect()
     }
 
-    pub fn as_bool(&self) -> Result<bool, ValidationError> {
+    pub(crate) fn as_bool(&self) -> Result<bool, ValidationError> {
         match self {
             DataValue::Bool(flag) => Ok(*flag),
             _ => Err("flag".into()),

@@ -44,7 +44,7 @@ impl FieldKind {
 /// Describes one setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Field {
-    /// Stable number, used in links. Never reuse a number.
+    /// The setting's stable number, used in shareable URLs. Never reuse a number.
     pub key: u8,
     /// Stable ID, used in scenario files and catalog keys.
     pub id: &'static str,
@@ -64,7 +64,7 @@ pub struct DisableableRule {
 }
 
 impl DisableableRule {
-    /// A rule that is relevant to every run.
+    /// Creates a rule whose removal can affect any run, regardless of settings or membership changes.
     pub const fn new(id: &'static str, rule: Rule) -> DisableableRule {
         DisableableRule { id, rule, relevance: Relevance::Always }
     }
@@ -75,13 +75,13 @@ impl DisableableRule {
 pub enum Relevance {
     Always,
     WithMembershipChanges,
-    /// Requires the setting with this key to have this value or a similar one.
+    /// Disabling the rule matters only if the setting with this key has this value or a similar one.
     WithSetting(u8, Value),
 }
 
 /// A group of settings that can be read and written by numeric key.
 pub trait Settings: Clone + PartialEq + Eq + std::fmt::Debug + Default + 'static {
-    /// The rules that can be disabled. Links refer to them by index.
+    /// The rules that can be disabled. Shareable URLs refer to them by index.
     const SWITCHES: &'static [DisableableRule] = &[];
     const FIELDS: &'static [Field];
     /// Named presets. The first is the default.

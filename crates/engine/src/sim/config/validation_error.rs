@@ -1,6 +1,6 @@
 //! The error for invalid scenario input.
 
-/// A localizable error: a catalog ID and the message's arguments, in order.
+/// A localizable validation error: the ID of a message in the text catalog, and its arguments in order.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ValidationError {
     pub id: &'static str,

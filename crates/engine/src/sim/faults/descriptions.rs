@@ -10,11 +10,11 @@ use crate::sim::{MILLISECOND, MembershipChange, Micros, NodeSet, ShortText, Valu
 /// An action's identifiers and mutable references to its fields.
 #[derive(PartialEq, Eq, Debug)]
 pub struct ActionDescription<'a> {
-    /// Stable number, used in links. Never reuse a number.
+    /// The action's stable number, used in shareable URLs. Never reuse a number.
     pub number: u8,
     /// Stable ID, used in scenario files and catalog keys.
     pub id: &'static str,
-    /// The fields, in the order in which links encode them.
+    /// The action's fields, in the order in which shareable URLs encode them.
     pub fields: Vec<ActionField<'a>>,
 }
 
@@ -59,11 +59,12 @@ pub enum FieldRef<'a> {
     DriftRate(&'a mut i32),
     Disk(&'a mut DiskConfig),
     Text(&'a mut ShortText),
-    /// From 1 to `MAX_CONCURRENT_WRITES`.
+    /// The number of concurrent client writes, from 1 to `MAX_CONCURRENT_WRITES`.
     Count(&'a mut u16),
     ResumeOrder(&'a mut ResumeOrder),
     Nodes(&'a mut NodeSet),
-    /// A flag that is true if the first membership change equals the second.
+    /// A Boolean option, such as `learner` or `force`, that is true if the action's membership change (the first field)
+    /// is the given variant (the second).
     Alternative(&'a mut MembershipChange, MembershipChange),
     Setting(&'a mut SettingScope, &'a mut u8, &'a mut Value),
 }
@@ -152,7 +153,7 @@ impl Fault {
         matches!(self, Fault::Write(..) | Fault::ConcurrentWrites(..))
     }
 
-    /// Whether this is a command that the target node may decline.
+    /// Whether this is an admin command, such as a leadership transfer, which the target node may decline.
     pub fn is_admin_command(&self) -> bool {
         matches!(self, Fault::Transfer { .. } | Fault::Resign(_) | Fault::ForgetLeader(_) | Fault::TimeoutNow(_))
     }
@@ -201,7 +202,7 @@ fn optional<'a>(name: &'static str, value: FieldRef<'a>) -> ActionField<'a> {
     ActionField { location: FieldLocation::Optional(name), value }
 }
 
-/// An action with default field values, and the node button that triggers it, if any.
+/// An action with default field values, and the UI button that applies it to a node, if any.
 #[derive(Debug)]
 pub struct ActionTemplate {
     pub fault: Fault,

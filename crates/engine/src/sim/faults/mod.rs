@@ -48,7 +48,7 @@ pub enum MessageSelector {
 /// Whether a resumed process handles its queued messages or its expired timers first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ResumeOrder {
-    /// Chosen by the seeded RNG.
+    /// The seeded RNG decides whether queued messages or expired timers run first.
     Random,
     InboxFirst,
     TimersFirst,
@@ -90,7 +90,7 @@ pub enum Fault {
     Resume(Target, ResumeOrder),
     /// Cuts a directed link, and the reverse direction too if `both` is set.
     CutLink { from: Target, to: Target, both: bool },
-    /// Reverses `CutLink`.
+    /// Restores a cut directed link, and the reverse direction too if `both` is set.
     HealLink { from: Target, to: Target, both: bool },
     /// Cuts all links to and from a process.
     Isolate(Target),

@@ -18,7 +18,7 @@ pub struct DiskConfig {
 
 impl DiskConfig {
     /// Decides whether the next write stalls and returns its latency range.
-    pub fn next_latency_range(self, default: (Micros, Micros), rng: &mut Pcg) -> (Micros, Micros) {
+    pub(crate) fn next_latency_range(self, default: (Micros, Micros), rng: &mut Pcg) -> (Micros, Micros) {
         if rng.bernoulli(self.stall_probability) {
             self.stall_latency.unwrap_or(DEFAULT_STALL)
         } else {

@@ -36,7 +36,7 @@ impl Kernel {
 
     /// Resolves the target of a restart or resume. If another node has taken over the role, returns the node that most
     /// recently stopped in that role.
-    pub fn resolve_stopped(&self, target: Target, status: Status) -> Option<ProcessId> {
+    pub(crate) fn resolve_stopped(&self, target: Target, status: Status) -> Option<ProcessId> {
         let stopped = self.topology.node_slots().filter(|&slot| self.statuses[slot] == status);
         let stopped = stopped.map(|slot| {
             (self.runtimes[slot].status_since, self.runtimes[slot].role_when_stopped, self.topology.process_at(slot))
@@ -44,8 +44,8 @@ impl Kernel {
         self.resolve_among(target, stopped)
     }
 
-    /// Resolves the target of a rejoin to the node that was most recently isolated in that role.
-    pub fn resolve_isolated(&self, target: Target) -> Option<ProcessId> {
+    /// Resolves the target of a rejoin, which ends a node's isolation, to the node most recently isolated in that role.
+    pub(crate) fn resolve_isolated(&self, target: Target) -> Option<ProcessId> {
         let isolated = self.network.isolated.iter().enumerate();
         self.resolve_among(target, isolated.map(|(nth, &(process, role))| (nth as Micros, role, process)))
     }

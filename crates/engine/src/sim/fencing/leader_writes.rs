@@ -9,7 +9,7 @@ use crate::sim::network::message::{ABSENT, FieldValues, MessageKind, Shape};
 use crate::sim::protocol::Transport;
 use crate::sim::{EventKind, FencingMode, Job, Kernel, MILLISECOND, Micros, ProcessId, Rule, SECOND, Status};
 
-/// Store message kinds are numbered from this value.
+/// The first message kind number used for store messages. Lower numbers belong to the protocol.
 pub const FIRST_STORE_KIND: u8 = 200;
 
 /// How long a leader waits to request a new token after its store-issued token is rejected.
@@ -27,7 +27,8 @@ pub const STORE_KINDS: &[MessageKind] = &[
     MessageKind { id: "store_fenced", fields: &["request", "seen", "by"], purposes: &[] },
 ];
 
-/// A store message's kind, shape, term and field values. The `by` field is the node ID of a ballot.
+/// A store message's kind number, display shape, term (its fencing token) and field values. The `by` field is the node
+/// ID in a ballot token.
 fn describe(message: &StoreMessage) -> (u8, Shape, Option<Term>, FieldValues) {
     let number_of = |token: Option<Term>| token.map_or(ABSENT, |token| token.number);
     let node_of = |token: Option<Term>| token.filter(|token| token.node > 0).map_or(ABSENT, |token| token.node.into());
@@ -46,7 +47,8 @@ fn describe(message: &StoreMessage) -> (u8, Shape, Option<Term>, FieldValues) {
 }
 
 impl Kernel {
-    /// Returns `None` if the process may not write as leader, and `Some(None)` if it writes without a token.
+    /// The fencing token that the process writes with: `None` if it may not write as leader, `Some(None)` if it writes
+    /// without one.
     fn leader_token(&self, slot: usize) -> Option<Option<FencingToken>> {
         let role_state = &self.role_states[slot];
         let is_leader = self.statuses[slot] != Status::Down && role_state.role == Role::Leader;
@@ -54,8 +56,9 @@ impl Kernel {
         (is_leader && may_write).then_some(role_state.token)
     }
 
-    /// Starts or stops a node's workload after its role state may have changed.
-    pub fn sync_worker(&mut self, slot: usize) {
+    /// Starts or stops a node's writes to the store, depending on whether it is now the leader. Call this after its
+    /// role or token may have changed.
+    pub(crate) fn sync_worker(&mut self, slot: usize) {
         let process = self.topology.process_at(slot);
         if let Some(token) = self.role_states[slot].token.filter(|_| process.is_node()) {
             self.metrics.record_token(self.now, process, token);
@@ -76,8 +79,9 @@ impl Kernel {
         }
     }
 
-    /// Restarts each leader's workload if the job changed. A paused leader restarts when it resumes.
-    pub fn change_job(&mut self) {
+    /// Restarts each leader's workload if the configured kind of work (`Job`) changed. A paused leader restarts when it
+    /// resumes.
+    pub(crate) fn change_job(&mut self) {
         if self.store.job == self.workload.job {
             return;
         }
@@ -100,7 +104,7 @@ impl Kernel {
         self.begin_store_request(slot, if raises_fence { WorkerStage::RaisingFence } else { WorkerStage::Reading });
     }
 
-    /// Enters `stage` and sends its request under a new request number.
+    /// Moves a leader's workload to `stage` and sends that stage's request to the store under a new request number.
     fn begin_store_request(&mut self, slot: usize, stage: WorkerStage) {
         let worker = &mut self.workers[slot];
         worker.stage = stage;
@@ -123,7 +127,7 @@ impl Kernel {
     }
 
     /// Reschedules the workload after a pause. A stage that came due during the pause ends immediately.
-    pub fn resume_worker(&mut self, slot: usize) {
+    pub(crate) fn resume_worker(&mut self, slot: usize) {
         match self.workers.get(slot) {
             Some(worker) if worker.stage != WorkerStage::Idle => self.schedule_worker(slot, worker.due.max(self.now)),
             Some(_) => self.sync_worker(slot),
@@ -131,13 +135,13 @@ impl Kernel {
         }
     }
 
-    pub fn is_worker_item_live(&self, slot: usize, generation: u32) -> bool {
+    pub(crate) fn is_worker_item_live(&self, slot: usize, generation: u32) -> bool {
         let worker = &self.workers[slot];
         worker.generation == generation && self.statuses[slot] == Status::Up && worker.stage != WorkerStage::Idle
     }
 
-    /// Handles the end or timeout of a worker's current stage.
-    pub fn advance_worker(&mut self, slot: usize) {
+    /// Advances a leader's work against the store when its current stage ends or times out.
+    pub(crate) fn advance_worker(&mut self, slot: usize) {
         let process = self.topology.process_at(slot);
         let worker = self.workers[slot];
         self.begin_step(process, EventKind::WorkloadStep { number: worker.latest_known, stage: worker.stage }, None);
@@ -167,7 +171,7 @@ impl Kernel {
     }
 
     /// Handles a response from the store. Returns the higher token if the leader was fenced off.
-    pub fn on_store_response(&mut self, slot: usize, response: StoreMessage) -> Option<FencingToken> {
+    pub(crate) fn on_store_response(&mut self, slot: usize, response: StoreMessage) -> Option<FencingToken> {
         let worker = self.workers[slot];
         match response {
             StoreMessage::Fenced { request, seen } if request == worker.request => {
@@ -225,7 +229,7 @@ impl Kernel {
         }
     }
 
-    pub fn put_store_payload(&mut self, flight: u32, message: StoreMessage) {
+    pub(crate) fn put_store_payload(&mut self, flight: u32, message: StoreMessage) {
         let index = flight as usize;
         if self.store_payloads.len() <= index {
             self.store_payloads.resize(index + 1, None);
@@ -233,12 +237,12 @@ impl Kernel {
         self.store_payloads[index] = Some(message);
     }
 
-    pub fn take_store_payload(&mut self, flight: u32) -> Option<StoreMessage> {
+    pub(crate) fn take_store_payload(&mut self, flight: u32) -> Option<StoreMessage> {
         self.store_payloads.get_mut(flight as usize)?.take()
     }
 
     /// Passes a request to the store and sends back its response.
-    pub fn deliver_to_store(&mut self, from: ProcessId, message: StoreMessage) {
+    pub(crate) fn deliver_to_store(&mut self, from: ProcessId, message: StoreMessage) {
         let (pending_before, entries_before) = (self.store.pending_count(), self.store.entry_count);
         let response = self.store.receive(self.now, from, message);
         self.store.annotate(entries_before, self.step_event(), self.metrics.highest_token());
@@ -261,7 +265,7 @@ impl Kernel {
     }
 
     /// Applies a write whose token the store checked earlier (`check_then_apply`).
-    pub fn apply_pending_store_write(&mut self) {
+    pub(crate) fn apply_pending_store_write(&mut self) {
         self.begin_step(ProcessId::Store, EventKind::StoreApplied, None);
         let entries_before = self.store.entry_count;
         if let Some((writer, response)) = self.store.apply_pending(self.now) {
@@ -271,14 +275,14 @@ impl Kernel {
     }
 
     /// Clears the workload state after a crash, except for the request counter.
-    pub fn reset_worker(&mut self, slot: usize) {
+    pub(crate) fn reset_worker(&mut self, slot: usize) {
         let request = self.workers[slot].request;
         let generation = self.workers[slot].generation + 1;
         self.workers[slot] = LeaderWorker { request, generation, ..LeaderWorker::default() };
     }
 }
 
-/// Whether `kind` is `StoreMessage::Fenced`.
+/// Whether message kind `kind` is the store's rejection of a stale fencing token (`StoreMessage::Fenced`).
 pub fn is_store_rejection(kind: u8) -> bool {
     kind == FIRST_STORE_KIND + 5
 }

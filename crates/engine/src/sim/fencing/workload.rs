@@ -6,15 +6,15 @@ use super::store::StoreMessage;
 use crate::sim::cluster::term_and_role::FencingToken;
 use crate::sim::{Field, FieldKind, HOUR, JOB_IDS, Job, MILLISECOND, Micros, Settings, Value};
 
-/// The job that leaders run and its timing.
+/// The kind of work that leaders do against the store, and its timing.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct WorkloadConfig {
     pub job: Job,
-    /// Time between the starts of consecutive tasks.
+    /// Time between the starts of a leader's consecutive tasks, each of which ends in a write to the store.
     pub interval: Micros,
     /// Time from the start of a task until its write is sent.
     pub duration: Micros,
-    /// F-4: register the token with the store before the first read.
+    /// Whether a new leader registers its fencing token with the store before its first read (F-4).
     pub raise_fence: bool,
     /// Use the leader's local time as the token, which is unsafe.
     pub clock_token: bool,
@@ -67,14 +67,14 @@ impl Settings for WorkloadConfig {
 /// A leader's progress through its workload.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum WorkerStage {
-    /// Not the leader.
+    /// The node is not the leader, so it does not write to the store.
     #[default]
     Idle,
     /// Newly elected and registering its token with the store.
     RaisingFence,
     /// Reading the store's current state.
     Reading,
-    /// Between tasks.
+    /// The leader is waiting to start its next task, which will end in a write to the store.
     Ready,
     /// Running a task. The write is sent when the task ends.
     Processing { number: u64, finishes: bool },
@@ -94,9 +94,9 @@ pub struct LeaderWorker {
     pub token: Option<FencingToken>,
     /// Number of the latest request. It survives crashes so that the store can detect retries.
     pub request: u64,
-    /// The latest version, job number or offset that this node knows of.
+    /// The latest database row version, scheduler job number or log offset that this node knows of.
     pub latest_known: u64,
-    /// Start of the current task.
+    /// When the leader started its current task, which ends in a write to the store.
     pub started_at: Micros,
     /// When the current stage ends or times out.
     pub due: Micros,
@@ -105,7 +105,7 @@ pub struct LeaderWorker {
 }
 
 impl LeaderWorker {
-    /// The request to send or resend in the current stage.
+    /// The request to send or resend to the store in the current workload stage, if that stage has one.
     pub fn message(&self) -> Option<StoreMessage> {
         let (request, token) = (self.request, self.token);
         match self.stage {
@@ -118,8 +118,8 @@ impl LeaderWorker {
         }
     }
 
-    /// The `number` field of the next task's write.
-    pub fn next_number(&self, job: Job) -> u64 {
+    /// The number that the leader's next write carries: the row version it read, or the next job number or log offset.
+    pub(crate) fn next_number(&self, job: Job) -> u64 {
         match job {
             // An update carries the version that it read.
             Job::None | Job::Database => self.latest_known,

@@ -8,7 +8,7 @@ use crate::sim::{
     Settings, Topology, Value,
 };
 
-/// The delay that a lost packet adds on a connection. This is TCP's usual minimum.
+/// The delay that a lost packet adds on a connection. 200 ms is TCP's usual minimum retransmission timeout.
 pub const RETRANSMISSION_TIMEOUT: Micros = 200 * MILLISECOND;
 
 /// Default latency and failure rates for all links and disks.
@@ -94,12 +94,12 @@ pub enum Delivery {
     /// The message arrives twice, at these times.
     Duplicated(Micros, Micros),
     Lost(LossReason),
-    /// The message waits for a cut connection to heal.
+    /// The message is held until its partitioned link heals.
     Stalled,
 }
 
 impl Link {
-    /// `now` includes any injected delay.
+    /// Decides whether and when a message sent at `now` arrives. `now` includes any injected delay.
     fn plan_delivery(&mut self, config: &NetworkConfig, transport: Transport, now: Micros) -> Delivery {
         let latency = self.overrides.latency.unwrap_or(config.latency);
         let loss = self.overrides.loss.unwrap_or(config.loss);
@@ -154,7 +154,7 @@ impl Network {
         network
     }
 
-    pub fn reset(&mut self, seed: u64) {
+    pub(crate) fn reset(&mut self, seed: u64) {
         let topology = self.topology;
         self.links.clear();
         for from in topology.all() {
@@ -172,7 +172,7 @@ impl Network {
         self.cut_count = 0;
     }
 
-    pub fn reseed(&mut self, seed: u64) {
+    pub(crate) fn reseed(&mut self, seed: u64) {
         let topology = self.topology;
         let endpoints = topology.all().flat_map(|from| topology.all().map(move |to| (from, to)));
         for ((from, to), link) in endpoints.zip(&mut self.links) {
@@ -188,7 +188,7 @@ impl Network {
         &self.links[self.index(from, to)]
     }
 
-    pub fn link_mut(&mut self, from: ProcessId, to: ProcessId) -> &mut Link {
+    pub(crate) fn link_mut(&mut self, from: ProcessId, to: ProcessId) -> &mut Link {
         let index = self.index(from, to);
         &mut self.links[index]
     }
@@ -198,7 +198,7 @@ impl Network {
     }
 
     /// Cuts or restores a directed link. Returns true if its state changed.
-    pub fn set_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) -> bool {
+    pub(crate) fn set_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) -> bool {
         let link = self.link_mut(from, to);
         if link.cut == cut {
             return false;
@@ -209,8 +209,15 @@ impl Network {
         true
     }
 
-    /// Decides a message's delivery and its sequence number on the link. `now` includes any injected delay.
-    pub fn plan_delivery(&mut self, from: ProcessId, to: ProcessId, via: Transport, now: Micros) -> (Delivery, u32) {
+    /// Decides whether and when a message arrives, and also returns its sequence number on the link. `now` includes any
+    /// injected delay.
+    pub(crate) fn plan_delivery(
+        &mut self,
+        from: ProcessId,
+        to: ProcessId,
+        via: Transport,
+        now: Micros,
+    ) -> (Delivery, u32) {
         let index = self.index(from, to);
         let link = &mut self.links[index];
         link.sent += 1;
@@ -218,7 +225,7 @@ impl Network {
     }
 
     /// Picks the arrival time of the next message on a connection, preserving FIFO order.
-    pub fn reserve_arrival(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
+    pub(crate) fn reserve_arrival(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
         let config = self.config;
         let link = self.link_mut(from, to);
         let latency = link.overrides.latency.unwrap_or(config.latency);
@@ -228,7 +235,7 @@ impl Network {
     }
 
     /// Prevents later messages on a connection from arriving before `at`.
-    pub fn hold_until(&mut self, from: ProcessId, to: ProcessId, at: Micros) {
+    pub(crate) fn hold_until(&mut self, from: ProcessId, to: ProcessId, at: Micros) {
         let link = self.link_mut(from, to);
         link.last_arrival = link.last_arrival.max(at);
     }

@@ -10,7 +10,7 @@ use crate::sim::{
     STORE_KINDS, Target, insertion_sort_by_key,
 };
 
-/// A message in flight. The payload is stored separately under the same index.
+/// A message in flight. Its payload is stored in a separate list, at the index that it has in `Kernel::flights`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Flight {
     pub message: MessageRef,
@@ -20,7 +20,7 @@ pub struct Flight {
     /// The scheduled arrival time, even if the message is lost. `END_OF_TIME` while it is stalled.
     pub arrives_at: Micros,
     pub sent_event: EventId,
-    /// When the message was lost, which may be before `arrives_at`. Equals `sent_at` until then.
+    /// When the message was lost, which may be before `arrives_at`. Equals `sent_at` as long as it isn't lost.
     pub lost_at: Micros,
     pub state: FlightState,
     pub transport: Transport,
@@ -81,9 +81,10 @@ pub struct DelayFilter {
 const MAX_RECENTLY_LOST: usize = 32;
 
 impl Kernel {
-    /// Sends a message and returns the flight indexes for its payload: none if it is lost, two if it is duplicated.
+    /// Sends a message and returns its indexes in `flights`, under which the caller stores the payload: none if the
+    /// message is lost, two if it is duplicated.
     #[allow(clippy::too_many_arguments)]
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         from: ProcessId,
         to: ProcessId,
@@ -142,14 +143,14 @@ impl Kernel {
     }
 
     /// Records a message's latency in `disruption`.
-    pub fn note_latency(&mut self, message: &MessageRef, latency: Micros) {
+    pub(crate) fn note_latency(&mut self, message: &MessageRef, latency: Micros) {
         if message.from.is_node() && message.to.is_node() {
             self.disruption.max_latency = self.disruption.max_latency.max(latency);
         }
     }
 
     /// Records in `disruption` that a message is lost or delayed indefinitely.
-    pub fn note_loss(&mut self, message: &MessageRef) {
+    pub(crate) fn note_loss(&mut self, message: &MessageRef) {
         self.disruption.message_lost |= message.from.is_node() && message.to.is_node();
     }
 
@@ -180,7 +181,7 @@ impl Kernel {
             && to.is_none_or(|target| self.resolve(target) == Some(message.to))
     }
 
-    pub fn record_lost(&mut self, flight: Flight, reason: LossReason) {
+    pub(crate) fn record_lost(&mut self, flight: Flight, reason: LossReason) {
         if self.recently_lost.len() == MAX_RECENTLY_LOST {
             self.recently_lost.pop_front();
         }
@@ -188,8 +189,8 @@ impl Kernel {
         self.changes.network = true;
     }
 
-    /// The counters for a message kind. The store's kinds follow the protocol's.
-    pub fn message_counts_mut(&mut self, kind: u8) -> &mut MessageCounts {
+    /// The counters for a message kind. The store's message kinds are kept after the protocol's in `counts_by_kind`.
+    pub(crate) fn message_counts_mut(&mut self, kind: u8) -> &mut MessageCounts {
         let index = self.counts_index(kind);
         &mut self.counts_by_kind[index]
     }
@@ -205,9 +206,9 @@ impl Kernel {
         }
     }
 
-    /// Stores a flight, schedules its arrival and returns its index.
+    /// Adds a message to `flights`, schedules its arrival and returns its index.
     #[inline]
-    pub fn schedule_flight(&mut self, flight: Flight) -> u32 {
+    pub(crate) fn schedule_flight(&mut self, flight: Flight) -> u32 {
         let index = self.allocate_flight(flight);
         self.queue.push(flight.arrives_at, QueueItem::Arrival { flight: index });
         index
@@ -223,15 +224,15 @@ impl Kernel {
         self.flights.len() as u32 - 1
     }
 
-    /// Releases a flight's entry. The caller must remove the payload.
-    pub fn free_flight(&mut self, index: u32) {
+    /// Marks an entry of `flights` as reusable. The caller must remove the message's payload.
+    pub(crate) fn free_flight(&mut self, index: u32) {
         self.flights[index as usize].state = FlightState::Free;
         self.free_flights.push(index);
         self.changes.network = true;
     }
 
     /// The index of a message that is still in flight or stalled.
-    pub fn find_flight(&self, id: MessageId) -> Option<u32> {
+    pub(crate) fn find_flight(&self, id: MessageId) -> Option<u32> {
         let has_id = |flight: &Flight| {
             let MessageRef { from, to, nth, .. } = flight.message;
             matches!(flight.state, FlightState::InFlight | FlightState::Stalled) && id == MessageId { from, to, nth }
@@ -239,8 +240,8 @@ impl Kernel {
         self.flights.iter().position(has_id).map(|index| index as u32)
     }
 
-    /// The indexes of a directed link's flights in the given state, sorted by send order.
-    pub fn flights_on_link(&self, from: ProcessId, to: ProcessId, state: FlightState) -> Vec<u32> {
+    /// The indexes in `flights` of the messages from `from` to `to` that are in `state`, in send order.
+    pub(crate) fn flights_on_link(&self, from: ProcessId, to: ProcessId, state: FlightState) -> Vec<u32> {
         let on_link = |flight: &Flight| flight.state == state && flight.message.from == from && flight.message.to == to;
         let flights = self.flights.iter().enumerate().filter(|(_, flight)| on_link(flight));
         let mut found: Vec<(u32, u32)> = flights.map(|(index, flight)| (flight.message.nth, index as u32)).collect();

@@ -3,18 +3,18 @@
 /// The symbol used to draw a message.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Shape {
-    /// Outlined ballot: a request for a vote, a promise or an election.
+    /// A request for a vote, a promise or an election, drawn as an outlined ballot.
     Request,
-    /// Filled ballot: a request was granted.
+    /// A response that grants a request, drawn as a filled ballot.
     Grant,
-    /// Crossed ballot: a request was rejected.
+    /// A response that rejects a request, drawn as a crossed-out ballot.
     Reject,
-    /// Disc: a heartbeat or other keepalive.
+    /// A heartbeat or other keepalive, drawn as a disc.
     Heartbeat,
     Reply,
-    /// Disc with a page: log entries.
+    /// A message with log entries, drawn as a disc with a page.
     Entries,
-    /// Page with a seal: a write with a fencing token.
+    /// A write with a fencing token, drawn as a page with a seal.
     Write,
     /// A command or an announcement.
     Command,
@@ -25,9 +25,9 @@ pub enum Shape {
 pub enum Purpose {
     /// Helps choose a leader, so it counts toward the cost of an election.
     Election,
-    /// Asks for the sender to become leader. A receiver that ignores it with a reason has rejected it.
+    /// Asks the receiver to accept the sender as leader. Ignoring it with a recorded `Reason` counts as a rejection.
     Candidacy,
-    /// Any other request that can be rejected or ignored.
+    /// A request, other than a bid for leadership, that the receiver can reject or ignore.
     Request,
     /// Always a rejection. A response that can go either way has a `granted` or `success` field instead.
     Rejection,
@@ -46,7 +46,7 @@ pub enum Purpose {
 /// Describes one of a protocol's message types. Its number is its index in `Message::KINDS`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct MessageKind {
-    /// Stable ID, used in scenario files and catalog keys, such as `"vote_request"`.
+    /// Stable ID, such as `"vote_request"`, used in scenario files and translation keys.
     pub id: &'static str,
     /// The names of the entries in `FieldValues`, in order.
     pub fields: &'static [&'static str],
@@ -69,7 +69,7 @@ pub const ABSENT: u64 = u64::MAX;
 pub trait Message: Clone + Eq + std::hash::Hash + std::fmt::Debug {
     const KINDS: &'static [MessageKind];
 
-    /// Index into `KINDS`.
+    /// This message's type, as an index into `KINDS`.
     fn kind(&self) -> u8;
     fn shape(&self) -> Shape;
     /// The term that the message is sent for, which determines its color.

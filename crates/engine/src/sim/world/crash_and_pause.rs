@@ -130,7 +130,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Schedules the connection changes that occurred before the message at `inbox_index`.
+    /// Delivers, through the event queue, the connection changes that a paused process missed before its inbox message
+    /// at `inbox_index`.
     fn flush_link_changes(&mut self, slot: usize, inbox_index: usize) {
         let now = self.kernel.now;
         while let Some(&(after, peer, up)) = self.kernel.runtimes[slot].pending_link_changes.front()
@@ -192,7 +193,7 @@ impl<P: Protocol> World<P> {
         self.after_event(slot);
     }
 
-    /// The slots of the processes that this one has a `Transport::Connection` to.
+    /// The slots (process indexes) of the peers that the process in `slot` has a `Transport::Connection` to.
     fn connected_peers(&self, slot: usize) -> Vec<usize> {
         let topology = self.kernel.topology;
         let transport = |peer| self.settings[slot].transport(topology.process_at(slot), topology.process_at(peer));

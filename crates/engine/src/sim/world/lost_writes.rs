@@ -20,7 +20,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// The latest of the first `as_of` committed writes that is visible to a read.
+    /// The write that the read request `id` returns: the latest of the first `as_of` committed writes that affects its
+    /// key, or `(0, 0)` if there is none.
     fn read_result(&self, slot: usize, id: RequestId, as_of: u64) -> Option<WriteDigest> {
         let key = ShortText::from_u64(self.kernel.clients.request(id)?.value);
         let instance = self.processes[slot].as_ref()?;
@@ -63,7 +64,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Notifies the invariant checker if a new leader lacks a lost write.
+    /// Notifies the invariant checker if a new leader lacks an acknowledged write that is marked as lost.
     pub(super) fn check_leader_for_lost_writes(&mut self, slot: usize) {
         let Some(instance) = self.processes[slot].as_ref().filter(|_| self.checks_enabled) else { return };
         let is_missing =

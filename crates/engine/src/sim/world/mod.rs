@@ -54,7 +54,7 @@ impl<P: Protocol> PendingIo<P> {
     }
 }
 
-/// The initial configuration of a world.
+/// The initial configuration of a simulated cluster.
 #[derive(Clone, Debug)]
 pub struct WorldConfig<P: Protocol> {
     pub nodes: u8,
@@ -105,7 +105,7 @@ pub struct World<P: Protocol> {
     disks: Vec<P::Disk>,
     incarnations: Vec<u32>,
     pending_io: Vec<PendingIo<P>>,
-    /// Message payloads, by flight index.
+    /// Payloads of in-flight messages, at the same indexes as in `Kernel::flights`.
     payloads: Vec<Option<P::Message>>,
     checker: P::Checker,
     verdicts: Verdicts,

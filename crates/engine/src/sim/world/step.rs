@@ -10,7 +10,8 @@ use crate::sim::{
 };
 
 impl<P: Protocol> World<P> {
-    /// Handles a queue item that has passed `is_live`.
+    /// Handles one scheduled event, such as a message arrival or a timer. `is_live` must have confirmed that it isn't
+    /// obsolete.
     pub(super) fn handle_item(&mut self, item: QueueItem) {
         match item {
             QueueItem::Arrival { flight } => self.handle_arrival(flight),
@@ -73,7 +74,7 @@ impl<P: Protocol> World<P> {
         self.drop_flight(index, reason);
     }
 
-    /// Counts a message as lost and frees its flight.
+    /// Counts a message as lost and frees its entry in `Kernel::flights`.
     fn drop_flight(&mut self, index: u32, reason: LossReason) {
         let flight = self.kernel.flights[index as usize];
         self.kernel.message_counts_mut(flight.message.kind).lost += 1;
@@ -155,7 +156,8 @@ impl<P: Protocol> World<P> {
         self.payloads[index] = Some(message);
     }
 
-    /// Applies the requested effects in order, then reports the disk writes that completed instantly.
+    /// Applies the effects that a protocol handler requested, such as sends and disk writes, in order. Then reports the
+    /// disk writes that completed instantly.
     pub(super) fn apply_effects(&mut self, slot: usize) {
         self.drain_effects(slot);
         // Loop instead of recursing, because there may be thousands of writes.
@@ -276,7 +278,7 @@ impl<P: Protocol> World<P> {
         kernel.changes.leadership = true;
     }
 
-    /// Adopts the membership of the latest leader or, before the first election, of any process.
+    /// Adopts this process's view of the membership if it is the latest leader, or if no leader has been elected yet.
     pub(super) fn update_members(&mut self, slot: usize) {
         let Some(members) = self.processes[slot].as_ref().and_then(P::members) else { return };
         let role_state = self.kernel.role_states[slot];

@@ -47,7 +47,7 @@ const ACTION_SUFFIXES: [&str; 7] = ["node", "server", "leader", "link", "message
 /// Keys that users write by mistake, as in `action: crash`. The action's name is itself the key.
 pub const ACTION_KEYS: &[&str] = &["act", "action", "do", "type", "event", "op", "fault", "command", "kind"];
 
-/// Fields of a script entry or of an action's arguments.
+/// Synonyms for the fields of a script entry or of an action's arguments.
 const FIELDS: SynonymTable = &[
     ("at", "time t timestamp offset moment"),
     ("after", "wait then in sleep"),

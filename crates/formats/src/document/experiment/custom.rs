@@ -18,13 +18,13 @@ use conclave_text::{Words, fallback_name, sentence_case, t};
 /// An algorithm id and a preset id.
 pub type AlgorithmPreset = (String, String);
 
-/// Four writes per second, from one second before the fault until about the end of the run.
+/// Number of client writes in a run: four per second, from one second before the fault until about the end.
 const CLIENT_WRITES: u64 = 60;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CustomExperiment {
     pub a: AlgorithmPreset,
-    /// An optional second series to compare with `a`.
+    /// An optional second algorithm and preset to compare with `a`.
     pub b: Option<AlgorithmPreset>,
     pub nodes: u8,
     pub fault: String,
@@ -80,7 +80,7 @@ impl CustomExperiment {
         }
     }
 
-    pub fn parameters(&self) -> Vec<String> {
+    pub(crate) fn parameters(&self) -> Vec<String> {
         let mut parameters = vec![format!("a={}.{}", self.a.0, self.a.1)];
         if let Some((algorithm, preset)) = &self.b {
             parameters.push(format!("b={algorithm}.{preset}"));
@@ -234,7 +234,8 @@ impl CustomExperiment {
         Json::list(faults.chain((0..writes).map(write)))
     }
 
-    /// The `vary` section, and whether its values are numeric and can be plotted as a curve.
+    /// The experiment file's `vary` section, which lists the values to try, and whether they are numeric and can be
+    /// plotted as a curve.
     fn points(&self) -> Result<(Json, bool), BoundError> {
         let Some(kind) = self.varied_kind() else { return Ok((Json::default(), false)) };
         let path = if self.vary == "fault" { "script[0].at" } else { &self.vary };
@@ -294,7 +295,7 @@ fn parse_algorithm_preset(text: &str) -> Option<AlgorithmPreset> {
     known.presets().contains(&preset).then(|| (algorithm.into(), preset.into()))
 }
 
-/// A series label such as `Raft, paper`.
+/// The legend label for an algorithm and preset, such as `Raft, paper`.
 pub fn series_name(algorithm_id: &str, preset: &str) -> String {
     let words = Words::for_algorithm(algorithm_id);
     format!("{}, {}", words.algorithm_name(algorithm_id), words.name("preset", preset))

@@ -67,7 +67,8 @@ const STOP_CONDITIONS: [(&str, MeasureUntil); 4] = [
     ("end", MeasureUntil::End),
 ];
 
-/// Parses an experiment file and checks that every case is a valid scenario.
+/// Parses an experiment file and checks that every combination of series (curve) and point (x value) gives a valid
+/// scenario.
 ///
 /// # Errors
 /// Returns at least one error, in line order.
@@ -160,7 +161,8 @@ fn parse_metrics(input: &Located<'_>, errors: &mut ErrorList) -> Vec<Metric> {
     metrics
 }
 
-/// Checks a list of series or points. An absent list becomes a single variant without overrides.
+/// Validates an experiment's `series` (curves) or `points` (x values). An absent list becomes one entry that overrides
+/// nothing.
 fn resolve_variants(
     raw: Option<Vec<VariantDocument>>,
     name: &str,
@@ -178,7 +180,7 @@ fn resolve_variants(
     raw
 }
 
-/// Turns `"vary": { "nodes": [3, 5, 7] }` into one point per value.
+/// Expands `"vary": { "nodes": [3, 5, 7] }` into a `points` list with one entry per value.
 fn expand_vary(vary: &Located<'_>, document: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<VariantDocument>> {
     if let Some(points) = document.child("points") {
         return errors.report(&points, t!("error-points-and-vary"));
@@ -286,7 +288,7 @@ fn parse_plan(document: &Located<'_>, scenario: &Scenario, errors: &mut ErrorLis
     Some(plan)
 }
 
-/// Parses the message types to count into a bit mask.
+/// Parses the list of message types that the experiment counts. Bit `i` of the result stands for message kind `i`.
 fn parse_message_mask(input: &Located<'_>, scenario: &Scenario, errors: &mut ErrorList) -> Option<u64> {
     let known = scenario.algorithm.message_kinds().iter().map(|kind| kind.id);
     let mut mask = 0;

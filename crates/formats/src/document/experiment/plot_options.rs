@@ -35,7 +35,8 @@ struct ReferenceDocument {
     name: String,
     source: String,
     beside: String,
-    /// Pairs such as `["287ms", "50%"]`: an x value, and a y value or a fraction of the runs.
+    /// The points of a comparison curve, such as `["287ms", "50%"]`: an x value, and a y value or a fraction of the
+    /// runs.
     points: Option<Vec<(Amount, Amount)>>,
     formula: Option<FormulaId>,
     measured: Option<MeasuredDocument>,
@@ -66,7 +67,7 @@ pub fn parse_plot_options(input: &Located<'_>, errors: &mut ErrorList) -> Displa
     }
 }
 
-/// A reference curve is invalid.
+/// A reference curve, which is plotted for comparison with the simulated results, is invalid.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 enum ReferenceError {
     #[error("{}", t!("error-reference-missing"))]

@@ -32,7 +32,8 @@ pub struct ActionContext {
     pub topology: Topology,
 }
 
-/// Parses the action of a script entry, skipping the `triggers` fields. `tune` yields one fault per setting.
+/// Parses the action of a script entry, skipping the fields named in `triggers`. A `tune` action, which changes
+/// settings, yields one `Fault` per setting.
 pub fn parse_action(
     input: &Located<'_>,
     context: ActionContext,
@@ -109,7 +110,7 @@ fn action_names(context: ActionContext) -> impl Iterator<Item = &'static str> + 
     ids.into_iter()
 }
 
-/// The action that `member` names, with placeholder fields.
+/// The action that this field's key names, with placeholder arguments. `None` if it is unknown or unsupported.
 fn blank_action(member: &Member, context: ActionContext) -> Option<Fault> {
     let id = match (member.name.as_str(), &member.json.value) {
         ("rewire", _) => "link",

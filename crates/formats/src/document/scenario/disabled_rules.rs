@@ -9,7 +9,7 @@ use conclave_text::t;
 
 pub const DISABLED_RULES_FIELD: &str = "without";
 
-/// Returns a mask with one bit per disabled rule.
+/// Parses one rule name or a list of them into a bitmask over `Algorithm::switches`, the rules that can be disabled.
 pub fn parse_disabled_rules(input: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList) -> Option<u64> {
     if algorithm.switches().is_empty() {
         return errors.report(input, t!("error-rules-cannot-be-disabled"));
@@ -27,7 +27,8 @@ fn expect_rule_mask(input: &Located<'_>, algorithm: Algorithm, errors: &mut Erro
     find_rule_mask(name, algorithm).or_else(|| errors.report(input, unknown_rule_message(name, algorithm)))
 }
 
-/// The bit for the switch with this id, or the bits of all switches that belong to a rule id such as `R-5`.
+/// The bitmask over `Algorithm::switches` that disables `name`: one bit for a switch id, or the bits of all switches
+/// for a rule id such as `R-5`.
 pub fn find_rule_mask(name: &str, algorithm: Algorithm) -> Option<u64> {
     let normalized = normalize_name(name);
     let is_match = |switch: &DisableableRule| {

@@ -6,12 +6,13 @@ use crate::syntax::parser::Member;
 use conclave_engine::sim::{DISK_LATENCY_RANGE, DiskConfig, Micros, Value};
 use conclave_text::t;
 
-/// The field names next to a `slow_disk` action.
+/// The names of the latency, stall probability and stall duration fields of a `slow_disk` action.
 pub const SLOW_DISK_FIELDS: &[&str] = &["time", "stall_chance", "stall_time"];
-/// The field names in a process's `initial` state.
+/// The names of the disk latency, stall probability and stall duration fields in a process's `initial` state.
 pub const INITIAL_DISK_FIELDS: &[&str] = &["disk_time", "disk_stall_chance", "disk_stall_time"];
 
-/// `names` is `SLOW_DISK_FIELDS` or `INITIAL_DISK_FIELDS`.
+/// Parses a disk's write latency, stall probability and stall duration from the fields in `names`, which is
+/// `SLOW_DISK_FIELDS` or `INITIAL_DISK_FIELDS`.
 pub fn parse_disk_timing(input: &Located<'_>, names: &[&str], errors: &mut ErrorList) -> Option<DiskConfig> {
     let mut optional_time = |name| input.parse_optional(name, |time| expect_write_time(time, errors));
     let (normal_time, stall_time) = (optional_time(names[0]), optional_time(names[2]));

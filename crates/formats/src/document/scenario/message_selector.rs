@@ -11,7 +11,8 @@ use conclave_engine::sim::network::message::MessageKind;
 use conclave_engine::sim::{FIRST_STORE_KIND, MessageId, MessageSelector, STORE_KINDS, Topology};
 use conclave_text::t;
 
-/// The fields of a selector. `every` is allowed only for actions that can stay in effect until the next heal.
+/// The fields that select the messages an action applies to. `every` is allowed only if the action can stay in effect
+/// until the next heal (`can_persist`).
 pub fn selector_fields(can_persist: bool) -> &'static [&'static str] {
     if can_persist { &["kind", "from", "to", "nth", "every"] } else { &["kind", "from", "to", "nth"] }
 }
@@ -35,7 +36,7 @@ pub fn parse_selector(
     })
 }
 
-/// Selects the nth message on a link, regardless of its type.
+/// Parses a selector that picks the nth message on a link, regardless of its type.
 fn parse_nth_message(
     input: &Located<'_>,
     nth: &Located<'_>,
@@ -54,7 +55,7 @@ fn parse_nth_message(
     Some(MessageSelector::One(MessageId { from: from?, to: to?, nth: nth? as u32 }))
 }
 
-/// Accepts the id of a message type, a unique prefix of it, or the protocol's own name.
+/// Parses a message type into its index in `kinds`. Accepts the id, a unique prefix of it, or the protocol's own name.
 fn parse_message_kind(input: &Located<'_>, kinds: &'static [MessageKind], errors: &mut ErrorList) -> Option<u8> {
     let name = normalize_name(expect_str(input, errors)?);
     let protocol_kinds = kinds.iter().enumerate().map(|(index, kind)| (kind.id, index as u8));

@@ -18,7 +18,7 @@ pub enum ProcessError {
     Unavailable { process: ProcessId },
 }
 
-/// Parses a process or a role.
+/// Parses an action's target: a specific process, or a role such as `leader`.
 pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Target> {
     let target = match &input.json.value {
         Value::Number(number) => match strip_zero_fraction(number).parse() {

@@ -15,7 +15,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Entry, InitialState, Scenario, Trigger, process_key};
 use conclave_engine::sim::{DataValue, Field, Settings, Target, Value};
 
-/// Formats a recording as a JSON scenario file, with a trailing newline.
+/// Formats a recording (a scenario and the user's actions) as a JSON scenario file, with a trailing newline.
 pub fn format_scenario_json(recording: &Recording) -> String {
     json_pretty::format_document(&ScenarioDocument::from_recording(recording))
 }
@@ -32,7 +32,7 @@ pub fn format_scenario_yaml(recording: &Recording) -> String {
 }
 
 impl ScenarioDocument {
-    pub fn from_recording(recording: &Recording) -> ScenarioDocument {
+    pub(crate) fn from_recording(recording: &Recording) -> ScenarioDocument {
         let Recording { scenario, actions: interventions } = recording;
         let algorithm = scenario.algorithm;
         let disabled = scenario.disabled_rule_mask();

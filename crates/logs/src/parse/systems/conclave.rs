@@ -14,7 +14,7 @@ fn score(line: &LogLine) -> u32 {
     3 * u32::from(line.text.starts_with('{') && has_field("at_us") && has_field("kind"))
 }
 
-/// Compares a JSON field's value regardless of whitespace.
+/// Whether the field `name` in the JSON `text` has the value `expected`, regardless of whitespace.
 fn field_equals(name: &str, expected: &str, text: &str) -> bool {
     field_value(name, text).as_deref() == Some(expected)
 }

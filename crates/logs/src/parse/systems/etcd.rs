@@ -19,7 +19,7 @@ pub const SYSTEM: System = System {
 /// etcd's default election timeout.
 const DEFAULT_TIMEOUT: LogTime = SECOND;
 
-/// The package prefixes that follow the timestamp in classic lines.
+/// The package prefixes that follow the timestamp in etcd's older plain-text log format.
 const CLASSIC_PREFIXES: &[&str] =
     &["raft: ", "etcdserver: ", "rafthttp: ", "etcdserver/membership: ", "embed: ", "etcdmain: ", "pkg/osutil: "];
 
@@ -298,8 +298,9 @@ fn parse_server(cx: &mut ParseContext, message: &str, line: &str) {
     }
 }
 
-/// Only the member whose clock is ahead logs this. Untested: etcd 3.4, etcdserver/api/rafthttp/probing_status.go,
-/// `monitorProbingStatus`.
+/// Records that the writer's clock is `offset` ahead of `peer`'s. Only the member that is ahead logs this.
+///
+/// Untested. Source: etcd 3.4, etcdserver/api/rafthttp/probing_status.go, `monitorProbingStatus`.
 fn emit_clock_ahead(cx: &mut ParseContext, peer: &str, offset: Option<LogTime>) {
     if let Some(offset) = offset {
         let peer = cx.names.intern(peer);

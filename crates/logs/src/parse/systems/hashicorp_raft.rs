@@ -220,7 +220,8 @@ fn parse(cx: &mut ParseContext) {
     }
 }
 
-/// Infers Vault's timeout, which can be five times the library's. A leader logs `failed to contact` after half of it.
+/// Infers the election timeout from a `failed to contact` line, which a leader logs after half the timeout. Vault's
+/// timeout can be five times the Raft library's.
 fn infer_timeout(cx: &mut ParseContext, fields: &str) {
     let Some(time) = field_value("time", fields) else { return };
     // JSON logs give the time in nanoseconds.
@@ -238,7 +239,8 @@ fn emit_serving(cx: &mut ParseContext) {
     cx.emit_leader_activity();
 }
 
-/// For a line that only a former leader writes: marks the writer as leader until its recent `entering follower state`.
+/// Records that the writer was leader until it logged `entering follower state`, if that was under a second ago. Called
+/// for lines that only a former leader writes.
 fn backdate_leadership(cx: &mut ParseContext) {
     if let Some(at) = cx.source.first_follower_at.take().filter(|at| cx.at - at < SECOND) {
         cx.emit_earlier(cx.at - at + 1, LogEventKind::ActedAsLeader);

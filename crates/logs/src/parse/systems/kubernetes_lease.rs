@@ -15,7 +15,7 @@ pub const SYSTEM: System = System {
 
 /// controller-runtime logs this when it exits, whether on request or after losing its lease.
 const STOPPING_RUNNABLES: &str = "topping and waiting for non leader election runnables";
-/// The flag that components log at startup. A lease expires this long after its last renewal.
+/// The command-line flag, logged at startup, that sets how long a lease lasts after its last renewal.
 const LEASE_DURATION_FLAG: &str = "--leader-elect-lease-duration";
 const DEFAULT_LEASE: LogTime = 15 * SECOND;
 /// The typical time until a released lease is taken. Candidates poll about every two seconds.
@@ -71,7 +71,8 @@ fn set_writer(cx: &mut ParseContext, name: &str) {
     cx.set_writer_id(id);
 }
 
-/// Whether the line follows an unusually long gap. The client retries at a steady rate, so it must have been down.
+/// Whether the pause before this line exceeds both 3 s and three times the previous pause. The client retries at a
+/// steady rate, so such a pause means that it was down.
 fn follows_long_gap(cx: &ParseContext) -> bool {
     let gap = |back: usize| {
         let lines = &cx.source.lines;

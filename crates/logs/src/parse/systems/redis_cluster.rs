@@ -136,7 +136,8 @@ fn recently_failed_master(cx: &ParseContext) -> Option<MemberId> {
     failed.next().filter(|_| failed.next().is_none())
 }
 
-/// Ends a master's tenure as it becomes a replica. A master that never had replicas held no keys, so it never served.
+/// Records that a master stepped down to become a replica. A master that never had replicas held no keys, so it is
+/// marked as never having served.
 fn step_down(cx: &mut ParseContext) {
     if cx.source.is_leader || cx.source.has_followers {
         let has_served = cx.source.has_followers || !cx.source.has_start;

@@ -63,7 +63,8 @@ pub fn parse_common(cx: &mut ParseContext, text: &str) -> bool {
     true
 }
 
-/// Emits partial resyncs as messages for skew detection. Both sides log the replication offset, which is unique.
+/// Records both sides of a partial resync as sent and received messages, which are used to detect clock skew. The
+/// replication offset pairs them, since both sides log it and it is unique.
 pub fn emit_resync_messages(cx: &mut ParseContext, text: &str) {
     if let Some([_, offset]) = match_pattern("Trying a partial resynchronization (request {}:{})", text) {
         cx.emit_sent(&["goes on", offset]);
@@ -108,7 +109,7 @@ pub fn was_master(cx: &ParseContext, text: &str) -> bool {
     text.starts_with("Before turning into a replica") && !cx.source.has_role
 }
 
-/// The id of `host:port`.
+/// The member id for the address `host:port`, registered on first use.
 pub fn intern_address(cx: &mut ParseContext, host: &str, port: &str) -> MemberId {
     cx.names.intern(&format!("{host}:{port}"))
 }

@@ -40,7 +40,7 @@ fn score(line: &LogLine) -> u32 {
     2 * u32::from(is_zookeeper)
 }
 
-/// Splits a line into its thread and class, and its message.
+/// Splits a line into two parts: the logger prefix (thread and class) and the message.
 fn split_logger(text: &str) -> Option<(&str, &str)> {
     let text = text.strip_prefix("[myid:").and_then(|text| split_around("] - ", text)).map_or(text, |(_, text)| text);
     split_around("] - ", text)
@@ -144,8 +144,9 @@ fn parse_notification(cx: &mut ParseContext, text: &str) {
     }
 }
 
-/// Parses the ZooKeeper 3.4 format: `Notification: 1 (message format version), 3 (n.leader), 0x100000000 (n.zxid), 0x1
-/// (n.round), LOOKING (n.state), 1 (n.sid), 0x1 (n.peerEpoch) LOOKING (my state)`.
+/// Extracts `[sid, state, leader, round, peerEpoch, zxid]` from a vote notification in the ZooKeeper 3.4 format:
+/// `Notification: 1 (message format version), 3 (n.leader), 0x100000000 (n.zxid), 0x1 (n.round), LOOKING (n.state), 1
+/// (n.sid), 0x1 (n.peerEpoch) LOOKING (my state)`.
 fn parse_legacy_notification(text: &str) -> Option<[&str; 6]> {
     let field = |name: &str| text.split_once(name)?.0.trim_end().rsplit(' ').next();
     let epoch = field("(n.peerEpoch)").or_else(|| field("(n.peerEPoch)"))?;

@@ -10,7 +10,7 @@ use super::placement::place_blocks;
 use conclave_engine::sim::{ProcessId, Topology};
 use ring::{angle, arrange_ring, preferred_radii};
 
-/// The size of the stage and what it must show.
+/// The size of the stage (the area in which the cluster is drawn) and what it must show.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct StageConfig {
     pub width: f64,
@@ -20,24 +20,24 @@ pub struct StageConfig {
     pub servers: u8,
     /// Whether the service box shows its servers at full size.
     pub expanded: bool,
-    /// Reserve space on the right for the store's ledger.
+    /// Reserve space on the right for the list of writes that the store received.
     pub store: bool,
     /// Reserve space on the right for the legend, or for the panel that replaces it.
     pub legend: bool,
     /// Reserve space at the upper left for the headline.
     pub headline: bool,
-    /// Show a state card next to each node. Cards are taller than log strips.
+    /// Show a box with protocol state (a card) next to each node. Cards are taller than rows of log entries.
     pub cards: bool,
-    /// Show a log strip next to each node.
+    /// Show a row of recent log entries (a log strip) next to each node.
     pub logs: bool,
     pub projector: bool,
-    /// Omit log strips, captions and the legend to make space for the ring.
+    /// Omit the nodes' log entries and captions, and the legend, to make space for the ring of nodes.
     pub force_compact: bool,
 }
 
 impl StageConfig {
     /// Whether to omit log strips, captions and the legend, as on phones and in small embeds.
-    pub fn is_compact(&self) -> bool {
+    pub(crate) fn is_compact(&self) -> bool {
         self.force_compact || self.width < COMPACT_BREAKPOINT_PX || self.height < 340.0
     }
 
@@ -48,18 +48,18 @@ impl StageConfig {
     }
 
     /// Whether the stage is short for its width and shows no node state, so that the ring can use the full width.
-    pub fn is_short(&self) -> bool {
+    pub(crate) fn is_short(&self) -> bool {
         let is_constrained = self.headline || self.is_compact();
         is_constrained && self.width > 2.0 * self.height && !self.shows_node_state() && !self.has_margins()
     }
 
-    /// Whether each node has a log strip or a state card next to it.
-    pub fn shows_node_state(&self) -> bool {
+    /// Whether each node has a row of log entries or a box with protocol state next to it.
+    pub(crate) fn shows_node_state(&self) -> bool {
         self.logs || self.cards
     }
 
     /// Whether there are too many nodes to show more than a name and a shape for each.
-    pub fn is_dense(&self) -> bool {
+    pub(crate) fn is_dense(&self) -> bool {
         self.nodes > 9
     }
 
@@ -84,9 +84,10 @@ pub struct NodeSpot {
     pub center: Point,
     pub radius: f64,
     pub badge: Point,
-    /// Bounds of the vote slip. Empty if the slip is not drawn.
+    /// Bounds of the paper ballot icon that shows the node's vote. Empty if the icon is not drawn.
     pub slip: Rect,
-    /// Bounds of the details block (caption, and log strip or card), if there is space for it.
+    /// Bounds and side of the node's details (its caption, and its log entries or state box), if there is space for
+    /// them.
     pub block: Option<(Rect, Side)>,
 }
 
@@ -106,7 +107,7 @@ impl NodeSpot {
     }
 
     /// The distance from the center at which message tracks start and end.
-    pub fn message_radius(&self) -> f64 {
+    pub(crate) fn message_radius(&self) -> f64 {
         self.radius + 12.0
     }
 }
@@ -115,7 +116,7 @@ impl NodeSpot {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Layout {
     pub config: StageConfig,
-    /// Indexed by slot: nodes first, then servers.
+    /// The position of each process: nodes first, then the coordination service's servers.
     pub spots: Vec<NodeSpot>,
     pub center: Point,
     pub radius_x: f64,
@@ -134,14 +135,14 @@ pub struct Layout {
 }
 
 /// Distance from a node's edge to the outer edge of its timer ring.
-pub const RING_MARGIN_PX: f64 = 10.0;
+pub(crate) const RING_MARGIN_PX: f64 = 10.0;
 /// Radius of a server in the collapsed service box.
 pub const MINI_SERVER_RADIUS_PX: f64 = 13.0;
 /// A service box narrower than this packs its servers closer and has a smaller button.
 const NARROW_SERVICE_WIDTH_PX: f64 = 410.0;
 const EDGE_MARGIN_PX: f64 = 6.0;
-pub const BADGE_RADIUS_PX: f64 = 13.5;
-/// The minimum width at which the headline fits next to the ring.
+pub(crate) const BADGE_RADIUS_PX: f64 = 13.5;
+/// The minimum stage width at which the headline fits next to the ring. Narrower stages use the compact layout.
 const COMPACT_BREAKPOINT_PX: f64 = 620.0;
 const SIDE_COLUMN_PX: f64 = 262.0;
 /// The minimum width at which the stage has side margins.
@@ -174,7 +175,8 @@ impl Layout {
         layout
     }
 
-    /// Puts the headline next to the top node, left of the ring or above it, whichever leaves the largest ring.
+    /// Computes a layout with nodes enlarged by `scale`. The headline goes next to the top node, left of the ring or
+    /// above it, whichever leaves the largest ring.
     fn with_scale(config: StageConfig, scale: f64) -> Layout {
         let with_inset = |x: f64, y: f64| Layout::arrange(config, scale, Point::new(x, y));
         if config.has_margins() {
@@ -216,7 +218,7 @@ impl Layout {
         self
     }
 
-    /// Hides the vote slips unless node state is shown.
+    /// Hides the icon that shows each node's vote if the layout is compact or shows no node state.
     fn hide_unused_slips(&mut self) {
         if self.config.is_compact() || !self.config.shows_node_state() {
             self.spots.iter_mut().for_each(|spot| spot.slip = Rect::from_center(spot.center, 0.0, 0.0));
@@ -227,7 +229,8 @@ impl Layout {
         self.spots.iter().take(usize::from(self.config.nodes)).all(|spot| spot.block.is_some())
     }
 
-    /// Rates the layout by the size of its ring or row. Returns 0 if the headline or the service box does not fit.
+    /// Rates the layout by its ring radius (node radius in a row layout), so higher is better. Returns 0 if the nodes,
+    /// the headline or the service box do not fit.
     fn score(&self) -> f64 {
         let nodes = &self.spots[..usize::from(self.config.nodes.max(1))];
         let (size, is_large) = match self.service_box {
@@ -280,7 +283,7 @@ impl Layout {
     }
 
     /// Whether `rect` is on the stage and overlaps nothing, apart from the details block of node `ignore_block`.
-    pub fn is_free(&self, rect: Rect, ignore_block: Option<usize>) -> bool {
+    pub(crate) fn is_free(&self, rect: Rect, ignore_block: Option<usize>) -> bool {
         let bounds = Rect::new(2.0, 2.0, self.config.area_width() - 4.0, self.config.height - 4.0);
         let fixed = [self.headline, self.store, self.legend, self.service_box];
         bounds.contains(rect)
@@ -314,7 +317,7 @@ impl Layout {
     }
 
     /// A node's angle on the ring, in degrees clockwise from the positive x axis.
-    pub fn angle(&self, index: usize) -> f64 {
+    pub(crate) fn angle(&self, index: usize) -> f64 {
         angle(index, self.config.nodes)
     }
 }
@@ -346,7 +349,7 @@ fn store_rect(config: &StageConfig, side_width: f64) -> Rect {
     Rect::new(config.width - width - 16.0, 22.0, width, config.height - 22.0 - bottom_margin)
 }
 
-/// The stage height needed to show the legend. The ledger has priority over it.
+/// The stage height needed to show the legend. The store's list of writes has priority over the legend.
 fn min_height_for_legend(config: &StageConfig) -> f64 {
     if config.store { 560.0 } else { 400.0 }
 }
@@ -362,7 +365,7 @@ fn headline_height(width: f64) -> f64 {
     48.0 + 17_400.0 / width
 }
 
-/// The widest rectangle at the upper left that overlaps nothing.
+/// Bounds of the headline: the widest rectangle at the upper left that overlaps nothing.
 fn headline_rect(layout: &Layout, inset: Point) -> Option<Rect> {
     if layout.config.has_margins() {
         return Some(Rect::new(24.0, 48.0, left_margin(&layout.config) - 32.0, 176.0));

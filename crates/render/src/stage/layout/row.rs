@@ -9,8 +9,8 @@ type ArrangeFn = fn(StageConfig, f64, Point) -> Layout;
 
 static ARRANGE_ROW: OnceLock<ArrangeFn> = OnceLock::new();
 
-/// Registers the row layout. The web app calls this from the chunks of the protocols that need it, which keeps it out
-/// of the initial download.
+/// Registers the layout that puts nodes in a row above a coordination service. The web app calls this from the lazily
+/// loaded protocols that need it, which keeps it out of the initial download.
 pub fn register() {
     ARRANGE_ROW.get_or_init(|| arrange_row);
 }

@@ -12,7 +12,7 @@ impl<K, V> Default for FirstSeen<K, V> {
 
 impl<K: Ord + Copy, V: Copy> FirstSeen<K, V> {
     /// Returns the value stored for `key`, inserting `value` if there is none.
-    pub fn get_or_insert(&mut self, key: K, value: V) -> V {
+    pub(crate) fn get_or_insert(&mut self, key: K, value: V) -> V {
         match self.0.binary_search_by_key(&key, |&(existing, _)| existing) {
             Ok(index) => self.0[index].1,
             Err(index) => {

@@ -14,7 +14,7 @@ struct CommittedEntry {
 
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// The leader of each term, with its incarnation.
+    /// The leader of each term, with its incarnation (the number of times that the node had started).
     leaders: FirstSeen<u64, (ProcessId, u32)>,
     /// By index and term: the digest of the log up to that entry, and the first node that had it.
     entries: FirstSeen<(u64, u64), (LogDigest, ProcessId)>,
@@ -24,20 +24,33 @@ pub struct History {
 }
 
 impl History {
-    /// Records the leader of `term`. Returns the earlier leader if it was another node or another incarnation.
-    pub fn record_leader(&mut self, term: u64, node: ProcessId, incarnation: u32) -> Option<(ProcessId, u32)> {
+    /// Records the leader of `term`. If another node, or this one before a restart, already led that term, returns that
+    /// node and its incarnation (start count).
+    pub(crate) fn record_leader(&mut self, term: u64, node: ProcessId, incarnation: u32) -> Option<(ProcessId, u32)> {
         let first = self.leaders.get_or_insert(term, (node, incarnation));
         (first != (node, incarnation)).then_some(first)
     }
 
     /// Records a log entry. Returns a node that had the same index and term but a different log up to that entry.
-    pub fn record_entry(&mut self, index: u64, term: u64, digest: LogDigest, node: ProcessId) -> Option<ProcessId> {
+    pub(crate) fn record_entry(
+        &mut self,
+        index: u64,
+        term: u64,
+        digest: LogDigest,
+        node: ProcessId,
+    ) -> Option<ProcessId> {
         let (first, first_node) = self.entries.get_or_insert((index, term), (digest, node));
         (first != digest).then_some(first_node)
     }
 
     /// Records an entry that `node` committed in `term`. Returns a node that committed a different one at that index.
-    pub fn record_commit(&mut self, index: u64, digest: LogDigest, node: ProcessId, term: u64) -> Option<ProcessId> {
+    pub(crate) fn record_commit(
+        &mut self,
+        index: u64,
+        digest: LogDigest,
+        node: ProcessId,
+        term: u64,
+    ) -> Option<ProcessId> {
         let position = index as usize - 1;
         if let Some(first) = self.committed.get(position) {
             return (first.digest != digest).then_some(first.node);
@@ -47,12 +60,12 @@ impl History {
         None
     }
 
-    pub fn take_newly_committed(&mut self) -> Vec<u64> {
+    pub(crate) fn take_newly_committed(&mut self) -> Vec<u64> {
         std::mem::take(&mut self.newly_committed)
     }
 
     /// The first index that was committed before `term` and is missing from the leader's log.
-    pub fn first_missing_commit(&self, term: u64, leader: &ObservedNode) -> Option<u64> {
+    pub(crate) fn first_missing_commit(&self, term: u64, leader: &ObservedNode) -> Option<u64> {
         let position = self.committed.iter().rposition(|committed| committed.commit_term < term)?;
         let index = position as u64 + 1;
         if leader.digest_at(index) == self.committed[position].digest {

@@ -29,18 +29,18 @@ const MONOTONIC_COMMIT: usize = 7;
 const COMMIT_QUORUM: usize = 8;
 const NO_STALE_READS: usize = 9;
 
-/// How many unanswered reads are tracked. The oldest is dropped first.
+/// The most unanswered client reads that the stale read check tracks. Beyond that, it drops the oldest.
 const MAX_PENDING_READS: usize = 1_024;
 
 /// Raft's invariant checker. Its memory use grows with terms and entries, not with simulated time.
 #[derive(Clone, Debug, Default)]
 pub struct Invariants {
-    /// Each node's state at its last check, by process slot.
+    /// Each node's state at its last invariant check, indexed by node number minus 1.
     nodes: Vec<ObservedNode>,
     history: History,
-    /// The highest index acknowledged to a client.
+    /// The highest log index of any write that has been acknowledged to a client.
     acknowledged: u64,
-    /// Unanswered reads, each with the value of `acknowledged` when it arrived.
+    /// Unanswered client reads, each with the highest log index that had been acknowledged when the read arrived.
     pending_reads: VecDeque<(RequestId, u64)>,
 }
 

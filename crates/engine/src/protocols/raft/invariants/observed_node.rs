@@ -23,8 +23,8 @@ pub struct ObservedNode {
 }
 
 impl ObservedNode {
-    /// Whether all the state that the invariants depend on is unchanged.
-    pub fn is_up_to_date(&self, raft: &Raft, incarnation: u32) -> bool {
+    /// Whether this observation still matches `raft` in every field that the invariants depend on.
+    pub(crate) fn is_up_to_date(&self, raft: &Raft, incarnation: u32) -> bool {
         self.incarnation == incarnation
             && self.term == raft.current_term
             && self.commit_index == raft.commit_index
@@ -34,7 +34,7 @@ impl ObservedNode {
             && self.has_same_log(&raft.log)
     }
 
-    pub fn update(&mut self, raft: &Raft, incarnation: u32) {
+    pub(crate) fn update(&mut self, raft: &Raft, incarnation: u32) {
         self.incarnation = incarnation;
         self.term = raft.current_term;
         self.commit_index = raft.commit_index;
@@ -43,34 +43,34 @@ impl ObservedNode {
         self.is_fully_persisted = raft.is_fully_persisted();
     }
 
-    /// Whether this incarnation was already the leader of `term` at the last check.
-    pub fn was_leader_of(&self, term: u64, incarnation: u32) -> bool {
+    /// Whether the node was already the leader of `term` at the last check and has not restarted since.
+    pub(crate) fn was_leader_of(&self, term: u64, incarnation: u32) -> bool {
         self.is_leader && self.incarnation == incarnation && self.term == term
     }
 
     /// Records a crash, which only the state on disk survives.
-    pub fn on_crash(&mut self, disk: &Disk) {
+    pub(crate) fn on_crash(&mut self, disk: &Disk) {
         self.durable_term = self.durable_term.max(disk.term);
         self.is_leader = false;
     }
 
     /// Records a vote. Returns the earlier vote in the same term if it went to another candidate.
-    pub fn record_vote(&mut self, term: u64, vote: ProcessId) -> Option<ProcessId> {
+    pub(crate) fn record_vote(&mut self, term: u64, vote: ProcessId) -> Option<ProcessId> {
         let first = self.votes.get_or_insert(term, vote);
         (first != vote).then_some(first)
     }
 
-    pub fn last_index(&self) -> u64 {
+    pub(crate) fn last_index(&self) -> u64 {
         self.entries.len() as u64
     }
 
     /// Whether `log` is unchanged. Only a log's suffix is ever replaced, so comparing length and last entry is enough.
-    pub fn has_same_log(&self, log: &Log) -> bool {
+    pub(crate) fn has_same_log(&self, log: &Log) -> bool {
         self.last_index() == log.last_index() && self.entries.last().map(|(entry, _)| entry) == log.entries().last()
     }
 
     /// The number of leading entries that `log` shares with the observed log.
-    pub fn common_prefix_len(&self, log: &Log) -> u64 {
+    pub(crate) fn common_prefix_len(&self, log: &Log) -> u64 {
         let mut index = self.last_index().min(log.last_index());
         while index > 0 && self.entries.get(index as usize - 1).map(|(entry, _)| entry) != log.entry(index) {
             index -= 1;
@@ -89,7 +89,7 @@ impl ObservedNode {
     }
 
     /// The digest of the log up to `index`, or 0 past its end.
-    pub fn digest_at(&self, index: u64) -> LogDigest {
+    pub(crate) fn digest_at(&self, index: u64) -> LogDigest {
         match index {
             0 => 0x5851_f42d_4c95_7f2d,
             _ => self.entries.get(index as usize - 1).map_or(0, |&(_, digest)| digest),

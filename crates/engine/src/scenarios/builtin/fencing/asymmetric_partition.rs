@@ -12,7 +12,7 @@ pub fn bully() -> Scenario {
     scenario
 }
 
-/// The old leader steps down as soon as it receives a message with a higher term.
+/// A scenario that cuts the Raft leader's outbound links. It steps down as soon as it receives a higher term.
 pub fn raft() -> Scenario {
     let mut scenario = with_workload("raft", Job::Database);
     scenario.elect_n1_first();
@@ -20,12 +20,14 @@ pub fn raft() -> Scenario {
     scenario
 }
 
-/// A proposer with a higher ballot sends Prepare to every node, including the old leader.
+/// A scenario that cuts the Paxos leader's outbound links. It still receives the Prepare for a higher ballot, which
+/// goes to every node.
 pub fn paxos() -> Scenario {
     mute_leader("paxos")
 }
 
-/// Followers that time out close their connections. The leader only checks its quorum at the next full tick (Z-23).
+/// A scenario that cuts the Zab leader's outbound links. Followers time out and close their connections, but the leader
+/// only checks its quorum at the next full tick (Z-23).
 pub fn zab() -> Scenario {
     let mut scenario = mute_leader("zab");
     scenario.preset = "zookeeper";

@@ -6,7 +6,7 @@ use crate::scenarios::builtin::ms;
 use crate::scenarios::{Condition, Entry, Scenario};
 use crate::sim::{Fault, FencingMode, ProcessId, ResumeOrder, Target, Value};
 
-/// The store loses its highest token when it restarts.
+/// A scenario in which the store restarts and forgets its highest fencing token, so it accepts a stale leader's write.
 pub fn in_memory() -> Scenario {
     let mut scenario = paused_leader::raft();
     scenario.store.fencing = FencingMode::InMemory;
@@ -20,7 +20,7 @@ pub fn in_memory() -> Scenario {
     scenario
 }
 
-/// The store also rejects an equal token.
+/// A scenario in which the store wrongly rejects a fencing token equal to its highest, blocking the current leader.
 pub fn strict() -> Scenario {
     let mut scenario = paused_leader::raft();
     scenario.store.fencing = FencingMode::Strict;
@@ -28,7 +28,7 @@ pub fn strict() -> Scenario {
     scenario
 }
 
-/// The store checks the token and applies the write in separate steps.
+/// A scenario in which the store checks a fencing token and applies the write later, so a stale write can slip through.
 pub fn check_then_apply() -> Scenario {
     let mut scenario = super::minority_leader::raft();
     scenario.store.fencing = FencingMode::CheckThenApply;
@@ -36,7 +36,8 @@ pub fn check_then_apply() -> Scenario {
     scenario
 }
 
-/// Leaders use their local time as the token.
+/// A scenario in which leaders use their local time as the fencing token, so a stale leader with a fast clock outranks
+/// its successor.
 pub fn clock_token() -> Scenario {
     let mut scenario = paused_leader::raft();
     scenario.store.fencing = FencingMode::On;

@@ -14,7 +14,7 @@ fn isolated_leader(algorithm: &str, job: Job) -> Scenario {
     scenario
 }
 
-/// Partitions N1 and N2 from the other three nodes.
+/// A scenario that partitions the Raft leader into a minority: N1 and N2 are cut off from the other three nodes.
 pub fn raft() -> Scenario {
     let mut scenario = with_workload("raft", Job::Database);
     scenario.elect_n1_first();
@@ -29,8 +29,10 @@ pub fn paxos() -> Scenario {
     isolated_leader("paxos", Job::Partition)
 }
 
-/// Uses the production tick of 2 s. Followers time out to the millisecond and elect a new leader within a few round
-/// trips, while the old leader waits for its next full tick (Z-23). With short ticks it would step down first.
+/// A scenario that partitions the Zab leader into a minority, using the production tick of 2 s.
+///
+/// Followers time out to the millisecond and elect a new leader within a few round trips, while the old leader waits
+/// for its next full tick (Z-23). With short ticks it would step down first.
 pub fn zab() -> Scenario {
     let mut scenario = with_workload("zab", Job::Database);
     scenario.preset = "zookeeper";

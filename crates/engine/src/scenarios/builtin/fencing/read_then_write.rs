@@ -49,7 +49,7 @@ pub fn appointed() -> Scenario {
     race("appointed")
 }
 
-/// Delivers the delayed write between the new leader's read and its write.
+/// A scenario in which a crashed leader's delayed write reaches the store between the new leader's read and its write.
 fn race(algorithm: &str) -> Scenario {
     let mut scenario = delayed_write(algorithm);
     scenario.script.push(Entry::when(Condition::Working(3), deliver_delayed_write()));

@@ -12,11 +12,12 @@ pub enum FencingMode {
     On,
     /// Forgets the highest token in a crash.
     InMemory,
-    /// Also rejects a token equal to the highest.
+    /// Wrongly rejects a token equal to the highest seen, as well as lower ones.
     Strict,
     /// Checks the token and applies the write in separate steps.
     CheckThenApply,
-    /// The leader raises the fence on one resource but writes to another.
+    /// The leader registers its token with one resource but writes to another, which therefore doesn't learn of the
+    /// token in advance.
     RaisedElsewhere,
 }
 
@@ -71,7 +72,7 @@ pub enum Job {
 }
 
 impl Job {
-    /// In the same order as `JOB_IDS`.
+    /// Every kind of workload, in the same order as their names in `JOB_IDS`.
     pub const ALL: [Job; 4] = [Job::None, Job::Database, Job::Scheduler, Job::Partition];
 }
 

@@ -31,7 +31,8 @@ impl Store {
         }
     }
 
-    /// `number` is the version that the writer read. The update creates the next version.
+    /// Applies a database update based on row version `number`, creating the next version. Returns the other leader's
+    /// update that it overwrote, if any.
     fn apply_update(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
         let lost = self.latest_by_other_writer(number, from);
         self.latest = self.latest.max(number + 1);
@@ -70,7 +71,8 @@ impl Store {
         duplicated.map(WorkItem::to_conflict)
     }
 
-    /// `number` is the offset that the writer expects to be next.
+    /// Appends a log record at offset `number`, which the writer expects to be next. Returns another leader's
+    /// conflicting record at that offset, if any.
     fn apply_record(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
         let diverged = self.latest_by_other_writer(number, from);
         self.latest = self.latest.max(number);
@@ -79,7 +81,7 @@ impl Store {
         diverged.map(WorkItem::to_conflict)
     }
 
-    /// The latest work item with this number, if a different writer created it.
+    /// The latest accepted write with this row version or log offset, if a writer other than `from` made it.
     fn latest_by_other_writer(&self, number: u64, from: ProcessId) -> Option<WorkItem> {
         self.recent_work.iter().rev().find(|item| item.number == number).filter(|item| item.writer != from).copied()
     }

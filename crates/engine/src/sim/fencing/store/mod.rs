@@ -17,7 +17,7 @@ pub enum StoreMessage {
     Read { request: u64, token: Option<FencingToken> },
     /// Registers a token without writing data, so that lower tokens are rejected from now on (F-4).
     RaiseFence { request: u64, token: Option<FencingToken> },
-    /// `number` is the row version that the writer read, the job number or the log offset.
+    /// Writes to the store. `number` is the row version that the writer read, the job number or the log offset.
     Write { request: u64, token: Option<FencingToken>, number: u64, finishes: bool },
     /// The response to `Read`, with the latest version, job number or offset.
     State { request: u64, latest: u64, granted: Option<FencingToken> },
@@ -54,7 +54,8 @@ pub struct LedgerEntry {
     pub outcome: WriteOutcome,
     /// The earlier write that this one overwrote or duplicated.
     pub conflict: Option<Conflict>,
-    /// A higher token that the store had already seen, or that was issued but had not reached it (allowed by F-5).
+    /// A fencing token higher than this write's, if the store had already seen one, or if one was issued but had not
+    /// reached the store (allowed by F-5).
     pub newer_token: Option<FencingToken>,
     /// The event in which the store handled the write.
     pub event: EventId,
@@ -75,7 +76,7 @@ pub struct WriteStats {
     pub rejected: u64,
     /// Accepted writes that had a stale token or conflicted with another leader's work.
     pub corrupted: u64,
-    /// The corrupted writes that had a stale token.
+    /// Accepted writes whose fencing token was lower than one already accepted. A subset of `corrupted`.
     pub stale: u64,
     /// Database updates based on a version that another leader had already updated.
     pub lost_updates: u64,
@@ -89,14 +90,14 @@ pub struct WriteStats {
     pub diverged: u64,
 }
 
-/// Number of ledger entries, requests and work items that the store retains.
+/// Number of recent writes, requests and work items that the store retains in each list. Older ones are evicted.
 const MAX_RETAINED: usize = 256;
 
-/// In `check_then_apply` mode, the delay from check to apply alternates between these two values.
+/// The longer of two alternating delays between checking a write's token and applying it in `check_then_apply` mode.
 const SLOW_APPLY_DELAY: Micros = 400 * MILLISECOND;
 const FAST_APPLY_DELAY: Micros = 5 * MILLISECOND;
 
-/// The shared resource that leaders write to, with a ledger of recent writes.
+/// The shared resource that leaders write to, with a record (the ledger) of recent writes and their outcomes.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
     pub config: StoreConfig,
@@ -104,20 +105,21 @@ pub struct Store {
     /// The highest token that the store remembers seeing.
     pub highest_token: Option<FencingToken>,
     pub ledger: VecDeque<LedgerEntry>,
-    /// Total number of ledger entries, including evicted ones.
+    /// Total number of writes recorded in `ledger`, including those since evicted.
     pub entry_count: u64,
     pub stats: WriteStats,
-    /// The latest corrupting write, preferring one with a known `conflict`.
+    /// The latest accepted write that had a stale token or clashed with another leader's work, preferring one with a
+    /// known `conflict`.
     pub last_corruption: Option<LedgerEntry>,
     /// Each distinct token and when it was first seen. Grows by one entry per term.
     pub tokens: Vec<(Micros, FencingToken)>,
-    /// The latest version, job number or offset.
+    /// The latest database row version, scheduler job number or log offset, depending on the workload.
     latest: u64,
     /// The highest token ever accepted, even if the store has forgotten it. Used only to detect stale writes.
     highest_accepted: Option<FencingToken>,
     recent_requests: VecDeque<(ProcessId, u64)>,
     recent_work: VecDeque<WorkItem>,
-    /// Jobs counted as unfinished, which may still finish.
+    /// Numbers of the scheduler jobs that were unfinished when a later job started. They may still finish.
     unfinished_jobs: Vec<u64>,
     /// Writes that passed the token check but are not applied yet, as (due time, request, entry).
     pending_writes: Vec<(Micros, u64, LedgerEntry)>,
@@ -134,7 +136,8 @@ impl Store {
         Store { config, job, ..Store::default() }
     }
 
-    /// Switches to another job and discards the work records, whose numbers no longer apply.
+    /// Switches to another kind of workload and discards the recorded work, whose versions, job numbers or offsets no
+    /// longer apply.
     pub fn change_job(&mut self, job: Job) {
         self.job = job;
         self.recent_work.clear();
@@ -193,17 +196,19 @@ impl Store {
         Some((entry.writer, self.accept(LedgerEntry { at: now, ..entry }, request)))
     }
 
-    /// Number of deferred writes.
+    /// Number of writes that passed the token check but are not applied yet (`check_then_apply`).
     pub fn pending_count(&self) -> usize {
         self.pending_writes.len()
     }
 
-    /// When the most recently deferred write will be applied.
-    pub fn last_pending_due(&self) -> Option<Micros> {
+    /// When the write that most recently passed the token check will be applied, if any is waiting
+    /// (`check_then_apply`).
+    pub(crate) fn last_pending_due(&self) -> Option<Micros> {
         self.pending_writes.last().map(|&(due, ..)| due)
     }
 
-    /// Adds what only the simulator knows to the entries from `first_new` on: the event and the highest token issued.
+    /// Adds what only the simulator knows to the recorded writes from number `first_new` on: the current event and the
+    /// highest token issued to any leader.
     pub fn annotate(&mut self, first_new: u64, event: EventId, issued: Option<FencingToken>) {
         let new_count = (self.entry_count - first_new).min(self.ledger.len() as u64) as usize;
         let old_count = self.ledger.len() - new_count;
@@ -221,7 +226,7 @@ impl Store {
         }
     }
 
-    /// Atomically issues the next token to a reader that has none.
+    /// Atomically issues the next fencing token to a leader that reads without one. A retry gets the same token.
     fn grant_token(&mut self, now: Micros, from: ProcessId, request: u64) -> FencingToken {
         if let Some(&(_, _, known)) = self.grants.iter().find(|grant| (grant.0, grant.1) == (from, request)) {
             return known;

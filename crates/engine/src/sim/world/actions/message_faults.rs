@@ -11,7 +11,7 @@ use crate::sim::{
 
 const NO_SUCH_MESSAGE: Reason = Reason("no_such_message");
 
-/// Messages are not duplicated beyond this many flights, because repeated duplication would exhaust memory.
+/// Duplication stops once this many messages are in flight, because repeating it would exhaust memory.
 const MAX_FLIGHTS_FOR_DUPLICATION: usize = 50_000;
 
 impl<P: Protocol> World<P> {

@@ -133,7 +133,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Runs `action` on a target that has one of the `allowed` statuses, and otherwise fails with `error`.
+    /// Runs `action` on the target process if its status is one of `allowed`, and otherwise fails with `error`.
     fn with_target(
         &mut self,
         target: Target,
