@@ -2,8 +2,9 @@
 
 use crate::input::{format_problem, format_warning, read_text, report_errors};
 use crate::output::{print_stderr, print_text};
+use conclave_formats::RunSource;
 use conclave_formats::document::{DocumentError, validate_scenario};
-use conclave_formats::{RunSource, element_with_fallback};
+use conclave_formats::embed::element_with_fallback;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

@@ -2,7 +2,7 @@
 //! Logs are parsed in a web worker.
 
 pub mod embed;
-mod event_source;
+mod event_provider;
 mod image_export;
 pub mod import;
 pub mod playback;

@@ -1,7 +1,7 @@
 //! The state of the Logs page: the loaded incident and the playback position.
 
 use super::worker_client::{ParseUpdate, parse_logs};
-use crate::ui::panels::event_source::EventFilter;
+use crate::ui::panels::event_provider::EventFilter;
 use conclave_engine::playback::timeline::Lanes;
 use conclave_engine::sim::Micros;
 use conclave_logs::replay::{MemberState, ObservedRun, TimeRange};

@@ -1,6 +1,6 @@
 //! The event log: a filterable list of all retained events. Each row seeks to its event and can explain its cause.
 
-use super::event_source::{EventFilter, EventSource, PAGE_SIZE};
+use super::event_provider::{EventFilter, EventProvider, PAGE_SIZE};
 use super::simulated_run::SimulatedRun;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
@@ -22,7 +22,7 @@ pub fn EventLogDialog(session: Session) -> impl IntoView {
 }
 
 #[component]
-pub fn EventLog<A: EventSource>(run: A, filter: RwSignal<EventFilter>) -> impl IntoView {
+pub fn EventLog<A: EventProvider>(run: A, filter: RwSignal<EventFilter>) -> impl IntoView {
     let page = run.filtered_events(filter);
     let topic_toggle = move |&(topic, name): &(Topic, &'static str)| {
         let is_enabled = move || filter.with(|filter| !filter.hidden_topics.contains(&topic));

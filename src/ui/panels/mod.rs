@@ -2,7 +2,7 @@
 
 pub mod announcer;
 pub mod event_log;
-pub mod event_source;
+pub mod event_provider;
 pub mod headline;
 mod hint;
 mod inspector;

@@ -1,7 +1,7 @@
 //! The safety property panel: the status of each invariant. It also lists properties that the protocol does not
 //! guarantee, because those are a common source of misconceptions.
 
-use super::event_source::EventSource;
+use super::event_provider::EventProvider;
 use super::simulated_run::SimulatedRun;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -45,7 +45,7 @@ pub fn SessionSafetyProperties(session: Session) -> impl IntoView {
 
 /// Lists a run's safety properties and whether each one holds, for either a simulation or a real cluster's logs.
 #[component]
-pub fn SafetyProperties<A: EventSource>(
+pub fn SafetyProperties<A: EventProvider>(
     run: A,
     rows: Memo<Vec<PropertyRow>>,
     /// The fault model that the guarantees depend on.
@@ -76,7 +76,7 @@ pub fn SafetyProperties<A: EventSource>(
 
 /// The property in row `index`. Its name opens an explanation, and a violation links to its event.
 #[component]
-fn PropertyItem<A: EventSource>(run: A, rows: Memo<Vec<PropertyRow>>, index: usize) -> impl IntoView {
+fn PropertyItem<A: EventProvider>(run: A, rows: Memo<Vec<PropertyRow>>, index: usize) -> impl IntoView {
     let text_of =
         move |get: fn(&PropertyRow) -> String| move || rows.with(|rows| rows.get(index).map(get).unwrap_or_default());
     let name = text_of(|row| row.name.clone());

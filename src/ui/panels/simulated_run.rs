@@ -1,6 +1,6 @@
-//! Implements `EventSource` for a simulated run.
+//! Implements `EventProvider` for a simulated run.
 
-use super::event_source::{EventFilter, EventPage, EventSource};
+use super::event_provider::{EventFilter, EventPage, EventProvider};
 use crate::ui::app::overlays::Overlays;
 use crate::ui::reactive::SetIfChanged;
 use crate::ui::session::Session;
@@ -23,7 +23,7 @@ impl SimulatedRun {
     }
 }
 
-impl EventSource for SimulatedRun {
+impl EventProvider for SimulatedRun {
     fn topics() -> Vec<(Topic, &'static str)> {
         vec![
             (Topic::Actions, t!("panel-filter-actions")),

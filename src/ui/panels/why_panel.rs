@@ -1,6 +1,6 @@
 //! The "Why?" panel: a chain of causes in which each step links to its event.
 
-use super::event_source::EventSource;
+use super::event_provider::EventProvider;
 use super::simulated_run::SimulatedRun;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::autosave;
@@ -38,7 +38,7 @@ pub fn WhyPanel(session: Session) -> impl IntoView {
 /// Shows the explanation for the open question, with `footer` below the steps. The explanation is computed once, so
 /// that it stays the same while the user seeks through its steps.
 #[component]
-pub fn ExplanationPanel<A: EventSource>(
+pub fn ExplanationPanel<A: EventProvider>(
     run: A,
     footer: impl Fn(&Explanation) -> AnyView + Send + 'static,
 ) -> impl IntoView {
@@ -52,7 +52,7 @@ pub fn ExplanationPanel<A: EventSource>(
 }
 
 #[component]
-fn CausalChain<A: EventSource>(run: A, explanation: Explanation, footer: AnyView) -> impl IntoView {
+fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyView) -> impl IntoView {
     let title: NodeRef<html::H2> = NodeRef::new();
     let opener = StoredValue::new_local(document().active_element());
     Effect::new(move |_| focus(title.get().map(Into::into)));

@@ -2,7 +2,7 @@
 
 use crate::ui::session::Session;
 use conclave_engine::sim::MILLISECOND;
-use conclave_formats::EmbedConfig;
+use conclave_formats::embed::EmbedConfig;
 use conclave_formats::url::playback_parameters::format_url_time;
 use conclave_formats::url::{fits_short_url, short_url};
 use conclave_text::messages::share_dialog;

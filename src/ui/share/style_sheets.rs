@@ -2,7 +2,7 @@
 
 use super::common::{default_embed, time_parameter};
 use crate::ui::session::Session;
-use conclave_formats::EmbedConfig;
+use conclave_formats::embed::EmbedConfig;
 use conclave_render::Theme;
 use conclave_render::export::{ExportContext, Stylesheets};
 use leptos::prelude::*;

@@ -29,9 +29,6 @@ impl Glyph {
     );
     pub const Heal: Glyph = Glyph("<path d='M2.5 10h15M6 6.5 2.5 10 6 13.5M14 6.5l3.5 3.5-3.5 3.5'/>");
     pub const Write: Glyph = Glyph("<path d='M4 16l.8-3.6L13.3 4l2.7 2.7-8.4 8.5zM11.5 5.8l2.7 2.7'/>");
-    pub const Share: Glyph = Glyph(
-        "<path d='M8.5 11.5l3-3M7.3 8.2 5.2 10.3a3.1 3.1 0 0 0 4.4 4.4l2.1-2.1M12.7 11.8l2.1-2.1a3.1 3.1 0 0 0-4.4-4.4L8.3 7.4'/>",
-    );
     pub const Theme: Glyph =
         Glyph("<circle cx='10' cy='10' r='6.8'/><path d='M10 3.2a6.8 6.8 0 0 1 0 13.6z' class='solid'/>");
     pub const Presentation: Glyph = Glyph("<path d='M2.5 4h15M4 4v8.5h12V4M10 12.5V16M7 16.5h6'/>");
@@ -60,7 +57,6 @@ impl Glyph {
     pub const More: Glyph = Glyph(
         "<circle class='solid' cx='4.5' cy='10' r='1.6'/><circle class='solid' cx='10' cy='10' r='1.6'/><circle class='solid' cx='15.5' cy='10' r='1.6'/>",
     );
-    pub const Drop: Glyph = Glyph("<circle cx='10' cy='10' r='6.8'/><path d='M7.6 7.6l4.8 4.8M12.4 7.6l-4.8 4.8'/>");
     pub const Copy: Glyph = Glyph(
         "<rect x='7' y='7' width='9.5' height='9.5' rx='2'/><path d='M4.5 13H4a1.5 1.5 0 0 1-1.5-1.5V4A1.5 1.5 0 0 1 4 2.5h7.5A1.5 1.5 0 0 1 13 4v.5'/>",
     );

@@ -12,7 +12,7 @@ pub mod statistics;
 mod summary;
 mod trial;
 
-pub use batch::{Batch, run_case, run_seeds};
+pub use batch::{run_case, run_seeds};
 pub use display_config::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints};
 pub use experiment::{
     Case, Experiment, MAX_CASES, MAX_TRIALS, MeasureFrom, MeasureUntil, MeasurementPlan, Point, Series,

@@ -1,6 +1,6 @@
 //! The leader election protocols, as pure state machines that don't depend on each other.
 //! To add one, implement `sim::protocol::Protocol` in a new directory here, then add a catalog in `locales/` and a line
-//! in `for_all_protocols!`.
+//! in `scenarios/algorithm_registry.rs`.
 
 mod aliases;
 pub mod bully;
@@ -18,28 +18,6 @@ pub use aliases::{
 };
 
 use crate::sim::network::message::Shape;
-
-/// Invokes the given macro with the list of all protocols, in menu order. Each line has:
-/// - the id used in scenario files and URLs, which also names the protocol's catalog and lazy chunk
-/// - the number used in links, which is never reused
-/// - the process type
-///
-/// The first protocol is the default and is part of the web app's first load.
-#[macro_export]
-macro_rules! for_all_protocols {
-    ($callback:ident) => {
-        $callback! {
-            raft 1 raft::Raft;
-            paxos 3 paxos::Paxos;
-            zab 4 zab::Zab;
-            bully 2 bully::Bully;
-            zookeeper 5 zookeeper::Process;
-            lease 6 lease::Process;
-            appointed 7 kafka::Process;
-            ring 8 ring::Ring;
-        }
-    };
-}
 
 /// Pairs of (message kind, shape) to show in the legend. Each protocol uses the pair whose two message kinds it has.
 pub static LEGEND_MESSAGES: [[(&str, Shape); 2]; 8] = [

@@ -1,4 +1,4 @@
-//! Registry of the algorithms that a scenario can run, generated from the list in `protocols`.
+//! The list of all algorithms, and the registry through which scenarios look them up.
 //!
 //! With the `split` feature, every protocol but the first is in a lazily loaded chunk. Until `register` is called for
 //! it, `Algorithm::is_loaded` is false and its scenarios fail to open.
@@ -13,6 +13,28 @@ use crate::sim::{
 };
 use std::fmt;
 use std::sync::OnceLock;
+
+/// Invokes the given macro with the list of all protocols, in menu order. Each line has:
+/// - the id used in scenario files and URLs, which also names the protocol's catalog and lazy chunk
+/// - the number used in links, which is never reused
+/// - the process type
+///
+/// The first protocol is the default and is part of the web app's first load.
+#[macro_export]
+macro_rules! for_all_protocols {
+    ($callback:ident) => {
+        $callback! {
+            raft 1 raft::Raft;
+            paxos 3 paxos::Paxos;
+            zab 4 zab::Zab;
+            bully 2 bully::Bully;
+            zookeeper 5 zookeeper::Process;
+            lease 6 lease::Process;
+            appointed 7 kafka::Process;
+            ring 8 ring::Ring;
+        }
+    };
+}
 
 /// Type-erased registry entry for a protocol.
 pub struct Registration {
@@ -309,4 +331,4 @@ macro_rules! define_registry {
         const DEFAULT_KEY: u8 = [$($key),*][0];
     };
 }
-crate::for_all_protocols!(define_registry);
+for_all_protocols!(define_registry);

@@ -34,8 +34,6 @@ pub enum Effect<M, R> {
     Note(Note),
     /// Answers a client request.
     Respond(RequestId, Response),
-    /// Closes the connection to a peer, which sees it break. Later messages open a new connection.
-    Close(ProcessId),
 }
 
 pub type EffectOf<P> = Effect<<P as Protocol>::Message, <<P as Protocol>::Disk as Disk>::Record>;
@@ -157,10 +155,5 @@ impl<'a, P: Protocol> Effects<'a, P> {
 
     pub fn respond(&mut self, id: RequestId, response: Response) {
         self.push(|| Effect::Respond(id, response));
-    }
-
-    /// Closes the connection to a peer. Messages in flight are lost, and both ends see the connection break.
-    pub(crate) fn close(&mut self, peer: ProcessId) {
-        self.push(|| Effect::Close(peer));
     }
 }

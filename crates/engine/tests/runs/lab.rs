@@ -2,7 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads the built-in experiment files")]
 
 use conclave_engine::lab::{
-    Batch, Experiment, Metric, ReferencePoints, Samples, Summary, formulas, run_case, sorted_values, statistics,
+    Experiment, Metric, ReferencePoints, Samples, Summary, formulas, run_case, sorted_values, statistics,
 };
 use conclave_engine::sim::SECOND;
 use conclave_formats::document::parse_experiment;
@@ -36,9 +36,12 @@ fn mean_ms(summary: &Summary) -> f64 {
 }
 
 fn run_batch(experiment: &Experiment, first_seed: u64, trials: u64) -> Samples {
-    let mut batch = Batch::new(experiment, first_seed, trials).expect("valid scenario");
-    while batch.run(7).done < batch.run(0).total {}
-    batch.samples().clone()
+    let mut samples = Samples::empty(experiment, first_seed);
+    for case in 0..experiment.cases.len() {
+        let values = run_case(experiment, case, first_seed, trials).expect("valid scenario");
+        values.chunks(experiment.metrics.len()).for_each(|trial| samples.push(case, trial));
+    }
+    samples
 }
 
 #[test]
@@ -49,14 +52,6 @@ fn results_do_not_depend_on_how_trials_are_batched() {
         let mut merged = run_batch(&experiment, 3, 5);
         merged.append(&run_batch(&experiment, 8, 7)).expect("consecutive seeds");
         assert_eq!(whole, merged, "{name}");
-        for case in 0..experiment.cases.len() {
-            let single_case = run_case(&experiment, case, 3, 12).expect("valid scenario");
-            for (trial, row) in single_case.chunks(experiment.metrics.len()).enumerate() {
-                for (metric, value) in row.iter().enumerate() {
-                    assert_eq!(whole.values(case, metric)[trial], *value, "{name}, case {case}");
-                }
-            }
-        }
     }
 }
 

@@ -1,7 +1,8 @@
 //! A serde `Deserializer` for the `Json` tree that records errors with their line and field path.
 
+use super::did_you_mean::unknown_name_message;
 use super::error::Located;
-use super::fields::{report_unknown_fields, unknown_name_message};
+use super::fields::report_unknown_fields;
 use super::from_json::{DeserializeError, DeserializeState};
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_text::t;

@@ -1,7 +1,7 @@
-//! Typed access to fields, and errors for unknown fields that suggest the closest known name.
+//! Typed access to the fields of a document, and errors for unknown fields.
 
 use super::aliases;
-use super::did_you_mean::synonyms;
+use super::did_you_mean::{closest_name, format_unknown_name, synonyms};
 use super::error::{ErrorList, Located};
 use super::from_json::FieldHint;
 use super::value_error::ValueError;
@@ -52,52 +52,6 @@ pub fn report_unknown_fields(
             errors.report_key::<()>(input, member, hint(&member.name).unwrap_or_else(default_message));
         }
     }
-}
-
-/// The error message for an unknown name, with a "did you mean" suggestion if it looks like a typo.
-pub fn unknown_name_message<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str> + Clone) -> String {
-    format_unknown_name(kind, name, closest_name(name, known.clone()), known)
-}
-
-/// The known name that `name` is probably a typo of. The first letter must match, or "time" would suggest "wipe".
-pub fn closest_name<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let name: String = name.chars().take(40).collect::<String>().to_ascii_lowercase();
-    let first = |name: &str| name.chars().next().map(|c| c.to_ascii_lowercase());
-    let closest = known.filter(|known| first(known) == first(&name)).min_by_key(|known| edit_distance(&name, known));
-    closest.filter(|closest| edit_distance(&name, closest) <= 1 + name.len() / 5)
-}
-
-/// The error message for an unknown name. It offers `suggestion` if there is one, and lists the known names otherwise.
-pub fn format_unknown_name<'a>(
-    kind: &str,
-    name: &str,
-    suggestion: Option<&str>,
-    known: impl Iterator<Item = &'a str>,
-) -> String {
-    let name: String = name.chars().take(40).collect();
-    match suggestion {
-        Some(closest) => t!("error-unknown-name-suggestion", kind, name, suggestion = closest),
-        None => {
-            let all: Vec<&str> = known.filter(|known| !known.is_empty()).collect();
-            t!("error-unknown-name", kind, name, known = all.join(", "))
-        }
-    }
-}
-
-/// The Levenshtein distance between two strings.
-fn edit_distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, c) in a.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, &other) in b.iter().enumerate() {
-            let substitution = diagonal + usize::from(c != other);
-            diagonal = row[j + 1];
-            row[j + 1] = substitution.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
 }
 
 pub fn expect_list<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<Vec<Located<'a>>> {

@@ -21,11 +21,12 @@ mod units;
 mod value_error;
 mod warnings;
 
+pub use did_you_mean::unknown_name_message;
 pub use embedded_run::parse_embedded_run;
 pub use error::{DocumentError, ErrorList, Located, first_message};
 pub use experiment::custom::{AlgorithmPreset, BoundError, CustomExperiment, series_name};
 pub use experiment::{experiment_from_json, parse_experiment};
-pub use fields::{BoundedInt, expect_integer, expect_list, expect_str, unknown_name_message};
+pub use fields::{BoundedInt, expect_integer, expect_list, expect_str};
 pub use from_json::deserialize_content;
 pub use kind::DocumentKind;
 pub use parse::parse_document_with;

@@ -1,8 +1,8 @@
 //! The first step in loading any document: parse the text, and reject files that are something else.
 
+use super::did_you_mean::closest_name;
 use super::did_you_mean::{misplaced_names, synonyms};
 use super::error::{DocumentError, MAX_ERRORS};
-use super::fields::closest_name;
 use super::from_json::field_names;
 use super::kind;
 use super::schema::{ExerciseDocument, ExperimentDocument, ScenarioDocument};

@@ -1,7 +1,8 @@
 //! Parses the goal of a counterexample search, such as `leaderless for 5s`, and the faults that it may inject.
 
+use super::did_you_mean::unknown_name_message;
 use super::error::{DocumentError, ErrorList, Located};
-use super::fields::{expect_list, expect_str, unknown_name_message};
+use super::fields::{expect_list, expect_str};
 use super::parse::parse_document_with;
 use super::scenario::script::condition_names;
 use super::units::parse_duration;

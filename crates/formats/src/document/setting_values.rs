@@ -1,8 +1,9 @@
 //! Parses and writes setting values according to their `FieldKind`.
 
 use super::aliases;
+use super::did_you_mean::unknown_name_message;
 use super::error::{ErrorList, Located};
-use super::fields::{expect_bool, expect_fields, expect_integer, expect_list, expect_str, unknown_name_message};
+use super::fields::{expect_bool, expect_fields, expect_integer, expect_list, expect_str};
 use super::units::{duration_to_string, parse_duration, parse_probability, probability_to_string};
 use crate::syntax::parser::{Json, Value as JsonValue};
 use conclave_engine::scenarios::normalize_name;

@@ -1,7 +1,7 @@
 //! Detects the events that an embed reports to its host page: new leaders, split brain and rejected writes.
 
 use super::protocol::Event;
-use crate::embed_status::{Leader, RejectedWrite, RunStatus};
+use super::status::{Leader, RejectedWrite, RunStatus};
 
 /// Remembers the last reported state, so that each event is reported once.
 #[derive(Default)]

@@ -7,7 +7,7 @@
 mod actions;
 pub mod base64_checksum;
 mod codec;
-mod pair;
+mod comparison;
 mod scenario;
 mod values;
 

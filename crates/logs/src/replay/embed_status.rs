@@ -3,7 +3,7 @@
 use super::member_state::MemberState;
 use super::observed_run::ObservedRun;
 use conclave_engine::sim::Micros;
-use conclave_formats::{Leader, RejectedWrite, RunStatus};
+use conclave_formats::embed::{Leader, RejectedWrite, RunStatus};
 
 pub struct ObservedStatus<'a> {
     pub run: &'a ObservedRun,

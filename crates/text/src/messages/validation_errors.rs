@@ -14,7 +14,6 @@ pub fn describe_validation_error(error: &ValidationError) -> String {
         "below" => t!("error-not-below-limit", limit = value),
         "whole_number" => t!("error-expected-non-negative").into(),
         "list" => t!("error-expected-list").into(),
-        "flag" => t!("error-expected-boolean").into(),
         "node_range" => t!("error-node-out-of-range", max = value),
         "nodes" => t!("error-node-count", max = value),
         "two_places" => t!("error-link-endpoints").into(),

@@ -37,11 +37,6 @@ impl Disk {
         self.history.last().map_or(epoch_start, |txn| txn.zxid.max(epoch_start))
     }
 
-    /// The transactions that follow the snapshot.
-    pub(crate) fn log(&self) -> &[Txn] {
-        &self.history[self.snapshot_len as usize..]
-    }
-
     /// Number of transactions up to and including `zxid`.
     pub(crate) fn count_up_to(&self, zxid: Zxid) -> usize {
         self.history.partition_point(|txn| txn.zxid <= zxid)

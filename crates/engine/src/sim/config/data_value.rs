@@ -41,11 +41,4 @@ impl DataValue {
     pub(crate) fn as_numbers(&self) -> Result<Vec<u64>, ValidationError> {
         self.as_list()?.iter().map(DataValue::as_number).collect()
     }
-
-    pub(crate) fn as_bool(&self) -> Result<bool, ValidationError> {
-        match self {
-            DataValue::Bool(flag) => Ok(*flag),
-            _ => Err("flag".into()),
-        }
-    }
 }

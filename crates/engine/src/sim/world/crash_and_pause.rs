@@ -62,7 +62,7 @@ impl<P: Protocol> World<P> {
         self.kernel.runtimes[slot].status_since = self.kernel.now;
         self.set_status(slot, Status::Down);
         for peer in self.connected_peers(slot) {
-            self.break_connection(slot, peer, false);
+            self.break_connection(slot, peer);
         }
         self.kernel.clients.record_crash(process);
         self.detect_lost_writes(process, None);
@@ -202,7 +202,7 @@ impl<P: Protocol> World<P> {
 
     /// Closes a connection from the `slot` end, dropping incoming and stalled messages. Unless the link is cut, the
     /// peer is notified after the messages already sent to it.
-    pub(super) fn break_connection(&mut self, slot: usize, peer: usize, notify_self: bool) {
+    fn break_connection(&mut self, slot: usize, peer: usize) {
         let topology = self.kernel.topology;
         let (me, other) = (topology.process_at(slot), topology.process_at(peer));
         for index in 0..self.kernel.flights.len() as u32 {
@@ -216,10 +216,6 @@ impl<P: Protocol> World<P> {
             }
         }
         self.notify_peer(slot, peer, LinkChange::Down);
-        if notify_self {
-            let item = QueueItem::LinkChanged { slot: slot as u8, peer: peer as u8, up: false };
-            self.kernel.queue.push(self.kernel.now, item);
-        }
     }
 
     /// Notifies both ends that a connection broke because one of its messages was dropped.

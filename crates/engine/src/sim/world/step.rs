@@ -195,7 +195,6 @@ impl<P: Protocol> World<P> {
                         });
                     }
                 }
-                Effect::Close(peer) => self.break_connection(slot, self.kernel.topology.slot(peer), true),
             }
         }
         self.effects = effects;

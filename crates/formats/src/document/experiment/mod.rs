@@ -4,8 +4,9 @@ pub(crate) mod custom;
 mod plot_options;
 
 use super::did_you_mean::synonyms;
+use super::did_you_mean::unknown_name_message;
 use super::error::{DocumentError, ErrorList, Located};
-use super::fields::{BoundedInt, expect_integer, expect_list, expect_str, strip_zero_fraction, unknown_name_message};
+use super::fields::{BoundedInt, expect_integer, expect_list, expect_str, strip_zero_fraction};
 use super::from_json::field_names;
 use super::kind::DocumentKind;
 use super::parse::parse_document_with;

@@ -13,10 +13,10 @@ pub(crate) mod writer;
 
 use super::aliases;
 use super::did_you_mean::misplaced_names;
+use super::did_you_mean::unknown_name_message;
 use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS, first_message};
 use super::fields::{
     BoundedInt, expect_bool, expect_fields, expect_fields_with_hint, expect_integer, expect_list, expect_str,
-    unknown_name_message,
 };
 use super::kind::DocumentKind;
 use super::parse::parse_document_with;

@@ -2,7 +2,7 @@
 
 use super::action_parser::{ActionContext, parse_action};
 use crate::document::did_you_mean::synonyms;
-use crate::document::fields::{closest_name, format_unknown_name};
+use crate::document::did_you_mean::{closest_name, format_unknown_name};
 use crate::document::setting_values::{expect_duration, expect_range};
 use crate::document::{
     ErrorList, Located, ValueError, duration_to_string, expect_integer, expect_list, expect_str, parse_duration,

@@ -1,7 +1,8 @@
 //! Parses and writes the target of an action: a node number, a server such as `"S1"` or a role such as `"leader"`.
 
 use crate::document::did_you_mean::synonyms::{names_multiple_targets, suggest_role};
-use crate::document::fields::{closest_name, format_unknown_name, strip_zero_fraction};
+use crate::document::did_you_mean::{closest_name, format_unknown_name};
+use crate::document::fields::strip_zero_fraction;
 use crate::document::{ErrorList, Located};
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::scenarios::{ROLES, parse_process, parse_target, process_key};

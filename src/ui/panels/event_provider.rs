@@ -6,7 +6,7 @@ use conclave_text::{EventLine, Topic};
 use leptos::prelude::*;
 
 /// A run that the panels can display: either a simulation or a real cluster's logs.
-pub trait EventSource: Copy + Send + Sync + 'static {
+pub trait EventProvider: Copy + Send + Sync + 'static {
     /// The topics that events can be filtered by, with their labels.
     fn topics() -> Vec<(Topic, &'static str)>;
     /// Label of the toggle for routine events, such as heartbeats.

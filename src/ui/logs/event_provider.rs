@@ -2,7 +2,7 @@
 //! change.
 
 use super::state::LogViewer;
-use crate::ui::panels::event_source::{EventFilter, EventPage, EventSource, PAGE_SIZE};
+use crate::ui::panels::event_provider::{EventFilter, EventPage, EventProvider, PAGE_SIZE};
 use conclave_engine::sim::{EventId, Micros};
 use conclave_logs::replay::{ObservedEvent, ObservedRun};
 use conclave_text::messages::log_page;
@@ -10,7 +10,7 @@ use conclave_text::why::{Explanation, Question};
 use conclave_text::{Topic, t};
 use leptos::prelude::*;
 
-impl EventSource for LogViewer {
+impl EventProvider for LogViewer {
     /// The topics that log events can be filtered by, with their labels. Routine events have a separate filter.
     fn topics() -> Vec<(Topic, &'static str)> {
         vec![
