@@ -120,7 +120,7 @@ fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
     }
 }
 
-/// Ranges with the same end and a later start, longest first, to try when the default range is too much to export.
+/// Time spans with the same end and a later start, longest first, to try if the default is too long to export.
 fn shorter_spans(span: TimeSpan) -> impl Iterator<Item = TimeSpan> {
     let lengths = (1..20).rev().map(|step| step * 50).chain([20, 10, 5, 2, 1]);
     lengths

@@ -148,7 +148,7 @@ fn search_in_parallel(
     Err(next)
 }
 
-/// The saved counterexample with the fewest script entries, and the time at which it meets the goal.
+/// Picks from `files` the counterexample with the fewest script entries, and returns when it meets `goal`.
 fn shortest_of_files(
     files: &[String],
     base: &Scenario,

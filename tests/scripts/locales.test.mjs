@@ -1,4 +1,4 @@
-// Translations of the content files and of the page. tests/page/catalogs.rs checks the catalogs that Rust reads.
+// Translations of the content files and of the page. tests/project/catalogs.rs checks the catalogs that Rust reads.
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -90,7 +90,7 @@ impl RunSource {
         RunSource { recordings, view: ViewOptions::default(), link: None, url: String::new(), warnings: Vec::new() }
     }
 
-    /// The moment at which to stop a run if the caller doesn't specify one.
+    /// Where to stop a run by default: the URL's `stop`, else the position it opens at, else after 10 seconds.
     pub fn end_moment(&self, recording: &Recording) -> Moment {
         let at = |at| Moment { at, steps: u64::MAX };
         match (self.view.stop, &self.link, self.view.start) {

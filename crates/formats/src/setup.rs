@@ -35,7 +35,7 @@ const CANDIDATE_SEEDS: u64 = 24;
 const ELECTION_WAIT_LIMIT: Micros = 10 * SECOND;
 /// How long after the first election a preview is taken.
 const PREVIEW_DELAY: Micros = 400 * MILLISECOND;
-/// Limits the wait for the first leader in scenarios that generate very many events.
+/// The wait for the first leader ends after this many simulation steps, in case a scenario has very many events.
 const MAX_STEPS: u64 = 50_000;
 
 /// The cluster sizes that the setup bar offers.
@@ -97,8 +97,8 @@ impl Setup {
         SPEEDS.iter().position(is_fast_enough).unwrap_or(10).clamp(4, 10)
     }
 
-    /// The time to show in a paused preview: shortly after the first election, or just before the script starts if that
-    /// is earlier. A script that starts in the first second counts as setup.
+    /// The time to show in a paused preview: shortly after the first election, or just before the script's first action
+    /// if that is earlier. A script that starts in the first second counts as setup and is ignored.
     pub fn preview_time(&self) -> Micros {
         let first_fault = match self.scenario.script.first() {
             Some(Entry { trigger: Trigger::At(at, _), .. }) if *at >= SECOND => at - PREVIEW_DELAY / 10,
@@ -128,7 +128,7 @@ impl Setup {
         next
     }
 
-    /// Sets the workload that leaders run.
+    /// Sets the kind of work that leaders do against the store, such as database updates or scheduled jobs.
     pub fn with_job(mut self, job: Job) -> Setup {
         let is_new = self.scenario.workload.job == Job::None;
         self.scenario.workload.job = job;

@@ -47,7 +47,7 @@ pub struct IncidentSource {
     pub settings: Vec<(String, String)>,
 }
 
-/// Parses `incidents/index`.
+/// Parses the list of outage case studies from `incidents/index`.
 ///
 /// # Errors
 /// The file is malformed.
@@ -79,7 +79,7 @@ pub fn parse_incident_source(text: &str) -> Result<IncidentSource, ContentError>
 }
 
 impl IncidentSource {
-    /// Finds a setting by its name in the real system. Returns the linked name and the default value.
+    /// Finds a setting by its name in the real system. Returns (name as a Markdown link, default value).
     pub fn setting(&self, name: &str) -> Option<&(String, String)> {
         let link_prefix = format!("[{name}](");
         self.settings.iter().find(|(label, _)| label == name || label.starts_with(&link_prefix))

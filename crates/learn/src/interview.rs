@@ -87,7 +87,7 @@ pub struct TradeOffRow {
     pub pause_damage: Measurement,
 }
 
-/// A lab result and the URL of a run that illustrates it.
+/// A measured value in the cheat sheet's comparison table, as text, and the URL of a run that illustrates it.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[serde(from = "(String, String)")]
 pub struct Measurement {
@@ -106,7 +106,7 @@ pub struct InterviewIndex {
     pub further_reading: Vec<String>,
 }
 
-/// Parses `interview/index`.
+/// Parses the content file of the interview overview page, `interview/index`.
 ///
 /// # Errors
 /// The file is malformed.
@@ -136,7 +136,7 @@ pub fn parse_card(text: &str) -> Result<InterviewCard, ContentError> {
     Ok(card)
 }
 
-/// Parses `interview/trade-off`.
+/// Parses the cheat sheet's comparison table from `interview/trade-off`.
 ///
 /// # Errors
 /// The file is malformed.

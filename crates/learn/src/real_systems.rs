@@ -29,7 +29,7 @@ pub struct CaseStudy {
     pub walkthrough: Walkthrough,
 }
 
-/// The profile of one system, as written in its content file.
+/// A page about a real system such as etcd: how it elects and fences leaders, its defaults and case studies.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct RealSystem {
     pub title: String,
@@ -58,7 +58,7 @@ pub struct RealSystem {
     pub sources: Vec<String>,
 }
 
-/// Parses `wild/index`.
+/// Parses the list of real systems from `wild/index`.
 ///
 /// # Errors
 /// The file is malformed.
@@ -66,7 +66,7 @@ pub fn parse_index(text: &str) -> Result<Vec<SystemSummary>, ContentError> {
     parse_list(text, "systems")
 }
 
-/// Parses a system's file.
+/// Parses the content file that describes one real system, such as etcd.
 ///
 /// # Errors
 /// The file is malformed.

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 const MINUTE_S: u64 = 60;
 const DAY_S: u64 = 86_400;
-/// Delay before each review of a missed item. Each correct answer advances one step, until the item is learned.
+/// Seconds until each review of a missed question. A correct answer moves it to the next delay until learned.
 const REVIEW_INTERVALS_S: [u64; 4] = [10 * MINUTE_S, DAY_S, 3 * DAY_S, 7 * DAY_S];
 /// The `kind` field that identifies a progress file.
 const FILE_KIND: &str = "conclave-trainer";
@@ -17,11 +17,11 @@ pub struct ItemProgress {
     pub correct: u64,
     pub missed: u64,
     pub last_seen_s: u64,
-    /// Index into `REVIEW_INTERVALS_S` and time of the next review. `None` if the item is learned or was never missed.
+    /// The next review, as (index into `REVIEW_INTERVALS_S`, time in seconds). `None` if learned or never missed.
     due: Option<(usize, u64)>,
 }
 
-/// Progress by item id, such as `interview/split-brain`, `practice/raft-crash/winner` or `lesson/zab`.
+/// A learner's correct answers, misses and review schedule, by item id such as `interview/split-brain`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct TrainerProgress {
     entries: BTreeMap<String, ItemProgress>,

@@ -8,7 +8,7 @@ pub fn file_stem(name: &str) -> &str {
     &uncompressed[..end.unwrap_or(uncompressed.len())]
 }
 
-/// A file's member label: its stem, prefixed with a directory if other files have the same stem.
+/// A name for the member that wrote a file: the file's stem, plus a directory if other files share the stem.
 pub fn file_label(name: &str, all: &[&str]) -> String {
     let stem = file_stem(name);
     let same_stem: Vec<Vec<&str>> =

@@ -35,7 +35,7 @@ impl<P: Protocol> Chaos<P> {
         Chaos { world, rng: Pcg::new(seed, 99), allowed, mean_interval: 150 * MILLISECOND, request_ppm: 700_000 }
     }
 
-    /// Alternates between running the world and injecting a random action until `events` events have occurred.
+    /// Alternates between running the simulation and injecting a random action until `events` events have occurred.
     pub fn run(&mut self, events: u64) {
         while self.world.event_count() < events {
             let until = self.world.now() + self.rng.between(1, 2 * self.mean_interval);

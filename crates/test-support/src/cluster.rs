@@ -33,7 +33,7 @@ impl<P: Protocol> TestCluster<P> {
         TestCluster::with_config(nodes, settings, |_| ())
     }
 
-    /// Like `new`, but `configure` can adjust the `WorldConfig` first.
+    /// A cluster with a fixed 10 ms latency and instant disks, unless `configure` changes that in the `WorldConfig`.
     pub fn with_config(nodes: u8, settings: P::Settings, configure: impl FnOnce(&mut WorldConfig<P>)) -> Self {
         let mut config = WorldConfig::new(nodes, 1, settings);
         config.network.latency = (ms(10), ms(10));

@@ -20,8 +20,8 @@ pub fn play(document: &str, until_ms: Micros) -> SummaryJson {
     SummaryJson(parser::parse(&to_json_line(&summary)).expect("the summary is JSON"))
 }
 
-/// Runs a scenario made of the top-level JSON `fields` and one of `actions` every 200 ms, and returns its summary. The
-/// run ends 199 ms after the last action.
+/// Runs a scenario with the top-level JSON `fields`, and returns its summary. The script performs `actions` in order,
+/// one every 200 ms, and the run ends 199 ms after the last.
 pub fn play_actions(fields: &str, actions: &[&str]) -> SummaryJson {
     let entry = |(step, action)| format!(r#"{{ "at": "{}ms", {action} }}"#, 200 * step);
     let script: Vec<String> = (1_u64..).zip(actions).map(entry).collect();

@@ -76,7 +76,7 @@ impl ScenarioRun {
         events.filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id)).count()
     }
 
-    /// When the action at `index` in the history ran, if it has.
+    /// The simulated time of the action at `index` among those performed so far. `None` if there are too few.
     pub fn action_time(&self, index: usize) -> Option<Micros> {
         self.sim.history().actions.get(index).map(|action| action.at)
     }

@@ -7,7 +7,7 @@ use conclave_engine::sim::{DataValue, Topology, WorldConfig};
 
 pub type ZabEnsemble = TestCluster<Zab>;
 
-/// A disk with the given current epoch and a single-epoch history that ends at `zxid`.
+/// A Zab server's disk with `current_epoch` and a single-epoch history that ends at `zxid` (epoch, counter).
 pub(crate) fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
     let mut disk = Disk::default();
     let topology = Topology { nodes: 3, servers: 0 };
@@ -17,7 +17,8 @@ pub(crate) fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
     disk
 }
 
-/// An ensemble with one server for each (epoch, zxid) in `disks`. `configure` can adjust the `WorldConfig`.
+/// A Zab cluster with one server for each (current epoch, last zxid) in `disks`. `configure` can adjust the
+/// `WorldConfig`.
 pub fn ensemble_with(
     disks: &[(u64, [u64; 2])],
     settings: ZabSettings,

@@ -1,7 +1,7 @@
 //! Looks up user-visible text in the [Fluent](https://projectfluent.org) catalogs under `locales/`.
 //!
 //! Native builds embed the English catalogs. The web app starts with none and `install`s each catalog after fetching it
-//! (`ui::catalogs`), so one WebAssembly build serves every language. Catalogs are never unloaded, which is why text can be
+//! (`ui::loading::catalogs`), so one WebAssembly build serves every language. Catalogs are never unloaded, which is why text can be
 //! handed out as `&'static str`.
 
 use fluent_bundle::concurrent::FluentBundle;
@@ -57,7 +57,7 @@ static ON_MISSING: OnceLock<fn(&str)> = OnceLock::new();
 
 macro_rules! catalogs {
     ($($name:literal)*) => {
-        /// The catalogs that the program reads, by file name without `.ftl`.
+        /// The translation catalogs (Fluent files) that the program reads, by file name without `.ftl`.
         pub const NAMES: &[&str] = &[$($name),*];
 
         #[cfg(not(all(feature = "fetched-catalogs", target_arch = "wasm32")))]

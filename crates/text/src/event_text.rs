@@ -113,8 +113,7 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
     }
 }
 
-/// Whether `process` is currently a leader. Reports from followers count as routine, because the leader has already
-/// reported the same thing.
+/// Whether `process` is currently a leader. Followers' reports only repeat the leader's, so they count as routine.
 fn is_leader(sim: &dyn Simulation, process: ProcessId) -> bool {
     let kernel = sim.kernel();
     kernel.role_states[kernel.topology.slot(process)].role == Role::Leader
@@ -286,7 +285,7 @@ fn format_field(fields: &[&'static str], values: &[u64], key: &str) -> Option<St
     (number != ABSENT).then(|| format_number(number))
 }
 
-/// The catalog id of the reason that a message was lost.
+/// The id under which the translation catalog describes why a message was lost, such as `cut`.
 pub fn loss_id(loss: LossReason) -> &'static str {
     match loss {
         LossReason::LinkCut => "cut",

@@ -33,7 +33,7 @@ impl Words {
         self.message(id).map(Message::text)
     }
 
-    /// The warning for a scenario that is valid but unlikely to behave as intended.
+    /// The text of the warning `id`, about a scenario that is valid but unlikely to behave as intended.
     pub fn warning(&self, id: &str) -> String {
         self.sentence("doubt", id, |_| None)
     }

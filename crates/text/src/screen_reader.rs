@@ -44,7 +44,7 @@ fn is_word_char(ch: char) -> bool {
     ch.is_ascii_alphanumeric() || !ch.is_ascii() && !is_punctuation
 }
 
-/// Merges queued announcements. Two are joined; more become a count followed by the latest one.
+/// Merges queued screen reader announcements. Two are joined; more become a count followed by the latest one.
 pub fn merge_announcements(pending: &[String]) -> Option<String> {
     let last = pending.last()?;
     match pending.len() {

@@ -14,12 +14,12 @@ use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
 /// The most terms to underline in one element. More would make the text hard to read.
 const MAX_TERMS: usize = 2;
 
-/// Underlines terms and shows their tooltip.
+/// Underlines glossary terms in elements marked `data-words`, and shows a term's definition on click.
 ///
 /// Underlining replaces an element's children, so a `data-words` element must set its text with `inner_html`.
 #[component]
 pub fn GlossaryTooltips(
-    /// Tracks the signals that the marked text depends on.
+    /// Reads the signals that the page's text depends on, so that terms are underlined again when it changes.
     track_text: impl Fn() + 'static,
 ) -> impl IntoView {
     render_effect(move || {

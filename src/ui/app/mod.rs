@@ -16,7 +16,6 @@ mod worker_entry;
 use super::lab::worker::is_main_thread;
 use leptos::prelude::*;
 
-/// Mounts the web app.
 pub fn start() {
     // Lab workers load this same module only to call its functions, and have no DOM to mount into.
     if !is_main_thread() {

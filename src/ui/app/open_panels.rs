@@ -79,7 +79,7 @@ impl OpenPanels {
         self.set_open(panel, !self.0.with_untracked(|open| open.contains(&panel)));
     }
 
-    /// Whether a panel that sits beside the stage is open.
+    /// Whether a panel that sits beside the cluster view is open.
     pub fn any_side_panel(&self) -> bool {
         self.0.with(|open| open.iter().any(|panel| !matches!(panel, Panel::NodeLogs | Panel::Messages | Panel::Legend)))
     }

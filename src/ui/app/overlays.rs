@@ -8,7 +8,7 @@ use conclave_text::why::Question;
 use leptos::prelude::*;
 use std::ops::Deref;
 
-/// The section that a narrow screen shows below the stage.
+/// The section that a narrow screen shows below the cluster view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MobileTab {
     Node,
@@ -61,7 +61,7 @@ pub struct OverlayState {
     /// Whether the dialog that lists network links and in-flight messages is open.
     pub network: RwSignal<bool>,
     pub partition: RwSignal<bool>,
-    /// Whether the user is drawing a partition across the stage.
+    /// Whether the user is dragging a line across the cluster view to partition the network.
     pub drawing_partition: RwSignal<bool>,
     pub rules: RwSignal<bool>,
     pub share: RwSignal<bool>,
@@ -81,7 +81,7 @@ pub struct OverlayState {
     /// The context menu of a node or link.
     pub context_menu: RwSignal<Option<ContextMenuState>>,
     pub tab: RwSignal<MobileTab>,
-    /// The question whose explanation is open.
+    /// The "Why?" question whose explanation is open, if any.
     pub question: RwSignal<Option<Question>>,
 }
 

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 pub struct Preferences {
     pub theme: RwSignal<Theme>,
     pub single_key_shortcuts: RwSignal<bool>,
-    /// Presentation mode, which shows only the stage, enlarged.
+    /// Whether presentation mode is on. It shows only the cluster view, enlarged.
     pub presentation: RwSignal<bool>,
     /// The system color scheme, which can change during a visit.
     system_is_dark: RwSignal<bool>,

@@ -11,7 +11,8 @@ use conclave_text::messages::describe_scenario_error;
 use conclave_text::{Words, t};
 use leptos::prelude::*;
 
-/// Start time when playback begins paused (reduced motion), late enough for the faults to have had an effect.
+/// The simulated time at which a comparison opens if it starts paused (for reduced motion). It is late enough for the
+/// faults to have had an effect.
 const PAUSED_START_TIME: Micros = 3_600 * MILLISECOND;
 
 /// The comparison that a URL requests.

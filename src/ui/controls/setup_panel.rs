@@ -38,7 +38,7 @@ chunk! { keeping:
     }
 }
 
-/// A button above the headline that summarizes the cluster and opens the setup panel.
+/// A button above the status headline that summarizes the cluster's setup and opens the setup panel.
 #[component]
 pub fn SetupSummary(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();

@@ -24,7 +24,7 @@ pub fn frame_size() -> RwSignal<(f64, f64)> {
     size
 }
 
-/// Pauses at the URL's stop time. Pressing Play there restarts the run, and a looping run restarts automatically.
+/// Pauses playback at the URL's stop time, or rewinds if the run loops. Pressing Play there also rewinds.
 pub fn enforce_stop_time(session: Session, view: &ViewOptions) {
     let Some(stop) = view.stop else { return };
     let looping = view.looping;

@@ -11,12 +11,12 @@ use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 use std::cell::Cell;
 
-/// The most simulated time that one batch advances when seeking to a time.
+/// Long seeks run in batches. This is the most simulated time that one batch covers when seeking to a time.
 const BATCH_DURATION: Micros = 10 * SECOND;
 /// The most events that one batch simulates when seeking to an event.
 const BATCH_EVENTS: EventId = 20_000;
 
-/// A seek fails after this many batches.
+/// A long seek is simulated in batches, and fails if it hasn't reached its target after this many.
 const MAX_BATCHES: u32 = 400;
 
 #[derive(Clone, Copy)]

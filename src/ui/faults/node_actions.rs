@@ -9,7 +9,7 @@ use conclave_learn::suggestion::adapt_for_store;
 use conclave_text::{Words, fill_template, t};
 use leptos::prelude::*;
 
-/// An action button, identified by its name in `ACTIONS`. Its effect depends on the node's state.
+/// A button such as Crash/Restart, identified by its name in `ACTIONS`. Its effect depends on the node's state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ButtonAction(pub &'static str);
 

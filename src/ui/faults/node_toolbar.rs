@@ -20,7 +20,7 @@ use leptos::prelude::*;
 const SIZES: [(f64, f64); 2] = [(400.0, 44.0), (292.0, 96.0)];
 /// Extra toolbar width, in pixels, when a button's label names a node other than the one the toolbar is attached to.
 const NODE_NAME_WIDTH: f64 = 36.0;
-/// Gap between the node's ring and the toolbar.
+/// Gap in pixels between a node's outer edge and the toolbar beside it.
 const NODE_GAP: f64 = 18.0;
 /// Width of the side panels in pixels. They open on the right, or on the left if the store's list of writes is shown.
 const PANEL_WIDTH: f64 = 304.0;

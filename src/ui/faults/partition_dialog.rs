@@ -14,7 +14,8 @@ fn all_processes(session: Session) -> Vec<ProcessId> {
     (0..topology.process_count()).map(|slot| topology.process_at(slot)).collect()
 }
 
-/// Partitions `first` from all other processes. If `store_with_first` is `None`, both sides can reach the store.
+/// Partitions the network between `first` and all other processes. `store_with_first` puts the store on the side of
+/// `first` (`true`), on the other side (`false`) or within reach of both (`None`).
 pub fn apply_partition(session: Session, first: &[ProcessId], store_with_first: Option<bool>) {
     let (mut first, mut second): (Vec<ProcessId>, Vec<ProcessId>) =
         all_processes(session).into_iter().partition(|process| first.contains(process));

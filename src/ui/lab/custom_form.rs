@@ -94,7 +94,7 @@ fn SweepInputs(lab: LabState, custom: Memo<CustomExperiment>) -> impl IntoView {
     }
 }
 
-/// Renders an option for each preset, grouped by algorithm.
+/// Renders an `<option>` for each preset (settings that approximate a real system), grouped by algorithm.
 fn preset_options(current: Option<&AlgorithmPreset>) -> impl IntoView + use<> {
     let current = current.cloned();
     let render_group = move |algorithm: Algorithm| {

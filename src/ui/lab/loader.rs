@@ -42,7 +42,7 @@ pub enum LoadError {
 }
 
 impl LoadError {
-    /// Returns up to three messages. `Display` shows only the first.
+    /// The error messages to show the user, at most three. `Display` shows only the first.
     pub fn messages(&self) -> Vec<String> {
         match self {
             Self::Invalid(errors) => errors.iter().take(3).map(describe).collect(),
@@ -51,7 +51,7 @@ impl LoadError {
     }
 }
 
-/// Fetches or builds the experiment that `route` names, applies the route's changes and validates the result.
+/// Fetches or builds the experiment that `route` names, applies the URL's setting overrides and validates it.
 pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadError> {
     let text = if route.experiment == CUSTOM_EXPERIMENT_ID {
         route.custom.to_document()?

@@ -173,7 +173,7 @@ fn distribution_cells(results: &CaseResults, case: usize, metric: Metric, summar
     cells
 }
 
-/// Summarizes a metric in one cell: a proportion, a range or a median.
+/// Builds a table cell that summarizes one metric over a configuration's trials: a proportion, range or median.
 fn summary_cell(results: &CaseResults, case: usize, index: usize, metric: Metric) -> Cell {
     let summary = Summary::new(metric, results.values(index));
     if metric.unit() == Unit::Boolean {

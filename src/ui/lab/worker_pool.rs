@@ -31,7 +31,7 @@ pub enum WorkerReply {
 pub enum SpawnError {
     #[error("{}", t!("lab-error-no-workers"))]
     Unsupported,
-    /// The page doesn't name its WebAssembly module.
+    /// The page's startup script tag lacks the URL of the module that workers must load.
     #[error("{}", t!("lab-error-no-module"))]
     NoModule,
 }
@@ -77,7 +77,7 @@ impl WorkerPool {
         self.workers.get(index).is_some_and(|member| member.current_job.get().is_none())
     }
 
-    /// Sends `job` to the worker at `index`.
+    /// Sends a batch of trials, with the serialized experiment `document`, to the worker at `index`.
     pub fn send(&self, index: usize, document: &str, job: Job) {
         let Some(member) = self.workers.get(index) else { return };
         member.current_job.set(Some(job));

@@ -65,7 +65,8 @@ fn retry() {
     }
 }
 
-/// Parses content that needs no download. Like `fetch`, it finishes only after the page has reset the previous run.
+/// Calls `parse` for content that needs no download, and returns a signal with the result. The call is deferred, as
+/// with a download, so that the page resets the previous run first.
 pub fn load_local<T: Send + Sync + 'static, E: Display>(
     parse: impl FnOnce() -> Result<T, E> + 'static,
 ) -> RwSignal<LoadState<T>> {

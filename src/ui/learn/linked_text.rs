@@ -7,7 +7,7 @@ pub fn render_linked(text: &str) -> AnyView {
     render_segments(split_links(text))
 }
 
-/// Renders pairs of text and an optional URL.
+/// Renders (text, URL) segments in order: as a link if there is a URL, and otherwise as plain text.
 pub fn render_segments(segments: Vec<(&str, Option<&str>)>) -> AnyView {
     let render_segment = |(label, url): (&str, Option<&str>)| {
         let label = label.to_owned();

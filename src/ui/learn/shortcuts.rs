@@ -7,7 +7,8 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use web_sys::KeyboardEvent;
 
-/// Installs a permanent key listener. Call this before installing the app-wide shortcuts, so that it takes precedence.
+/// Installs the Learn page's keyboard shortcuts, such as Page Down for the next step. Call this before installing the
+/// app-wide shortcuts, so that these take precedence.
 pub fn listen(guide: Guide, route: RwSignal<LearnRoute>) {
     let on_keydown = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
         if event.default_prevented() {

@@ -100,7 +100,7 @@ pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<b
     }
 }
 
-/// Switches between the walkthrough and free play.
+/// A button that switches between the guided walkthrough and free play, where the user controls the run.
 #[component]
 pub fn FreePlayButton(guide: Guide, locked: bool) -> impl IntoView {
     let is_guided = move || guide.stops.with(|stops| !stops.is_empty());

@@ -6,7 +6,7 @@ use conclave_learn::lesson::walkthrough::Stop;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The step dots and the current step's text, for pages with a text column next to the stage.
+/// A dot for each walkthrough step, then the current step's text. For pages with a text column.
 #[component]
 pub fn StepPanel(guide: Guide) -> impl IntoView {
     view! {

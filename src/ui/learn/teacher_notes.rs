@@ -47,7 +47,6 @@ fn TeacherNotesView(id: String, lesson: Lesson) -> impl IntoView {
     }
 }
 
-/// Opens the browser's print dialog.
 pub fn print() {
     let _ = window().print();
 }

@@ -1,7 +1,7 @@
 //! `chunk!` declares a function that lives in a lazily loaded chunk. The function becomes `async`, and its first call
 //! fetches the chunk's code and catalogs. Without the `split` feature, only the catalogs are fetched.
 
-/// A code chunk or one of its catalogs failed to load.
+/// A lazily loaded code chunk or one of its translation catalogs failed to load.
 #[derive(Debug)]
 pub struct ChunkLoadError;
 

@@ -58,7 +58,7 @@ pub fn connect(viewer: LogViewer, preferences: Preferences) {
     });
 }
 
-/// A well-formed command can't be applied to a trace.
+/// Why a well-formed command from the host page can't be applied to the embedded log viewer.
 #[derive(Debug, thiserror::Error)]
 enum ExecuteError {
     #[error("{}", t!("embed-speed-in-trace"))]

@@ -132,7 +132,7 @@ fn parse_and_navigate(files: Array, on_error: ErrorCallback) {
     });
 }
 
-/// Saves a trace or an error message for the Logs page, and navigates there.
+/// Saves `text` (the parsed logs or an error message) in session storage, then opens the Logs page to show it.
 fn store_and_navigate(text: &str) {
     super::state::save_trace(text);
     let _ = window().location().set_hash("/logs");

@@ -12,7 +12,7 @@ use leptos::prelude::*;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// The trace is saved in session storage, so that it survives a reload.
+/// Session storage key for the trace (the events parsed from the logs), which lets it survive a reload.
 const STORAGE_KEY: &str = "conclave.logs";
 
 #[derive(Clone, PartialEq, Default)]
@@ -30,7 +30,7 @@ pub enum LoadState {
 pub struct Incident {
     pub run: ObservedRun,
     pub lanes: Lanes,
-    /// The trace, as JSON Lines.
+    /// The events parsed from the logs, serialized as JSON Lines.
     pub trace: String,
 }
 
@@ -45,7 +45,7 @@ pub struct LogViewer {
     pub window: RwSignal<TimeRange>,
     pub tab: RwSignal<SidebarTab>,
     pub filter: RwSignal<EventFilter>,
-    /// The question whose explanation is open.
+    /// The "Why?" question whose explanation is open, if any.
     pub question: RwSignal<Option<Question>>,
 }
 
@@ -170,7 +170,7 @@ impl LogViewer {
         self.scroll_to(log_event.at);
     }
 
-    /// Moves to the next or previous event that isn't routine.
+    /// Moves to the next or previous log event, skipping routine ones.
     pub fn step(self, forward: bool) {
         let Some(incident) = self.incident_untracked() else { return };
         let run = &incident.run;
@@ -211,7 +211,7 @@ fn session_storage() -> Option<web_sys::Storage> {
     window().session_storage().ok()?
 }
 
-/// Saves a trace in session storage, unless it exceeds the quota.
+/// Saves a trace (the events parsed from the logs) in session storage, unless it exceeds the quota.
 pub fn save_trace(text: &str) {
     if let Some(store) = session_storage() {
         let _ = store.remove_item(STORAGE_KEY);

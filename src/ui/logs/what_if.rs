@@ -124,7 +124,7 @@ fn variant_label(what_if: WhatIf, has_actual_settings: bool) -> String {
     }
 }
 
-/// A bar that shows the typical range, the median and the value observed in the logs.
+/// A bar that compares simulated time without a leader (typical range and median) with that seen in the logs.
 #[component]
 fn RangeBar(outcome: LeaderlessStats, observed: Micros, max: Micros, label: String) -> impl IntoView {
     let width = (outcome.high - outcome.low) as f64 * 100.0 / max as f64;

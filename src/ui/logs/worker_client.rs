@@ -14,7 +14,7 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 pub enum ParseUpdate {
     /// The fraction of the input parsed so far.
     Progress(f64),
-    /// A trace with its summary, or an error message.
+    /// Parsing ended. Holds the parsed events and their summary, serialized as text, or an error message.
     Done(Result<String, ErrorMessage>),
 }
 

@@ -110,7 +110,7 @@ pub fn PlayPage(
     }
 }
 
-/// An area of the page whose contents are in the `controls` chunk.
+/// An area of the Play page that is filled in once the lazily loaded `controls` code has arrived.
 #[derive(Clone, Copy)]
 enum Region {
     Alerts,

@@ -12,12 +12,12 @@ use conclave_render::stage::Rect;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// How the user may interact with the stage.
+/// How the user may interact with the stage (the drawing of the cluster).
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum StageMode {
     ReadOnly,
     Interactive,
-    /// Interactive, and nodes can also be dragged.
+    /// The user can interact with the cluster and also drag nodes to new positions.
     Draggable,
 }
 

@@ -45,7 +45,7 @@ impl Announcer {
         self.assertive.set(to_speech(sentence));
     }
 
-    /// Announces elections and new leaders.
+    /// Announces each election and new leader in `milestones` to screen readers.
     pub fn announce_milestones(&self, words: &Words, milestones: &[Milestone]) {
         for milestone in milestones {
             // A candidate does not hold a lease or token yet.

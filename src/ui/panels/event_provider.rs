@@ -23,7 +23,7 @@ pub trait EventProvider: Copy + Send + Sync + 'static {
 
     fn go_to_event(self, event: EventId);
 
-    /// The question whose explanation is currently open.
+    /// The "Why?" question whose explanation is currently open, if any.
     fn open_question(self) -> Option<Question>;
 
     fn set_question(self, question: Option<Question>);

@@ -17,7 +17,7 @@ use leptos::prelude::*;
 pub fn HeadlineBox(
     layout: RwSignal<Layout>,
     #[prop(default = "headline")] class: &'static str,
-    /// The headline whose severity goes in `data-gravity`.
+    /// The cluster's status headline. If given, its severity is set as the box's `data-gravity` attribute.
     #[prop(optional)]
     headline: Option<RwSignal<Headline>>,
     #[prop(optional)] aria_hidden: bool,
@@ -48,7 +48,7 @@ pub fn SessionHeadline(session: Session, signals: StageSignals) -> impl IntoView
     }
 }
 
-/// Renders `headline`, with `why_button` after the explanation.
+/// Renders the headline (a summary of the cluster's state), with `why_button` after its explanation.
 #[component]
 pub fn HeadlineView(
     headline: RwSignal<Headline>,

@@ -17,7 +17,7 @@ pub struct SimulatedRun {
 }
 
 impl SimulatedRun {
-    /// Wraps `session`, using the overlays from the reactive context.
+    /// Wraps `session` for display in the panels. Takes the dialog and menu state from the reactive context.
     pub fn new(session: Session) -> SimulatedRun {
         SimulatedRun { session, overlays: Overlays::from_context() }
     }

@@ -8,7 +8,7 @@ use conclave_text::t;
 use conclave_text::why::Question;
 use leptos::prelude::*;
 
-/// A button that explains the headline.
+/// A "Why?" button that explains how the cluster reached the state that the headline describes.
 #[component]
 pub fn WhyHeadlineButton() -> impl IntoView {
     let question = Overlays::from_context().question;

@@ -92,7 +92,7 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
     }
 }
 
-/// Related questions and, if a rule is disabled, a button that replays the run with all rules.
+/// Renders links to related "Why?" questions and, if a rule is disabled, a button to replay with all rules.
 fn follow_ups(session: Session, question: &str) -> impl IntoView {
     let overlays = Overlays::from_context();
     let question_link = move |(question, text): (Question, String)| {

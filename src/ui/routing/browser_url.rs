@@ -24,10 +24,10 @@ pub fn is_default_route() -> bool {
     search.is_empty() && matches!(hash().as_str(), "" | "#" | "#/" | "#/play" | "#/play/" | "#/play/raft")
 }
 
-/// An engine chunk that must be loaded before a route can be fully parsed.
+/// Lazily loaded protocol code that is still needed before a URL can be fully parsed.
 pub enum MissingEngine {
     Protocol(Algorithm),
-    /// The link can't be decoded yet, and the rest of the URL doesn't name its protocol.
+    /// Every protocol is needed: the link can't be decoded yet, and the rest of the URL doesn't name one.
     AllProtocols,
 }
 
@@ -119,7 +119,6 @@ pub fn replace_with_state(fragment: &str, state: &str) {
     mark_active();
 }
 
-/// Adds a history entry with this fragment.
 pub fn push(fragment: &str) {
     let path = window().location().pathname().unwrap_or_default() + fragment;
     if let Ok(history) = window().history() {

@@ -20,7 +20,7 @@ use conclave_render::Theme;
 use leptos::prelude::*;
 
 chunk! { address:
-    /// Builds the page for the current URL and opens its run. The engines that it needs must be loaded.
+    /// Builds the page for the current URL and opens its run. The code for its protocols must already be loaded.
     pub fn open_page() -> ViewFn {
         browser_url::apply_deferred_state();
         ViewFn::from(|| build_page(browser_url::current_route()))

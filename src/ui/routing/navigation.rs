@@ -86,7 +86,7 @@ pub fn pause_at(session: Session, stop: Micros) {
     });
 }
 
-/// Opens the new route whenever the URL fragment changes.
+/// Opens the new route when the URL fragment changes: in place for Play runs if `is_play`, else by reloading.
 pub fn listen(session: Session, alerts: Alerts, is_play: bool) {
     add_window_listener("hashchange", move || {
         spawn_local(async move {

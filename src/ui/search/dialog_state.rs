@@ -9,7 +9,6 @@ use leptos::prelude::*;
 pub struct RulesDialogState(pub RwSignal<bool>);
 
 impl RulesDialogState {
-    /// Creates the state and provides it as context.
     pub fn provide() -> RulesDialogState {
         let state = Self::default();
         provide_context(state);
@@ -33,7 +32,6 @@ pub struct SearchDialogState {
 }
 
 impl SearchDialogState {
-    /// Creates the state and provides it as context.
     pub fn provide() -> SearchDialogState {
         let state = Self::default();
         provide_context(state);

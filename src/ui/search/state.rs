@@ -24,7 +24,7 @@ pub enum SearchPhase {
     Searching,
     /// A worker found a counterexample and is minimizing it.
     Minimizing,
-    /// The time limit expired.
+    /// The time limit expired before the search found a counterexample.
     NotFound,
     Failed(String),
 }

@@ -26,7 +26,7 @@ use leptos::task::spawn_local;
 use selection::Selection;
 use std::ops::Deref;
 
-/// An undo or redo step that replaces the whole run.
+/// A callback that replaces the default undo or redo, to swap the whole run after a scenario text edit.
 type UndoHook = fn(Session);
 
 /// Called after every update with the simulation and what changed.
@@ -71,7 +71,7 @@ pub struct SessionState {
     pub latest_time: RwSignal<Micros>,
     /// Index into `SPEEDS`.
     pub speed: RwSignal<usize>,
-    /// An extra speed multiplier that skips the quiet time after an action.
+    /// A multiplier on the playback speed, raised to skip the idle time after an action.
     pub fast_forward: RwSignal<u32>,
     pub selected: RwSignal<Option<Selection>>,
     /// Which milestones (key events, such as elections) the previous and next buttons stop at. `None` means all of
@@ -162,7 +162,7 @@ impl Session {
         self.player.with_value(|player| player.timeline().clients.count() > 0)
     }
 
-    /// Starts indexing this run and all later ones for the timeline.
+    /// Starts building the index that the timeline is drawn from, for this run and all later ones.
     pub fn enable_timeline(&self) {
         self.timeline_indexer.set_value(Some(Player::enable_timeline));
         self.player.update_value(Player::enable_timeline);
@@ -372,7 +372,7 @@ impl Session {
         self.announcer.announce_milestones(&self.words(), unannounced);
     }
 
-    /// Marks later events as unannounced, because the run diverges at this point.
+    /// Lets screen readers be told again about events after the current one, because the run diverges here.
     fn rewind_announcements(&self) {
         let events = self.with_sim(|sim| sim.event_count());
         self.announced_until.update_value(|announced_until| *announced_until = events.min(*announced_until));

@@ -63,7 +63,7 @@ impl Session {
         self.player.with_value(Player::branch_number)
     }
 
-    /// A suffix that describes the disabled rules, for places that show a run without its headline.
+    /// Text that describes the disabled protocol rules, to append where a run appears without its status headline.
     pub fn disabled_rules_suffix(&self) -> String {
         self.undoable_action.track();
         self.setup.track();
@@ -156,7 +156,7 @@ impl Session {
         Ok(warnings)
     }
 
-    /// Whether a selection is valid for this cluster.
+    /// Whether the processes that `selection` refers to exist in this cluster and, for a pair, are distinct.
     fn exists(&self, selection: Selection) -> bool {
         let has = |process: ProcessId| self.with_sim(|sim| sim.kernel().topology.contains(process));
         match selection {

@@ -4,7 +4,7 @@ use conclave_text::t;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
-/// A button that saves the offline file, which opens at the route `fragment`.
+/// A button that saves the app as a single file that works offline and opens at the URL fragment `fragment`.
 #[component]
 pub fn OfflineExport(#[prop(into)] fragment: Signal<String>, hint: &'static str) -> impl IntoView {
     let label = RwSignal::new(t!("share-offline-save"));

@@ -10,7 +10,7 @@ use leptos::wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CssStyleSheet, Response};
 
-/// The CSS for the design tokens and for the stage.
+/// The CSS that exported images need: the design tokens (such as colors) and the cluster view's styles.
 pub struct AppStyles {
     tokens: String,
     stage: String,

@@ -15,7 +15,7 @@ use web_sys::{Event, KeyboardEvent, MouseEvent, PointerEvent};
 /// Distance that Alt plus an arrow key moves a node, in layout units.
 const NUDGE_DISTANCE: f64 = 16.0;
 
-/// Renders `process`, which has position `index` in the topology.
+/// Draws one focusable node of the cluster. `index` is its position in the list of all processes.
 #[component]
 pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId, model: RwSignal<NodeModel>) -> impl IntoView {
     // `slot` is reserved as an attribute name in `view!`.

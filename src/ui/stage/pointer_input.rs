@@ -78,7 +78,7 @@ impl StageContext {
         }
     }
 
-    /// Moves focus and selection `step` nodes around the ring, within the stage that received `event`.
+    /// Moves focus and selection `step` places around the ring from node index `slot`, in the view that got `event`.
     pub fn move_focus(&self, event: &Event, slot: usize, step: isize) {
         let nodes = self.signals.nodes.get_untracked();
         if nodes.is_empty() {

@@ -35,7 +35,7 @@ pub struct SignalsInner {
     pub(super) ensemble_expanded: RwSignal<bool>,
     /// Which visual elements the protocol uses, such as votes and term colors. These determine the legend's entries.
     pub(super) features: RwSignal<StageFeatures>,
-    /// Minimum stage width at which the headline is placed on the stage, beside the ring.
+    /// Minimum width of the cluster view at which the status headline is placed inside it, beside the nodes.
     pub headline_min_width: RwSignal<f64>,
     /// Always show the legend, for views that have no way to toggle it.
     pub force_legend: RwSignal<bool>,
@@ -57,7 +57,7 @@ pub(super) struct FrameState {
     tally_updater: Option<TallyUpdater>,
     inspections: Vec<Inspection>,
     grants_hash: u32,
-    /// Number of actions seen so far. Only actions change links.
+    /// Number of actions as of the last frame. Links are updated when it changes, as only actions affect them.
     action_count: usize,
 }
 
@@ -131,7 +131,7 @@ impl StageSignals {
         });
     }
 
-    /// Updates each node's display state. Returns whether any process had changed, so that its state was read again.
+    /// Updates each node's display state. Returns whether the protocol state of any process had to be read again.
     fn refresh_nodes(
         &self,
         frame: &mut FrameState,
@@ -174,7 +174,7 @@ impl StageSignals {
         inspected
     }
 
-    /// Registers the tally callback and runs it once immediately.
+    /// Registers the callback that recomputes the vote tallies, and runs it once immediately.
     pub(super) fn set_tally_updater(&self, sim: &dyn Simulation, tally_updater: TallyUpdater) {
         self.frame.update_value(|frame| {
             tally_updater(sim, &frame.inspections);
@@ -182,7 +182,6 @@ impl StageSignals {
         });
     }
 
-    /// The value of the SVG `viewBox` attribute.
     pub(super) fn view_box(&self) -> String {
         self.layout.with(|layout| format!("0 0 {} {}", fmt_num(layout.config.width), fmt_num(layout.config.height)))
     }

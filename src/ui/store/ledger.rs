@@ -128,7 +128,7 @@ pub fn Ledger(
     }
 }
 
-/// The replay with different fencing that is on offer for the current run, if any.
+/// The offer to replay the run with different fencing after a corrupting or rejected write, if there is one.
 pub fn use_fencing_replay(session: Session, model: Memo<Option<LedgerModel>>) -> Memo<Option<FencingReplay>> {
     Memo::new(move |_| model.with(|model| FencingReplay::for_run(&session.setup.get(), model.as_ref()?)))
 }

@@ -6,7 +6,7 @@ use crate::ui::session::Session;
 use conclave_render::timeline::{CLIENT_LANE, register_client_lane};
 use leptos::prelude::*;
 
-/// Loads the client lane's renderer after the first client request. If loading fails, the lane is omitted.
+/// Loads the timeline's lane for client requests after the first one. If loading fails, the lane is omitted.
 #[component]
 pub fn LazyClientLane(session: Session, is_visible: Signal<bool>) -> impl IntoView {
     let load_failed = StoredValue::new(false);
@@ -19,7 +19,7 @@ pub fn LazyClientLane(session: Session, is_visible: Signal<bool>) -> impl IntoVi
 }
 
 chunk! { clients:
-    /// Registers the renderer. The view is empty, because the lane is painted on the timeline's canvas.
+    /// Registers the painter for the timeline's client lane. Returns an empty view, as the lane is on a canvas.
     fn load_client_lane(session: Session) -> ViewFn {
         register_client_lane(CLIENT_LANE);
         // Force a repaint, in case playback is paused.

@@ -47,7 +47,7 @@ pub fn Timeline(
     view! { <section class="time" aria-label=label><Diagram session viewport/></section> }
 }
 
-/// A slim slider that spans the whole run.
+/// A slim slider for seeking to any time in the run.
 #[component]
 pub fn Scrubber(
     session: Session,

@@ -11,7 +11,7 @@ use conclave_render::timeline::{AutoZoom, TimelineScene, client_lane_renderer};
 use leptos::prelude::*;
 use web_sys::HtmlCanvasElement;
 
-/// The window spans at least this much wall-clock time at the current speed, so that it scrolls slowly enough to read.
+/// The visible range takes at least this much wall-clock time to play, so that it scrolls slowly enough to read.
 const MIN_WALL_SPAN: Micros = 4 * SECOND;
 /// Wall-clock time that the window spans when two runs are compared at one scale.
 const SIDE_BY_SIDE_WALL_SPAN: Micros = 12 * SECOND;
@@ -20,7 +20,7 @@ const MIN_AUTO_WINDOW: Micros = 600 * MILLISECOND;
 const ZOOM_EASING: f64 = 0.3;
 /// Position of the playhead during playback, as a fraction of the window.
 const PLAYHEAD_ANCHOR: f64 = 0.8;
-/// Window length at maximum zoom.
+/// The shortest time span that the timeline can be zoomed in to, in simulated microseconds.
 const MIN_WINDOW: f64 = 4.0 * MILLISECOND as f64;
 /// Shorter runs are displayed as if they had this length.
 const MIN_RUN_LENGTH: Micros = 2 * SECOND;
@@ -173,7 +173,7 @@ impl Viewport {
         })
     }
 
-    /// Keeps the window from starting before the run, or extending far beyond `newest`.
+    /// Keeps the visible time range from starting before the run or extending far past its latest time, `newest`.
     fn clamp_to_run(&mut self, newest: Micros) {
         let max_length = (newest as f64 * 1.15).max(MIN_RUN_LENGTH as f64).max(self.target_length.unwrap_or(0.0));
         self.window.length = self.window.length.min(max_length).max(MIN_WINDOW);

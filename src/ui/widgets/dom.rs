@@ -12,7 +12,7 @@ pub fn add_listener<E: FromWasmAbi + 'static>(target: &EventTarget, event: &str,
     handler.forget();
 }
 
-/// Adds a permanent listener that ignores the event's data. It also receives events that bubble up from the document.
+/// Adds a permanent `window` listener that ignores the event's data. Document events also bubble up to it.
 pub fn add_window_listener(event: &str, mut handler: impl FnMut() + 'static) {
     add_listener(&window(), event, move |_: Event| handler());
 }

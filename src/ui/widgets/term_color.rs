@@ -2,7 +2,7 @@
 
 use conclave_engine::sim::cluster::term_and_role::Term;
 
-/// The CSS class that sets a term's color.
+/// The CSS class that colors an element by election term. Six colors repeat, and `None` has its own class.
 pub fn term_class(term: Option<Term>) -> &'static str {
     const CLASSES: [&str; 6] = ["r6", "r1", "r2", "r3", "r4", "r5"];
     match term {

@@ -22,7 +22,7 @@ pub enum Plot {
 pub struct Reference {
     pub name: String,
     pub source: String,
-    /// Name of the simulated curve (a case or series) that this published or measured data is compared with, or empty.
+    /// Name of the simulated curve that this published or measured data is compared with, or empty.
     pub compared_to: String,
     pub points: ReferencePoints,
 }
@@ -54,7 +54,7 @@ pub struct DisplayConfig {
     pub y_label: String,
     pub log_x: bool,
     pub log_y: bool,
-    /// Name of the plotted curve (a series or case) to draw in the accent color.
+    /// Name of the plotted curve to draw in the accent color.
     pub highlighted: String,
     pub references: Vec<Reference>,
     pub adjustable: Vec<AdjustableSetting>,

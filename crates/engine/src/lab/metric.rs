@@ -16,7 +16,7 @@ pub enum Unit {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Metric {
-    /// Time until a node becomes a candidate, or becomes leader directly.
+    /// Failure detection time: from the start of measurement until any node becomes a candidate or a new leader.
     Detected,
     /// Time until a new leader is elected.
     NewLeader,
@@ -134,7 +134,7 @@ impl Metric {
         counts_requests || matches!(self, Uncommitted | LostWrites | StaleReads)
     }
 
-    /// Whether the metric waits for an event that may not happen within the time limit.
+    /// Whether the metric is the time until an event, which a run may not reach within its time limit.
     pub fn can_be_censored(self) -> bool {
         matches!(self, Metric::Detected | Metric::NewLeader | Metric::QuorumFollows | Metric::FirstWrite)
     }

@@ -7,7 +7,7 @@
 use super::metric::CENSORED;
 
 /// The nearest-rank quantile: the smallest value that is at least as large as `permille` thousandths of the values.
-/// `None` if `sorted` is empty or the quantile is censored.
+/// `None` if `sorted` is empty or the quantile falls on a run that hit its time limit.
 pub fn quantile(sorted: &[u64], permille: u64) -> Option<u64> {
     let count = sorted.len() as u64;
     let rank = (count * permille).div_ceil(1_000).clamp(1, count.max(1));

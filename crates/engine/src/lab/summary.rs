@@ -8,9 +8,9 @@ pub const QUANTILES: [u64; 7] = [50, 250, 500, 750, 900, 990, 999];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Summary {
-    /// Number of runs in which measurement started.
+    /// Number of runs summarized. Excludes runs that never reached the script entry that starts measurement.
     pub runs: u64,
-    /// Number of `runs` that hit the time limit.
+    /// Number of `runs` that hit the time limit before the measured event occurred.
     pub censored: u64,
     /// Number of runs excluded because measurement never started.
     pub not_started: u64,

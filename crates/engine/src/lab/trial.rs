@@ -13,7 +13,7 @@ use crate::sim::{
 /// `NOT_STARTED`.
 pub const MAX_WARMUP: Micros = 10 * MINUTE;
 
-/// The metrics of one trial. Times are relative to `started_at`, and are `None` if the time limit came first.
+/// The metrics of one run. Times are relative to `started_at`, and are `None` if the time limit came first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TrialResult {
     pub started: bool,
@@ -77,7 +77,7 @@ pub struct TrialRunner {
     plan: MeasurementPlan,
 }
 
-/// A snapshot of the simulation's cumulative counters.
+/// The simulation's running totals, such as messages sent. Metrics are differences between two such snapshots.
 #[derive(Clone, Copy, Default)]
 struct Counters {
     at: Micros,
@@ -183,7 +183,7 @@ impl TrialResult {
         }
     }
 
-    /// Records the first write that the store accepted from a leader elected after `baseline`, if any.
+    /// Sets `first_write`: the time from `baseline` until the store accepted a write from a newly elected leader.
     fn record_write(&mut self, kernel: &Kernel, baseline: &Counters) {
         let is_new_leader =
             |process| kernel.metrics.tenures.iter().skip(baseline.tenures).any(|tenure| tenure.process == process);

@@ -20,8 +20,8 @@ pub enum SeekTarget {
 
 /// Step limit for one seek, about five seconds on a slow machine.
 const MAX_STEPS: u64 = 1_000_000;
-/// Number of script entries that cost as much as one extra step in the step budget, since every step may check them
-/// all.
+/// A script of n entries divides the replay step limit by 1 + n / this value, since every step may check all of the
+/// entries.
 const SCRIPT_COST_DIVISOR: u64 = 64;
 /// Limit on messages in flight and on queued events, to fit in the memory of a small machine.
 const MAX_PENDING: usize = 200_000;

@@ -15,7 +15,7 @@ const MAX_NAME_CHARS: usize = 40;
 pub struct Branch {
     /// Identifies the branch within a session, starting at 0.
     pub number: u32,
-    /// When the branch diverges from the one that replaced it.
+    /// Simulated time at which this version of the run diverges from the one that replaced it.
     pub at: Micros,
     pub actions: Vec<UserAction>,
     /// The furthest position that playback has reached on this branch.
@@ -27,7 +27,7 @@ pub struct Branch {
 #[derive(Default)]
 pub(super) struct Branches {
     list: Vec<Branch>,
-    /// Number of the active branch.
+    /// ID of the branch (version of the run) that is being played.
     current: u32,
     name: String,
     /// The highest branch number assigned so far.
@@ -46,7 +46,7 @@ impl Branches {
 }
 
 impl Player {
-    /// The inactive branches, in the order in which they were left.
+    /// The saved alternative versions of the run, in the order in which the user left them.
     pub fn branches(&self) -> &[Branch] {
         &self.branches.list
     }
@@ -56,12 +56,12 @@ impl Player {
         &self.branches.name
     }
 
-    /// Number of the active branch.
+    /// ID of the branch (version of the run) that is being played.
     pub fn branch_number(&self) -> u32 {
         self.branches.current
     }
 
-    /// Renames an active or inactive branch. An empty name restores its default letter.
+    /// Renames the branch (version of the run) with ID `number`. An empty name restores its default, a letter.
     pub fn rename_branch(&mut self, number: u32, name: &str) {
         let name: String = name.trim().chars().filter(|ch| !ch.is_control()).take(MAX_NAME_CHARS).collect();
         if number == self.branches.current {

@@ -19,7 +19,7 @@ pub enum MilestoneKind {
     Leader,
     /// A live leader stepped down.
     SteppedDown,
-    /// A script or user action, with its index in the history.
+    /// A scripted or user action, such as a crash, was applied. Holds its index in the run's list of actions.
     Action(u32),
     /// A process paused at random.
     Pause,
@@ -67,7 +67,7 @@ impl Milestones {
         &self.list
     }
 
-    /// Denied votes and commits, which `list` omits.
+    /// The milestones that are too frequent to mark on the timeline: denied votes and commits.
     pub(crate) fn minor(&self) -> &[Milestone] {
         &self.minor
     }

@@ -24,7 +24,7 @@ pub struct Player {
     pub(super) checkpoints: Checkpoints,
     pub(super) milestones: Milestones,
     pub(super) timeline: TimelineIndex,
-    /// Updates `timeline` after each step. `None` until the timeline is enabled.
+    /// Adds each step's events to the data for drawing the timeline. `None` until the timeline is enabled.
     timeline_updater: Option<fn(&mut TimelineIndex, &dyn Simulation)>,
     pub(super) digest_trail: DigestTrail,
     /// The furthest position that playback has reached on the active branch. Rewinding doesn't change it.
@@ -46,7 +46,7 @@ impl Player {
         Ok(player)
     }
 
-    /// Creates a player that does not index the timeline until `enable_timeline` is called.
+    /// Creates a player that collects no data for drawing the timeline until `enable_timeline` is called.
     ///
     /// # Errors
     /// Fails if the scenario is invalid.
@@ -95,7 +95,7 @@ impl Player {
         self.furthest
     }
 
-    /// Whether playback is at the furthest moment, so that the next step is not a replay.
+    /// Whether playback is at the furthest point played so far, so that the next step is not a replay.
     pub fn is_live(&self) -> bool {
         self.moment() >= self.furthest
     }
@@ -106,7 +106,7 @@ impl Player {
         self.milestones.list()
     }
 
-    /// Starts indexing the timeline. Replays the run so far, because the simulation does not retain delivered messages.
+    /// Starts collecting timeline data. Replays the run so far, because the simulation discards delivered messages.
     pub fn enable_timeline(&mut self) {
         if self.timeline_updater.replace(TimelineIndex::update).is_some() {
             return;
@@ -127,7 +127,7 @@ impl Player {
         &self.timeline
     }
 
-    /// Discards the milestones, digest samples and timeline data from `event` on.
+    /// Discards the milestones (notable events), history hashes and timeline data recorded from `event` on.
     pub(super) fn truncate_indexes(&mut self, event: EventId) {
         self.milestones.truncate(event);
         self.digest_trail.truncate(event);

@@ -88,16 +88,16 @@ impl Scheduler {
         }
     }
 
-    /// Counts a user action that the caller applied directly to the simulation as an executed step, and shows its
-    /// changes to the script.
+    /// Advances the step count and action index past a user action that the caller applied to the simulation itself,
+    /// and passes `changes` to the script, whose entries may be waiting for them.
     pub(crate) fn record_action(&mut self, changes: &Changes, now: Micros) {
         self.steps += 1;
         self.next_action += 1;
         self.script_runner.observe(changes, now);
     }
 
-    /// How far the simulation can run before the next action, capped at `until`. `None` if the script is waiting for a
-    /// condition.
+    /// The time up to which the simulation can run without a script entry or user action coming due, capped at `until`.
+    /// `None` if the script is waiting for a condition.
     pub(crate) fn free_run_until(&self, actions: &[UserAction], until: Micros) -> Option<Micros> {
         let user = actions.get(self.next_action).map_or(until, |action| action.at.saturating_sub(1));
         let script = self.script_runner.next_due().map_or(until, |due| due.saturating_sub(1));

@@ -7,7 +7,7 @@ pub const ALGORITHM_ALIASES: [(&str, &str); 1] = [("kafka", "appointed")];
 /// (system name, protocol id) pairs: names that URLs accept in place of the id.
 pub const URL_ALIASES: [(&str, &str); 3] = [("kafka", "appointed"), ("kubernetes", "lease"), ("etcd", "raft")];
 
-/// System names (lowercase, without punctuation), each with its protocol and the closest preset.
+/// (system name, protocol id, closest preset) for real systems. Names are lowercase, without punctuation.
 pub const SYSTEMS: &[(&str, &str, &str)] = &[
     ("kafka", "appointed", "kraft"),
     ("apachekafka", "appointed", "kraft"),
@@ -64,7 +64,7 @@ pub const UNSUPPORTED_SYSTEMS: &[&str] = &["redis", "redissentinel", "sentinel",
 pub const SETTING_PREFIXES: &[&str] =
     &["etcd", "raft", "kafka", "consul", "patroni", "zookeeper", "cockroachraft", "cockroach", "nomad", "vault"];
 
-/// Real setting names (lowercase, without punctuation, unit or system prefix), each with its protocol and setting id.
+/// (real name, protocol id, setting id). Real names are lowercase, without punctuation, unit or system prefix.
 pub const SETTING_ALIASES: &[(&str, &str, &str)] = &[
     ("heartbeatinterval", "raft", "heartbeat"),
     ("election", "raft", "election_timeout"),

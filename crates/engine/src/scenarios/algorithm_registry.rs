@@ -160,7 +160,7 @@ impl Algorithm {
         self.0.vtable().map_or(&[], |vtable| vtable.message_kinds)
     }
 
-    /// Looks up a protocol or store message kind by number.
+    /// Looks up a message kind by number. Numbers from `FIRST_STORE_KIND` up belong to the store's messages.
     pub fn message_kind(self, number: u8) -> Option<&'static MessageKind> {
         match number.checked_sub(FIRST_STORE_KIND) {
             Some(store_index) => STORE_KINDS.get(usize::from(store_index)),
@@ -229,7 +229,7 @@ fn resolve_settings<P: Protocol>(scenario: &Scenario) -> Result<P::Settings, Sce
     Ok(settings)
 }
 
-/// Validates each override against the protocol's field definitions and applies it.
+/// Validates each (setting key, value) pair against the protocol's field definitions and applies it to `settings`.
 fn apply_overrides<S: Settings>(
     settings: &mut S,
     overrides: &[(u8, Value)],

@@ -17,7 +17,7 @@ pub struct Scenario {
     pub algorithm: Algorithm,
     /// Name of one of the algorithm's presets.
     pub preset: &'static str,
-    /// Overrides of the preset, by setting key.
+    /// Protocol settings that differ from the preset, as pairs of a setting's number (`Field::key`) and its value.
     pub settings: Vec<(u8, Value)>,
     pub nodes: u8,
     pub seed: u64,
@@ -42,7 +42,7 @@ pub struct InitialState {
     pub disk_override: DiskConfig,
     /// Initial disk contents, by protocol-specific field name.
     pub disk: Vec<(String, DataValue)>,
-    /// Per-process overrides, by setting key.
+    /// Protocol settings for this process only, as pairs of a setting's number (`Field::key`) and its value.
     pub settings: Vec<(u8, Value)>,
 }
 
@@ -109,13 +109,13 @@ impl Scenario {
         Topology { nodes: self.nodes, servers: self.algorithm.servers(self) }
     }
 
-    /// The initial value of a setting, ignoring per-node overrides.
+    /// The initial value of the setting numbered `key`: the scenario's, or else the preset's. Ignores per-node values.
     pub fn setting(&self, key: u8) -> Option<Value> {
         let changed = self.settings.iter().rev().find(|&&(changed, _)| changed == key).map(|&(_, value)| value);
         changed.or_else(|| self.algorithm.preset_value(self.preset, key))
     }
 
-    /// Bit mask of the rules that are disabled from the start.
+    /// The rules that are disabled from the start, with one bit per entry of `Algorithm::switches`.
     pub fn disabled_rule_mask(&self) -> u64 {
         let setting = self.settings.iter().rev().find(|&&(key, _)| key == DISABLED_RULES_KEY);
         if let Some(&(_, Value::Count(mask))) = setting { mask } else { 0 }
@@ -134,7 +134,7 @@ impl Scenario {
         self.algorithm.has_tokens(self)
     }
 
-    /// Text ID of a warning if the settings are valid but unlikely to work.
+    /// The ID of a localized warning if the settings are valid but unlikely to work, and otherwise `None`.
     pub fn config_warning(&self) -> Option<&'static str> {
         self.algorithm.config_warning(self)
     }

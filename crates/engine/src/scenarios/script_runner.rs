@@ -11,7 +11,7 @@ enum EntryState {
     Blocked,
     /// Runs at this time.
     Due(Micros),
-    /// Waiting for its condition.
+    /// The script entry has been waiting for its `when` condition since this time.
     Armed { since: Micros },
     /// The entry has run. `tenures` is the number of leadership periods that had started by then.
     Ran { tenures: usize },
@@ -54,7 +54,7 @@ impl ScriptRunner {
         self.update_next_due();
     }
 
-    /// The first waiting entry whose condition holds. It must run immediately.
+    /// The index of the first waiting script entry whose condition holds. The caller must run it immediately.
     pub(crate) fn triggered_entry(&self, simulation: &dyn Simulation) -> Option<usize> {
         if self.armed == 0 {
             return None;
@@ -72,7 +72,7 @@ impl ScriptRunner {
         (self.next_due != NEVER).then_some(self.next_due)
     }
 
-    /// The first entry due at or before `now`.
+    /// The index of the first script entry that is due at or before `now`.
     pub(crate) fn due_entry(&self, now: Micros) -> Option<usize> {
         (0..self.states.len()).find(|&index| self.due_at(index) <= now)
     }

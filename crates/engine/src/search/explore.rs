@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Number of states that the shortest search round expands. Longer rounds multiply it by a term of the Luby sequence.
 const BASE_EXPANSIONS: u64 = 1_500;
 const MAX_FRONTIER: usize = 1_500;
-/// Limit on the generated script entries in one run.
+/// Maximum number of script entries (injected faults) that the search adds to one run.
 const MAX_ENTRIES: usize = 60;
 pub const MAX_RUN_TIME: Micros = 120 * SECOND;
 /// Limit on messages in flight per process. The search discards states above it as message storms too expensive to
@@ -23,9 +23,9 @@ const MAX_FLIGHTS_PER_PROCESS: usize = 200;
 const MAX_STEPS_BETWEEN_FAULTS: usize = 20_000;
 /// The reduced cluster size that the search also tries. Three nodes are enough to show most behaviors.
 const SMALL_CLUSTER: u8 = 3;
-/// Number of frontier states sampled when choosing one to expand or evict.
+/// Number of saved states that the search samples when choosing one to expand or evict (tournament selection).
 const TOURNAMENT_SIZE: usize = 8;
-/// Probability of keeping a state whose fingerprint has already been seen.
+/// Probability, in parts per million, that the search keeps a state whose hash it has already seen.
 const KEEP_DUPLICATE_PPM: u32 = 30_000;
 
 /// The configuration of a search for `goal`, starting from `scenario`.
@@ -271,7 +271,7 @@ fn advance(run: &mut MonitoredRun, rng: &mut Pcg) {
     }
 }
 
-/// The script entries that lead from the root to state `to`.
+/// The script entries from the root of the search tree to state `to`. Each `tree` item is (parent index, entries).
 fn path_to(tree: &[(usize, Vec<Entry>)], to: usize) -> Vec<Entry> {
     let path: Vec<usize> = std::iter::successors(Some(to), |&index| (index > 0).then(|| tree[index].0)).collect();
     path.into_iter().rev().flat_map(|index| &tree[index].1).cloned().collect()

@@ -3,7 +3,7 @@
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::{FlightState, Inspection, Kernel, LogCell, ProcessId, Simulation, Status, Verdict};
 
-/// Number of trailing log entries hashed per process.
+/// Number of each process's newest log entries included in the state hash that the search uses to skip duplicates.
 const LOG_TAIL_LEN: usize = 5;
 
 /// A message counts as late in a fingerprint if its remaining delay exceeds this multiple of the maximum latency. Late

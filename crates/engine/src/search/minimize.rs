@@ -8,7 +8,7 @@ use crate::scenarios::{Entry, Scenario, Trigger};
 use crate::sim::faults::descriptions::FieldRef;
 use crate::sim::{Fault, MILLISECOND, MessageSelector, Micros, Pcg, ProcessId, SECOND, Target};
 
-/// Variations of seed, timing and targets to try before concluding that every remaining entry is needed.
+/// Base number of seed, timing and target changes to try before concluding that every script entry is needed.
 const MAX_MUTATIONS: usize = 1_500;
 /// A counterexample with more generated script entries than this counts as long, and the minimizer searches harder to
 /// shorten it.
@@ -35,7 +35,7 @@ const MINIMAL_ENTRIES: usize = 1;
 const STEP_BUDGET: u64 = 25_000_000;
 /// How much longer than the best counterexample so far a smaller one may take to reach the goal after its last fault.
 const GRACE: Micros = SECOND;
-/// Units to round entry times to, coarsest first.
+/// Units, coarsest first, to which the minimizer tries to round the times in a counterexample's script.
 const ROUNDING_UNITS_MS: [Micros; 7] = [1_000, 500, 100, 50, 10, 5, 1];
 
 /// The time at which `scenario` reaches `goal`, if it does by `until`.

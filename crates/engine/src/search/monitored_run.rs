@@ -45,7 +45,7 @@ impl MonitoredRun {
         self.simulation.now()
     }
 
-    /// Executes the next step if it is due by `until`.
+    /// Executes the next simulation step and returns what it changed, or `None` if no step is due by `until`.
     pub fn step(&mut self, until: Micros) -> Option<Changes> {
         let next = self.scheduler.peek(self.simulation.as_ref(), &[]).filter(|&(at, _)| at <= until)?;
         let changes = self.scheduler.execute(self.simulation.as_mut(), &[], next);

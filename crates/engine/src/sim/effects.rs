@@ -26,9 +26,9 @@ pub enum Effect<M, R> {
     CancelTimer { timer: u8 },
     /// Starts a disk write.
     Persist { record: R, write_id: WriteId },
-    /// Attributes the event and its later effects to a protocol rule.
+    /// Names the protocol rule that caused the current event's subsequent effects, for the Why? explanation.
     Because(Rule),
-    /// Records why the event has no further effect.
+    /// Records why the process takes no further action on the event that it is handling.
     Ignore(Reason),
     /// Adds a protocol-specific event to the history.
     Note(Note),

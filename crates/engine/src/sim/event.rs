@@ -101,6 +101,6 @@ pub struct Event {
     pub starts_step: bool,
     /// The protocol rule responsible for this event.
     pub rule: Option<Rule>,
-    /// Why the event had no further effect.
+    /// Why the process ignored this event or, for a failed action, why the action could not be applied.
     pub reason: Option<Reason>,
 }

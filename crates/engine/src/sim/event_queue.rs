@@ -7,9 +7,9 @@ use std::collections::BinaryHeap;
 /// A scheduled event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum QueueItem {
-    /// A message reaches its receiver.
+    /// A message reaches its receiver. `flight` is its index among the messages in flight.
     Arrival { flight: u32 },
-    /// A timer expires, unless it has been extended or canceled.
+    /// A timer of the process with index `slot` expires, unless it has been extended or canceled.
     Timer { slot: u8, timer: u8 },
     /// A process's oldest pending disk write becomes durable. `incarnation` identifies the boot that issued the write.
     DiskWrite { slot: u8, incarnation: u32 },
@@ -17,7 +17,7 @@ pub enum QueueItem {
     PauseStart { slot: u8, generation: u32 },
     /// A random pause ends. Ignored unless `generation` is still the process's `pause_generation`.
     PauseEnd { slot: u8, generation: u32 },
-    /// A process learns that its connection to a peer changed.
+    /// The process with index `slot` learns that its connection to the one with index `peer` came up or broke.
     LinkChanged { slot: u8, peer: u8, up: bool },
     /// The store applies a write whose token it has already checked.
     StoreApply,
@@ -40,7 +40,7 @@ impl QueueEntry {
 }
 
 impl Ord for QueueEntry {
-    /// Reversed so that the max-heap yields the earliest entry.
+    /// Compares by time and sequence number in reverse, so that the max-heap yields the earliest entry.
     fn cmp(&self, other: &QueueEntry) -> Ordering {
         other.sort_key().cmp(&self.sort_key())
     }

@@ -10,13 +10,13 @@ use std::collections::VecDeque;
 /// Default number of events that a history retains.
 pub const DEFAULT_CAPACITY: usize = 32_768;
 
-/// A record of an injected action.
+/// A record of an action, such as a crash or a client write, that the script or the user injected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Action {
     pub at: Micros,
     pub initiator: Initiator,
     pub fault: Fault,
-    /// The process that the target resolved to.
+    /// The process that the action was applied to, after resolving a role such as `leader`.
     pub target: Option<ProcessId>,
 }
 

@@ -36,7 +36,7 @@ pub enum DisplayValue {
     Empty,
 }
 
-/// One piece of a node's state. `durable` state is on disk and survives a crash.
+/// A row in the node inspector: one named piece of state. `durable` state is on disk and survives a crash.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct InspectorRow {
     pub id: &'static str,
@@ -68,7 +68,7 @@ pub struct CastVote {
     pub binding: bool,
 }
 
-/// One voter's contribution to a `QuorumCount`.
+/// Whether a voter counts toward a node's quorum, has rejected the node's request, or is still pending.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum VoterStatus {
     Counted,
@@ -79,7 +79,7 @@ pub enum VoterStatus {
 /// A node's progress toward a quorum.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuorumCount {
-    /// Catalog ID of the thing being counted, such as `"votes"`, `"pre_votes"`, `"heard"` or `"promises"`.
+    /// Translation ID of what is counted, such as `"votes"`, `"pre_votes"`, `"heard"` or `"promises"`.
     pub label_id: &'static str,
     /// One entry per configured voter.
     pub voters: Vec<(ProcessId, VoterStatus)>,

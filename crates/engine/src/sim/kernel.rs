@@ -31,7 +31,7 @@ pub struct ProcessRuntime {
     pub inbox: VecDeque<u32>,
     /// Connections that came up or broke during a pause, as (inbox length at the time, peer's process index, is up).
     pub pending_link_changes: VecDeque<(usize, u8, bool)>,
-    /// When the most recent disk write will be durable.
+    /// When the process's most recently started disk write will be durable, leaving the disk idle.
     pub disk_free_at: Micros,
     pub disk: DiskConfig,
     pub wiped: bool,
@@ -270,7 +270,7 @@ impl Kernel {
         self.disruption.from_action = true;
     }
 
-    /// Records a further event in the current step.
+    /// Records an event at `process` as part of the step being handled, and returns the event's ID.
     pub(crate) fn record(&mut self, process: ProcessId, kind: EventKind) -> EventId {
         let id = self.event_count;
         self.push(process, kind, false);

@@ -56,8 +56,8 @@ pub trait Disk: Clone + Default + Eq + Hash + Debug {
     /// Fills in initial state that is implied by the initial state of other disks.
     fn reconcile(_disks: &mut Vec<(ProcessId, Self)>) {}
 
-    /// Identifies the write stored on this disk at a log index. Replaces `Protocol::digest_at` while the process is
-    /// down.
+    /// Identifies the client write stored on this disk at a log index. Used to detect lost writes while the process is
+    /// down and `Protocol::digest_at` can't be called.
     fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
         None
     }
@@ -70,7 +70,7 @@ pub trait ProtocolSettings: Settings {
         true
     }
 
-    /// Number of coordination service servers to run in addition to the nodes.
+    /// Number of coordination service servers, such as ZooKeeper's, to simulate in addition to the nodes.
     fn server_count(&self) -> u8 {
         0
     }
@@ -151,7 +151,7 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
         None
     }
 
-    /// The digest of the `nth` committed write known to this process, starting at 1. Used to check reads.
+    /// Identifies the `nth` committed write known to this process, starting at 1. Used to detect stale reads.
     fn nth_committed(&self, nth: u64) -> Option<WriteDigest> {
         self.digest_at(nth)
     }

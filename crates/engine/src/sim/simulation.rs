@@ -32,9 +32,9 @@ pub trait Simulation {
     /// IDs of the timers that fire regularly in normal operation.
     fn routine_timers(&self) -> &'static [&'static str];
     fn setting_fields(&self) -> &'static [Field];
-    /// The rules that can be disabled.
+    /// The protocol rules that a user can disable to see why they are needed.
     fn switches(&self) -> &'static [DisableableRule];
-    /// The current value of a protocol setting on one process.
+    /// The current value on one process of the protocol setting whose `Field::key` is `key`.
     fn setting(&self, process: ProcessId, key: u8) -> Value;
     /// Starts a new event history that retains up to `capacity` events. Events aren't retained by default.
     fn enable_history(&mut self, capacity: usize);

@@ -19,7 +19,7 @@ const FLATTEN_FIELD: &str = "*";
 
 struct JsonDeserializer<'de, 'n, 'p> {
     input: &'n Located<'de>,
-    /// The line of the value's field name.
+    /// The source line of the field name that this value belongs to.
     key_line: u32,
     state: &'n mut DeserializeState<'de, 'p>,
 }
@@ -36,7 +36,7 @@ pub fn deserialize_value<'de, S: DeserializeSeed<'de>>(
         .map_err(|error| state.report_and_skip(input, error))
 }
 
-/// These helpers aren't generic over the visitor, so the binary contains only one copy of them.
+/// Helpers for reading lists and objects. They aren't generic over the visitor, so they are compiled only once.
 impl<'de, 'n, 'p> JsonDeserializer<'de, 'n, 'p> {
     fn list_access(self) -> Result<ListAccess<'de, 'n, 'p>> {
         match &self.input.json.value {
@@ -170,7 +170,7 @@ impl<'de> SeqAccess<'de> for ListAccess<'de, '_, '_> {
 struct ObjectAccess<'de, 'n, 'p> {
     members: std::slice::Iter<'de, Member>,
     current: Option<&'de Member>,
-    /// Whether `FLATTEN_FIELD` has yet to be yielded.
+    /// Whether the struct's flattened field (`FLATTEN_FIELD`) has yet to be passed to the visitor.
     flatten_pending: bool,
     /// Whether the target is a struct rather than a map. In a struct, a null field such as a bare `settings:` counts as
     /// absent.
@@ -213,7 +213,7 @@ impl<'de> MapAccess<'de> for ObjectAccess<'de, '_, '_> {
     }
 }
 
-/// Yields the line of a field name, the line of its value, and then the value.
+/// A serde sequence that gives a `Json` value its source lines: the key's line, the value's line, the value.
 struct LinesAndValue<'de, 'n, 'p> {
     lines: std::array::IntoIter<u32, 2>,
     value: Option<JsonDeserializer<'de, 'n, 'p>>,

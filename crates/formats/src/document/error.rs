@@ -17,7 +17,7 @@ pub struct DocumentError {
 }
 
 impl DocumentError {
-    /// An error that concerns no particular field.
+    /// An error at a line of the document that concerns no particular field.
     pub fn at_line(line: u32, message: impl fmt::Display) -> DocumentError {
         DocumentError { line, path: String::new(), message: message.to_string() }
     }

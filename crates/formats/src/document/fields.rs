@@ -62,10 +62,6 @@ pub fn expect_list<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<Ve
 }
 
 impl Json {
-    /// The value as a string.
-    ///
-    /// # Errors
-    /// The value isn't a string.
     pub(crate) fn as_str(&self) -> Result<&str, ValueError> {
         match &self.value {
             Value::String(text) => Ok(text),

@@ -10,7 +10,7 @@ use serde::{Deserialize, de};
 use std::fmt;
 use std::marker::PhantomData;
 
-/// Returns a specific error message for an unknown field name, if it has one.
+/// A callback that gives a more helpful error message for an unknown field name, or `None` if it has none.
 pub type FieldHint<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 impl<'de> Located<'de> {

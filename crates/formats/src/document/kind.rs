@@ -65,7 +65,7 @@ impl DocumentKind {
     }
 }
 
-/// An error message for a Conclave file that isn't a document, such as a lesson or saved trainer progress.
+/// An error message if `json` is a Conclave file that can't be run, such as a lesson or saved trainer progress.
 pub fn describe_other_file(json: &Json) -> Option<&'static str> {
     let has = |name: &&str| json.member(name).is_some();
     if json.member("kind").is_some_and(|kind| kind.json.as_str() == Ok("conclave-trainer")) {

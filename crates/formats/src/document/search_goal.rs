@@ -17,7 +17,7 @@ use conclave_text::{Words, t};
 /// The scenario file field that lists the faults a search may inject.
 pub const FAULTS_KEY: &str = "faults";
 
-/// Goals that error messages suggest in addition to the script conditions.
+/// Search goals that the error message for an invalid goal suggests, in addition to the script conditions.
 const EXAMPLE_GOALS: [&str; 7] = [
     "two writers",
     "lost write",

@@ -3,7 +3,7 @@
 use super::protocol::Event;
 use super::status::{Leader, RejectedWrite, RunStatus};
 
-/// Remembers the last reported state, so that each event is reported once.
+/// Detects events to report to the embedding page, each once, by comparing the run with its last known state.
 #[derive(Default)]
 pub struct EventTracker {
     leaders: Vec<Leader>,
@@ -12,7 +12,7 @@ pub struct EventTracker {
 }
 
 impl EventTracker {
-    /// Returns the events since the last call. After a seek, these describe the state at the new position.
+    /// The new leaders, split brain and rejected write since the last call, or at the new position after a seek.
     pub fn poll(&mut self, run: &(impl RunStatus + ?Sized)) -> Vec<Event> {
         let at = run.now();
         let mut events = Vec::new();

@@ -5,7 +5,7 @@ use crate::url::Controls;
 /// Below this width, the store's write log collapses to a strip and text wraps.
 pub const NARROW_WIDTH_PX: f64 = 480.0;
 
-/// The preferred height for a width, both in CSS pixels. For example, 640 gives 400 and 320 gives 480.
+/// The embed's preferred height for a width, both in CSS pixels. For example, 640 gives 400 and 320 gives 480.
 pub fn preferred_height(width: f64, controls: Controls) -> u32 {
     let width = width.clamp(200.0, 2_000.0);
     let height = match width < NARROW_WIDTH_PX {

@@ -12,10 +12,10 @@ use serde::{Deserialize, Serialize, Serializer};
 pub const NAMESPACE: &str = "conclave";
 pub const VERSION: u32 = 1;
 
-/// The only fields of a message that are read.
+/// The fields that the embed reads from a message sent by its host page. All others are ignored.
 pub const FIELDS: [&str; 8] = ["command", "ms", "event", "scenario", "link", "document", "speed", "theme"];
 
-/// The unvalidated fields of an incoming message.
+/// The unvalidated fields of a message that the host page sent to the embedded player.
 #[derive(Clone, PartialEq, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct CommandMessage {
@@ -29,13 +29,13 @@ pub struct CommandMessage {
     pub theme: Option<FieldValue>,
 }
 
-/// Length limit for string fields, large enough for a link to a long run.
+/// A host command with a longer string field is rejected. The limit leaves room for a link to a long run.
 pub const MAX_STRING_BYTES: usize = 8_000;
-/// Length limit for the `document` field.
+/// A `load` command is rejected if its `document` field, the text of a scenario file, is longer than this.
 pub const MAX_DOCUMENT_BYTES: usize = 64_000;
 /// The furthest time that the host can seek to in a simulated run.
 pub const MAX_SEEK_TIME: Micros = 3_600 * SECOND;
-/// JavaScript represents integers up to this value exactly.
+/// The upper bound for numbers in commands. JavaScript represents integers up to this value exactly.
 const MAX_SAFE_INTEGER: f64 = 9.0e15;
 /// Rate limit for commands from the host.
 pub const MAX_COMMANDS_PER_SECOND: u32 = 60;
@@ -67,7 +67,7 @@ pub enum Command {
     /// Loads a trace from a real cluster's logs. It can be large, so it bypasses `CommandMessage`.
     LoadTrace(String),
     SetSpeed((u64, u64)),
-    /// `auto`, `light` or `dark`.
+    /// Sets the color theme to `auto`, `light` or `dark`.
     SetTheme(&'static str),
 }
 
@@ -93,7 +93,7 @@ pub enum CommandError {
 }
 
 impl Command {
-    /// Validates a message.
+    /// Validates a message from the host page and converts it to a command.
     ///
     /// # Errors
     /// The command is unknown or its arguments are invalid.

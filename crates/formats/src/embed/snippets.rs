@@ -43,7 +43,7 @@ pub struct EmbedConfig {
     pub algorithm_id: String,
     /// The URL parameters that specify the run: `scene=raft-split-vote`, `n=5&seed=7` or `s=1...`.
     pub run_query: String,
-    /// The remaining URL parameters, in order.
+    /// The URL parameters other than those in `run_query`, as (name, value), in order.
     pub options: Vec<(&'static str, String)>,
     pub width: u32,
     pub height: u32,

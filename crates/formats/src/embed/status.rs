@@ -8,7 +8,7 @@ pub trait RunStatus {
     /// Time since the start of the run.
     fn now(&self) -> Micros;
 
-    /// Every node that considers itself leader, including paused nodes. `None` if the logs don't say.
+    /// Every node that considers itself leader, even if paused. `None` if a real cluster's logs don't say.
     fn leaders(&self) -> Option<Vec<Leader>>;
 
     /// False if the cluster is sharded, so that several leaders, one per data partition, are normal.
@@ -16,14 +16,14 @@ pub trait RunStatus {
         true
     }
 
-    /// The last write that the store rejected. `None` if there is none or the logs don't say.
+    /// The last write that the store rejected. `None` if there is none or a real cluster's logs don't say.
     fn last_rejected_write(&self) -> Option<RejectedWrite>;
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Leader {
     pub name: String,
-    /// `None` if the protocol has no terms or the term is unknown.
+    /// The leader's term as display text. `None` if the protocol has no terms or the term is unknown.
     pub term: Option<String>,
 }
 

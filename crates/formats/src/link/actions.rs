@@ -12,7 +12,7 @@ use conclave_engine::sim::{
     ShortText, Value,
 };
 
-/// Limits both the number of groups in a partition and the size of each group.
+/// A link is invalid if a network partition in it has more groups, or a group more members, than this.
 const MAX_GROUP_LEN: usize = 64;
 
 const ALL_NODES_MASK: u64 = (1 << MAX_NODES) - 1;

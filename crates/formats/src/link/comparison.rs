@@ -24,8 +24,8 @@ impl ShareLink {
     }
 }
 
-/// Merges both sides' actions into one list, and returns whether they were identical. An action that one side skipped
-/// has no effect there on replay. One-sided actions on a single message are dropped.
+/// Merges the user actions of two compared runs, and returns whether they were identical. An action that one run
+/// skipped has no effect there on replay. One-sided actions on a single message are dropped.
 fn merge_user_actions(left: &[UserAction], right: &[UserAction]) -> (Vec<UserAction>, bool) {
     let (mut actions, mut are_identical) = (Vec::new(), true);
     let (mut a, mut b) = (left.iter().peekable(), right.iter().peekable());

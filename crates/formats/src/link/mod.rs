@@ -117,7 +117,8 @@ impl ShareLink {
         ShareLink { shared, moment, furthest: moment, selection: None, engine_revision, replay_checks: Vec::new() }
     }
 
-    /// A warning if `replayed`, at the link's moment, differs from the shared run. `index` selects the side of a pair.
+    /// A warning if `replayed`, run to the link's position, differs from the run that was shared. `index` is 0, or 1
+    /// for the right-hand run of a comparison.
     pub fn divergence_message(&self, index: usize, recording: &Recording, replayed: &dyn Simulation) -> Option<String> {
         let check = self.replay_checks.get(index).filter(|check| !check.matches(replayed))?;
         Some(links::replay_diverges(self.engine_revision, ENGINE_REVISION, matches_until(recording, &check.marks)))

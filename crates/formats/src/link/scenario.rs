@@ -13,7 +13,7 @@ use conclave_engine::scenarios::{Condition, Entry, InitialState, Scenario, Trigg
 use conclave_engine::sim::{DiskConfig, END_OF_TIME};
 use conclave_text::title_and_summary;
 
-/// Limits the number of script entries, link overrides and initial states.
+/// A link is invalid if it has more script entries, network link overrides or initial states than this.
 const MAX_ENTRIES: usize = 10_000;
 const MAX_USER_ACTIONS: usize = 20_000;
 /// Titles and descriptions are truncated to this length.

@@ -71,7 +71,7 @@ pub fn read_value(decoder: &mut Decoder<'_>) -> Value {
     }
 }
 
-/// Writes a list of setting keys and values.
+/// Writes a list of settings, each as its numeric `Field::key` and its value.
 pub fn write_settings(settings: &[(u8, Value)], encoder: &mut Encoder) {
     encoder.write_list(settings, |&(key, value), encoder| {
         encoder.write_u8(key);
@@ -83,14 +83,14 @@ pub fn read_settings(decoder: &mut Decoder<'_>) -> Vec<(u8, Value)> {
     decoder.read_list(MAX_SETTINGS, |decoder| (decoder.read_u8(), read_value(decoder)))
 }
 
-/// The settings that differ from their defaults.
+/// The settings that differ from their defaults, each as its numeric `Field::key` and its value.
 pub fn changed_settings<S: Settings>(settings: &S) -> Vec<(u8, Value)> {
     let defaults = S::default();
     let all = S::FIELDS.iter().map(|field| (field.key, settings.value(field.key)));
     all.filter(|&(key, value)| value != defaults.value(key)).collect()
 }
 
-/// Applies `changes` to `settings`. Returns false if a key is unknown or a value is out of bounds.
+/// Applies (`Field::key`, value) pairs to `settings`. Returns false for an unknown key or out-of-bounds value.
 pub fn apply_settings<S: Settings>(settings: &mut S, changes: &[(u8, Value)]) -> bool {
     changes.iter().all(|&(key, value)| {
         let is_valid = S::FIELDS.iter().any(|field| field.key == key && field.kind.accepts(value));

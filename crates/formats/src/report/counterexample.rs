@@ -42,7 +42,7 @@ impl CounterexampleReport {
     }
 }
 
-/// Whether two client events happen at the same time and differ only in their numbers.
+/// Whether two client events can share a report line: they are simultaneous and differ only in their numbers.
 fn are_similar(previous: &EventLine, next: &EventLine) -> bool {
     let without_digits = |line: &EventLine| line.text.replace(|c: char| c.is_ascii_digit(), "");
     previous.topic == Topic::Clients

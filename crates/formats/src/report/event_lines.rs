@@ -13,7 +13,7 @@ use conclave_engine::sim::{
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
-/// The line that precedes the events of a run with disabled rules.
+/// The JSON line that lists a run's disabled protocol rules, printed before its events.
 #[derive(Serialize)]
 pub struct DisabledRulesLine {
     kind: &'static str,

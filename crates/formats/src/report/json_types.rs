@@ -6,7 +6,7 @@ use conclave_engine::sim::{ProcessId, ShortText};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
-/// The value that a client read, or `None` if nothing had been written.
+/// Unpacks the text that a client read from its `u64` form. `None` for 0, which means nothing had been written.
 pub fn read_result(packed: u64) -> Option<AsString<ShortText>> {
     (packed != 0).then(|| AsString(ShortText::from_u64(packed)))
 }

@@ -6,7 +6,7 @@ use conclave_engine::lab::{CENSORED, Experiment, NOT_STARTED, Samples, Unit};
 use conclave_text::t;
 use std::fmt::Write;
 
-/// The placeholder for a measurement that didn't finish within the time limit.
+/// The CSV cell for a measurement that didn't finish within the time limit (a censored sample).
 const CENSORED_CELL: &str = "none";
 const NOT_STARTED_CELL: &str = "never_began";
 

@@ -4,7 +4,7 @@ use crate::syntax::{OrderedMap, RawNumber};
 use conclave_engine::lab::{Experiment, Metric, QUANTILES, Samples, Summary, Unit};
 use serde::Serialize;
 
-/// One line of output, with times in microseconds: `{"kind":"lab","point":"150–300","metric":"new_leader", ...}`.
+/// A JSON line with one metric's statistics for one configuration of a lab experiment. Times are in microseconds.
 #[derive(Serialize)]
 pub struct LabSummaryLine<'a> {
     kind: &'static str,

@@ -27,7 +27,7 @@ pub struct RunSummary {
     multi_leader_us: Micros,
     /// Client writes, counted by outcome.
     requests: Counts,
-    /// How long client writes were pending while nothing was committed.
+    /// Total time during which client writes were pending but none committed, in microseconds.
     uncommitted_us: Micros,
     lost_writes: u64,
     reads: Counts,

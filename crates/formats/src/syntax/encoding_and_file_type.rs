@@ -3,7 +3,7 @@
 use crate::document::DocumentError;
 use conclave_text::t;
 
-/// The magic numbers of common binary formats.
+/// Common binary formats, each as its display name and the magic numbers that its files start with.
 fn binary_signatures() -> [(&'static str, &'static [&'static [u8]]); 8] {
     [
         (t!("files-format-image"), &[b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"BM", b"II*\0", b"MM\0*", b"\0\0\x01\0"]),
@@ -81,7 +81,7 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, DecodeError> {
     })
 }
 
-/// The prefixes that identify other text formats.
+/// Text formats other than JSON and YAML, each as its display name and the prefixes that identify it.
 fn text_prefixes() -> [(&'static str, &'static [&'static str]); 11] {
     const SOURCE_KEYWORDS: &[&str] =
         &["const ", "export ", "import ", "package ", "module.exports", "function ", "func ", "fn ", "def ", "class "];

@@ -12,7 +12,7 @@ fn splice(text: &str, from: usize, until: usize, replacement: &str) -> Option<St
     (text.len() <= MAX_REPAIRABLE_BYTES).then(|| [&text[..from], replacement, &text[until..]].concat())
 }
 
-/// Inserts a missing comma at `at` if another field or item follows.
+/// Returns `text` with a comma inserted at byte `at` if a field or item follows, or a stray `,` or `=` fixed.
 pub fn insert_comma(text: &str, at: usize) -> Option<String> {
     let rest = text[at..].trim_start();
     let starts_item = match rest.chars().next()? {
@@ -26,14 +26,14 @@ pub fn insert_comma(text: &str, at: usize) -> Option<String> {
     if starts_item { splice(text, at, at, ",") } else { fix_stray_punctuation(text, at) }
 }
 
-/// Inserts a missing colon at `at` if a value follows.
+/// Returns `text` with a colon inserted at byte `at` if a value follows, or put in place of an `=` there.
 pub fn insert_colon(text: &str, at: usize) -> Option<String> {
     let rest = text[at..].trim_start();
     let is_value = !rest.is_empty() && !rest.starts_with([',', '}', ']']);
     if rest.starts_with('=') { fix_stray_punctuation(text, at) } else { splice(text, at, at, ":").filter(|_| is_value) }
 }
 
-/// Removes a duplicate comma, or replaces `=` with a colon.
+/// Returns `text` with a duplicate comma at byte `at` removed, or an `=` there replaced with a colon.
 pub fn fix_stray_punctuation(text: &str, at: usize) -> Option<String> {
     let at = text.len() - text[at..].trim_start().len();
     match text[at..].chars().next()? {
@@ -91,7 +91,7 @@ impl YamlTypo {
     }
 }
 
-/// Fixes the cause of `error` if it is a `YamlTypo`.
+/// Returns `text` with the typo behind `error` fixed, or `None` if there is no obvious fix (`YamlTypo`).
 pub fn repair_yaml(text: &str, error: &SyntaxError) -> Option<String> {
     let typo = error.typo.filter(|_| text.len() <= MAX_REPAIRABLE_BYTES)?;
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();

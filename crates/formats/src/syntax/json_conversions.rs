@@ -79,7 +79,7 @@ impl Serialize for Json {
     }
 }
 
-/// The line of the key, the line of the value, and the value. `JsonDeserializer` supplies these for any tuple struct.
+/// A value with its source lines, as `JsonDeserializer` supplies for any tuple struct: key line, value line, value.
 #[derive(Deserialize)]
 struct ValueWithLines(u32, u32, Value);
 

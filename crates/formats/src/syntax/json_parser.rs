@@ -26,7 +26,7 @@ const PARSE_OPTIONS: ParseOptions = ParseOptions {
 
 pub struct JsonFailure {
     pub error: SyntaxError,
-    /// Whether the error was at a token that could be an unquoted YAML scalar.
+    /// Whether the input may be YAML instead, because JSON parsing failed at what could be an unquoted scalar.
     pub may_be_yaml: bool,
     /// The input with this error fixed, if the fix is obvious.
     pub repaired: Option<String>,

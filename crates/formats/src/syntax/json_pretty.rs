@@ -16,7 +16,7 @@ pub fn format_exercise(value: &impl Serialize) -> String {
     format_with_style(value, Style::Exercise)
 }
 
-/// Formats a scene list with one scene per line.
+/// Formats the list of scenes in a teaching presentation as JSON, with one scene per line.
 pub fn format_scenes(value: &impl Serialize) -> String {
     format_with_style(value, Style::Scenes)
 }

@@ -65,7 +65,7 @@ impl Json {
 pub struct SyntaxError {
     pub line: u32,
     pub message: String,
-    /// The cause, if error recovery can repair it.
+    /// The common YAML mistake that caused this error, if it is one that can be repaired automatically.
     pub(super) typo: Option<YamlTypo>,
 }
 

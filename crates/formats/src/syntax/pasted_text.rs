@@ -46,7 +46,7 @@ pub fn extract_fenced_block(text: &str) -> Option<String> {
 const CURLY_DOUBLE_QUOTES: [char; 8] = ['“', '”', '„', '‟', '«', '»', '″', '＂'];
 const CURLY_SINGLE_QUOTES: [char; 5] = ['‘', '’', '‚', '‛', '′'];
 
-/// Limits the search for a closing quote, so that many unclosed quotes don't take quadratic time.
+/// How many characters to search for a closing quote, so that many unclosed quotes don't take quadratic time.
 const MAX_QUOTED_CHARS: usize = 300;
 
 /// Replaces curly quotes around strings and unusual spaces between tokens with ASCII. String contents are unchanged.

@@ -8,7 +8,7 @@ use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Limits alias expansion, since a few nested aliases can expand to billions of values.
+/// Parsing fails if YAML aliases expand to more values than this. A few nested aliases can produce billions.
 const MAX_EXPANDED_VALUES: usize = 100_000;
 
 /// Parses YAML, repairing obvious errors to find the later ones too.

@@ -22,7 +22,7 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Missing or invalid values fall back to the defaults: Raft and Bully, with the leader in a minority partition.
+    /// Parses a Compare page URL. Missing or invalid values default to Raft, Bully and a leader cut off in a minority.
     pub(super) fn parse(url: &Url, errors: &mut Vec<RouteError>) -> Comparison {
         let segment = |index: usize| url.path.get(index).map(String::as_str).filter(|segment| !segment.is_empty());
         let mut ids = segment(1).unwrap_or("").split(['+', ' ']);

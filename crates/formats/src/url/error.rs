@@ -5,7 +5,7 @@ use conclave_text::t;
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum RouteError {
-    /// The value is invalid, so `fallback` is used.
+    /// The URL parameter `key` has an invalid `value`, so `fallback` is used instead.
     #[error("{}", t!("url-invalid-parameter", key, value))]
     InvalidParameter { key: String, value: String, fallback: String },
     /// The share link can't be decoded.
@@ -19,7 +19,7 @@ pub enum RouteError {
     /// The Compare page got a link with a single run.
     #[error("{}", t!("url-not-a-comparison"))]
     NotAPair,
-    /// `loop=1` without a `stop`.
+    /// The URL asks for looped playback (`loop=1`) but has no `stop` time at which to start over.
     #[error("{}", t!("url-loop-needs-stop"))]
     LoopWithoutStop,
     #[error("{}", t!("url-invalid-seed-range", value = .0))]

@@ -4,7 +4,7 @@ use super::error::{RouteError, truncate_value};
 use super::parser::{Url, percent_encode};
 use crate::document::CustomExperiment;
 
-/// The id of the experiment that the user configures in a form.
+/// The id of the custom lab experiment, which the user configures in a form instead of an experiment file.
 pub const CUSTOM_EXPERIMENT_ID: &str = "own";
 pub const DEFAULT_EXPERIMENT_ID: &str = "figure-16";
 /// Maximum number of seeds for a lab experiment in the web app. More would keep a browser busy for hours.

@@ -15,21 +15,21 @@ pub enum LearnPage {
     Systems,
     System(String),
     Exercises,
-    /// A built-in exercise, with the seed assigned to the student.
+    /// A built-in exercise: its id and the seed assigned to the student, if any.
     Exercise(String, Option<u64>),
     /// An exercise that is encoded in the URL.
     SharedExercise(String),
     /// The form that creates an exercise from a run. Holds the run's share link payload.
     NewExercise(String),
     Trainer,
-    /// A case study of a real outage.
+    /// The case study of a real outage with this id.
     Incident(String),
     Worksheet(String),
-    /// The editor for the scene list that is saved on this device.
+    /// The editor for the slide show saved on this device. Each slide (scene) is a paused run with a caption.
     SceneEditor,
-    /// A slide show of the scenes encoded in the URL, or else of the saved ones.
+    /// A slide show of paused runs (scenes). Holds the slides encoded in the URL, or `None` for the saved ones.
     Scenes(Option<String>),
-    /// A printable version of the scenes encoded in the URL, or else of the saved ones.
+    /// A printable version of a slide show. Holds the slides encoded in the URL, or `None` for the saved ones.
     Handout(Option<String>),
 }
 

@@ -3,7 +3,7 @@
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-/// The path in the fragment, and the parameters from both the query string and the fragment.
+/// A parsed URL: the path after the `#`, and the parameters from both the query string and the fragment.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Url {
     /// The path segments, such as `play` and `raft`.
@@ -21,7 +21,7 @@ pub struct Parameter {
 const ENCODE_SET: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~').remove(b'/').remove(b',').remove(b':');
 
-/// The keys that mark a bare query such as `n=3&seed=4` as a URL. Other keys suggest a config file.
+/// Text such as `n=3&seed=4` counts as a URL if it uses one of these keys. Other keys suggest a config file.
 const RUN_PARAMETERS: [&str; 9] = ["s", "n", "seed", "scene", "scenario", "alg", "timing", "job", "fencing"];
 
 /// Maximum number of times to percent-decode a URL. Legitimate links are never encoded more often than this.
@@ -80,7 +80,7 @@ impl Url {
         Url { path: if path == [""] { Vec::new() } else { path }, parameters: parameters.collect() }
     }
 
-    /// Whether `text` looks like a URL, as opposed to a document.
+    /// Whether `text` looks like a URL rather than the contents of a file, such as a scenario.
     pub fn looks_like_url(text: &str) -> bool {
         let text = unwrap_url(text);
         let is_one_word = !text.is_empty() && !text.contains(['{', '[']) && !text.contains(char::is_whitespace);
@@ -155,7 +155,7 @@ fn has_encoded_delimiters(text: &str) -> bool {
     }
 }
 
-/// Whether `text` looks like `1.<payload>.<checksum>`.
+/// Whether `text` looks like a share link's encoded run with no URL around it: `1.<payload>.<checksum>`.
 fn is_bare_payload(text: &str) -> bool {
     let text = text.trim_start_matches(|c: char| !c.is_ascii_alphanumeric());
     text.starts_with(|first: char| first.is_ascii_digit()) && text.split('.').count() > 2 && !text.contains(['/', '='])

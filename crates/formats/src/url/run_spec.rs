@@ -19,7 +19,7 @@ pub enum RunSpec {
     New(Setup),
     /// A recorded run, including its user actions.
     Shared(ShareLink),
-    /// One trial of an experiment. The `Setup` is a placeholder until the experiment has loaded.
+    /// One run of a lab experiment. The `Setup` is a placeholder scenario until the experiment has loaded.
     Trial(Setup, LabRoute, TrialId),
 }
 
@@ -36,7 +36,7 @@ impl RunSpec {
         }
     }
 
-    /// The setup to show when the page opens.
+    /// The scenario to show when the page opens, with its id if it is a built-in one.
     pub fn setup(&self) -> Setup {
         match self {
             RunSpec::New(setup) | RunSpec::Trial(setup, ..) => setup.clone(),
@@ -131,7 +131,7 @@ fn with_parameter(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
     })
 }
 
-/// Whether `short_url` describes the setup completely.
+/// Whether the readable URL from `short_url` captures the whole scenario, so that no share link is needed.
 pub fn fits_short_url(setup: &Setup) -> bool {
     let seed = setup.scenario.seed;
     let rebuilt = match setup.builtin.and_then(BuiltinScenario::by_id) {

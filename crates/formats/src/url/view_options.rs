@@ -29,7 +29,7 @@ impl Controls {
     }
 }
 
-/// The panels of the embedded player that `show=` can select.
+/// The embedded player's optional panels, by the names that the `show=` URL parameter uses.
 pub const EMBED_PANELS: [&str; 5] = ["store", "key", "log", "timeline", "say"];
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

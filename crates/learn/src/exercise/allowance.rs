@@ -6,7 +6,7 @@ use conclave_engine::sim::faults::descriptions::ACTIONS;
 use conclave_engine::sim::{DISABLED_RULES_KEY, DiskConfig, Fault, Field, LinkConfig, SettingScope};
 use conclave_formats::document::{DISABLED_RULES_FIELD, aliases, setting_scopes};
 
-/// Permission to use an action or to change a setting.
+/// An action or setting change that an exercise lets the student use, with an optional limit on uses.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Allowance {
     /// An action id, or a setting's name as written in a script's `tune` action, which changes a setting.

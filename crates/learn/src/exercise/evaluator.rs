@@ -6,7 +6,7 @@ use conclave_engine::playback::{Recording, Scheduler, headless, is_overloaded, s
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::{DEFAULT_CAPACITY, Micros, Simulation, check_linearizability};
 
-/// The status of one clause of a goal, ordered from worst to best.
+/// The status of one clause of an exercise's goal (all clauses must be met), ordered from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum ClauseState {
     /// Can no longer be met in this run.
@@ -18,7 +18,7 @@ pub enum ClauseState {
     Reached,
 }
 
-/// Simulates its own copy of a recording and tracks the state of each clause of a goal.
+/// Checks an exercise's goal by replaying a recorded run and tracking which of the goal's clauses are met.
 pub struct GoalEvaluator {
     recording: Recording,
     simulation: Box<dyn Simulation>,

@@ -10,7 +10,7 @@ use conclave_engine::sim::{Initiator, Micros, SECOND};
 /// Extra time to simulate after the last timed action, so that script entries waiting on a condition can fire.
 const SCRIPT_GRACE_PERIOD: Micros = 30 * SECOND;
 
-/// Goals to suggest, most interesting first.
+/// Goals to suggest when a user creates an exercise from a run, most interesting first.
 const CANDIDATE_GOALS: [&str; 12] = [
     "lost write",
     "stale read",

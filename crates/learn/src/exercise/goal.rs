@@ -25,7 +25,7 @@ pub enum Criterion {
     /// A leader was replaced although it was running and could reach a majority.
     UnnecessaryLeaderChange,
     NoUnnecessaryLeaderChange,
-    /// A comparison against the run's summary, checked at the end.
+    /// A comparison with a field of the run's final summary, such as `store.corrupted >= 1`.
     Metric(MetricCheck),
 }
 
@@ -60,7 +60,7 @@ pub enum GoalError {
     Duration(#[from] ValueError),
     #[error("{}", t!("grade-file-bad-comparison"))]
     IncompleteComparison,
-    /// `quiet for` is a valid script condition, but not a goal.
+    /// The goal uses `quiet for` (no node changes state), which is valid only as a script condition.
     #[error("{}", t!("grade-file-quiet-goal"))]
     Quiet,
     #[error("{}", t!("grade-file-mixed-operators"))]

@@ -56,7 +56,7 @@ pub enum EvaluationError {
 }
 
 impl Exercise {
-    /// The base scenario with this seed and no user actions.
+    /// The exercise's starting scenario with this seed and no user actions.
     pub fn baseline_run(&self, seed: u64) -> Recording {
         Recording::new(Scenario { seed, ..self.base.clone() })
     }

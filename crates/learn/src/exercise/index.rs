@@ -14,7 +14,7 @@ pub struct ExerciseSummary {
     pub algorithm: String,
 }
 
-/// Parses `exercises/index`.
+/// Parses the list of built-in exercises from `exercises/index`.
 ///
 /// # Errors
 /// The file is malformed.

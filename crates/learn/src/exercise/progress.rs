@@ -7,7 +7,7 @@ use conclave_engine::sim::Micros;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Progress {
-    /// One state per clause of the goal.
+    /// Whether each clause of the exercise's goal is met so far, in the goal's order.
     pub states: Vec<ClauseState>,
     pub faults: u32,
     /// Why the run would be rejected even if it met the goal.

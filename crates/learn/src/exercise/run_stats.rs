@@ -4,7 +4,7 @@ use super::allowance::is_fault;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{EventId, EventKind, Fault, Micros, ProcessId, SECOND, Simulation, Status, Target};
 
-/// Faults that are closer together than this count as one.
+/// Faults that are closer together than this count as one when counting the faults that a cluster survived.
 const MIN_FAULT_GAP: Micros = 2 * SECOND;
 
 #[derive(Clone, Debug, Default)]

@@ -7,7 +7,7 @@ use conclave_engine::sim::{SettingScope, Settings, Value};
 use conclave_formats::document::{DISABLED_RULES_FIELD, setting_scopes};
 use conclave_text::{Words, t};
 
-/// The changes that a submission makes to the base scenario.
+/// The settings and script entries that a student's submission changes in an exercise's starting scenario.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SetupDiff {
     /// Names of the changed settings, as written in a script's `tune` action.

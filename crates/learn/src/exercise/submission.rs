@@ -29,7 +29,7 @@ pub fn looks_like_run(text: &str) -> bool {
         || is_bare_payload(text.trim())
 }
 
-/// Whether the text is a bare link payload: `1.<payload>.<check>`.
+/// Whether the text is a share link's encoded run with no URL around it: `1.<payload>.<checksum>`.
 fn is_bare_payload(text: &str) -> bool {
     let parts: Vec<&str> = text.split('.').collect();
     matches!(parts[..], [version, payload, _, ..] if version.parse::<u32>().is_ok() && payload.len() > 20)

@@ -104,7 +104,7 @@ impl Claim {
         })
     }
 
-    /// Reports the expected and actual values to the lesson's author.
+    /// A message for the lesson's author that gives a failed assertion's expected and actual values.
     pub(crate) fn describe_mismatch(&self, sim: &dyn Simulation) -> String {
         let actual = lookup(sim, &self.path).map_or_else(|| "no such value".to_owned(), |fact| fact.to_claim_text());
         let symbol = OPERATORS.iter().find(|(_, other)| *other == self.operator).map_or("=", |(symbol, _)| symbol);

@@ -27,7 +27,7 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// Formats the fact for a caption.
+    /// Formats the value for display in a lesson's caption, in the user's language.
     pub(crate) fn to_display_text(&self) -> String {
         match self {
             Fact::Number(number) => format_number(*number),
@@ -192,7 +192,7 @@ pub fn is_transition_to(kind: &EventKind, role: Role) -> bool {
     matches!(kind, EventKind::RoleChanged(role_state) if role_state.role == role)
 }
 
-/// Sums `counter` over message kinds. `kind` is one id, several joined by `+`, or `all`.
+/// The total of one statistic (`counter`) for the message kinds in `kind`: an id, ids joined by `+`, or `all`.
 fn message_count(sim: &dyn Simulation, kind: &str, counter: fn(&MessageCounts) -> u64) -> Option<Fact> {
     let count_kind = |index: u8| counter(&sim.kernel().message_counts(index));
     if kind == "all" {

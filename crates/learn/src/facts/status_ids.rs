@@ -3,7 +3,7 @@
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Simulation, Status, Verdict};
 
-/// The status of an invariant, or `None` if the protocol has no invariant with this id.
+/// The status of invariant `id` as lessons spell it, such as `kept` or `broken`. `None` if `id` is unknown.
 pub fn invariant_status_id(sim: &dyn Simulation, id: &str) -> Option<&'static str> {
     let status = sim.invariants().iter().find(|status| status.invariant.id == id)?;
     Some(match status.verdict {
@@ -17,7 +17,7 @@ pub fn invariant_status_id(sim: &dyn Simulation, id: &str) -> Option<&'static st
     })
 }
 
-/// Number of violated invariants, not counting withdrawn or suspended ones.
+/// Number of violated invariants, excluding those that a lost disk or a failed assumption has voided.
 pub fn violation_count(sim: &dyn Simulation) -> u64 {
     sim.invariants().iter().filter(|status| matches!(status.verdict, Verdict::Violated(_))).count() as u64
 }

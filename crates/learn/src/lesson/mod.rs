@@ -58,7 +58,7 @@ pub struct TeacherNotes {
     pub sources: String,
 }
 
-/// Parses `lessons/index`.
+/// Parses the list of lessons from `lessons/index`.
 ///
 /// # Errors
 /// The file is malformed.

@@ -13,7 +13,7 @@ use serde::Deserialize;
 /// How long to simulate before giving up on a step's condition.
 const CONDITION_TIMEOUT: Micros = 10 * MINUTE;
 
-/// A recording and the steps to pause at, as written in a content file.
+/// A guided replay from a content file: a recorded run and the steps at which it pauses to show a caption.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Walkthrough {
     #[serde(rename = "run", deserialize_with = "deserialize_recording")]
@@ -102,13 +102,13 @@ impl TryFrom<WhenDocument> for When {
     }
 }
 
-/// A `Step` resolved against the run, with its exact position and its rendered text.
+/// A pause in a guided replay, with the exact position and caption text found by simulating its `Step`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stop {
     pub at: Micros,
     /// Number of events up to this point.
     pub events: u64,
-    /// The scheduler's step count, which identifies the exact position to seek to.
+    /// Number of scheduler steps executed before this pause. Playback seeks to this count to reach it exactly.
     pub done: u64,
     pub caption: String,
     pub title: String,

@@ -32,7 +32,7 @@ impl Fork {
         Ok(Fork { sim, scheduler, recording: recording.clone(), moment, words })
     }
 
-    /// Simulates until `is_done` returns true, or until `limit` after the fork point. Returns false on timeout.
+    /// Simulates until `is_done` holds and returns true, or returns false once `limit` has passed since the fork.
     pub(crate) fn run_until(&mut self, limit: Micros, mut is_done: impl FnMut(&dyn Simulation) -> bool) -> bool {
         let mut reached = false;
         let until = self.moment.at.saturating_add(limit);
@@ -44,7 +44,7 @@ impl Fork {
         reached
     }
 
-    /// Events since the fork point, oldest first.
+    /// The events simulated since the moment at which the question is asked, oldest first.
     pub(crate) fn new_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         let from = self.moment.events;
         self.sim.history().events().filter(move |event| event.id >= from)
@@ -57,7 +57,7 @@ impl Fork {
         (history.first()..=event).rev().find(starts_step).unwrap_or(event)
     }
 
-    /// Assembles the question, taking the explanation from the causes of `deciding_event`.
+    /// Builds the prediction question. Its explanation lists the causes of `deciding_event`, which settled it.
     pub(crate) fn into_question(
         self,
         prompt: String,

@@ -14,7 +14,7 @@ use conclave_engine::sim::{EventId, MINUTE, Micros};
 use conclave_text::RuleText;
 use error::PredictionError;
 
-/// Default limit on how far ahead to simulate for an outcome.
+/// Default limit on how far ahead to simulate to find the answer to a prediction question.
 pub(crate) const HORIZON: Micros = 2 * MINUTE;
 pub(crate) const MAX_CHOICES: usize = 4;
 

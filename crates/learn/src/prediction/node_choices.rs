@@ -7,7 +7,7 @@ use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{DisplayValue, EventKind, ProcessId, Status};
 use conclave_text::{catalog, format_duration, format_instant, format_number, message_kind};
 
-/// Formats a prediction message. The id `ask.winner` names `predict-ask-winner` in the catalog.
+/// The localized text of a prediction message. `ask.winner` selects the translation `predict-ask-winner`.
 pub fn format_message(id: &str, values: &[(&str, String)]) -> String {
     let id = format!("predict-{}", id.replace('.', "-"));
     let value = |key: &str| values.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
@@ -80,7 +80,7 @@ pub fn explain_loss(fork: &Fork, node: ProcessId) -> String {
     }
 }
 
-/// Whether this message kind requests a vote, in which case a reason recorded on delivery means a rejection.
+/// Whether messages of this kind request a vote, as Raft's RequestVote does.
 fn is_vote_request(fork: &Fork, kind: u8) -> bool {
     message_kind(fork.sim.as_ref(), kind).is_some_and(|kind| kind.has_purpose(Purpose::Candidacy))
 }

@@ -11,7 +11,7 @@ use conclave_formats::document::deserialize_recording;
 use conclave_text::t;
 use serde::Deserialize;
 
-/// Maximum number of seeds to try for one question.
+/// Maximum number of seeds to try when looking for a run in which a practice question can be asked.
 const MAX_ATTEMPTS: u64 = 40;
 
 /// A question template: a scenario to run with a new seed, the condition to stop at, and the question kinds to ask.
@@ -34,7 +34,7 @@ pub struct Situation {
 }
 
 impl Situation {
-    /// Whether the situation matches a filter. An empty `algorithm` or a `level` of 0 matches everything.
+    /// Whether this question template passes a filter. An empty `algorithm` or a `level` of 0 matches everything.
     pub fn matches(&self, algorithm: &str, level: u64) -> bool {
         (algorithm.is_empty() || self.algorithm == algorithm) && (level == 0 || self.level == level)
     }
@@ -45,7 +45,7 @@ impl Situation {
     }
 }
 
-/// Parses the `practice` file.
+/// Parses the templates for practice questions from the `practice` file.
 ///
 /// # Errors
 /// The file is malformed.
@@ -60,11 +60,11 @@ pub fn parse_situations(text: &str) -> Result<Vec<Situation>, ContentError> {
 /// A generated question and the run that it is about.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PracticeQuestion {
-    /// The situation id and question kind, such as `raft-crash/winner`.
+    /// The id of the question's template and the question kind, such as `raft-crash/winner`.
     pub id: String,
     pub recording: Recording,
     pub moment: Moment,
-    /// The scheduler's step count at `moment`.
+    /// Number of scheduler steps executed before the question is asked. Playback seeks to this count.
     pub done: u64,
     pub intro: String,
     pub question: Question,
@@ -104,7 +104,7 @@ pub fn generate(
     Err(PracticeError::NoQuestion)
 }
 
-/// Generates the question with this id again, in a run with a different seed.
+/// Generates the practice question `id` again, in a run whose seed is derived from `n`.
 pub fn regenerate(situations: &[Situation], id: &str, n: u64) -> Option<PracticeQuestion> {
     let (situation, kind) = id.split_once('/')?;
     let situation =

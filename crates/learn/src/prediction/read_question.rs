@@ -63,7 +63,7 @@ pub fn read(mut fork: Fork) -> QuestionResult {
     Ok(fork.into_question(prompt, choices, correct, deciding_event))
 }
 
-/// Values to offer as choices, with their write times: the last two written, or the returned value and the last one.
+/// Answer choices for a read, as (value, write time): the last two written, or `returned` and the last one.
 fn candidate_values(clients: &ClientHistory, key: ShortText, returned: Option<&str>) -> Vec<(String, Option<Micros>)> {
     let writes =
         clients.all().filter(|(_, request)| !request.is_read && ShortText::from_u64(request.value).is_visible_to(key));

@@ -18,7 +18,7 @@ pub struct Scene {
     pub link: ShareLink,
     pub caption: String,
     pub question: String,
-    /// The viewer can inject faults right away.
+    /// Whether the viewer can inject faults into this slide's run as soon as it appears.
     pub is_interactive: bool,
 }
 

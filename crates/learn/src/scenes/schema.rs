@@ -6,7 +6,7 @@ use conclave_formats::document::{DurationValue, is_default};
 use conclave_formats::syntax::parser::Json;
 use serde::{Deserialize, Serialize};
 
-/// A scene list file. `S` is the type of the list, so that the parser can handle scenes one at a time.
+/// The file format of a slide show. `S` is the type of the slide list, so slides can be parsed one at a time.
 #[derive(Default, Deserialize, Serialize)]
 pub struct ScenesDocument<S> {
     #[serde(default, skip_serializing_if = "is_default")]

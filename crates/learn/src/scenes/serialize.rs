@@ -61,7 +61,7 @@ impl Scenes {
         if url.len() > MAX_URL_BYTES { Err(url.len()) } else { Ok(url) }
     }
 
-    /// The URL fragment, with no length limit. Exported files use it to embed their own URL.
+    /// The `#...` part of the slide show's URL, with no length limit. Exported files embed it as their own URL.
     pub fn to_fragment(&self) -> String {
         format!("#/learn/scenes/1?e={}", self.to_url_payload())
     }

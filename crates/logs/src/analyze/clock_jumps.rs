@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// A log with more backward time jumps than this is left uncorrected. It is probably several logs concatenated.
 const MAX_BACKWARD_JUMPS: usize = 3;
 
-/// Minimum clock discrepancy that counts as a forward jump. Smaller ones may just be network or logging delay.
+/// Smallest clock discrepancy that counts as a clock jumping forward. Less may be network or logging delay.
 const MIN_JUMP: LogTime = SECOND;
 
 /// A log that outlasts all others by this much, after an equally long silence, had its clock set forward.

@@ -25,7 +25,7 @@ impl ClockOffset {
     }
 }
 
-/// A peer lost its connection to a member, or gave up on it as leader.
+/// A record that a peer (`reporter`) lost its connection to a member, or gave up on that member as leader.
 #[derive(Clone, Copy, Debug)]
 pub struct ContactLoss {
     pub at: LogTime,
@@ -65,7 +65,7 @@ pub struct ClusterLog {
     pub forward_jumps: Vec<ClockOffset>,
     /// Time zone offsets inferred for timestamps that have no zone.
     pub time_zones: Vec<ClockOffset>,
-    /// The labels of two overlapping logs that claim the same member, and that member.
+    /// Pairs of overlapping logs that seem to come from the same member, as (log label, log label, member).
     pub duplicate_members: Vec<(String, String, MemberId)>,
     /// Leaders that could not be matched to a member, from files that interleave several members' lines.
     pub unknown_leaders: Vec<MemberId>,

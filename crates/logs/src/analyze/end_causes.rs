@@ -38,7 +38,7 @@ pub enum EndCause {
     /// The leader handed over to `to`. `requested_by` is the leader if it logged the handover itself. `for_shutdown`
     /// means that its shutdown triggered the handover.
     HandedOver { to: MemberId, requested_by: Option<MemberId>, for_shutdown: bool },
-    /// The leader shut down, crashed or was paused.
+    /// The leader shut down, crashed or was paused. `back_at` is when it came back, if it did.
     Stopped { back_at: Option<LogTime>, stop_kind: StopKind },
     /// The leader stopped logging, and either resumed without a restart or never logged again.
     Silent { resumed_at: Option<LogTime> },
@@ -50,7 +50,7 @@ pub enum EndCause {
     Isolated { isolation: Isolation, is_logged: bool },
     /// `by` started an election against a healthy leader, after an election timeout if `missed_heartbeats` is true.
     Deposed { by: MemberId, back_at: Option<LogTime>, missed_heartbeats: bool },
-    /// The service that stores the lock or lease stopped responding.
+    /// The service that stores the lock or lease stopped responding at time `from`.
     StoreFailed { from: LogTime },
     /// The leader logged a fatal error.
     FatalError { disk_full: bool, back_at: Option<LogTime> },
@@ -154,8 +154,8 @@ fn learned_of_successor_late(log: &ClusterLog, leader: MemberId, at: LogTime) ->
     win.is_some_and(|win| log.lines_between(leader, win.at, at).len() > MAX_IN_FLIGHT_LINES)
 }
 
-/// When the leader gave up its role, provided that it logged without a gap from `at`, when its peers lost it, until
-/// then.
+/// When the leader stepped down, if it logged steadily from `at` (when its peers lost it) until then. Steady logging
+/// rules out a pause.
 fn logged_steadily_until(log: &ClusterLog, leader: MemberId, at: LogTime) -> Option<LogTime> {
     let ends_tenure = |event: &&LogEvent| {
         matches!(event.kind, LogEventKind::BecameFollower { .. } | LogEventKind::SteppedDown(_) | LogEventKind::Started)

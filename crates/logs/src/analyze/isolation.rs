@@ -13,7 +13,7 @@ const CATCH_UP_TIME: LogTime = 3 * SECOND / 2;
 pub struct Isolation {
     /// When the member heard from its peers again.
     pub until: Option<LogTime>,
-    /// A member on the same side of the partition that could still reach it.
+    /// Another member on the isolated member's side of the partition, if one is known.
     pub with: Option<MemberId>,
 }
 

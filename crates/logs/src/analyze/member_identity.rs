@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Peers learn of a new leader within this time if it announces itself.
 const ANNOUNCEMENT_DELAY: LogTime = SECOND / 4;
-/// How often a member that waits for a lock polls it.
+/// Assumed polling interval of members waiting for a lock, so the longest they take to notice a new leader.
 const LOCK_POLL_INTERVAL: LogTime = 5 * SECOND;
 
 /// Merges the ids that refer to one member, using what each log reveals about its writer: its id, address, port or
@@ -89,8 +89,8 @@ pub fn identify_by_number(names: &mut MemberNames, sources: &[LogSource]) {
     }
 }
 
-/// Identifies an anonymous log as that of a peer that all others lost contact with, if it alone does not report the
-/// loss.
+/// Works out who wrote an unidentified log: if all other logs report losing a member that has no log, and this one does
+/// not, it belongs to that member.
 pub fn identify_lost_peers(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent]) {
     let mut lost: BTreeMap<MemberId, (LogTime, BTreeSet<MemberId>)> = BTreeMap::new();
     for event in events {
@@ -244,7 +244,7 @@ fn find_forced_match(
     candidates.iter().find(is_forced).copied()
 }
 
-/// Identifies an anonymous leader as the only member that it does not list as a peer.
+/// Works out who wrote an unidentified leader's lines: the only member that they never mention as a peer.
 pub fn identify_by_peers(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent]) {
     let named = events.iter().flat_map(|event| [Some(event.member), event.kind.other_member()]).flatten();
     let mentioned = sources.iter().flat_map(|source| source.writers.iter().chain(&source.peers)).copied();

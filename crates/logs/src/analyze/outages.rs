@@ -5,7 +5,7 @@ use crate::parse::{LogEvent, LogEventKind, MemberId};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
-/// Start events within this time may belong to the same startup.
+/// Two start events less than this far apart count as one startup, unless the member voted, led or stopped.
 const STARTUP_WINDOW: LogTime = 10 * SECOND;
 
 #[derive(Clone, Copy, Debug)]
@@ -91,7 +91,7 @@ pub fn find_outages(log: &ClusterLog) -> Vec<Outage> {
     outages
 }
 
-/// Whether only a fully started member can produce this event.
+/// Whether the event proves that the member had finished starting up: it became leader or cast a vote.
 fn implies_started(kind: LogEventKind) -> bool {
     matches!(kind, LogEventKind::BecameLeader { .. } | LogEventKind::Voted { pre_vote: false, .. })
 }

@@ -19,7 +19,7 @@ pub struct Tenure {
     pub reported_by_peers: bool,
     /// An operator or the previous leader requested the handover.
     pub planned: bool,
-    /// A stale leader resumed after a pause and still considers itself the leader.
+    /// Whether this period began when a replaced leader resumed from a pause, still considering itself leader.
     pub resumed: bool,
     pub end: Option<TenureEnd>,
     /// The previous leader of the same shard.

@@ -141,7 +141,7 @@ fn min_timeout(log: &ClusterLog) -> LogTime {
     log.timeout.or(default_timeout).unwrap_or(0)
 }
 
-/// Since when a leader has been unresponsive as of `at`: peers lost it after its last line, or its activity stopped.
+/// When the leader became unresponsive, if it is at `at`: peers lost it, or its regular activity stopped.
 fn silent_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogTime> {
     let leader = claim.tenure.leader;
     let last = log.line_before(leader, at).unwrap_or(LogTime::MIN).max(claim.start());

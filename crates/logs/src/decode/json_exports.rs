@@ -73,7 +73,7 @@ pub fn unwrap_json_document(file: &[u8]) -> Option<String> {
     (!out.is_empty()).then_some(out)
 }
 
-/// Finds nested records, as in `{"events": [..]}` or `{"result": [{"values": [["1797636945119000000", "text"]]}]}`.
+/// Appends to `out` the log lines of all records nested up to `depth` objects deep, as in `{"events": [..]}`.
 fn collect_records(value: &Value, depth: u8, out: &mut String) {
     match value {
         _ if depth == 0 => {}

@@ -10,7 +10,7 @@ use crate::time::{LogTime, SECOND};
 /// Fatal errors tend to repeat, so only one is emitted within this time.
 const FATAL_REPEAT_WINDOW: LogTime = 5 * SECOND;
 
-/// The current line and the state that a system's parser updates.
+/// The input to a system's log parser: the current line, and the state and events that the parser updates.
 pub struct ParseContext<'a> {
     pub at: LogTime,
     pub line: LogLine<'a>,
@@ -27,7 +27,7 @@ pub struct ParseContext<'a> {
 }
 
 impl ParseContext<'_> {
-    /// Records that the member with this id wrote the line.
+    /// Records that the member that the log calls `id` wrote the current line, and returns its `MemberId`.
     pub(crate) fn set_writer(&mut self, id: &str) -> MemberId {
         let id = self.names.intern(id);
         self.set_writer_id(id);
@@ -49,7 +49,7 @@ impl ParseContext<'_> {
         id
     }
 
-    /// Whether the line may come from a member other than the one named last.
+    /// Whether the line's writer is in doubt: several members share the log, and this line names none of them.
     fn is_writer_uncertain(&self) -> bool {
         self.source.is_mixed && !self.names_writer
     }
@@ -156,7 +156,7 @@ impl ParseContext<'_> {
         self.line.at.is_some_and(|at| at % SECOND != 0)
     }
 
-    /// Records a sent message for skew detection. `message` must match what the receiver logs.
+    /// Records a sent message for clock skew detection. `message` is the fields that the receiver also logs.
     pub(crate) fn emit_sent(&mut self, message: &[&str]) {
         if self.has_precise_time() {
             self.emit(LogEventKind::Sent(message_digest(message)));

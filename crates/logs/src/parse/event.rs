@@ -55,7 +55,7 @@ pub enum LogEventKind {
     Handover { to: Option<MemberId> },
     /// The member learned that the entry at `index` is committed. `term` and `value` identify the entry.
     Committed { index: u64, term: Option<u64>, value: u64 },
-    /// The member's current term, or its term before the election that is starting.
+    /// Reports the member's current term. If an election is starting, this is the term before that election.
     InTerm { term: Option<u64> },
     /// The member is running but cannot reach a quorum.
     Isolated,
@@ -133,7 +133,7 @@ pub enum LeaderKind {
     /// The member was chosen as leader but is not serving yet.
     Prospective,
     Elected,
-    /// Elected with a ballot that contains its own id, so no other member can lead with it.
+    /// Elected with a ballot number that includes its own id, as in Paxos, so no other member can use it.
     OwnBallot,
     /// Leader by configuration, without an election.
     Configured,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-/// One alias of a member. `MemberNames::resolve` returns the canonical id.
+/// A handle for a cluster member. One member may have several, which `MemberNames::resolve` maps to one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct MemberId(u32);
 
@@ -47,7 +47,7 @@ impl MemberNames {
         self.ids.get(text).copied()
     }
 
-    /// The id for a key that is unique to one member but unsuitable as a name.
+    /// The member id for `key`, created on first use. `key` identifies one member but is not shown as its name.
     pub(crate) fn intern_key(&mut self, key: &str) -> MemberId {
         self.find(key).unwrap_or_else(|| {
             let id = self.new_id();
@@ -62,7 +62,7 @@ impl MemberNames {
         MemberId(self.entries.len() as u32 - 1)
     }
 
-    /// The hidden placeholder for a member that cannot be identified.
+    /// The placeholder id for a member that cannot be identified. It is left out of the cluster's member list.
     pub(crate) fn unknown_member(&mut self) -> MemberId {
         let id = self.intern("somebody");
         self.hide(id);
@@ -110,13 +110,13 @@ impl MemberNames {
         }
     }
 
-    /// Hides a member with a meaningless id unless it has or gets a name.
+    /// Leaves a member known only by an opaque id out of the cluster's member list, unless it has or gets a name.
     pub(crate) fn hide(&mut self, id: MemberId) {
         let entry = self.root_mut(id);
         entry.hidden = entry.name.is_none();
     }
 
-    /// Shows a member even if it has no name.
+    /// Includes a member in the cluster's member list even if it is known only by an opaque id. Undoes `hide`.
     pub fn show(&mut self, id: MemberId) {
         self.root_mut(id).hidden = false;
     }

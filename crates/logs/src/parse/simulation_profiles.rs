@@ -17,8 +17,8 @@ pub struct SimulationProfile {
     pub pre_vote_setting: Option<&'static str>,
 }
 
-/// The persistent node state that a replay presets to control who leads in which term. Holds the field's scenario file
-/// name.
+/// The on-disk state that a simulation of an observed run sets on each node, so that the same member leads in the same
+/// term. Holds the field's name in scenario files.
 #[derive(Clone, Copy, Debug)]
 pub enum DurableState {
     Nothing,

@@ -48,28 +48,28 @@ pub struct LogSource {
     pub process_starts: Vec<(LogTime, MemberId)>,
     pub term: Option<u64>,
     pub is_leader: bool,
-    /// The member's role is known.
+    /// Whether the lines so far have shown if the member is the leader or not.
     pub has_role: bool,
     /// The log includes a process start.
     pub has_start: bool,
     pub store_failed: bool,
     /// The time of the last fatal error, and whether the disk was full.
     pub last_fatal_error: Option<(LogTime, bool)>,
-    /// The node loaded a cluster configuration from an earlier run.
+    /// Whether a Redis Cluster node loaded an existing cluster configuration at startup instead of starting fresh.
     pub is_configured: bool,
     pub leader: Option<MemberId>,
     /// A peer remembered for a later line that does not name it, usually the last candidate to request a vote.
     pub pending_peer: Option<MemberId>,
-    /// The replication offset of the pending partial resync.
+    /// The replication offset from which a Redis replica asked to resync, kept to match the master's reply.
     pub resync_offset: String,
     pub has_followers: bool,
     /// The numeric ids of the current voters.
     pub voters: BTreeSet<u64>,
     /// Startup is complete, so the member is no longer replaying its history.
     pub is_caught_up: bool,
-    /// Every process start has its own line in the log.
+    /// Whether the log marks process starts explicitly (Vault), so that a Raft restart does not count as one.
     pub logs_starts: bool,
-    /// When the member became a follower, if its role was unknown until then.
+    /// When the member became a follower, if its role was unknown before. A later line may show that it had led.
     pub first_follower_at: Option<LogTime>,
     /// The election timeout or lease duration, if the log states it.
     pub timeout: Option<LogTime>,

@@ -14,7 +14,7 @@ pub struct System {
     pub version_prefixes: &'static [&'static str],
     /// Each shard has its own leader.
     pub is_sharded: bool,
-    /// Some members only elect the leader and never lead themselves.
+    /// Whether separate monitoring processes, such as Redis Sentinel, choose the leader without ever leading.
     pub has_sentinels: bool,
     /// A leader needs a majority of all members.
     pub uses_quorum: bool,

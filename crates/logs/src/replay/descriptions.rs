@@ -19,7 +19,7 @@ impl ObservedRun {
         self.known_system().is_some_and(|system| system.is_sharded)
     }
 
-    /// Whether some members only elect the leader.
+    /// Whether separate monitoring processes, such as Redis Sentinel, choose the leader without ever leading.
     pub(crate) fn has_sentinels(&self) -> bool {
         self.known_system().is_some_and(|system| system.has_sentinels)
     }

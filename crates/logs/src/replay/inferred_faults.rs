@@ -47,7 +47,7 @@ struct LeaderSpan {
 }
 
 impl ObservedRun {
-    /// The faults inferred for the first `member_count` members at or after `since`.
+    /// The faults that the logs imply for the first `member_count` members from `since` on, timed for simulation.
     pub(crate) fn inferred_faults(&self, member_count: usize, since: Micros) -> FaultSchedule {
         let mut faults: Vec<(Micros, Option<usize>, MakeFault)> = Vec::new();
         let mut leader_spans: Vec<LeaderSpan> = Vec::new();

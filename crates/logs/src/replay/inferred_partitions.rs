@@ -20,7 +20,7 @@ impl Partition {
     }
 }
 
-/// The first and last time that a member logged something unprompted.
+/// The times of the first and last event in a stretch of log activity, or `None` if there has been none.
 #[derive(Clone, Copy, Default)]
 struct ActivitySpan(Option<(Micros, Micros)>);
 
@@ -47,8 +47,8 @@ struct UnresponsiveLeader {
 }
 
 impl UnresponsiveLeader {
-    /// Whether the leader was partitioned rather than paused, given that it heard from its peers again at `at`. True if
-    /// it started an election over `CATCH_UP_TIME` earlier or, with `sees_leader`, stepped down that early.
+    /// Whether a leader that regained contact at `at` was partitioned, not paused. True if, over `CATCH_UP_TIME`
+    /// earlier, it started an election, or stepped down and only now logs who leads (`sees_leader`).
     fn was_isolated(&self, at: Micros, sees_leader: bool) -> bool {
         let is_long_ago = |since: Option<Micros>| since.is_some_and(|since| at - since > CATCH_UP_TIME);
         is_long_ago(self.election_at) || sees_leader && is_long_ago(self.stepped_down_at)

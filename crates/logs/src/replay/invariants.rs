@@ -20,7 +20,7 @@ pub struct ObservedInvariant {
 type FirstSeen<K, V = usize> = BTreeMap<K, BTreeMap<V, usize>>;
 
 impl ObservedRun {
-    /// Checks the invariants that the events allow. None apply to sharded systems or to systems without terms.
+    /// Checks safety properties, such as one leader per term. Empty for sharded systems and those without terms.
     pub fn check_invariants(&self) -> Vec<ObservedInvariant> {
         let has_unique_terms = self.known_system().is_some_and(|system| system.uses_terms && !system.is_sharded);
         if !has_unique_terms {

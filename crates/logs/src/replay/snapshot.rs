@@ -26,7 +26,7 @@ pub(super) struct Snapshot {
 }
 
 impl ObservedRun {
-    /// Renders the state at time `at`, after `event_count` events. The timeline shows `window`.
+    /// Renders an SVG image of the cluster at `at`, after `event_count` events, with a timeline of `window`.
     pub fn export_snapshot(
         &self,
         (at, event_count): (Micros, usize),

@@ -11,7 +11,7 @@ use conclave_engine::sim::{
     DataValue, Fault, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Target, Value, field_by_id,
 };
 
-/// The time that the first leader gets to win its election before any fault.
+/// Simulated time allowed for the first leader to be elected before the faults from the logs are injected.
 pub const WARM_UP: Micros = 4 * SECOND;
 
 impl ObservedRun {

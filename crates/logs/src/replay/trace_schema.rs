@@ -4,7 +4,7 @@ use crate::report::UnixTime;
 use serde::Deserialize;
 use std::borrow::Cow;
 
-/// An event line. Missing fields get their defaults.
+/// One event in a trace, the JSON lines that log analysis produces. Missing fields get their defaults.
 #[derive(Deserialize, Default)]
 #[serde(default)]
 pub struct EventJson<'a> {

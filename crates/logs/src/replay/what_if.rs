@@ -10,10 +10,10 @@ use conclave_engine::sim::{Fault, Initiator, MILLISECOND, Micros, ProcessId, Sim
 use conclave_formats::document::CustomExperiment;
 use conclave_formats::url::{AppRoute, CUSTOM_EXPERIMENT_ID, LabRoute, Page};
 
-/// How many runs, each with its own seed, are simulated for one what-if configuration.
+/// Number of seeds with which the observed faults are simulated for each alternative (what-if) configuration.
 pub const RUNS: u64 = 1000;
 
-/// How often to check whether the followers have given up on an isolated leader.
+/// Simulated time between checks of whether the followers have given up on an isolated leader.
 const POLL_INTERVAL: Micros = 20 * MILLISECOND;
 
 /// A configuration under which to simulate the observed faults: the original, or one with a single change.
@@ -30,7 +30,7 @@ pub enum WhatIf {
 pub struct WhatIfRunner {
     pub what_if: WhatIf,
     simulation: Box<dyn Simulation>,
-    /// The actions that establish the first leader.
+    /// The actions that make the observed first leader lead in the simulation, before any fault is injected.
     warm_up: Vec<UserAction>,
     schedule: FaultSchedule,
     /// The time without a leader in each run.

@@ -6,7 +6,7 @@ use conclave_text::messages::log_report;
 use conclave_text::t;
 use std::collections::BTreeMap;
 
-/// The report lists only each member's last change, for at most this many members.
+/// The most members whose latest membership change (a join or leave) the report lists.
 const MAX_REPORTED_CHANGES: usize = 7;
 
 impl Reporter<'_> {

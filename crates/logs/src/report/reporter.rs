@@ -11,7 +11,7 @@ pub struct Reporter<'a> {
     pub log: &'a ClusterLog,
     pub tenures: &'a [Tenure],
     pub outages: Vec<Outage>,
-    /// The leaderless gap after each tenure, if any.
+    /// For each tenure (one member's period as leader), the leaderless period that follows it, if any.
     pub gaps: Vec<Option<Gap>>,
     /// For each entry of `gaps`, the sentence that explains why there was no leader, if any.
     pub gap_sentences: Vec<Option<String>>,

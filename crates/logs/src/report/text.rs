@@ -103,7 +103,7 @@ impl Reporter<'_> {
         log_report::became_leader(&at, name, &self.vocab, tenure.term, &details)
     }
 
-    /// Lists the leader's voters and rivals, or the sentinel that was elected to promote it.
+    /// Report text on who voted for the leader of `tenure` and who ran against it, or which sentinel promoted it.
     fn describe_votes(&self, tenure: &Tenure, from: LogTime) -> String {
         let events = self.log.events_between(from - ELECTION_WINDOW, from + SLACK);
         let is_same_term = |term: Option<u64>| term.is_none() || tenure.term.is_none() || term == tenure.term;

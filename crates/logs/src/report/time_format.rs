@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
 
-/// One year. Earlier timestamps have no real date, because they come from simulated runs, which start at 0.
+/// One year. A timestamp below this has no real date, because it comes from a simulated run, which starts at 0.
 const YEAR: LogTime = 365 * 86_400 * SECOND;
 
 fn to_datetime(at: LogTime) -> DateTime {

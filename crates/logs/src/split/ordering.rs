@@ -9,7 +9,7 @@ use std::borrow::Cow;
 /// A file counts as shuffled, and gets sorted by time, if over one line in this many is older than the line before it.
 const DISORDER_RATIO: usize = 10;
 
-/// A line's bytes, and its parsed form if that can borrow from them.
+/// A log line's bytes and its parsed form. `parsed` is `None` if decoding or normalizing changed the text.
 pub struct RawLine<'a> {
     pub bytes: &'a [u8],
     pub parsed: Option<LogLine<'a>>,

@@ -37,7 +37,7 @@ pub struct LogLine<'a> {
 }
 
 impl LogLine<'_> {
-    /// The PID in the tag, and whether it belongs to a helper process (Redis role `C`).
+    /// The PID in the line's `tag`, and whether it belongs to a forked helper process (Redis role `C`).
     pub(crate) fn pid(&self) -> Option<(u32, bool)> {
         if self.tag.is_empty() {
             return None;

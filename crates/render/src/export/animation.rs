@@ -63,7 +63,7 @@ pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportC
     Ok(render_document(context, (image_size.width(), height), &time_label, &description, &style, &body))
 }
 
-/// The states of every stage element over the span.
+/// Everything that an animation shows over time: the headline, nodes, timer rings, vote tallies and messages.
 #[derive(Default)]
 struct Animation {
     headline: Layer,
@@ -76,7 +76,7 @@ struct Animation {
     kinds: &'static [MessageKind],
 }
 
-/// A message and the interval in which it is visible. A change in its delivery starts a new interval.
+/// A message and the interval in which it is visible. A change in its fate (a loss, say) starts a new interval.
 struct AnimatedMessage {
     message: VisibleMessage,
     from: Micros,

@@ -72,7 +72,6 @@ fn lifeline_x(diagram: &SequenceDiagram, left: f64, process: ProcessId) -> f64 {
     left + COLUMN_WIDTH_PX * (index as f64 + 0.5)
 }
 
-/// The y coordinate of each row.
 fn row_positions(diagram: &SequenceDiagram) -> Vec<f64> {
     let mut y = TOP_PX;
     let mut ys = Vec::new();

@@ -75,7 +75,8 @@ pub fn write_shapes(body: &mut String, list: &DisplayList) {
     }
 }
 
-/// The parent group's `class` attribute, which sets the term color, and the element's own class, such as `fill-ink`.
+/// The CSS classes for `color`: the parent group's `class` attribute (for term colors), and the element's own class,
+/// such as `fill-ink`.
 fn color_classes(color: Color, prefix: &str) -> (String, String) {
     match color {
         Color::Term(0) => (" class=\"rn\"".into(), format!("{prefix}-wax")),

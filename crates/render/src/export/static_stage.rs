@@ -66,7 +66,8 @@ pub fn small_screen_css(layout: &Layout, image_size: ImageSize) -> String {
     )
 }
 
-/// Draws the layer below the messages: term regions, links, wait arrows, the service box and the partition line.
+/// Draws the layer below the messages: shading by term, links, arrows from waiting processes, the coordination service
+/// and the partition line.
 pub fn render_background(scene: &Scene, layout: &Layout) -> String {
     let mut svg = render_regions_for_nodes(scene.nodes.iter(), layout);
     if let Some(rect) = layout.service_box {
@@ -88,7 +89,7 @@ pub fn render_background(scene: &Scene, layout: &Layout) -> String {
     strip_interactive(&svg)
 }
 
-/// Draws the vote tallies and the vote table.
+/// Draws the votes that candidates and leaders have collected and, for Zab, one server's table of votes.
 pub fn render_vote_counts(scene: &Scene, layout: &Layout) -> String {
     let obstacles = layout_partition(&scene.partition, layout).obstacles();
     let layout = &Layout { tally_rects: Vec::new(), ..layout.clone() };
@@ -138,7 +139,7 @@ pub fn timer_ring(timer: Option<&TimerProgress>, now: Micros, layout: &Layout, s
     )
 }
 
-/// Draws a message at its position at `now`.
+/// Draws a message at its position at `now`. `is_blocked` (by a partition) omits the label that says why it stopped.
 pub fn render_message(message: &VisibleMessage, sprite: &MessageSprite, now: Micros, is_blocked: bool) -> String {
     let progress = message.progress(now).min(sprite.max_progress);
     let glyph_progress = sprite.clamp_to_bubble_range(progress);

@@ -99,13 +99,13 @@ const SVG_PROPERTIES: [&str; 17] = [
     "letter-spacing",
 ];
 
-/// The classes that define the term color properties, which `:root` does not.
+/// The CSS classes that set a term's color variables (`:root` does not): six colors, and `rn` for no term.
 const TERM_CLASSES: [&str; 7] = ["r1", "r2", "r3", "r4", "r5", "r6", "rn"];
 
 /// CSS custom properties by name, without the leading `--`.
 type Properties = BTreeMap<String, String>;
 
-/// Builds the minimal style sheet for `markup`.
+/// Builds an exported SVG's style sheet from only those rules in `sheets` that can apply to `markup`.
 pub fn build_stylesheet(markup: &str, sheets: &Stylesheets, theme: Theme) -> String {
     let used_classes = classes_in(markup);
     let (light, dark) = theme_properties(sheets.tokens);
@@ -160,7 +160,6 @@ fn write_rule(css: &mut String, selector_list: &str, declarations: &[(String, St
     let _ = writeln!(css, "{selector_list}{{{body}}}");
 }
 
-/// All class names that occur in `markup`.
 fn classes_in(markup: &str) -> BTreeSet<&str> {
     let lists = markup.split("class=\"").skip(1).filter_map(|rest| rest.split('"').next());
     lists.flat_map(str::split_whitespace).collect()

@@ -11,7 +11,7 @@ pub struct StageFeatures {
     pub votes: bool,
     /// Nodes persist promises and accepted values, which are shown in a small box ("card") next to each node.
     pub cards: bool,
-    /// Terms are numbered, and so have colors.
+    /// The protocol numbers its terms (or epochs, or ballots), so each term is drawn in its own color.
     pub terms: bool,
     /// The cluster has non-voting members.
     pub learners: bool,

@@ -17,7 +17,7 @@ pub struct LeaderCountdown {
     pub expires_at: Micros,
     /// Whether the leader must renew a lease. Otherwise, heartbeats are enough.
     pub is_lease: bool,
-    /// The node that will be appointed on expiry, if that is certain.
+    /// The node that the Kafka controller will appoint as leader when the countdown expires, if that is certain.
     pub successor: Option<ProcessId>,
 }
 
@@ -29,9 +29,9 @@ pub(super) fn row_value<'a>(inspection: &'a Inspection, id: &str) -> Option<&'a 
     inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value)
 }
 
-/// The start and end of the leader's timeout, as tracked by the running nodes and by `service_leader`. Only a process
-/// that has seen the `newest` record can take over, so the earliest of their deadlines counts. If none has seen it, the
-/// latest deadline is used.
+/// The start and end of the timeout after which the leader is replaced, as tracked by the running nodes and by
+/// `service_leader`. Only a process that has seen the `newest` leader record can take over, so the earliest of their
+/// deadlines counts. If none has seen it, the latest deadline is used.
 pub fn leader_deadline(
     processes: &[ProcessState<'_>],
     newest: &Inspection,

@@ -11,8 +11,7 @@ use std::fmt::Write;
 /// Where the barrier symbol on a cut link is drawn, as a fraction of the link's length.
 pub const BARRIER_FRACTION: f64 = 0.2;
 
-/// Draws all links. In the ring layout, links that cross a partition have no barriers, because the partition line shows
-/// the cut.
+/// Draws all network links. In the ring layout, the partition line replaces the barrier symbols of links it cuts.
 pub fn render_links(links: &[LinkModel], layout: &Layout, is_partitioned: bool) -> String {
     let mut svg = String::new();
     for link in links {

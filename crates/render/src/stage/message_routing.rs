@@ -4,8 +4,8 @@ use super::geometry::{Point, Rect, Track, cross_product};
 use super::layout::{Layout, NodeSpot, RING_MARGIN_PX, side_column_width};
 use conclave_engine::sim::{MessageId, ProcessId};
 
-/// Finds a track for a message, offset from the center line. Duplicates (`copy` > 0) are offset further. If a node is
-/// in the way, the track uses another point on the store's edge, or bends.
+/// Finds the path along which a message is drawn, offset from the center line. Duplicates (`copy` > 0) are offset
+/// further. If a node is in the way, the path bends or uses another point on the store's edge.
 pub fn route_message(id: MessageId, copy: u8, layout: &Layout) -> Track {
     const BENDS_PX: [f64; 8] = [0.0, 30.0, 50.0, 80.0, 110.0, 150.0, 200.0, 250.0];
     let spot = |process: ProcessId| find_spot(process, layout);

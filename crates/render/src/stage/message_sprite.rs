@@ -27,7 +27,7 @@ pub struct MessageSprite {
     pub label: Option<Rect>,
     /// The fraction of its path at which the message stops. A lost message stops early if a node would hide it.
     pub max_progress: f64,
-    /// The part of the track where the speech bubble covers nothing, if the message has a bubble.
+    /// The start and end fractions of the message's path between which its speech bubble, if any, covers nothing.
     pub bubble_range: Option<(f64, f64)>,
     /// The label's x and y offset from the glyph, and its `text-anchor`.
     label_offset: (f64, f64, &'static str),

@@ -35,12 +35,12 @@ pub struct NodeModel {
     pub role_state: RoleState,
     /// The second line inside the node, as a label id and a value, such as `("term", 8)`.
     pub subtitle: Option<(&'static str, DisplayValue)>,
-    /// Protocol-specific caption parts, as label ids and values.
+    /// Protocol-specific parts of the caption next to the node, as (id of a translated label, value) pairs.
     pub caption: Vec<(&'static str, DisplayValue)>,
     pub slip: Option<CastVote>,
-    /// The most recent log cells, oldest first.
+    /// The most recent log entries, oldest first, which are drawn in a row next to the node.
     pub strip: Vec<LogCell>,
-    /// The number of older cells left out of `strip`.
+    /// The number of older log entries left out of `strip`.
     pub strip_hidden: u64,
     pub card: Vec<InspectorRow>,
     pub waits_for: Vec<ProcessId>,
@@ -74,7 +74,7 @@ pub struct ObservedMember {
     pub caption: String,
     /// Whether the member's role is known.
     pub has_role: bool,
-    /// Name of the member that it voted for.
+    /// The name of the member that this member voted for.
     pub vote: String,
 }
 

@@ -8,7 +8,7 @@ use super::motion::{Delivery, VisibleMessage};
 use conclave_engine::sim::network::message::{MessageKind, Shape};
 use conclave_engine::sim::{FIRST_STORE_KIND, MessageId, ProcessId, STORE_KINDS};
 
-/// The text of a message's speech bubble, if any. Of each message kind, only the earliest with enough space gets one.
+/// The text of a message's speech bubble, if any. Per kind, only the earliest visible message with room gets one.
 pub fn bubble_text(
     message: &VisibleMessage,
     in_flight: &[VisibleMessage],
@@ -90,7 +90,7 @@ pub fn render_bubble(text: &str, message: &VisibleMessage, layout: &Layout) -> S
     )
 }
 
-/// The id of a protocol or store message kind, or `"message"` if the kind is unknown.
+/// The string id of message kind number `kind`, among the protocol's `kinds` and the store's. `"message"` if unknown.
 pub fn kind_id(kinds: &'static [MessageKind], kind: u8) -> &'static str {
     let store_kind = kind.checked_sub(FIRST_STORE_KIND).and_then(|store_kind| STORE_KINDS.get(usize::from(store_kind)));
     store_kind.or_else(|| kinds.get(usize::from(kind))).map_or("message", |kind| kind.id)

@@ -74,7 +74,7 @@ pub fn granted_votes(votes: &QuorumCount) -> u8 {
     votes.voters.iter().filter(|(_, seat)| *seat == VoterStatus::Counted).count() as u8
 }
 
-/// Selects the tally of the newest candidate, or of the newest leader if there is no election, and of its rivals.
+/// Selects the vote tallies to draw: those of the newest candidate (or else the newest leader) and its rivals.
 pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Option<Tallies> {
     let kernel = sim.kernel();
     let mut tallies: Vec<Tally> = Vec::new();

@@ -22,8 +22,8 @@ pub fn active_terms(node: &NodeModel) -> (Option<Term>, Option<Term>) {
     (term, term.filter(|_| node.role_state.role == Role::Leader))
 }
 
-/// Draws a region for each of `leader_terms`, if there are at least two. `terms` holds each node's term, or `None`
-/// unless the node is up.
+/// Shades the area around the nodes in each of `leader_terms`, if there are at least two such terms. `terms` holds each
+/// node's term, or `None` unless the node is up.
 pub fn render_term_regions(leader_terms: &[Term], terms: &[Option<Term>], layout: &Layout) -> String {
     if leader_terms.len() < 2 {
         return String::new();

@@ -34,13 +34,13 @@ pub struct ServiceModel {
     pub record: Option<ServiceRecord>,
     /// The leader named in `record`, its term, and whether it holds a lease.
     pub recorded_leader: Option<(ProcessId, Option<Term>, bool)>,
-    /// The leader's remaining time, while a process is tracking it.
+    /// The time left until the leader's lease or session expires. `None` if no process is tracking it.
     pub countdown: Option<LeaderCountdown>,
     /// Whether a single-server service is down or paused.
     pub is_unavailable: bool,
 }
 
-/// Builds the model from `processes`, which holds the service's servers and its clients.
+/// Collects the coordination service's state for display from `processes`, which holds its servers and clients.
 pub fn service_model(sim: &dyn Simulation, processes: &[ProcessState<'_>]) -> ServiceModel {
     let servers: Vec<&ProcessState<'_>> = processes.iter().filter(|(process, ..)| !process.is_node()).collect();
     let zxid = |inspection: &Inspection| match row_value(inspection, "zxid") {

@@ -83,7 +83,7 @@ fn draw(scene: &TimelineScene<'_>, y: f64, list: &mut DisplayList) {
     labels.into_iter().for_each(|label| list.text(label));
 }
 
-/// The value that a request wrote or read.
+/// The label on a client request's bar: the value that it wrote or read.
 fn request_label(request: &ClientRequest) -> String {
     if !request.is_read {
         return ShortText::from_u64(request.value).to_string();

@@ -47,7 +47,7 @@ impl LaneSource for TimelineScene<'_> {
         self.layout.lanes[row].name()
     }
 
-    /// The leader, the selected node and all non-node lanes have priority.
+    /// When not all lane labels fit, the leader, the selected node and all non-node lanes keep theirs.
     fn has_label_priority(&self, row: usize) -> bool {
         let Lane::Node(node) = self.layout.lanes[row] else { return true };
         self.selected == Some(ProcessId::Node(node)) || self.sim.kernel().role_states[row].role == Role::Leader

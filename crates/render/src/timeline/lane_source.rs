@@ -12,7 +12,7 @@ pub trait LaneSource {
 
     fn lanes(&self) -> &Lanes;
 
-    /// The state of every process before its first span, or `None` if it is unknown.
+    /// The state to draw in a process's lane before its first recorded state, or `None` if it is unknown.
     fn initial_state(&self) -> Option<LaneState>;
 
     fn lane_name(&self, row: usize) -> String;

@@ -40,12 +40,11 @@ impl LanePaths {
     }
 }
 
-/// The left and right x coordinates of a span.
+/// The left and right x coordinates of a period in which a process stays in one state.
 type XRange = (f64, f64);
 /// The center y and the height of a bar.
 type Extent = (f64, f64);
 
-/// The height of a leader's bar.
 pub(super) fn bar_height(layout: &TimelineLayout) -> f64 {
     let lane_height = layout.lane_height();
     match layout.slim {

@@ -119,7 +119,6 @@ impl TimelineLayout {
         self.gutter() + (at - self.window.from) / self.window.length * (self.width - self.gutter())
     }
 
-    /// The time at an x coordinate.
     pub fn time_at(&self, x: f64) -> f64 {
         self.window.from + (x - self.gutter()) / (self.width - self.gutter()).max(1.0) * self.window.length
     }

@@ -50,7 +50,7 @@ pub(crate) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
     }
 }
 
-/// Describes membership and snapshot installation. Empty if there is nothing to report.
+/// The headline's sentences on cluster membership and snapshot installation. Empty if there is nothing to report.
 pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String {
     let kernel = sim.kernel();
     let members = kernel.members;

@@ -109,7 +109,6 @@ pub fn message_label(words: &Words, kind: &str, term: Option<String>, lost: Opti
     }
 }
 
-/// The name of a participant in a sequence diagram.
 pub fn participant(process: ProcessId) -> String {
     match process {
         ProcessId::Store => t!("picture-store").into(),

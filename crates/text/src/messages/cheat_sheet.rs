@@ -2,7 +2,7 @@
 
 use crate::t;
 
-/// The Lab experiment that reproduces the measured columns.
+/// A link to the Lab experiment that reproduces the measurements in the cheat sheet's table.
 pub const EXPERIMENT_URL: &str = "#/lab/cheat-sheet?seeds=1..100";
 
 pub fn columns() -> [&'static str; 10] {

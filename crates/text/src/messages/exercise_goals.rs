@@ -13,7 +13,7 @@ fn format_goal_duration(duration: Micros) -> String {
     }
 }
 
-/// Describes a condition as a clause.
+/// Describes a cluster state that an exercise's goal refers to, such as a split vote, as a clause.
 pub fn describe_condition(condition: Condition) -> String {
     match condition {
         Condition::Elected => t!("goal-elected").into(),
@@ -28,7 +28,7 @@ pub fn describe_condition(condition: Condition) -> String {
     }
 }
 
-/// Describes the goal that a condition never occurs.
+/// Describes an exercise's goal that the cluster never reaches the state `condition`.
 pub fn describe_never(condition: Condition) -> String {
     match condition {
         Condition::Elected => t!("goal-never-elected").into(),

@@ -139,14 +139,14 @@ pub fn summary_sentence(name: &str, metric: Metric, summary: &Summary, limit: Mi
     result + " " + &t!("lab-summary-over-limit", count, runs, limit = format_duration(limit))
 }
 
-/// Compares the simulated distribution with one measured on a real cluster.
+/// Reports the Kolmogorov-Smirnov distance between simulated and real measurements, and whether it is significant.
 pub fn distance_sentence(distance: &KsDistance) -> String {
     let KsDistance { ppm, at, is_ahead: simulation_ahead, critical_ppm, .. } = *distance;
     let gap = t!("lab-summary-distance", distance = format_share(ppm), at = format_duration(at), simulation_ahead);
     gap + " " + &t!("lab-summary-significance", significant = ppm > critical_ppm, critical = format_share(critical_ppm))
 }
 
-/// The accessible name of one thumb of a slider.
+/// The screen reader label for handle `thumb` of a slider's `thumbs`. Of two, 0 is the minimum and 1 the maximum.
 pub fn slider_name(setting: &str, thumb: usize, thumbs: usize) -> String {
     match (thumb, thumbs) {
         (_, 1) => t!("lab-slider", setting),

@@ -4,14 +4,14 @@
 
 use crate::t;
 
-/// The vocabulary of one system.
+/// The words that a log report uses for one real system, such as etcd or ZooKeeper.
 pub struct Vocabulary {
     pub system: &'static str,
     pub leader: &'static str,
     /// The system's name for a term, such as "epoch".
     pub term: &'static str,
     pub term_plural: &'static str,
-    /// The service that holds the lock or lease.
+    /// The name of the service that holds this system's leader lock or lease.
     pub store: &'static str,
     /// A sentence about what the system's logs never record.
     pub limits: &'static str,

@@ -3,10 +3,10 @@
 use crate::formatting::format_number;
 use crate::t;
 
-/// The download name of exported scenes.
+/// The file name for downloading scenes (saved moments of runs, for use in teaching).
 pub const FILE_NAME: &str = "conclave-scenes.json";
 
-/// The steps for creating a first scene.
+/// The instructions for creating a first scene (a saved moment of a run, for use in teaching).
 pub fn getting_started() -> [&'static str; 3] {
     [t!("scenes-first-run"), t!("scenes-first-pause"), t!("scenes-first-add")]
 }

@@ -11,7 +11,7 @@ pub fn embed_sizes() -> [&'static str; 4] {
     ["640 x 400", "320 x 480", "960 x 680", t!("share-size-custom")]
 }
 
-/// The formats of the embed code.
+/// The names of the formats in which the Share dialog offers code for embedding a run, such as `iframe`.
 pub fn embed_formats() -> [&'static str; 6] {
     ["iframe", t!("share-format-custom-element"), "Markdown", "mdBook", "Docusaurus", "MkDocs"]
 }

@@ -2,8 +2,8 @@
 
 use crate::t;
 
-/// Formats `count` of `needed` for the old or new configuration during joint consensus. Returns three versions, longest
-/// first.
+/// Formats a vote count (`count` of `needed`) for the old or new configuration during joint consensus. Returns three
+/// versions, longest first, so that the caller can pick one that fits.
 pub fn joint_tally(is_old: bool, count: usize, needed: u8, unit: &str) -> [String; 3] {
     let configuration = if is_old { t!("stage-tally-old") } else { t!("stage-tally-new") };
     [

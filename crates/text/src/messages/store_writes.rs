@@ -141,8 +141,7 @@ pub fn summarize_corruption(workload: Job, stats: &WriteStats) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
-/// The label next to the badge that shows the store's highest fencing token. It includes the full token if that is a
-/// ballot.
+/// The label next to the badge with the store's highest fencing token. It spells out a token that is a ballot.
 pub fn highest_token_label(token: FencingToken) -> String {
     if token.node > 0 { t!("ledger-highest-token-value", token) } else { t!("ledger-highest-token").into() }
 }

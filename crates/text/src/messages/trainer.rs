@@ -2,7 +2,7 @@
 
 use crate::t;
 
-/// The download name of exported progress.
+/// The file name for downloading the learner's progress in lessons, exercises and interview practice.
 pub const FILE_NAME: &str = "conclave-trainer.json";
 
 pub fn columns() -> [&'static str; 4] {

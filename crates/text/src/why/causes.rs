@@ -99,7 +99,7 @@ impl<'a> Explainer<'a> {
         self.add_earlier_outage(leader, setter.id);
     }
 
-    /// Adds the crash or pause of a process that was already down or paused at `end`.
+    /// If `process` was down or paused at event `end`, adds that crash or pause to the explanation.
     fn add_earlier_outage(&mut self, process: ProcessId, end: EventId) {
         let last = self.find_last_before(end, |event| {
             let is_recovery = matches!(event.kind, EventKind::Started { .. } | EventKind::Resumed { .. });
@@ -187,8 +187,8 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Adds an election win and cites the rule for winning. In Raft and Paxos the recorded rule is a later one, because
-    /// the new leader starts working in the same step.
+    /// Adds an election win to the explanation and cites the protocol's rule for winning. In Raft and Paxos the event
+    /// records a later rule, because the new leader starts working in the same step.
     pub(super) fn add_election_win(&mut self, win: &Event) {
         let rule = self.rule_for(RuleTopic::Winning).filter(|rule| matches!(rule.prefix, 'R' | 'P'));
         self.add_event_with_rule(win.id, rule);

@@ -97,8 +97,8 @@ impl<'a> Explainer<'a> {
         self.steps.push(Step { event: Some(id), at: Some(event.at), text, rule });
     }
 
-    /// The rule that made a leader step down for a higher term. The recorded rule is a different one, because the node
-    /// goes on to reply in the same step.
+    /// The rule to cite if `event` is a leader stepping down for a higher term. The event records a different rule,
+    /// because the node goes on to reply in the same step.
     fn step_down_rule(&self, event: &Event) -> Option<Rule> {
         let EventKind::RoleChanged(role_state) = event.kind else { return None };
         let ended = self.sim.kernel().metrics.tenure_ended_at(event.process, event.at)?;
@@ -110,7 +110,7 @@ impl<'a> Explainer<'a> {
         self.steps.iter().any(|step| step.event == Some(id))
     }
 
-    /// Notes that the cause is older than the retained history.
+    /// Adds a sentence saying that the cause is older than the oldest event still in the run's history.
     pub fn note_truncated_history(&mut self) {
         if self.steps.last().is_none_or(|step| step.text != t!("why-history-truncated")) {
             self.add_note(t!("why-history-truncated"));
@@ -246,7 +246,6 @@ pub(super) fn is_timer(event: Option<&Event>) -> bool {
     event.is_some_and(|event| matches!(event.kind, EventKind::TimerFired { .. }))
 }
 
-/// The message that an event is about.
 pub(super) fn message_of(event: &Event) -> Option<MessageRef> {
     match event.kind {
         EventKind::Sent { message, .. }

@@ -43,7 +43,7 @@ impl Explainer<'_> {
         }
     }
 
-    /// Adds the violating event, its causes, and the elections that the nodes involved had won.
+    /// Explains an invariant violation: the violating event, its causes, and the elections won by the nodes involved.
     fn explain_violation(&mut self, invariant: &InvariantStatus, violation: Violation) {
         if let Some(line) = describe_violation(self.words, invariant) {
             self.add_note(line);

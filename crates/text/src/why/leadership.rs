@@ -110,7 +110,7 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Explains a missing vote from the last request or reply between the candidate and the voter.
+    /// Explains why candidate `node` lacks `voter`'s vote, based on the last request or reply between them.
     fn explain_missing_vote(&mut self, node: ProcessId, voter: ProcessId, since: EventId) {
         let flights = self.sim.kernel().flights.iter();
         let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight && flight.sent_event > since);

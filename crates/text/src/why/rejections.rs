@@ -18,7 +18,7 @@ impl<'a> Explainer<'a> {
         is_store_rejection(message.kind) || granted == Some(0) || self.has_purpose(message, Purpose::Rejection)
     }
 
-    /// Explains the event if it involves a rejection, and returns whether it does.
+    /// If `event` involves a rejected request or write, explains the rejection and returns `true`.
     pub(super) fn try_explain_rejection(&mut self, event: &'a Event) -> bool {
         let Some(message) = message_of(event) else { return false };
         if is_store_rejection(message.kind) {
@@ -162,7 +162,7 @@ impl<'a> Explainer<'a> {
         self.add_if_found(self.last_role_change(process, end, Role::Leader));
     }
 
-    /// The first delivery to the store that carried this token.
+    /// The first event before `end` in which the store received a message with this fencing token.
     fn first_with_token(&self, token: u64, end: EventId) -> Option<&'a Event> {
         self.events_between(0, end).find(|event| {
             event.process == ProcessId::Store
@@ -176,7 +176,7 @@ impl<'a> Explainer<'a> {
         self.find_last(|event| matches!(event.kind, EventKind::Sent { message, .. } if is_store_rejection(message.kind) && message.to == writer))
     }
 
-    /// The event's reason as a sentence. Empty if it has none.
+    /// The reason that the protocol recorded for `event`, as a sentence. Empty if it recorded none.
     pub(super) fn reason_sentence(&self, event: &Event) -> String {
         event.reason.map_or_else(String::new, |reason| sentence_case(&self.words.name("reason", reason.0)) + ".")
     }

@@ -19,7 +19,7 @@ pub enum PlotColor {
     Faint,
     Grid,
     Background,
-    /// The only saturated color, used for the highlighted series.
+    /// The plot's only saturated color, used for the highlighted curve or line.
     Accent,
 }
 
@@ -35,7 +35,7 @@ const FONT_SIZE_REM: f64 = 0.8125;
 /// A dash length and a gap length, in pixels. Zeros mean a solid line.
 pub type Dash = (f64, f64);
 pub const SOLID: Dash = (0.0, 0.0);
-/// Dash patterns that distinguish series without relying on color.
+/// Dash patterns that distinguish a plot's lines without relying on color.
 pub const DASHES: [Dash; 5] = [SOLID, (7.0, 4.0), (2.0, 3.0), (12.0, 4.0), (4.0, 8.0)];
 
 pub struct PlotCanvas {

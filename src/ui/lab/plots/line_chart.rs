@@ -12,7 +12,7 @@ use conclave_text::messages::{format_mean, format_metric};
 use conclave_text::t;
 use plotters::style::text_anchor::HPos;
 
-/// A data point with its confidence interval. `value` identifies the trial that a click opens.
+/// A plotted point with its confidence interval. A click on it opens a trial that measured `value`.
 struct Dot {
     case: usize,
     x: f64,

@@ -3,16 +3,16 @@
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_text::t;
 
-/// A threshold for `Scale::fit` that starts the scale at zero unless all values are far from it.
+/// For `Scale::fit`: the axis starts at zero if the lowest value is less than this fraction of the highest.
 pub const PREFER_ZERO: f64 = 0.45;
-/// A threshold for `Scale::fit` that fits the values as tightly as round numbers allow.
+/// For `Scale::fit`: a tight axis, which starts at zero only if the lowest value is under 2% of the highest.
 pub const TIGHT: f64 = 0.02;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum AxisUnit {
-    /// Microseconds.
+    /// Axis values are durations in microseconds.
     Time,
-    /// Parts per million.
+    /// Axis values are proportions in parts per million.
     Proportion,
     Count,
 }

@@ -38,7 +38,7 @@ pub struct LabState {
     cache: StoredValue<ResultCache, LocalStorage>,
     scheduler: StoredValue<JobScheduler, LocalStorage>,
     pool: StoredValue<Option<WorkerPool>, LocalStorage>,
-    /// Incremented on each load, so that the result of a superseded load is ignored.
+    /// Counts experiment loads, so that a load that finishes after a newer one has started can be ignored.
     load_id: StoredValue<u32>,
 }
 

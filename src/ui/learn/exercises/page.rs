@@ -52,7 +52,7 @@ pub fn start_free_play(guide: Guide, run: Recording, end: Micros) {
 
 #[component]
 fn ExerciseView(
-    /// Key for the trainer's progress record. Empty if progress isn't recorded.
+    /// The key under which the interview trainer saves the result. Empty if it isn't saved.
     id: String,
     exercise: Exercise,
     seed: Option<u64>,

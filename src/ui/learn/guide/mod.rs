@@ -27,7 +27,7 @@ pub enum GuideMode {
     Idle,
     /// The run is paused at a walkthrough step or at the answer to its question.
     Held,
-    /// The run is playing toward a `Destination`.
+    /// The run is playing toward the next walkthrough step or the answer to a question, where it will pause.
     Running,
     /// The user has the controls.
     Free,
@@ -37,11 +37,11 @@ pub enum GuideMode {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Destination {
     Stop(usize),
-    /// The time at which a question is resolved, and the deciding event.
+    /// The time at which the run reveals the answer to a prediction question, and the event that decides it.
     Outcome(Micros, Option<EventId>),
 }
 
-/// A walkthrough or scene can't be played.
+/// Why a lesson's walkthrough or a presentation's scene can't be played.
 #[derive(Debug, thiserror::Error)]
 pub enum GuideError {
     #[error(transparent)]
@@ -59,7 +59,7 @@ pub enum GuideError {
 pub struct Guide {
     pub session: Session,
     walkthrough: StoredValue<Option<Walkthrough>>,
-    /// Used instead of `walkthrough` when presenting scenes, each of which has its own run.
+    /// The scenes (captioned moments, each with its own run) being presented in place of a `walkthrough`.
     scenes: StoredValue<Vec<Scene>>,
     pub stops: RwSignal<Vec<Stop>>,
     pub title: RwSignal<String>,

@@ -7,7 +7,7 @@ use conclave_learn::scenes::{Scene, Scenes};
 use leptos::prelude::*;
 
 impl Guide {
-    /// Starts presenting `scenes` at the zero-based `step`.
+    /// Starts presenting `scenes` (captioned moments of runs, shown like slides) at the zero-based index `step`.
     pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), GuideError> {
         let to_stop = |scene: &Scene| {
             let (title, caption) = scene.heading();

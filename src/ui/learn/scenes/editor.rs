@@ -15,7 +15,7 @@ use conclave_text::t;
 use leptos::prelude::*;
 use std::convert::Infallible;
 
-/// A copyable handle to the scenes being edited.
+/// A copyable handle to the scenes being edited: captioned moments of runs, which are presented like slides.
 #[derive(Clone, Copy, Default)]
 pub struct SceneList {
     pub scenes: RwSignal<Scenes>,
@@ -43,7 +43,7 @@ impl SceneList {
         self.save();
     }
 
-    /// Applies an undoable change to the list itself, such as adding, removing or reordering scenes.
+    /// Adds, removes or reorders scenes through `change`, as one undoable edit. Shows `message` as the status.
     pub fn restructure(&self, message: String, change: impl FnOnce(&mut Scenes)) {
         self.undo_state.set(Some(self.scenes.get_untracked()));
         self.scenes.update(change);

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 #[component]
 pub fn SelfRating(
-    /// Key for the trainer's progress record.
+    /// The key under which the interview trainer saves whether the user rated their answer as correct.
     id: String,
 ) -> impl IntoView {
     let rating = RwSignal::new(None::<bool>);

@@ -9,7 +9,7 @@ use crate::sim::{
 };
 use std::cell::OnceCell;
 
-/// `find_flight` gives up if more messages than this are in flight. Realistic runs stay far below it.
+/// With more messages in flight than this, `find_flight` skips its linear search. Realistic runs have far fewer.
 const MAX_FLIGHTS_SCANNED: usize = 2_048;
 
 #[derive(Clone, Debug, Default)]
@@ -22,7 +22,7 @@ pub struct TimelineIndex {
     /// All scripted and user actions played so far. Kept here because the simulation's history drops later ones on a
     /// rewind.
     pub actions: Vec<Action>,
-    /// Client requests and responses up to the furthest moment.
+    /// Client requests and responses, as far as the run has been played.
     pub clients: ClientHistory,
     /// Whether `clients` must be copied from the kernel again.
     clients_changed: bool,

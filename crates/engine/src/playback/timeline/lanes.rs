@@ -11,7 +11,7 @@ pub enum LaneState {
     Up,
     Candidate,
     Leader,
-    /// A paused process keeps its role.
+    /// The process is frozen, as in a GC pause, but keeps its role.
     Paused,
     Down,
 }

@@ -10,7 +10,7 @@ const MAX_SEGMENTS: usize = 1 << 18;
 /// Limit on the recorded duplicates of one message.
 const MAX_COPIES: usize = 16;
 
-/// How far back range queries look for messages that are still in flight.
+/// Longest assumed message delay. A query for a time range looks back this far for messages still in flight.
 const MAX_FLIGHT_TIME: Micros = 5 * SECOND;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

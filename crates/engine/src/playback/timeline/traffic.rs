@@ -82,7 +82,7 @@ impl Traffic {
         self.width *= 2;
     }
 
-    /// Discards the counts from `since` on, and recounts the partial bucket from `remaining`.
+    /// Discards the message counts from time `since` on, and recounts its time bucket from the `remaining` messages.
     pub(super) fn truncate_at(&mut self, since: Micros, remaining: &Messages) {
         let bucket = self.bucket(since);
         self.counts.truncate(bucket * self.slots);

@@ -26,7 +26,7 @@ impl Bully {
         fx.set_timer(BullyTimer::Answer, fx.settings.effective_answer_timeout());
     }
 
-    /// Cancels the wait for an announcement and the timers that run only on a coordinator.
+    /// Cancels the timeout for a Coordinator announcement and the timers that run only on a coordinator.
     pub(super) fn cancel_coordinator_timers(&self, fx: &mut Fx<'_>) {
         for timer in [BullyTimer::Coordinator, BullyTimer::Heartbeat, BullyTimer::Settling, BullyTimer::QuorumCheck] {
             fx.cancel_timer(timer);

@@ -5,7 +5,7 @@ use super::process::{Bully, BullyTimer, Fx, State, rule};
 use crate::sim::Reason;
 
 impl Bully {
-    /// Broadcasts a heartbeat. Heartbeats are counted separately from election messages.
+    /// As coordinator, broadcasts a heartbeat and schedules the next. Heartbeats don't count as election messages.
     pub(super) fn send_heartbeats(&mut self, fx: &mut Fx<'_>) {
         if self.state != State::Coordinator {
             return;

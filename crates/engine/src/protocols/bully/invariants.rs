@@ -182,7 +182,7 @@ fn convergence_time(view: &View<'_>) -> Micros {
     view.settings.iter().map(|settings| settings.convergence_time()).max().unwrap_or(0)
 }
 
-/// Why the system is not synchronous right now, if it isn't (docs/protocols/bully.md).
+/// Why Bully's timing assumptions don't hold right now, or `None` if they do (docs/protocols/bully.md).
 fn asynchrony_reason(view: &View<'_>) -> Option<&'static str> {
     view.why_not_synchronous(view.settings.iter().map(|settings| settings.answer_timeout).min().unwrap_or(0))
 }

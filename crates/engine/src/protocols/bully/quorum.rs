@@ -11,7 +11,7 @@ impl Bully {
         !fx.settings.requires_quorum() || self.responders.len() as u64 + 1 >= fx.settings.quorum
     }
 
-    /// Counts the sender toward the quorum of the current attempt, or of this node as coordinator.
+    /// Counts the sender of a `Here` reply toward this node's quorum, unless it answers a finished election.
     pub(super) fn on_here(&mut self, from: ProcessId, attempt: Option<Attempt>, fx: &mut Fx<'_>) {
         let is_current = match self.state {
             State::Electing => attempt == Some(self.attempt),

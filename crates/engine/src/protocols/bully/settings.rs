@@ -9,7 +9,7 @@ use crate::sim::{
 /// Which Coordinator announcements a node accepts (B-7).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Acceptance {
-    /// Accept any higher node and challenge a lower one.
+    /// Accept a coordinator with a higher ID than this node. If its ID is lower, start an election.
     Higher,
     /// A variant: accept any node at least as high as the current coordinator and ignore the rest.
     NotBelowCurrent,
@@ -28,13 +28,13 @@ pub struct BullySettings {
     pub acceptance: Acceptance,
     /// Number of nodes that a coordinator must reach, counting itself. 0 or 1 disables the check.
     pub quorum: u64,
-    /// Disabled rules.
+    /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
 
 impl BullySettings {
-    /// Derives the timeouts from the maximum one-way delay D, the processing time and the heartbeat interval.
-    fn for_delay(delay_ms: Micros, processing_ms: Micros, heartbeat_ms: Micros) -> BullySettings {
+    /// Derives the timeouts from the maximum one-way delay, processing time and heartbeat interval, all in ms.
+    fn for_delay(delay_ms: u64, processing_ms: u64, heartbeat_ms: u64) -> BullySettings {
         let answer_timeout = (2 * delay_ms + processing_ms) * MILLISECOND;
         let heartbeat_interval = heartbeat_ms * MILLISECOND;
         BullySettings {

@@ -103,7 +103,7 @@ impl Broker {
         self.leader_state.is_none() && self.partition.leader == from.number() && self.partition.leader_epoch == epoch
     }
 
-    /// Applies a controller update, unless its controller epoch or version is stale.
+    /// Applies the leader and ISR sent by the controller, unless the controller epoch or version is stale.
     fn on_leader_and_isr(&mut self, partition: PartitionState, fx: &mut Fx<'_>) {
         fx.because(rule(7));
         if partition.revision() < self.partition.revision() {

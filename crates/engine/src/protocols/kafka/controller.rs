@@ -28,7 +28,7 @@ struct Session {
 
 /// ZooKeeper's tick time. Sessions expire only at multiples of it.
 const ZOOKEEPER_TICK: Micros = 3 * SECOND;
-/// Time from controller start to the first preferred leader check in ZooKeeper mode.
+/// In ZooKeeper mode, time from controller start to the first attempt to move leadership back to broker 1.
 const FIRST_REBALANCE_DELAY: Micros = 5 * SECOND;
 
 impl Session {

@@ -92,7 +92,7 @@ impl protocol::Disk for Disk {
         }
     }
 
-    /// Identifies the record just before `offset` by its epoch and value.
+    /// The (leader epoch, value) that identifies the record just before `offset`, or `None` if there is no record.
     fn digest_at(&self, offset: u64) -> Option<WriteDigest> {
         let record = self.log.get(usize::try_from(offset.checked_sub(1)?).ok()?)?;
         Some((record.epoch.into(), record.value))

@@ -37,9 +37,8 @@ pub struct Follower {
 }
 
 impl Follower {
-    /// Updates the follower's progress after a fetch at `offset`. As in Kafka's `Replica.updateFetchStateOrThrow`, a
-    /// follower that reaches the log end as of its previous fetch counts as caught up at that time, however fast new
-    /// records arrive.
+    /// Updates the follower's progress after a fetch at `offset`. As in Kafka's `Replica.updateFetchStateOrThrow`,
+    /// reaching the log end as of the previous fetch counts as being caught up at the time of that fetch.
     fn record_fetch(&mut self, offset: u32, leader_end: u32, now: Micros) {
         if offset >= leader_end {
             self.caught_up_at = now;

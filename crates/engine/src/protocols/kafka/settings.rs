@@ -26,7 +26,7 @@ pub struct KafkaSettings {
     pub rebalance_interval: Micros,
     /// Broker sessions are ZooKeeper sessions, which expire only at a tick.
     pub zookeeper_mode: bool,
-    /// Disabled rules.
+    /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
 
@@ -47,7 +47,7 @@ impl KafkaSettings {
         }
     }
 
-    /// Kafka with a KRaft controller quorum.
+    /// Preset for Kafka in KRaft mode, in which a Raft quorum of controllers replaces ZooKeeper.
     pub fn kraft() -> KafkaSettings {
         KafkaSettings {
             session_timeout: 9 * SECOND,

@@ -22,7 +22,7 @@ pub struct Candidate {
     pub(super) put_sent_at: Option<Micros>,
     /// While this candidate is the leader, its term: the number of times that the lease has been acquired.
     pub(super) leader_term: Option<u64>,
-    /// The lease may have expired, and the grace period is running.
+    /// Whether this leader's lease may have expired, so that it leads only until the grace period ends.
     in_jeopardy: bool,
     pub(super) resigning: bool,
     /// Whether writes to the store carry a fencing token: the number of times that the lease has been acquired.
@@ -51,7 +51,7 @@ impl Candidate {
         candidate
     }
 
-    /// Uses the current time as the identity, since no two incarnations of a node start at the same time.
+    /// Sets the ID that this process writes to the lease: the current time (unique per boot), or 0 if IDs are stable.
     fn reset_identity(&mut self, fx: &Fx<'_>) {
         self.identity = if fx.settings.stable_identity { 0 } else { fx.now };
     }
@@ -135,7 +135,7 @@ impl Candidate {
         }
     }
 
-    /// Stores the record if it is newer, and returns whether it was. Expiry counts from this local time (L-2).
+    /// Stores `lease` if it is the newest version seen, and returns whether it was. Its expiry counts from now (L-2).
     fn observe(&mut self, lease: Lease, fx: &mut Fx<'_>) -> bool {
         fx.because(rule(2));
         let is_newer = self.observed.is_none_or(|(latest, _)| lease.version > latest.version);

@@ -20,7 +20,7 @@ pub(super) const fn rule(number: u8) -> Rule {
 pub enum Timer {
     Poll,
     Deadline,
-    /// The service expires a lease that wasn't renewed.
+    /// Fires on the lease service when the holder has not renewed the lease in time.
     Expiry,
 }
 

@@ -12,11 +12,11 @@ pub struct LeaseSettings {
     pub lease_duration: Micros,
     /// A holder steps down after failing to renew for this long.
     pub renew_deadline: Micros,
-    /// Time between renewals.
+    /// Time between the holder's attempts to renew the lease. Also the minimum polling interval of other candidates.
     pub retry_period: Micros,
     /// Other candidates poll every `retry_period` plus a random extra of up to this percentage.
     pub jitter_percent: u64,
-    /// How long an expired lease can't be acquired. Doesn't apply to a released lease.
+    /// How long the service blocks acquisition after a lease expires. Doesn't apply to a released lease.
     pub lock_delay: Micros,
     /// Whether a holder clears the record when it resigns.
     pub release: bool,
@@ -39,7 +39,7 @@ pub struct LeaseSettings {
     pub lag_bytes: u64,
     /// A node whose replication lag (`lag_bytes`) exceeds this doesn't acquire the lease. 0 means no limit.
     pub max_lag_bytes: u64,
-    /// Disabled rules.
+    /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
 

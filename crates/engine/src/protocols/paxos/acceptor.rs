@@ -10,7 +10,7 @@ use super::{Ballot, Slot};
 use crate::sim::{ProcessId, Reason};
 
 impl Paxos {
-    /// P-2: promises a higher ballot, repeats the current promise to the ballot's owner, and rejects anything else.
+    /// Handles Prepare (P-2): promises a higher ballot, repeats the current promise to its proposer, or rejects it.
     pub(super) fn on_prepare(&mut self, from: ProcessId, ballot: Ballot, slot: Slot, fx: &mut Fx<'_>) {
         self.observe_ballot(ballot);
         if self.is_leased_to_other(from, fx) {
@@ -50,7 +50,7 @@ impl Paxos {
         self.last_write = Some(fx.persist(PaxosRecord::Promised(ballot)));
     }
 
-    /// P-4: accepts any ballot that is not lower than the promised one, even without having seen its Prepare.
+    /// Handles Accept (P-4): accepts the value unless a higher ballot was promised, even if no Prepare was seen.
     pub(super) fn on_accept(
         &mut self,
         from: ProcessId,
@@ -80,7 +80,7 @@ impl Paxos {
         }
     }
 
-    /// Records and persists an acceptance, unless it is a duplicate.
+    /// Records and persists that this acceptor accepted `value` for log slot `slot`, unless it is a duplicate.
     pub(super) fn accept(&mut self, ballot: Ballot, slot: Slot, value: Value, fx: &mut Fx<'_>) {
         let acceptance = Acceptance { ballot, value };
         if self.accepted.get(&slot) == Some(&acceptance) {

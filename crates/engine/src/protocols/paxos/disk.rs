@@ -36,7 +36,7 @@ pub enum PaxosRecord {
     Accepted { slot: Slot, ballot: Ballot, value: Value },
     /// The proposer has started this ballot, and the node's own acceptor has promised it.
     BallotUsed(Ballot),
-    /// The value chosen for the next slot.
+    /// The node has learned that this value was chosen for the next position in its log.
     Chosen(Value),
 }
 

@@ -100,7 +100,7 @@ impl Paxos {
         inspection.displayed_timer = Some(timer.number());
     }
 
-    /// Tallies acceptances of the oldest pending proposal or, if there is none, replies to recent heartbeats.
+    /// Quorum progress for the inspector: acceptances of the oldest pending proposal, or else heartbeat replies.
     fn leader_tally(&self, leader: &Leader) -> QuorumCount {
         match leader.proposals.front() {
             Some(proposal) => self.tally("accepts", proposal.accepts, NodeSet::default()),

@@ -63,7 +63,7 @@ pub struct Invariants {
     pending_reads: BTreeMap<RequestId, u64>,
     /// When clock drift last exceeded the bound that leases assume.
     last_drift_at: Option<Micros>,
-    /// The voter sets in slot order, each with the slot after which it applies.
+    /// The history of voting membership, as (log slot of the change, voters for later slots), in slot order.
     voter_sets: Vec<(Slot, NodeSet)>,
 }
 
@@ -295,7 +295,7 @@ impl Invariants {
     }
 }
 
-/// Whether leases are enabled and two clock rates differ by more than the leader subtracts from its lease.
+/// Whether leases are enabled and two nodes' clock rates differ by more than `max_drift_ppm` allows.
 fn exceeds_max_drift(view: &View<'_>) -> bool {
     if !view.settings.iter().any(PaxosSettings::uses_leases) {
         return false;

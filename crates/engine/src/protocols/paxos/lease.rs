@@ -6,7 +6,7 @@ use super::rule_switches::Switch;
 use crate::sim::{ProcessId, RequestId, Response};
 
 impl Paxos {
-    /// A restarted acceptor has forgotten any lease that it granted, so it promises nothing for a full lease duration.
+    /// After a restart, withholds promises for one lease duration, since any lease granted earlier is forgotten.
     pub(super) fn wait_out_old_leases(&mut self, fx: &mut Fx<'_>) {
         let may_have_granted = self.promised > Ballot::default();
         if fx.settings.uses_leases() && may_have_granted && !fx.settings.switches.contains(Switch::ForgetLease) {

@@ -8,7 +8,7 @@ use crate::sim::network::message::Purpose::{
 };
 use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 
-/// One acceptance, as reported in a Promise.
+/// A value that an acceptor has accepted, with its log slot and ballot, as reported in a Promise.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct AcceptedSlot {
     pub slot: Slot,
@@ -47,7 +47,7 @@ pub enum PaxosMessage {
     Chosen { ballot: Ballot, first_slot: Slot, values: Vec<Value> },
     /// Asks whether the recipient has a leader. Carries the highest ballot that the sender has seen.
     Probe { ballot: Ballot },
-    /// The latest heartbeat that the sender knows of, and whether the sender still has a leader.
+    /// Answers `Probe`: whether the sender has a leader, and the `ballot` and `seq` of the latest known heartbeat.
     ProbeReply { ballot: Ballot, seq: u64, has_leader: bool },
 }
 

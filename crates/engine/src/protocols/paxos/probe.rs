@@ -7,7 +7,7 @@ use super::message::PaxosMessage;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use crate::sim::{Micros, ProcessId, Reason, SECOND};
 
-/// The delay before retrying a probe that reached no quorum (riak_ensemble's `probe_delay`).
+/// Delay before asking the peers again for a leader if no quorum replied (riak_ensemble's `probe_delay`).
 const PROBE_RETRY_DELAY: Micros = SECOND;
 
 /// A heartbeat's ballot and sequence number. Later heartbeats compare greater.

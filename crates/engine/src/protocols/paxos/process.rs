@@ -33,7 +33,7 @@ pub enum Phase {
     Probing { replies: NodeSet, leader: Option<HeartbeatId> },
     /// A quorum of nodes reported no live leader. This node will start an election unless another node does so first.
     Waiting,
-    /// Phase 1: collecting promises and the acceptances that they report.
+    /// Phase 1: the proposer has sent Prepare and is collecting promises and the accepted values that they report.
     Preparing {
         ballot: Ballot,
         first_slot: Slot,
@@ -47,7 +47,7 @@ pub enum Phase {
     Leading(Leader),
 }
 
-/// A reply from the node's acceptor to the node itself, which counts once it is durable.
+/// A Promise or Accepted from a node's acceptor to the node itself. It counts toward a quorum once it is durable.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum OwnReply {
     Promise(Ballot),
@@ -65,7 +65,7 @@ pub struct Paxos {
     /// The latest disk write of a promise or acceptance. Replies wait until it is durable.
     pub(super) last_write: Option<WriteId>,
     pub(super) own_replies: Vec<(WriteId, OwnReply)>,
-    /// The node that holds this acceptor's lease. After a restart, the lease timer runs but the holder is unknown.
+    /// The leader to which this acceptor granted a lease. Unknown after a restart, although the lease timer runs.
     pub(super) lease_holder: Option<ProcessId>,
     // Proposer state.
     pub(super) last_ballot_number: u64,
@@ -100,7 +100,7 @@ pub enum PaxosTimer {
     Lease,
     /// Fires when the lease that this acceptor granted to a leader expires.
     GrantedLease,
-    /// The random delay between a probe that found no leader and the election.
+    /// Starts an election after a random delay, once a quorum of nodes has reported that there is no leader.
     Election,
 }
 

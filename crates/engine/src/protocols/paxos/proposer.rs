@@ -65,7 +65,7 @@ impl Paxos {
         fx.set_timer(PaxosTimer::Round, fx.settings.round_timeout);
     }
 
-    /// Counts the node's own promise, with its acceptances, now that the promise is durable.
+    /// Counts the proposer's own promise, and the values that it has accepted, once the promise is durable.
     pub(super) fn on_own_promise_saved(&mut self, ballot: Ballot, fx: &mut Fx<'_>) {
         let Phase::Preparing { first_slot, .. } = self.phase else { return };
         self.on_promise(self.me, ballot, &self.report_acceptances(first_slot), fx);

@@ -30,7 +30,7 @@ pub struct PaxosSettings {
     pub backoff: (Micros, Micros),
     /// Double the backoff with each consecutive failure, up to a factor of 32.
     pub exponential_backoff: bool,
-    /// Enables leader leases (P-13).
+    /// Enables leader leases, which let the leader serve reads without contacting a quorum (P-13).
     pub leases: bool,
     pub lease_duration: Micros,
     /// How much faster a follower's clock may run than the leader's, in parts per million. The leader shortens its

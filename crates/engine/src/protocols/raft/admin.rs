@@ -17,7 +17,7 @@ impl Raft {
         self.become_follower(None, fx);
     }
 
-    /// Forgets the current leader, which ends leader stickiness.
+    /// Makes a follower forget its leader, so that it no longer ignores other servers' vote requests.
     pub(super) fn on_forget_leader(&mut self, fx: &mut Fx<'_>) {
         if fx.settings.read_mode == ReadMode::Lease {
             // Lease reads rely on leader stickiness (etcd-io/raft, raft.go, MsgForgetLeader).

@@ -9,7 +9,7 @@ use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
 use crate::sim::ProcessId;
 
-/// Sends a successful AppendEntries reply once every write so far is durable.
+/// Sends an AppendEntries reply that confirms the log up to `index`, once every write so far is durable.
 pub(super) fn acknowledge(to: ProcessId, term: u64, index: u64, round: u64, fx: &mut Fx<'_>) {
     let reply = AppendEntriesReply { term, success: true, index, hint_term: 0, round };
     fx.send_after(fx.last_write(), to, Message::AppendEntriesReply(reply));

@@ -44,8 +44,8 @@ impl Raft {
         }
     }
 
-    /// Sets the commit index and serves the follower reads that waited for it. Afterward, the trace attributes the
-    /// caller's actions to `resume_rule`.
+    /// Sets the commit index and serves the follower reads that waited for it. `resume_rule` is the protocol rule that
+    /// the event log cites for the caller's subsequent actions.
     fn commit_to(&mut self, index: u64, resume_rule: Rule, fx: &mut Fx<'_>) {
         self.commit_index = index;
         fx.note("committed", [index, self.log.term_at(index).unwrap_or(0), 0]);

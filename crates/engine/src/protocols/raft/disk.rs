@@ -13,7 +13,7 @@ pub struct Disk {
 /// One atomic write to `Disk`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Record {
-    /// Term and vote are written together, because a new term clears the vote.
+    /// Stores the current term and vote. They are written together, because a new term clears the vote.
     Vote { term: u64, vote: Option<ProcessId> },
     /// Truncates the log after `keep_up_to`, appends `entries` and sets the snapshot index.
     Log { keep_up_to: u64, entries: Vec<Entry>, snapshot_index: u64 },
@@ -114,7 +114,7 @@ fn noop_entries(terms: &[u64]) -> Vec<Entry> {
     terms.iter().map(|&term| Entry { term, command: Command::Noop }).collect()
 }
 
-/// Returns the snapshot of `log`, followed by no-op entries with the given terms.
+/// Returns a copy of `log` in which no-op entries with the given terms replace everything after the snapshot.
 fn replace_entries(log: &Log, terms: &[u64]) -> Result<Log, ValidationError> {
     let snapshot_index = log.snapshot_index();
     let snapshot_term = log.term_at(snapshot_index).unwrap_or(0);

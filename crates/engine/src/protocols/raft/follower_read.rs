@@ -83,8 +83,8 @@ impl Raft {
         }
     }
 
-    /// Serves the follower reads whose read index is committed, and therefore applied. Afterward, the trace attributes
-    /// the caller's actions to `resume_rule`.
+    /// Serves the follower reads whose read index is committed, and therefore applied. `resume_rule` is the protocol
+    /// rule that the event log cites for the caller's subsequent actions.
     pub(super) fn serve_follower_reads(&mut self, resume_rule: Rule, fx: &mut Fx<'_>) {
         let as_of = self.commit_index;
         let skip_wait = fx.settings.switches.contains(Switch::ReadBeforeApplied);

@@ -5,7 +5,7 @@ use crate::sim::{Members, ShortText, WriteDigest};
 /// The payload of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
-    /// A new leader's first entry.
+    /// An empty entry that a new leader appends at the start of its term.
     Noop,
     Write(ShortText),
     /// A new cluster configuration, which takes effect as soon as it is appended.
@@ -52,7 +52,7 @@ impl Log {
         self.entries.get(usize::try_from(position).ok()?)
     }
 
-    /// A digest that distinguishes the entry at `index` from other entries at the same index.
+    /// The (term, written value) that tells the entry at `index` from others at that index. `None` if there is none.
     pub(crate) fn digest(&self, index: u64) -> Option<WriteDigest> {
         self.entry(index).map(|entry| match entry.command {
             Command::Write(text) => (entry.term, text.to_u64()),

@@ -15,7 +15,7 @@ pub(super) struct Membership {
     /// The bootstrap configuration, which applies until the log contains one.
     initial: Members,
     current: Members,
-    /// A configuration that an operator forced and that is not in the log yet.
+    /// A cluster membership that an operator forced to recover from quorum loss, and that is not in the log yet.
     forced: Option<Members>,
     /// Whether an operator has forced a configuration since the server last started.
     was_forced: bool,
@@ -44,7 +44,7 @@ impl Raft {
         self.membership.current
     }
 
-    /// The forced configuration, else the latest one in the log (committed or not), else the initial one.
+    /// The cluster membership: an operator's override, else the log's latest (even uncommitted), else the initial.
     pub(super) fn configuration(&self) -> Members {
         self.membership.forced.unwrap_or_else(|| self.configuration_up_to(u64::MAX))
     }
@@ -79,7 +79,7 @@ impl Raft {
         config_index > self.commit_index && self.configuration_up_to(config_index - 1).may_vote(self.me)
     }
 
-    /// The role name shown for a follower that cannot start an election.
+    /// Translation key for the role of a follower that cannot start an election: a learner or a non-member.
     pub(super) fn non_voter_label_id(&self) -> &'static str {
         if self.members().learners.contains(self.me) { "learner" } else { "outside" }
     }
@@ -235,8 +235,8 @@ impl Raft {
         }
     }
 
-    /// The number of replicas that a leader adds for itself after being removed from the voters, when it decides what
-    /// is committed: 1 if R-28 is disabled, otherwise 0.
+    /// 1 if this leader was removed from the voters but still counts itself toward the commit quorum, which happens
+    /// only if R-28 is disabled. Otherwise 0.
     pub(super) fn removed_leader_count(&self, fx: &Fx<'_>) -> usize {
         let is_removed = !self.members().may_vote(self.me);
         usize::from(is_removed && fx.settings.switches.contains(Switch::CountRemovedLeader))

@@ -14,7 +14,8 @@ pub struct RequestVote {
     pub last_term: u64,
     /// Set during a leadership transfer, so that voters respond even though they have a leader.
     pub force: bool,
-    /// The candidate's election priority (R-5b).
+    /// The candidate's election priority. A higher-priority voter denies its vote unless the candidate's log is longer
+    /// (R-5b).
     pub priority: u64,
 }
 
@@ -75,7 +76,7 @@ pub enum Message {
     ReadIndex(ReadIndex),
 }
 
-/// This constant and the following ones number the message kinds, so that `Fault::Drop` and tests can select one.
+/// Message kind number of RequestVote. `Fault::Drop` and tests select messages by this and the next constants.
 pub const REQUEST_VOTE: u8 = 0;
 pub const REQUEST_VOTE_REPLY: u8 = 1;
 pub const PRE_VOTE_REQUEST: u8 = 2;

@@ -38,7 +38,7 @@ fn lease_duration(settings: &Settings) -> Micros {
     sticky_for.saturating_sub(settings.tick.max(sticky_for / 10))
 }
 
-/// Warns about lease reads without CheckQuorum, which etcd rejects: voters could elect a new leader during a lease.
+/// A warning ID if lease reads lack CheckQuorum, which etcd rejects: a leader could be replaced mid-lease.
 pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
     let is_unsafe = |settings: &Settings| settings.read_mode == ReadMode::Lease && !settings.check_quorum;
     nodes.iter().any(is_unsafe).then_some("lease_without_loyalty")
@@ -89,7 +89,7 @@ impl Raft {
         self.serve_reads(fx);
     }
 
-    /// Starts a confirmation round for the reads that were waiting for the first commit of this term.
+    /// Sends heartbeats to confirm leadership for the reads that were waiting for the first commit of this term.
     pub(super) fn start_deferred_reads(&mut self, fx: &mut Fx<'_>) {
         let index = self.commit_index;
         let Role::Leader(leader) = &mut self.role else { return };

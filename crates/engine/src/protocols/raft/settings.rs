@@ -22,7 +22,7 @@ pub struct Settings {
     pub pre_vote: bool,
     /// Enables CheckQuorum and leader stickiness.
     pub check_quorum: bool,
-    /// Restart the election timer on every transition to follower, as etcd does, instead of only as R-4 allows.
+    /// Restart the election timer on every step-down, as etcd does, and not only in the cases that rule R-4 lists.
     pub reset_on_step_down: bool,
     /// A candidate that a quorum has rejected becomes a follower in the same term, as in etcd.
     pub concede_lost_elections: bool,

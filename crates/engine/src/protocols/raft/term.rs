@@ -96,7 +96,7 @@ impl Raft {
         timeout
     }
 
-    /// Persists the term and vote. Messages sent after the returned write wait until both are durable.
+    /// Persists the term and vote. Pass the returned write ID to `send_after` to wait until both are durable.
     pub(super) fn persist_vote(&mut self, fx: &mut Fx<'_>) -> WriteId {
         self.unsaved_writes.push_back(UnsavedWrite::Vote { term: self.current_term });
         fx.persist(Record::Vote { term: self.current_term, vote: self.voted_for })

@@ -14,7 +14,7 @@ pub enum Timer {
     QuorumCheck,
     /// The deadline for a leadership transfer.
     Transfer,
-    /// Expires when a snapshot has been installed.
+    /// Expires when a follower has finished installing a snapshot from the leader.
     Snapshot,
     /// A follower's retry interval for ReadIndex requests (R-16d).
     ReadIndex,

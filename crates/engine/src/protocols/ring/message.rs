@@ -14,7 +14,7 @@ pub enum RingMessage {
     Elected { leader: ProcessId, hops: u8 },
     /// The leader's heartbeat.
     Alive { leader: ProcessId, hops: u8 },
-    /// Confirms receipt to the sender.
+    /// Acknowledges a message, so that its sender doesn't presume this node dead and skip it.
     Ack,
 }
 

@@ -14,7 +14,7 @@ pub(super) const fn rule(number: u8) -> Rule {
     Rule::new('C', number)
 }
 
-/// A node's position in the election.
+/// A node's role in the ring election.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
     /// No election is in progress. The leader may still be unknown.

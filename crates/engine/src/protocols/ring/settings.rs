@@ -9,9 +9,9 @@ use crate::sim::{
 /// The direction in which messages travel around the ring.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Direction {
-    /// N1, N2, N3: the best case, in which an id soon reaches a higher node.
+    /// Toward higher ids (N1, N2, N3): the best case, in which a candidate's id soon reaches a higher node.
     Ascending,
-    /// N3, N2, N1: the worst case, in which an id passes every lower node first.
+    /// Toward lower ids (N3, N2, N1): the worst case, in which a candidate's id passes every lower node first.
     Descending,
 }
 
@@ -31,7 +31,7 @@ pub struct RingSettings {
 
 impl RingSettings {
     /// Derives the timeouts for up to ten nodes from the maximum one-way delay and the heartbeat interval.
-    fn for_delay(delay_ms: Micros, heartbeat_ms: Micros) -> RingSettings {
+    fn for_delay(delay_ms: u64, heartbeat_ms: u64) -> RingSettings {
         let ack_timeout = (2 * delay_ms + 10) * MILLISECOND;
         let heartbeat_interval = heartbeat_ms * MILLISECOND;
         let min_timeout = heartbeat_interval + 10 * ack_timeout;

@@ -147,7 +147,7 @@ impl Zab {
         }
     }
 
-    /// Delivers the first `count` transactions of the history and responds to the clients waiting at this server.
+    /// Delivers (applies) the history up to its first `count` transactions and answers the clients waiting here.
     pub(super) fn deliver(&mut self, count: usize, fx: &mut Fx<'_>) {
         for index in self.delivered..count {
             let txn = self.disk.history[index];

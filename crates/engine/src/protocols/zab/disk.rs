@@ -24,7 +24,7 @@ pub struct Disk {
     pub history: Vec<Txn>,
     /// Number of oldest transactions that exist only in the snapshot. The log starts after them.
     pub snapshot_len: u32,
-    /// Lets a scenario file start a server in an epoch without transactions, with `(empty_epoch, 0)` as its last zxid.
+    /// An epoch without transactions in which a scenario starts the server. Its last zxid is then `(empty_epoch, 0)`.
     pub empty_epoch: u32,
     /// The newest voter set known to be committed, or the default if the server has seen no reconfiguration.
     pub voters: Voters,
@@ -91,7 +91,7 @@ impl protocol::Disk for Disk {
         self.seed(field, value)
     }
 
-    /// Identifies the transaction with this 64-bit zxid by its request id and value.
+    /// The request id and value of the transaction with this 64-bit zxid, or `None` if it isn't in the history.
     fn digest_at(&self, zxid: u64) -> Option<WriteDigest> {
         let found = self.history.binary_search_by_key(&zxid, |txn| txn.zxid.to_u64());
         found.ok().map(|index| (self.history[index].request.into(), self.history[index].client_value()))

@@ -45,7 +45,7 @@ impl Zab {
         }
     }
 
-    /// Disconnects learners that have been silent, or have left a proposal unacknowledged, for too long.
+    /// Disconnects followers and observers that have been silent, or have left a proposal unacknowledged, too long.
     fn disconnect_lagging_learners(&mut self, fx: &mut Fx<'_>) {
         let limit = fx.settings.sync_limit;
         loop {
@@ -66,7 +66,7 @@ impl Zab {
         self.send(server, learner.connection, Packet::Closed, fx);
     }
 
-    /// Removes a learner whose connection broke or was closed. The next quorum check excludes it.
+    /// Removes a follower or observer whose connection broke or was closed. The next quorum check excludes it.
     pub(super) fn on_learner_lost(&mut self, server: u8, fx: &mut Fx<'_>) {
         let ServerRole::Leading(leading) = &mut self.role else { return };
         fx.because(rule(23));
@@ -102,13 +102,13 @@ impl Zab {
         self.send(following.leader, following.connection, Packet::Pong, fx);
     }
 
-    /// Handles a leader that timed out or closed the connection.
+    /// Starts a new election because this server's leader timed out or closed the connection.
     pub(super) fn on_leader_lost(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(23));
         self.abandon_leader(fx);
     }
 
-    /// Handles a broken connection to the leader. During discovery, it counts as a refused connection.
+    /// Starts a new election when the link to the leader breaks. During discovery, retries as if refused instead.
     pub(super) fn on_leader_link_down(&mut self, fx: &mut Fx<'_>) {
         let ServerRole::Following(following) = &self.role else { return };
         fx.because(rule(23));

@@ -27,7 +27,7 @@ struct ServerSnapshot {
     current_epoch: u32,
     /// The number of transactions, from the start of its history, that the server has delivered (applied).
     delivered: usize,
-    /// Number of transactions checked so far. `last_zxid` is the last of them.
+    /// Number of transactions in the server's history that have been checked. `last_zxid` is the last one's zxid.
     history_len: usize,
     last_zxid: Zxid,
     established_epoch: u32,
@@ -116,7 +116,7 @@ impl InvariantChecker<Zab> for Invariants {
 }
 
 impl Invariants {
-    /// Checks that no epoch decreases, even across crashes, and that the current one never exceeds the accepted one.
+    /// Checks that a server's epochs never decrease, even across crashes, and that `current_epoch <= accepted_epoch`.
     fn check_epochs(&mut self, view: &View<'_>, slot: usize, process: ProcessId, verdicts: &mut Verdicts) {
         let (disk, snapshot) = (&view.disks[slot], &mut self.snapshots[slot]);
         if (disk.accepted_epoch, disk.current_epoch) == (snapshot.accepted_epoch, snapshot.current_epoch) {

@@ -63,7 +63,7 @@ impl Zab {
         Members { voters: next, outgoing_voters, learners: NodeSet::up_to(self.server_count) - (current | next) }
     }
 
-    /// Recomputes `next_voters` from the history, which may have been truncated or replaced.
+    /// Recomputes the newest voter set, committed or not, from the history, which may have been truncated or replaced.
     pub(super) fn refresh_next_voters(&mut self) {
         let newest = self.disk.history.iter().rev().find_map(Txn::voters);
         self.next_voters = newest.filter(|voters| voters.version > self.voters.version).unwrap_or(self.voters);

@@ -37,7 +37,7 @@ pub struct Zab {
     pub(super) round: u32,
     /// This server's vote for a leader: tentative while LOOKING, and final afterward.
     pub(super) vote: Vote,
-    /// Number of the last connection that this server opened.
+    /// The number that identifies this server's latest connection to a leader.
     pub(super) connection: u64,
     /// Client writes that this server has forwarded or proposed but not answered yet.
     pub(super) pending_requests: BTreeSet<RequestId>,

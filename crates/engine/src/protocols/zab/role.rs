@@ -69,7 +69,7 @@ pub struct Leading {
     pub logged: Zxid,
     /// Number of full ticks since the leader started serving.
     pub ticks: u32,
-    /// Whether the next half tick completes a full tick.
+    /// Whether the leader is halfway through a tick, so that the next half-tick timer also checks the quorum.
     pub mid_tick: bool,
 }
 
@@ -81,9 +81,9 @@ pub struct Learner {
     pub progress: Progress,
     /// How the leader brings this learner up to date (DIFF, TRUNC or SNAP). `None` until synchronization starts.
     pub sync_mode: Option<SyncMode>,
-    /// The last zxid reported in ACKEPOCH, and later the highest zxid acknowledged.
+    /// The learner's last zxid as reported in ACKEPOCH, and later the highest zxid that it has acknowledged.
     pub acked: Zxid,
-    /// The leader disconnects this learner if its tick count passes this value. Hearing from the learner extends it.
+    /// The leader's tick count after which it disconnects this learner. Hearing from the learner extends it.
     pub deadline: u32,
     /// The oldest unacknowledged proposal, and the tick since which the leader has waited for its ack.
     pub oldest_unacked: Option<(Zxid, u32)>,

@@ -12,7 +12,7 @@ const MAX_SERVERS: u8 = 25;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ZabSettings {
-    /// The unit of `init_limit` and `sync_limit`. The leader pings every half tick.
+    /// The length of a tick, which is the unit of `init_limit` and `sync_limit`. The leader pings every half tick.
     pub tick_time: Micros,
     /// Ticks allowed for each of discovery and synchronization.
     pub init_limit: u32,

@@ -33,7 +33,7 @@ pub struct Ballot {
     pub old_format: bool,
 }
 
-/// A field of a `Vote`, in comparison order.
+/// A field by which votes are compared, in order of precedence: epoch, zxid, then server id.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum VoteField {
     Epoch,

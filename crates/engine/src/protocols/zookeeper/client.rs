@@ -24,7 +24,7 @@ pub struct Client {
     pub(super) connection: u64,
     // State of the election recipe.
     pub(super) step: Step,
-    /// Tags the create request, so that the client can find its znode if the reply is lost.
+    /// A unique tag in the name of the client's znode, by which it finds the znode if the create reply is lost.
     pub(super) guid: Option<u64>,
     pub(super) own_znode: Option<Znode>,
     pub(super) is_leader: bool,

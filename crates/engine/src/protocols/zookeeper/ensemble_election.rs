@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ServerState {
-    /// The server knows of no leader.
+    /// The server knows of no leader. `leaderless_peers` are the servers that have reported having none either.
     Looking { leaderless_peers: BTreeSet<u8> },
     /// The server is a candidate: it has asked to lead `epoch`, and the servers in `granted` have agreed.
     Claiming { epoch: u32, granted: BTreeSet<u8> },

@@ -77,7 +77,7 @@ fn inspect_server(server: &Server, disk: &Disk, inspection: &mut Inspection) {
     inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
 }
 
-/// Shows the queue of znodes, with the lowest one drawn solid.
+/// Adds a server's last applied zxid and its queue of znodes to `inspection`. The lowest znode is drawn solid.
 fn add_znodes(disk: &Disk, inspection: &mut Inspection) {
     let tree = &disk.tree;
     inspection.add_durable_row("zxid", DisplayValue::Number(tree.zxid));

@@ -58,7 +58,7 @@ pub enum Reply {
     Watching { sequence: u32, exists: bool },
     /// Reply to `Delete`, even if the znode was already gone.
     Deleted { sequence: u32 },
-    /// Reply to `Sync`.
+    /// The server has applied all writes that preceded the client's `Sync` request.
     Synced,
     /// The watched znode was deleted.
     WatchEvent { sequence: u32 },
@@ -95,7 +95,7 @@ pub enum PeerMessage {
     Submit { operation: Operation, origin: Origin },
     /// Asks the leader whether a reconnecting client's session is still alive.
     Validate { session: SessionId, origin: Origin },
-    /// Reply to `Validate`.
+    /// The leader's reply to `Validate`: whether the reconnecting client's session is still alive.
     Validated { session: SessionId, alive: bool, origin: Origin },
 }
 

@@ -8,7 +8,7 @@ use super::rule_switches::Switch;
 use super::server::rule;
 use crate::sim::{Reason, insertion_sort_by_key};
 
-/// A client's current step in the recipe.
+/// A client's current step in ZooKeeper's leader election recipe.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Step {
     Idle,
@@ -16,7 +16,7 @@ pub enum Step {
     Creating,
     /// Waiting for a sync, to find out whether an unanswered create succeeded.
     Syncing,
-    /// Waiting for the list of children.
+    /// Waiting for the list of children, which are the znodes of all clients in the election.
     Listing,
     /// Waiting for the server to confirm a watch on the znode with this sequence number.
     SettingWatch(u32),

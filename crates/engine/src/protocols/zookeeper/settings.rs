@@ -136,7 +136,7 @@ impl ProtocolSettings for RecipeSettings {
         ENSEMBLE_SIZE
     }
 
-    /// Clients and servers use TCP. Clients never talk to each other.
+    /// TCP for every link to a server. Links between clients are datagram links, but they are never used.
     fn transport(&self, from: ProcessId, to: ProcessId) -> Transport {
         if from.is_node() && to.is_node() { Transport::Datagram } else { Transport::Connection }
     }

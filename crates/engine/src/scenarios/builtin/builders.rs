@@ -18,7 +18,7 @@ pub const fn node(number: u8) -> Target {
 /// Latency range within one data center.
 pub const LAN_LATENCY: (Micros, Micros) = (ms(10), ms(20));
 
-/// The algorithm's default scenario, with leaders writing to the store (workload `job`) and fencing off.
+/// The algorithm's default scenario with fencing off. `job` is the kind of work that leaders do on the shared store.
 pub fn with_workload(algorithm: &str, job: Job) -> Scenario {
     let algorithm = Algorithm::by_id(algorithm).unwrap_or(Algorithm::first());
     let mut scenario = Scenario::default_view(algorithm);
@@ -40,7 +40,7 @@ impl Scenario {
         }
     }
 
-    /// The initial state of a node, inserted if missing.
+    /// The initial state overrides of node `number`, for editing. Adds an empty entry if the node has none.
     pub(super) fn initial_state(&mut self, number: u8) -> &mut InitialState {
         let process = ProcessId::Node(number);
         let index = self.initial.iter().position(|state| state.process == process);

@@ -10,7 +10,7 @@ pub type WriteDigest = (u64, u64);
 pub enum RequestOutcome {
     /// Waiting for a response.
     Pending,
-    /// Acknowledged. `index` and `digest` identify the write in the log.
+    /// The write was acknowledged. `index` and `digest` identify it in the log, and `is_lost` is set if it was lost.
     Written { index: u64, digest: Option<WriteDigest>, is_lost: bool },
     /// The read was answered. `found` is the value read, 0 if there was none, or `None` if the protocol doesn't record
     /// it.
@@ -30,7 +30,7 @@ pub struct ClientRequest {
     /// The value to write or the key to read, as an encoded `ShortText`.
     pub value: u64,
     pub outcome: RequestOutcome,
-    /// Time and event of the request.
+    /// The time and event at which the request reached the node.
     pub invoked: (Micros, EventId),
     /// Time and event of the response.
     pub completed: Option<(Micros, EventId)>,
@@ -72,7 +72,7 @@ pub struct ClientHistory {
     stalled_since: Option<Micros>,
     /// Writes that reached a node and are waiting for its response.
     pending_writes: u32,
-    /// Whether a client is waiting for a response that will never come.
+    /// Whether a write found no running node, or its node crashed, since a write was last acknowledged.
     has_abandoned_write: bool,
     acknowledged_writes: u64,
 }

@@ -9,7 +9,7 @@ use crate::sim::{Kernel, Micros, ProcessId, Request, RequestId, Response, Topolo
 pub struct Invariant {
     /// Stable ID, used in catalog keys, such as `"one_leader_per_term"`.
     pub id: &'static str,
-    /// False for a property that the protocol is often wrongly assumed to have. It is never reported as violated.
+    /// Whether the protocol has this property. If not, it is a common misconception and is never reported as violated.
     pub guaranteed: bool,
     /// Whether losing a disk voids the guarantee.
     pub needs_durable_disks: bool,
@@ -86,12 +86,12 @@ impl Verdicts {
         }
     }
 
-    /// Counts one check of the invariant at `index`.
+    /// Counts one occasion on which the invariant at `index` could have been violated.
     pub fn record_check(&mut self, index: usize) {
         self.statuses[index].checks += 1;
     }
 
-    /// Records a violation. Only the first is retained, because later ones are usually its consequences.
+    /// Records a violation of invariant `index`. Keeps only the first, because later ones are usually its consequences.
     pub fn record_violation(&mut self, index: usize, processes: [Option<ProcessId>; 2], numbers: [u64; 3]) {
         let found = Violation { at: self.now, event: self.event, processes, numbers };
         let verdict = &mut self.statuses[index].verdict;
@@ -198,7 +198,7 @@ pub trait InvariantChecker<P: Protocol>: Clone + Default {
     fn on_action(&mut self, _: &WorldView<'_, P>, _: &mut Verdicts) {}
     /// Called when a process receives a client request.
     fn on_client_request(&mut self, _: &WorldView<'_, P>, _: ProcessId, _: RequestId, _: Request, _: &mut Verdicts) {}
-    /// Called when a new leader lacks a lost write that was acknowledged at the given log index.
+    /// Called when a new leader lacks a write that was acknowledged to a client at the given log index and then lost.
     fn on_leader_missing_write(
         &mut self,
         _view: &WorldView<'_, P>,

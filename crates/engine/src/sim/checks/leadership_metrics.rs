@@ -124,7 +124,7 @@ impl Metrics {
         !self.no_majority
     }
 
-    /// Updates the metrics after a process's role state or status changes.
+    /// Updates the leadership metrics after the role state or status of the process with index `slot` changes.
     pub(crate) fn update(
         &mut self,
         now: Micros,

@@ -10,7 +10,7 @@ pub enum DataValue {
     Number(u64),
     Text(String),
     List(Vec<DataValue>),
-    /// Entries in file order.
+    /// An object, as key-value pairs in file order.
     Map(Vec<(String, DataValue)>),
 }
 

@@ -9,7 +9,7 @@ pub enum Value {
     /// Inclusive bounds of a uniformly distributed duration.
     Range(Micros, Micros),
     Count(u64),
-    /// In parts per million.
+    /// A probability in parts per million.
     Probability(u32),
     /// Index into the options of `FieldKind::Choice`.
     Choice(u8),

@@ -7,12 +7,12 @@ use super::slow_disk::DiskConfig;
 use super::{Fault, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
 use crate::sim::{MILLISECOND, MembershipChange, Micros, NodeSet, ShortText, Value};
 
-/// An action's identifiers and mutable references to its fields.
+/// A uniform view of a `Fault` for parsing and serializing it: its IDs and mutable references to its fields.
 #[derive(PartialEq, Eq, Debug)]
 pub struct ActionDescription<'a> {
     /// The action's stable number, used in shareable URLs. Never reuse a number.
     pub number: u8,
-    /// Stable ID, used in scenario files and catalog keys.
+    /// The action's stable ID, such as `"crash"`, used in scenario files and translation keys.
     pub id: &'static str,
     /// The action's fields, in the order in which shareable URLs encode them.
     pub fields: Vec<ActionField<'a>>,
@@ -35,7 +35,7 @@ pub enum FieldLocation {
     Sibling(&'static [&'static str]),
     /// Several keys next to the action's key: `"slow_disk": 1, "time": "9ms"`.
     Flattened,
-    /// Next to the action's key, and omitted if it equals the default in `ACTIONS`.
+    /// Next to the action's key under the given name, and omitted if it equals the default in `ACTIONS`.
     Optional(&'static str),
 }
 
@@ -138,7 +138,7 @@ impl Fault {
         ActionDescription { number, id, fields }
     }
 
-    /// The action's ID in scenario files and catalog keys.
+    /// The action's ID, such as `"crash"`, in scenario files and translation keys.
     pub fn id(&self) -> &'static str {
         self.clone().describe().id
     }
@@ -163,7 +163,7 @@ impl Fault {
         matches!(self, Fault::ChangeMember(..) | Fault::SetVoters(..))
     }
 
-    /// The action's first target, or the source of its link.
+    /// The first process or role that the action names. For an action on a link, this is the link's source.
     pub fn target(&self) -> Option<Target> {
         let mut action = self.clone();
         let mut values = action.describe().fields.into_iter().map(|field| field.value);
@@ -211,9 +211,9 @@ pub struct ActionTemplate {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Button {
-    /// Actions with the same name share a button, which runs the first one whose condition holds.
+    /// The button's ID. Actions with the same ID share a button, which runs the first whose condition holds.
     pub name: &'static str,
-    /// Identifies the button's label in the catalog.
+    /// Identifies the button's label in the translation catalog.
     pub label_id: &'static str,
     pub condition: ButtonCondition,
 }
@@ -284,7 +284,7 @@ pub static ACTIONS: &[ActionTemplate] = &[
     script_only(Fault::ChangeSetting(SettingScope::Protocol, 0, Value::Bool(false))),
 ];
 
-/// Returns the first entry of `ACTIONS` that matches, for the caller to fill in.
+/// The first action in `ACTIONS` that satisfies `predicate`, with default fields for the caller to fill in.
 pub fn find_template(predicate: impl Fn(&ActionDescription<'_>) -> bool) -> Option<Fault> {
     ACTIONS.iter().map(|template| template.fault.clone()).find(|fault| predicate(&fault.clone().describe()))
 }

@@ -39,9 +39,9 @@ pub struct MessageId {
 pub enum MessageSelector {
     /// A single message in flight.
     One(MessageId),
-    /// The matching messages in flight. If there are none, a drop applies to the next match.
+    /// The matching messages in flight (`None` matches any). If there are none, a drop hits the next match.
     Matching { kind: Option<u8>, from: Option<Target>, to: Option<Target> },
-    /// All matching messages until the next heal.
+    /// Every message with this kind, sender and receiver (`None` matches any) until the network is healed.
     All { kind: Option<u8>, from: Option<Target>, to: Option<Target> },
 }
 
@@ -78,7 +78,7 @@ pub struct LinkConfig {
 /// An action injected into a run: a fault, a recovery, a client request or an admin command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Fault {
-    /// Loses memory and unfinished disk writes. Durable state survives.
+    /// Crashes a process, which loses its memory and unfinished disk writes. Durable state survives.
     Crash(Target),
     /// Starts a crashed process from its durable state.
     Restart(Target),
@@ -103,9 +103,9 @@ pub enum Fault {
     Heal,
     /// Overrides a link's latency or loss. An empty `config` restores the defaults.
     ConfigureLink { from: Target, to: Target, both: bool, config: LinkConfig },
-    /// Drops messages. On a connection, this also resets the connection.
+    /// Drops the selected messages. On a TCP-like connection, this also resets the connection.
     Drop(MessageSelector),
-    /// Delivers datagrams a second time. Connections discard duplicates.
+    /// Delivers the selected messages twice. This affects only datagrams: connections discard duplicates.
     Duplicate(MessageSelector),
     /// Postpones delivery by the given duration.
     Delay(MessageSelector, Micros),
@@ -133,11 +133,11 @@ pub enum Fault {
     ChangeMember(MembershipChange, Target, Target),
     /// Replaces the set of voters. The target receives the request.
     SetVoters(MembershipChange, NodeSet, Target),
-    /// Changes the setting with the given key.
+    /// Changes a setting during the run, given as (group of settings, the setting's `Field::key`, new value).
     ChangeSetting(SettingScope, u8, Value),
 }
 
-/// The source of an action.
+/// Whether an action was injected by the scenario's script or by the user.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Initiator {
     Script,

@@ -34,8 +34,8 @@ impl Kernel {
         found.map(|slot| self.topology.process_at(slot))
     }
 
-    /// Resolves the target of a restart or resume. If another node has taken over the role, returns the node that most
-    /// recently stopped in that role.
+    /// Resolves the target of a restart or resume. If a role such as `leader` has passed to another node, returns the
+    /// node that most recently crashed or paused in that role.
     pub(crate) fn resolve_stopped(&self, target: Target, status: Status) -> Option<ProcessId> {
         let stopped = self.topology.node_slots().filter(|&slot| self.statuses[slot] == status);
         let stopped = stopped.map(|slot| {
@@ -50,7 +50,8 @@ impl Kernel {
         self.resolve_among(target, isolated.map(|(nth, &(process, role))| (nth as Micros, role, process)))
     }
 
-    /// Resolves a target among stopped or isolated processes, given as (since, role at that time, process).
+    /// Resolves a target for a restart, resume or rejoin. A role means its current holder if that node is in `affected`
+    /// (since when, role then, process), or else the latest node affected in that role.
     fn resolve_among(
         &self,
         target: Target,

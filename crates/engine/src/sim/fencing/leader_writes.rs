@@ -27,8 +27,8 @@ pub const STORE_KINDS: &[MessageKind] = &[
     MessageKind { id: "store_fenced", fields: &["request", "seen", "by"], purposes: &[] },
 ];
 
-/// A store message's kind number, display shape, term (its fencing token) and field values. The `by` field is the node
-/// ID in a ballot token.
+/// A store message's kind number (counted from `FIRST_STORE_KIND`), display shape, term (its fencing token) and field
+/// values. The `by` field is the node ID in a ballot token.
 fn describe(message: &StoreMessage) -> (u8, Shape, Option<Term>, FieldValues) {
     let number_of = |token: Option<Term>| token.map_or(ABSENT, |token| token.number);
     let node_of = |token: Option<Term>| token.filter(|token| token.node > 0).map_or(ABSENT, |token| token.node.into());
@@ -126,7 +126,7 @@ impl Kernel {
         self.queue.push(due, QueueItem::Workload { slot: slot as u8, generation: worker.generation });
     }
 
-    /// Reschedules the workload after a pause. A stage that came due during the pause ends immediately.
+    /// Reschedules a leader's work against the store after a pause. A stage that is overdue ends immediately.
     pub(crate) fn resume_worker(&mut self, slot: usize) {
         match self.workers.get(slot) {
             Some(worker) if worker.stage != WorkerStage::Idle => self.schedule_worker(slot, worker.due.max(self.now)),
@@ -274,7 +274,7 @@ impl Kernel {
         }
     }
 
-    /// Clears the workload state after a crash, except for the request counter.
+    /// Resets a crashed node's work against the store to idle, keeping its request counter.
     pub(crate) fn reset_worker(&mut self, slot: usize) {
         let request = self.workers[slot].request;
         let generation = self.workers[slot].generation + 1;

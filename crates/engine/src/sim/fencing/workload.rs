@@ -64,7 +64,7 @@ impl Settings for WorkloadConfig {
     }
 }
 
-/// A leader's progress through its workload.
+/// The stage that a leader has reached in its cycle of reading from and writing to the store.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum WorkerStage {
     /// The node is not the leader, so it does not write to the store.
@@ -84,7 +84,7 @@ pub enum WorkerStage {
     Fenced,
 }
 
-/// The in-memory workload state of one node, which is lost in a crash.
+/// One node's progress in the work that it does against the store as leader. Lost in a crash.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaderWorker {
     pub stage: WorkerStage,
@@ -100,7 +100,7 @@ pub struct LeaderWorker {
     pub started_at: Micros,
     /// When the current stage ends or times out.
     pub due: Micros,
-    /// Incremented on every reschedule to invalidate older queue entries.
+    /// Incremented whenever the current stage is rescheduled, so that its older queued events are ignored.
     pub generation: u32,
 }
 

@@ -83,7 +83,7 @@ pub struct Link {
     pub overrides: LinkConfig,
     /// The latest arrival scheduled on the connection. Later messages can't arrive before it.
     last_arrival: Micros,
-    /// Whether messages on the connection are waiting for the link to heal.
+    /// Whether the link's TCP-like connection is holding back messages until the cut link heals.
     stalled: bool,
 }
 

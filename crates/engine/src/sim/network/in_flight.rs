@@ -50,7 +50,7 @@ pub struct MessageCounts {
 /// bounded delays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Disruption {
-    /// Whether an injected action, rather than the protocol, started the step.
+    /// Whether an injected action, rather than the protocol, started the current simulation step.
     pub from_action: bool,
     /// The highest latency of any message scheduled or delivered.
     pub max_latency: Micros,
@@ -142,19 +142,19 @@ impl Kernel {
         }
     }
 
-    /// Records a message's latency in `disruption`.
+    /// Tracks the highest latency between nodes in the current step, in `Disruption::max_latency`.
     pub(crate) fn note_latency(&mut self, message: &MessageRef, latency: Micros) {
         if message.from.is_node() && message.to.is_node() {
             self.disruption.max_latency = self.disruption.max_latency.max(latency);
         }
     }
 
-    /// Records in `disruption` that a message is lost or delayed indefinitely.
+    /// Notes in `disruption` that the current step lost a message between nodes or delayed it indefinitely.
     pub(crate) fn note_loss(&mut self, message: &MessageRef) {
         self.disruption.message_lost |= message.from.is_node() && message.to.is_node();
     }
 
-    /// The longest delay among the filters that match a message.
+    /// The extra delay that injected faults add to a message: the longest of the matching delay filters, or 0.
     fn injected_delay(&self, message: &MessageRef) -> Micros {
         let matching =
             self.delay_filters.iter().filter(|filter| self.matches(message, filter.kind, filter.from, filter.to));
@@ -231,7 +231,7 @@ impl Kernel {
         self.changes.network = true;
     }
 
-    /// The index of a message that is still in flight or stalled.
+    /// The index in `flights` of the message `id`, if it is still in flight or waiting on a cut link.
     pub(crate) fn find_flight(&self, id: MessageId) -> Option<u32> {
         let has_id = |flight: &Flight| {
             let MessageRef { from, to, nth, .. } = flight.message;

@@ -31,7 +31,7 @@ pub enum Purpose {
     Request,
     /// Always a rejection. A response that can go either way has a `granted` or `success` field instead.
     Rejection,
-    /// Names the sender's choice of leader, which is drawn as a ballot.
+    /// Names the sender's choice of leader. The message is drawn as a ballot.
     Vote,
     /// A binding vote or promise, which the sender persists before sending.
     DurableVote,

@@ -87,7 +87,7 @@ impl<P: Protocol> World<P> {
         self.set_status(slot, Status::Paused);
     }
 
-    /// Resumes a paused process in response to an action.
+    /// Resumes a paused process. `order` says whether its queued messages or its expired timers run first.
     pub(super) fn resume(&mut self, slot: usize, order: ResumeOrder) {
         let timers_first = self.resumes_timers_first(slot, order);
         self.kernel.record(self.kernel.topology.process_at(slot), EventKind::Resumed { timers_first });

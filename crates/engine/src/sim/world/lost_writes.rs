@@ -6,7 +6,7 @@ use crate::sim::protocol::{Disk, Protocol};
 use crate::sim::{EventKind, InvariantChecker, ProcessId, RequestId, Response, ShortText, Status, WriteDigest};
 
 impl<P: Protocol> World<P> {
-    /// Records a response to a client and checks a newly acknowledged write.
+    /// Records a node's response to a client and, if it acknowledges a write, checks whether that write is lost.
     pub(super) fn record_response(&mut self, slot: usize, id: RequestId, response: Response) {
         let process = self.kernel.topology.process_at(slot);
         let event = self.kernel.record(process, EventKind::ClientResponse { id, response });

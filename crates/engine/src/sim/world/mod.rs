@@ -64,7 +64,7 @@ pub struct WorldConfig<P: Protocol> {
     pub workload: WorkloadConfig,
     pub store: StoreConfig,
     pub settings: P::Settings,
-    /// Per-process replacements for `settings`.
+    /// Protocol settings for individual processes, used instead of the cluster-wide `settings`.
     pub setting_overrides: Vec<(ProcessId, P::Settings)>,
     /// Initial disk contents. Unlisted disks start empty.
     pub disks: Vec<(ProcessId, P::Disk)>,
@@ -269,7 +269,7 @@ impl<P: Protocol> World<P> {
         self.kernel.changes.verdicts |= std::mem::take(&mut self.verdicts.changed);
     }
 
-    /// Pops obsolete entries from the front of the queue, so that the next entry is a real event.
+    /// Pops obsolete entries, such as canceled timers, from the front of the event queue.
     fn drop_stale_entries(&mut self) {
         while let Some(entry) = self.kernel.queue.peek() {
             let (at, item) = (entry.at, entry.item);

@@ -12,7 +12,7 @@ pub fn to_lookup_key(name: &str) -> String {
     name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-/// The normalized name, plus variants without a unit suffix, a system or group prefix, and `min` or `max`.
+/// The forms to look a setting name up by: normalized, and without a unit, system or group prefix, `min` or `max`.
 fn name_variants(name: &str) -> Vec<String> {
     const UNITS: [&str; 7] = ["milliseconds", "millis", "seconds", "secs", "ticks", "ms", "s"];
     let mut variants = vec![to_lookup_key(name)];

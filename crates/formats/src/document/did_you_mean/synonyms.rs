@@ -116,7 +116,7 @@ pub fn suggest_top_level_field(name: &str) -> Option<&'static str> {
     lookup(name, TOP_LEVEL_FIELDS)
 }
 
-/// The field in `known` that `name` is a synonym of.
+/// The field in `known` to suggest for the unknown field `name`, if `name` is one of its synonyms.
 pub fn suggest_field(name: &str, known: &[&str]) -> Option<&'static str> {
     let normalized = to_lookup_key(name);
     let is_match = |(field, synonyms): &&(&str, &str)| {
@@ -166,7 +166,8 @@ pub fn is_comment_field(name: &str) -> bool {
         .contains(&to_lookup_key(name).as_str())
 }
 
-/// The action that `name` is a synonym of. `set` means `tune` if its value is an object, and `request` otherwise.
+/// The action to suggest for the unknown action `name`, if `name` is a synonym of one. `set` means `tune` (change
+/// settings) if its value is an object, and `request` (a client write) otherwise.
 pub fn suggest_action(name: &str, value: &Value, known: impl Iterator<Item = &'static str>) -> Option<&'static str> {
     let normalized = to_lookup_key(name);
     match value {

@@ -36,7 +36,7 @@ pub struct CustomExperiment {
     pub metric: Metric,
 }
 
-/// A bound of the varied parameter is invalid.
+/// The `from` or `to` value of the range that a custom experiment varies is invalid.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum BoundError {
     #[error("From: {0}")]
@@ -64,7 +64,7 @@ impl Default for CustomExperiment {
 }
 
 impl CustomExperiment {
-    /// Applies one URL parameter. Most invalid values leave the field unchanged.
+    /// Sets the experiment's field for one URL parameter, such as `n=5`. Most invalid values are ignored.
     pub fn apply_parameter(&mut self, key: &str, value: &str) {
         match key {
             "a" => self.a = parse_algorithm_preset(value).unwrap_or_else(|| self.a.clone()),
@@ -144,7 +144,7 @@ impl CustomExperiment {
         };
     }
 
-    /// The value that the varied setting has in the preset or by default.
+    /// The varied setting's normal value: from preset `a` for a protocol setting, and otherwise the default.
     fn base_value(&self) -> Option<Value> {
         let (prefix, id) = self.vary.split_once('.')?;
         match prefix {

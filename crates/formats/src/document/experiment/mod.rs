@@ -58,7 +58,7 @@ impl From<Overrides> for Json {
     }
 }
 
-/// The paths in `set` and `vary` that refer to the experiment itself. All other paths refer to the base scenario.
+/// The fields that `set` and `vary` override in the experiment itself. Other paths refer to its base scenario.
 const PLAN_FIELDS: &[&str] = &["since", "until", "settle", "limit", "messages"];
 
 const STOP_CONDITIONS: [(&str, MeasureUntil); 4] = [
@@ -227,7 +227,7 @@ fn value_label(json: &Json) -> String {
     }
 }
 
-/// A copy of the experiment document with the overrides applied.
+/// A copy of the experiment document with each override (a field path and its new value) applied.
 fn apply_overrides<'a>(
     json: &Json,
     overrides: impl Iterator<Item = &'a Member>,

@@ -100,7 +100,7 @@ impl TryFrom<ReferenceDocument> for ParsedReference {
     }
 }
 
-/// An integer, a duration in microseconds or a percentage in parts per million.
+/// A number in a comparison curve: an integer, a duration in microseconds or a percentage in parts per million.
 #[derive(Deserialize)]
 #[serde(try_from = "Json")]
 struct Amount(u64);
@@ -118,7 +118,7 @@ impl TryFrom<Json> for Amount {
     }
 }
 
-/// The id of a known analytical formula.
+/// The id of a known analytical formula, whose curve is plotted for comparison with the simulated results.
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
 struct FormulaId(String);

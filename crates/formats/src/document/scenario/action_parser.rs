@@ -19,7 +19,7 @@ use conclave_engine::sim::{Fault, ResumeOrder, ShortText, Target, Topology};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
 
-/// Whether a resumed process handles its messages or its timers first.
+/// The names in scenario files for whether a resumed process handles its messages or its timers first.
 pub const RESUME_ORDERS: [(&str, ResumeOrder); 3] = [
     ("either", ResumeOrder::Random),
     ("inbox first", ResumeOrder::InboxFirst),
@@ -122,7 +122,7 @@ fn blank_action(member: &Member, context: ActionContext) -> Option<Fault> {
     find_template(|action| action.id == id).filter(|fault| is_supported(fault, context))
 }
 
-/// The fields that a script entry may have next to the action's name.
+/// The extra keys that a script entry may have next to this action's name, such as `rate` for `drift`.
 fn sibling_fields(action: &ActionDescription<'_>) -> Vec<&'static str> {
     let names = |field: &descriptions::ActionField<'_>| match (field.location, &field.value) {
         (FieldLocation::Sibling(names), _) => names.to_vec(),
@@ -216,7 +216,7 @@ fn find_one_of<'a>(names: &[&str], entry: &Located<'a>, errors: &mut ErrorList) 
     }
 }
 
-/// The keys of the nested object that holds an action field's value.
+/// The keys that an action's argument takes in its nested object, such as `from` and `to` for a link.
 fn nested_fields(field: &FieldRef<'_>) -> &'static [&'static str] {
     match field {
         FieldRef::Endpoints(..) => network_links::ENDPOINT_FIELDS,

@@ -29,7 +29,7 @@ pub fn parse_endpoints(input: &Located<'_>, topology: Topology, errors: &mut Err
     Some((from, to, !one_way?))
 }
 
-/// Parses the optional `latency` and `loss` fields.
+/// Parses a network link's optional `latency` and `loss` overrides. `None` if either is invalid.
 pub fn parse_link_config(input: &Located<'_>, errors: &mut ErrorList) -> Option<LinkConfig> {
     let mut config = LinkConfig::default();
     let mut is_valid = true;

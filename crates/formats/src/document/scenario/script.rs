@@ -13,7 +13,7 @@ use conclave_engine::scenarios::{Condition, Entry, NAMED_CONDITIONS, Trigger, no
 use conclave_engine::sim::Fault;
 use conclave_text::t;
 
-/// The standard name of the condition that an invariant has been violated.
+/// The name of the script condition that is met when an invariant is violated, as in `when: violation`.
 const VIOLATION: &str = "violation";
 
 const TRIGGERS: [&str; 3] = ["at", "after", "when"];
@@ -37,7 +37,7 @@ pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut Er
     script
 }
 
-/// Creates one entry per action. Each action after the first follows with no delay.
+/// Creates one script entry per action. The first waits for `trigger`, and the rest follow with no delay.
 fn to_entries(trigger: Trigger, actions: Vec<Fault>) -> impl Iterator<Item = Entry> {
     let triggers = std::iter::once(trigger).chain(std::iter::repeat(Trigger::After(0, 0)));
     triggers.zip(actions).map(|(trigger, action)| Entry { trigger, action })

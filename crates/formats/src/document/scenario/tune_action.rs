@@ -14,7 +14,7 @@ use conclave_engine::sim::{
 };
 use conclave_text::t;
 
-/// The groups of settings that a `tune` action can change, each with its path prefix and its fields.
+/// The groups of settings that a script's `tune` action can change, as (group, path prefix, settings).
 pub fn setting_scopes(algorithm: Algorithm) -> [(SettingScope, &'static str, &'static [Field]); 5] {
     [
         (SettingScope::Protocol, "", algorithm.fields()),

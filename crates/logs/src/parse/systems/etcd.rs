@@ -313,7 +313,7 @@ fn emit_lost_peer(cx: &mut ParseContext, peer: &str) {
     cx.emit(LogEventKind::LostPeer { peer, closed: true });
 }
 
-/// Takes the member names from `n1=http://10.0.0.1:2380,n2=..`.
+/// Records each member's name and URL from etcd's initial cluster list: `n1=http://10.0.0.1:2380,n2=..`.
 fn parse_initial_cluster(cx: &mut ParseContext, line: &str) {
     let mut rest = line;
     while let Some((before, after)) = split_around("=http", rest) {

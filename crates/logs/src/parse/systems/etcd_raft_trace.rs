@@ -56,7 +56,7 @@ fn parse(cx: &mut ParseContext) {
     }
 }
 
-/// Parses the old and new voters in `"conf":[["1","2"],[]],"prop":{"cc":{"newconf":["1","2","3"]}}`.
+/// Emits join and leave events by comparing a trace event's old voters (`conf`) and new voters (`newconf`).
 fn parse_conf_change(cx: &mut ParseContext, event: &str) {
     let members = |name: &str| {
         let (_, list) = split_around(name, event)?;

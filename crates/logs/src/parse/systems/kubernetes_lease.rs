@@ -45,11 +45,11 @@ fn score(line: &LogLine) -> u32 {
     u32::from(contains("leaderelection", line.text) || contains(" is a follower", line.text) || is_example())
 }
 
-/// Messages of programs modeled on the client-go example.
+/// Phrases that identify the log of a program modeled on the leader election example in Kubernetes' client-go.
 const EXAMPLE_KEYWORDS: &[&str] =
     &["ew leader elected: ", "ew leader is: ", "leader lost", "eceived termination, signaling"];
 
-/// Messages of controllers and the client-go example about a lost lease.
+/// Phrases with which Kubernetes controllers and the client-go example program report losing their lease.
 const LOST_LEASE_KEYWORDS: &[&str] =
     &["ailed to renew lease", "eaderelection lost", "leader election lost", "leader lost"];
 

@@ -84,7 +84,7 @@ pub fn emit_resync_messages(cx: &mut ParseContext, text: &str) {
     }
 }
 
-/// Identifies a master by its replication ID, which it and its replicas both log. Logs that start mid-run need this.
+/// Records a replication ID in `text` as an alias of its master, to match the master's log with its replicas'.
 pub fn link_replication_id(cx: &mut ParseContext, text: &str) {
     if !text.contains("replication ID") && !text.starts_with("Full resync") {
         return;
@@ -114,7 +114,7 @@ pub fn intern_address(cx: &mut ParseContext, host: &str, port: &str) -> MemberId
     cx.names.intern(&format!("{host}:{port}"))
 }
 
-/// Whether the message is logged during startup or a role change, when the role letter is unreliable.
+/// Whether Redis logs this message during startup or a role change, when the line's `M`/`S` tag may be wrong.
 pub fn is_role_transition(text: &str) -> bool {
     const PREFIXES: &[&str] = &[
         "monotonic clock",

@@ -18,7 +18,7 @@ pub struct StageConfig {
     pub nodes: u8,
     /// The number of coordination service servers. If there are any, the nodes form a row above the service box.
     pub servers: u8,
-    /// Whether the service box shows its servers at full size.
+    /// Whether the box around the coordination service shows its servers at full size.
     pub expanded: bool,
     /// Reserve space on the right for the list of writes that the store received.
     pub store: bool,
@@ -138,14 +138,14 @@ pub struct Layout {
 pub(crate) const RING_MARGIN_PX: f64 = 10.0;
 /// Radius of a server in the collapsed service box.
 pub const MINI_SERVER_RADIUS_PX: f64 = 13.0;
-/// A service box narrower than this packs its servers closer and has a smaller button.
+/// Below this width, the coordination service's box packs its servers closer and has a smaller expand button.
 const NARROW_SERVICE_WIDTH_PX: f64 = 410.0;
 const EDGE_MARGIN_PX: f64 = 6.0;
 pub(crate) const BADGE_RADIUS_PX: f64 = 13.5;
 /// The minimum stage width at which the headline fits next to the ring. Narrower stages use the compact layout.
 const COMPACT_BREAKPOINT_PX: f64 = 620.0;
 const SIDE_COLUMN_PX: f64 = 262.0;
-/// The minimum width at which the stage has side margins.
+/// The minimum stage width for two side margins: the headline on the left, and the store or panels on the right.
 pub const MARGINS_BREAKPOINT_PX: f64 = 1_180.0;
 const MARGIN_PX: f64 = 296.0;
 const HEADLINE_COLUMN_PX: f64 = 230.0;
@@ -322,7 +322,7 @@ impl Layout {
     }
 }
 
-/// The width reserved on the right for the store, or for the panel that replaces it.
+/// The width reserved on the right for the store's list of writes, or for the legend or panel that replaces it.
 pub(super) fn side_column_width(config: &StageConfig) -> f64 {
     match (config.is_compact(), config.store) {
         // Presentation mode has no side panel, which leaves more space for the ring.

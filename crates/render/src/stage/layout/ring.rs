@@ -8,7 +8,7 @@ pub(super) fn angle(index: usize, nodes: u8) -> f64 {
     360.0 / f64::from(nodes.max(1)) * index as f64 - 90.0
 }
 
-/// The preferred node radius and ring radius for the node count and the stage size.
+/// The preferred radii, in pixels, of a node and of the ring of nodes, given the node count and the stage size.
 pub(super) fn preferred_radii(config: &StageConfig) -> (f64, f64) {
     let node_radius = match config.nodes {
         0..=3 => 66.0,

@@ -8,7 +8,7 @@ use crate::sim::{
     FIRST_STORE_KIND, Fault, FencingMode, Job, LinkConfig, MessageSelector, Micros, ProcessId, SECOND, Target,
 };
 
-/// Delays the leader's next write, then crashes the leader.
+/// A scenario that delays the leader's next write to the store by 60 s and then crashes the leader.
 fn delayed_write(algorithm: &str) -> Scenario {
     let mut scenario = with_workload(algorithm, Job::Database);
     scenario.store.fencing = FencingMode::On;

@@ -7,14 +7,14 @@ use crate::sim::{Field, FieldKind, Settings, Value};
 pub enum FencingMode {
     /// Every write is accepted.
     Off,
-    /// F-1 and F-2: rejects a token lower than the highest seen.
+    /// Correct fencing: rejects a token lower than the highest seen (rules F-1 and F-2).
     #[default]
     On,
-    /// Forgets the highest token in a crash.
+    /// Keeps the highest token only in memory, so the store forgets it in a crash.
     InMemory,
     /// Wrongly rejects a token equal to the highest seen, as well as lower ones.
     Strict,
-    /// Checks the token and applies the write in separate steps.
+    /// Checks the token and applies the write later, so a newer leader's write can land in between.
     CheckThenApply,
     /// The leader registers its token with one resource but writes to another, which therefore doesn't learn of the
     /// token in advance.

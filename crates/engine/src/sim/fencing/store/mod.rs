@@ -90,7 +90,7 @@ pub struct WriteStats {
     pub diverged: u64,
 }
 
-/// Number of recent writes, requests and work items that the store retains in each list. Older ones are evicted.
+/// How many recent writes, requests and `WorkItem`s the store retains in each list. Older ones are evicted.
 const MAX_RETAINED: usize = 256;
 
 /// The longer of two alternating delays between checking a write's token and applying it in `check_then_apply` mode.
@@ -144,7 +144,7 @@ impl Store {
         self.unfinished_jobs.clear();
     }
 
-    /// Discards the store's in-memory state.
+    /// Crashes the store: it loses writes not yet applied and, in `InMemory` mode, the highest token seen.
     pub fn crash(&mut self) {
         self.pending_writes.clear();
         if self.config.fencing == FencingMode::InMemory {
@@ -188,7 +188,8 @@ impl Store {
         }
     }
 
-    /// Applies the earliest deferred write that is due, without checking its token again (`check_then_apply`).
+    /// Applies the earliest deferred write that is due, without checking its token again (`check_then_apply`). Returns
+    /// the writer and the response to send to it.
     pub fn apply_pending(&mut self, now: Micros) -> Option<(ProcessId, StoreMessage)> {
         let due = self.pending_writes.iter().enumerate().filter(|(_, (due, ..))| *due <= now);
         let (first, _) = due.min_by_key(|(_, (due, ..))| *due)?;

@@ -196,7 +196,7 @@ impl<P: Protocol> World<P> {
         })
     }
 
-    /// Sends a client write whose value is derived from its request ID.
+    /// Sends a client write of a unique value made from its request ID: `w1`, `w2` and so on.
     fn write_unique_value(&mut self, target: Target) -> ActionResult {
         let text = ShortText::new(&format!("w{}", self.kernel.clients.count() + 1)).unwrap_or_default();
         self.send_client_request(target, Request::Write(text))
