@@ -61,7 +61,7 @@ pub enum ReadError {
     Io(#[from] io::Error),
     #[error("{}", t!("files-not-utf8"))]
     NotUtf8,
-    /// The content is not text or is too large.
+    /// The input was read, but it is not text or exceeds the size limit.
     #[error(transparent)]
     Content(DocumentError),
 }

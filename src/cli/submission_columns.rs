@@ -4,7 +4,7 @@ use crate::submissions::Submission;
 use conclave_learn::exercise::submission::looks_like_run;
 use std::collections::BTreeSet;
 
-/// Known headers of the name column, in order of preference.
+/// Headers that identify the student name column in a table of submissions, in order of preference.
 const NAME_HEADERS: &[&str] = &[
     "name",
     "full name",

@@ -22,7 +22,7 @@ impl From<ScenarioError> for ErrorMessage {
     }
 }
 
-/// Keeps only the first error.
+/// Converts a list of file errors into a message that reports only the first one.
 impl From<Vec<DocumentError>> for ErrorMessage {
     fn from(errors: Vec<DocumentError>) -> Self {
         Self(first_message(&errors))

@@ -15,11 +15,11 @@ const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
 
 #[derive(Clone, Debug)]
 pub struct RunSource {
-    /// One recording, or two for a comparison.
+    /// The run's recording (its scenario and user actions), or two recordings for a side-by-side comparison.
     pub recordings: Vec<Recording>,
     /// The view options in the URL.
     pub view: ViewOptions,
-    /// The share link, if the input contained one.
+    /// The decoded share link, if the run was loaded from one.
     pub link: Option<ShareLink>,
     /// A URL or fragment that opens the run in the web app.
     pub url: String,
@@ -38,7 +38,7 @@ pub enum RunSourceError {
 }
 
 impl RunSourceError {
-    /// One message per problem, and at least one.
+    /// The error as a list of messages, one per problem. The list is never empty.
     pub fn messages(&self) -> Vec<String> {
         match self {
             RunSourceError::Document(errors) => errors.iter().map(ToString::to_string).collect(),

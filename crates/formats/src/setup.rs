@@ -33,7 +33,7 @@ const TARGET_ELECTION_WALL_TIME: Micros = 3_200 * MILLISECOND;
 const CANDIDATE_SEEDS: u64 = 24;
 /// How long to simulate while waiting for the first leader.
 const ELECTION_WAIT_LIMIT: Micros = 10 * SECOND;
-/// How long after the first election a preview is taken.
+/// Simulated time from the first election to the moment that a paused preview of the run shows.
 const PREVIEW_DELAY: Micros = 400 * MILLISECOND;
 /// The wait for the first leader ends after this many simulation steps, in case a scenario has very many events.
 const MAX_STEPS: u64 = 50_000;
@@ -49,7 +49,7 @@ pub struct Setup {
 }
 
 impl Setup {
-    /// The setup that a new user sees for an algorithm.
+    /// The scenario, preset and seed that a new user starts with for `algorithm`.
     pub fn default_for(algorithm: Algorithm) -> Setup {
         let preset = Scenario::default_view(algorithm).preset;
         Setup { scenario: Scenario::new(algorithm), builtin: None }.with_preset(preset).with_fastest_seed()

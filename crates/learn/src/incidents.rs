@@ -9,7 +9,7 @@ use serde::Deserialize;
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Incident {
     pub id: String,
-    /// The symptom as an operator would report it.
+    /// The incident's title, which states the symptom as an operator would report it.
     pub title: String,
     pub about: String,
     /// Path of the content file that holds the runs, such as `wild/etcd`.
@@ -33,7 +33,7 @@ pub struct Incident {
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Remedy {
-    /// The setting's name in the real system.
+    /// The name, in the real system, of the setting to change in order to prevent the incident.
     pub name: String,
     #[serde(rename = "to")]
     pub advice: String,

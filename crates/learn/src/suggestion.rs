@@ -15,13 +15,13 @@ pub enum Suggestion {
     SplitVote,
     Heal,
     Restart,
-    /// Have the leader write to the store, so that split brain has visible consequences.
+    /// Suggest that the user have the leader write to the store, so that split brain has visible consequences.
     StartWorkload,
     Pause,
     Resume,
-    /// Repeat the split-brain demonstration with fencing enabled.
+    /// Suggest that the user repeat the split-brain demonstration with fencing enabled.
     EnableFencing,
-    /// No action is needed, because something is about to happen.
+    /// Suggest that the user just watch, because an election is in progress or about to start.
     Watch,
 }
 

@@ -16,9 +16,9 @@ pub struct LogFile<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LogError {
     UnknownFormat,
-    /// The named system was detected, but no line has a timestamp.
+    /// The logs were recognized, but no line has a timestamp. Holds the name of the system that wrote them.
     NoTimestamps(&'static str),
-    /// The named system was detected, but no line concerns leadership.
+    /// The logs were recognized, but no line concerns leadership. Holds the name of the system that wrote them.
     NoLeadership(&'static str),
 }
 

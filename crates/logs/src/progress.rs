@@ -10,7 +10,7 @@ pub struct Progress<'a> {
 }
 
 impl Progress<'_> {
-    /// Counts a line and its terminator as read.
+    /// Adds the length of a log line and its line break to the number of bytes read so far.
     pub(crate) fn count_line(&mut self, line: &[u8]) {
         let before = self.bytes_read / STEP_BYTES;
         self.bytes_read += line.len() + 1;

@@ -23,7 +23,7 @@ pub struct Chaos<P: Protocol> {
     pub world: World<P>,
     rng: Pcg,
     allowed: AllowedFaults,
-    /// The mean time between two actions.
+    /// The mean simulated time between two random actions (faults or client requests).
     pub mean_interval: Micros,
     /// The probability, in parts per million, that an action is a client request instead of a fault.
     pub request_ppm: u32,

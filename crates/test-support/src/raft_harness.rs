@@ -9,7 +9,7 @@ use conclave_engine::sim::protocol::{Disk as _, Protocol, Timer as _, WriteId};
 use conclave_engine::sim::{AdminCommand, Effect, Effects, Pcg, ProcessId, Request, RequestId, Response, Topology};
 use std::collections::VecDeque;
 
-/// One no-op entry for each of `terms`.
+/// Builds a Raft log with one no-op entry for each term number in `terms`.
 pub fn entries(terms: &[u64]) -> Vec<Entry> {
     terms.iter().map(|&term| Entry { term, command: Command::Noop }).collect()
 }
@@ -30,7 +30,7 @@ pub struct RaftHarness {
     delays_writes: bool,
     pending_writes: VecDeque<(WriteId, Record)>,
     held: Vec<(WriteId, ProcessId, Message)>,
-    /// The messages sent, oldest first.
+    /// The messages that the server under test has sent, oldest first, each with its recipient.
     pub sent: Vec<(ProcessId, Message)>,
     /// How many times the election timer was started.
     pub election_timer_starts: u32,

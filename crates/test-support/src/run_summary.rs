@@ -48,7 +48,7 @@ impl SummaryJson {
         current.map_or_else(String::new, to_text)
     }
 
-    /// The number at `path`, or 0 if there is none.
+    /// The number at a dot-separated JSON path, such as `leaders.0.node`, or 0 if there is none.
     pub fn number(&self, path: &str) -> u64 {
         self.get(path).parse().unwrap_or(0)
     }

@@ -32,7 +32,7 @@ macro_rules! t {
     };
 }
 
-/// One message of an installed catalog.
+/// A translatable piece of text from an installed message catalog. It may contain variables.
 #[derive(Clone, Copy)]
 pub struct Message(&'static CompiledMessage);
 

@@ -6,7 +6,7 @@ use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{FencingMode, Job, Micros, Simulation};
 
-/// The measurements of a run so far.
+/// The measurements that the Compare page shows for one run, such as the time without a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ComparisonStats {
     /// Time without a leader that a majority follows. For clients of a coordination service, time without any leader.

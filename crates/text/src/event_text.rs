@@ -15,14 +15,14 @@ use conclave_engine::sim::{
 /// The category of an event, used to filter the event log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Topic {
-    /// Actions by the user or the script, and process boots, crashes and pauses.
+    /// The event log category for user and scripted actions, and for process boots, crashes and pauses.
     Actions,
-    /// Role changes and elections.
+    /// The event log category for role changes and elections.
     Leadership,
-    /// Client requests, responses and commits.
+    /// The event log category for client requests, responses and commits.
     Clients,
     Messages,
-    /// Timers, disk writes and connection changes.
+    /// The event log category for timers, disk writes and connection changes.
     Internal,
 }
 
@@ -189,7 +189,7 @@ pub fn message_kind(sim: &dyn Simulation, kind: u8) -> Option<&'static MessageKi
     }
 }
 
-/// The protocol's name for a role, or else the generic one.
+/// The display name of a node's role: the protocol's own name, or else follower, candidate or leader.
 pub fn role_title(words: &Words, role_state: &RoleState) -> String {
     let common = match role_state.role {
         Role::Follower => "follower",

@@ -38,7 +38,7 @@ impl Glossary {
         Glossary { entries: catalog::ids("glossary-").into_iter().filter_map(entry).collect() }
     }
 
-    /// The entry that this word or phrase is a form of.
+    /// Finds the glossary entry for a word or phrase, which may be any listed form of the entry's term.
     pub fn find(&self, form: &str) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.forms.iter().any(|candidate| candidate.eq_ignore_ascii_case(form)))
     }

@@ -89,7 +89,7 @@ impl Words {
         ELECTION_ONLY_REASONS.iter().find_map(|reason| self.find(&format!("reason.{}", reason.0)))
     }
 
-    /// Explains why an invariant is currently not guaranteed.
+    /// Explains why an invariant is currently not guaranteed, given the ID of the reason.
     pub fn suspension_reason(&self, reason: &str) -> String {
         self.find(&format!("risk.{reason}")).map_or_else(|| self.name("reason", reason), Into::into)
     }

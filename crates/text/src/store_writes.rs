@@ -8,7 +8,7 @@ pub enum WriteStatus {
     Accepted,
     /// Accepted from a replaced leader, because the store had not yet seen the newer leader's token (rule F-5).
     AcceptedBeforeFence,
-    /// A retry of a write that was already applied.
+    /// The write is a retry of one that the store had already applied.
     Retry,
     Rejected,
     Stale,

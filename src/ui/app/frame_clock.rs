@@ -24,7 +24,7 @@ pub enum Refresh {
     AnimationOnly,
     /// Refreshes messages in flight, plus slow-moving elements and text, such as the timeline and the clock.
     Readouts,
-    /// Everything, including the panels.
+    /// Refreshes the whole UI on this frame: messages in flight, the timeline, the clock and the panels.
     All,
 }
 

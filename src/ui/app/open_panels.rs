@@ -9,9 +9,9 @@ pub enum Panel {
     Events,
     NodeState,
     Invariants,
-    /// Each node's log, shown next to the node.
+    /// The panel that shows each node's replicated log next to the node.
     NodeLogs,
-    /// A message timeline with one lane per node.
+    /// The panel that shows messages on a timeline with one lane per node.
     Messages,
     Legend,
     Settings,
@@ -23,7 +23,7 @@ impl Panel {
     pub const ALL: [Panel; 7] =
         [Self::Events, Self::NodeState, Self::Invariants, Self::NodeLogs, Self::Messages, Self::Legend, Self::Settings];
 
-    /// The identifier used in local storage.
+    /// The name under which local storage remembers that this panel is open.
     pub fn id(self) -> &'static str {
         match self {
             Panel::Events => "events",

@@ -65,20 +65,20 @@ pub struct OverlayState {
     pub drawing_partition: RwSignal<bool>,
     pub rules: RwSignal<bool>,
     pub share: RwSignal<bool>,
-    /// The setup dialog, used on narrow screens.
+    /// Whether the dialog with the run's settings is open. It is used on narrow screens.
     pub setup: RwSignal<bool>,
     pub node_table: RwSignal<bool>,
-    /// The side-by-side view of all node logs.
+    /// Whether the side-by-side view of all node logs is open.
     pub node_logs: RwSignal<bool>,
-    /// The menu of inspection panels.
+    /// Whether the Inspect menu, which toggles panels and detail views, is open.
     pub inspect_menu: RwSignal<bool>,
     pub main_menu: RwSignal<bool>,
     pub panels: OpenPanels,
-    /// The import and export dialog.
+    /// Whether the import and export dialog is open.
     pub files: RwSignal<bool>,
-    /// The scenario text editor.
+    /// Whether the scenario text editor is open.
     pub editor: RwSignal<bool>,
-    /// The context menu of a node or link.
+    /// The target (a node or link) and screen position of the open context menu, if any.
     pub context_menu: RwSignal<Option<ContextMenuState>>,
     pub tab: RwSignal<MobileTab>,
     /// The "Why?" question whose explanation is open, if any.
@@ -115,7 +115,7 @@ impl Overlays {
         use_context().expect("the page provides overlays")
     }
 
-    /// Opens a context menu below the focused element.
+    /// Opens the context menu for the selected node or link, below the focused element.
     pub fn open_context_menu(&self, selection: Selection) {
         let focused = document().active_element().map(|element| element.get_bounding_client_rect());
         let at = focused.map(|bounds| (bounds.left() as i32, bounds.bottom() as i32 + 4));

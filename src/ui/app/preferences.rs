@@ -11,7 +11,7 @@ pub struct Preferences {
     pub single_key_shortcuts: RwSignal<bool>,
     /// Whether presentation mode is on. It shows only the cluster view, enlarged.
     pub presentation: RwSignal<bool>,
-    /// The system color scheme, which can change during a visit.
+    /// Whether the operating system prefers a dark color scheme. This can change during a visit.
     system_is_dark: RwSignal<bool>,
 }
 

@@ -29,7 +29,7 @@ const MAX_URL_PAYLOAD_BYTES: usize = 16_000;
 
 const STORAGE_KEY: &str = "conclave.kept";
 
-/// The values that trigger a save when they change.
+/// The parts of the session state that autosave watches. A change to any of them triggers a save.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct SaveKey {
     generation: u32,
@@ -200,7 +200,7 @@ fn update_crash_links(session: Session) {
     set_root_attribute("data-start", &encoded_fragment(session, &without_actions.encode()));
 }
 
-/// Prefix of the line that holds the redo stack.
+/// Prefix of the line in an autosaved session that holds the redo stack (the undone actions).
 const UNDONE_PREFIX: &str = "undone\t";
 
 /// Saves the session to session storage, including changes that have not reached the URL.

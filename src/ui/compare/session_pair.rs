@@ -15,7 +15,7 @@ use leptos::prelude::*;
 /// faults to have had an effect.
 const PAUSED_START_TIME: Micros = 3_600 * MILLISECOND;
 
-/// The comparison that a URL requests.
+/// The two runs that a URL asks the Compare page to show side by side, and the view options.
 #[derive(Clone)]
 pub struct CompareRequest {
     pub comparison: Comparison,
@@ -111,7 +111,7 @@ impl SessionPair {
         }
     }
 
-    /// Undoes the latest action on each side that it applied to.
+    /// Undoes the most recent user action in whichever of the two compared runs it was applied to.
     pub fn undo(&self) {
         let last = self.sides.map(|session| session.recording().actions.last().map(|action| action.at));
         let latest = last.into_iter().max().flatten();

@@ -291,7 +291,7 @@ fn slider_bounds(kind: FieldKind) -> (u64, u64) {
     }
 }
 
-/// The smallest nonzero value on a slider.
+/// The smallest nonzero value on a setting's slider: 1,000 ppm, a count of 1, or 1 ms in microseconds.
 fn resolution(kind: FieldKind) -> u64 {
     match kind {
         FieldKind::Probability => 1_000,

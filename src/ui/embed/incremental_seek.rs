@@ -29,7 +29,7 @@ thread_local! {
     static GOAL: Cell<Option<SeekGoal>> = const { Cell::new(None) };
     static IS_SCHEDULED: Cell<bool> = const { Cell::new(false) };
     static BATCH_COUNT: Cell<u32> = const { Cell::new(0) };
-    /// The time to return to if the seek fails.
+    /// The simulated time at which the pending seek began. The run returns to it if the seek fails.
     static START_TIME: Cell<Micros> = const { Cell::new(0) };
 }
 

@@ -15,7 +15,7 @@ use leptos::task::spawn_local;
 /// The process that an action button applies to.
 #[derive(Clone, Copy)]
 pub enum ButtonTarget {
-    /// The selected node, or else the leader, as of the last panel refresh.
+    /// The button acts on the selected node, or else the leader, as of the last panel refresh.
     SelectedOrLeader,
     Process(ProcessId),
 }
@@ -37,9 +37,9 @@ impl ButtonTarget {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum LabelStyle {
     Icon,
-    /// The verb only: `Crash`.
+    /// Labels an action button with the verb only: `Crash`.
     Verb,
-    /// The verb and its target: `Crash leader`.
+    /// Labels an action button with the verb and its target: `Crash leader`.
     Full,
 }
 

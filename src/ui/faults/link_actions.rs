@@ -12,7 +12,7 @@ const LOSSY_RATE_PPM: u32 = 300_000;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkAction {
     CutBoth,
-    /// Cuts only the direction from `a` to `b`.
+    /// Cuts a link in one direction only, dropping messages from its first endpoint to its second.
     CutThere,
     CutBack,
     Slow,
@@ -35,7 +35,7 @@ impl LinkAction {
         }
     }
 
-    /// The faults that implement this action.
+    /// The faults to inject in order to apply this action to the link between `a` and `b`.
     pub fn faults(self, a: ProcessId, b: ProcessId) -> Vec<Fault> {
         let (from, to) = (Target::Process(a), Target::Process(b));
         let reconfigure = |config| Fault::ConfigureLink { from, to, both: true, config };

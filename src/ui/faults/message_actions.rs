@@ -62,7 +62,7 @@ pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
     pending.chain(kernel.recently_lost.iter()).find(|flight| message_id(flight) == id).copied()
 }
 
-/// One button for each `MessageAction`.
+/// A row of buttons, one for each fault (such as a delay) that can be applied to the in-flight message.
 #[component]
 pub fn MessageButtons(session: Session, id: MessageId, #[prop(optional)] hidden: Signal<bool>) -> impl IntoView {
     let button = |action: MessageAction| {

@@ -56,7 +56,7 @@ fn LinkRow(session: Session, a: ProcessId, b: ProcessId) -> impl IntoView {
     }
 }
 
-/// The text shown for one message.
+/// One row in the network dialog's list of messages: the message's title, route and arrival.
 #[derive(Clone, PartialEq, Eq)]
 struct MessageRow {
     id: MessageId,

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use web_sys::{HtmlTextAreaElement, KeyboardEvent};
 
-/// An error or warning on one line.
+/// An error or warning that the text editor shows for one line of a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Diagnostic {
     pub line: u32,

@@ -52,10 +52,10 @@ pub fn show_failed_import(overlays: Overlays) {
     show(overlays, FAILED_IMPORT.take());
 }
 
-/// State that persists while the dialog is closed.
+/// The scenario editor's draft and previously applied texts, which persist while the dialog is closed.
 #[derive(Default)]
 struct EditorState {
-    /// Applied runs and their source texts, oldest first.
+    /// Scenario texts that the user applied, oldest first, each paired with the run that it produced.
     applied: Vec<(Recording, String)>,
     /// Unapplied text, and the run that was current when it was typed.
     draft: Option<(Recording, String)>,

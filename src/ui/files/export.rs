@@ -36,7 +36,7 @@ pub fn export_history(session: Session, format: HistoryFormat) {
     }
 }
 
-/// A file name such as `conclave-raft-17.json`.
+/// A download name made of the algorithm, the seed and `suffix`, such as `conclave-raft-17.json`.
 fn file_name(session: Session, suffix: &str) -> String {
     session.setup.with_untracked(|setup| {
         let scenario = &setup.scenario;

@@ -62,7 +62,7 @@ fn ExperimentPicker(lab: LabState) -> impl IntoView {
     }
 }
 
-/// The experiment's adjustable settings.
+/// Input fields for the settings that the lab experiment lets the user adjust.
 #[component]
 fn SettingFields(lab: LabState) -> impl IntoView {
     // The memo keeps the fields, and their focus, from being recreated when only a value changes.

@@ -2,7 +2,7 @@
 
 use conclave_formats::document::{duration_to_string, parse_duration, parse_probability, probability_to_string};
 
-/// The highest thumb position.
+/// The highest position of a slider's thumb (its handle). Positions start at 0.
 pub const MAX_POSITION: u64 = 200;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,7 +25,7 @@ impl SliderValue {
         (matches!(values.len(), 1 | 2) && max > 0).then_some(SliderValue { values, max, is_probability })
     }
 
-    /// The position of the thumb at `index`.
+    /// The position, from 0 to `MAX_POSITION`, of the slider thumb at `index`.
     pub fn position(&self, index: usize) -> u64 {
         to_position(self.values[index], self.max)
     }

@@ -25,7 +25,7 @@ thread_local! {
 pub const CENSORED_SENTINEL: f64 = -1.0;
 pub const NOT_STARTED_SENTINEL: f64 = -2.0;
 
-/// Returns false when called in a worker.
+/// Whether this code is running on the browser's main thread rather than in a web worker.
 pub fn is_main_thread() -> bool {
     js_sys::global().dyn_into::<web_sys::Window>().is_ok()
 }

@@ -17,7 +17,7 @@ pub struct Job {
 }
 
 pub enum WorkerReply {
-    /// The worker has started and can accept jobs.
+    /// The web worker has started and can accept batches of lab trials to run.
     Ready,
     Done {
         job: Job,

@@ -12,7 +12,7 @@ use leptos::prelude::*;
 pub fn Prediction(
     guide: Guide,
     question: Question,
-    /// Called once, with whether the answer was correct.
+    /// Called once when the user answers the prediction question, with `true` if the answer was correct.
     on_answer: Option<Callback<bool>>,
 ) -> impl IntoView {
     let selected = RwSignal::new(None::<usize>);

@@ -56,7 +56,7 @@ pub fn StepText(guide: Guide) -> impl IntoView {
     }
 }
 
-/// The current step's question, if it has one.
+/// Shows the current lesson step's question, if any, which asks the user to predict what happens next.
 #[component]
 pub fn StepQuestion(guide: Guide) -> impl IntoView {
     let question = Memo::new(move |_| {

@@ -15,7 +15,7 @@ pub fn WorksheetPage(id: String) -> impl IntoView {
 
 /// One worksheet question. `choices` is empty for an open question.
 struct Task {
-    /// The caption that sets up the question.
+    /// The introductory text that gives the context for this worksheet question.
     intro: String,
     prompt: String,
     choices: Vec<String>,

@@ -14,7 +14,7 @@ pub struct Language {
     pub code: String,
     /// The language's name for itself, such as `Deutsch`.
     pub name: String,
-    /// The URL of its folder, relative to this page.
+    /// The URL of the folder that holds this translation of the site, relative to the current page.
     pub folder: String,
 }
 

@@ -32,10 +32,10 @@ where
 pub fn Lazy(
     session: Session,
     #[prop(into)] load: ViewLoader,
-    /// Delays loading until this is first true.
+    /// The view's code is not loaded until this signal first becomes true.
     #[prop(into, default = Signal::stored(true))]
     when: Signal<bool>,
-    /// A deferred style sheet to load in parallel.
+    /// A style sheet that the view needs, to be downloaded in parallel with the view's code.
     #[prop(optional_no_strip)]
     sheet: Option<&'static str>,
     #[prop(optional)] on_error: Option<Callback<()>>,
@@ -65,7 +65,7 @@ pub fn Lazy(
     view! { <Loaded view=loaded/> }
 }
 
-/// Renders `view` once it is set.
+/// Renders a lazily loaded view once the `view` signal holds it, and nothing until then.
 #[component]
 pub fn Loaded(view: RwSignal<Option<ViewFn>>) -> impl IntoView {
     move || view.get().map(|view| untrack(|| view.run()))

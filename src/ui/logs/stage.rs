@@ -16,7 +16,7 @@ use std::sync::Arc;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 
-/// A signal with an element's size, in sixteenths of a rem.
+/// A signal that tracks an element's width and height, in sixteenths of a rem.
 pub fn observe_size<E: html::ElementType>(element: NodeRef<E>, initial: (f64, f64)) -> RwSignal<(f64, f64)>
 where
     E::Output: JsCast + Clone + 'static + AsRef<Element>,

@@ -19,9 +19,9 @@ const STORAGE_KEY: &str = "conclave.logs";
 pub enum LoadState {
     #[default]
     Empty,
-    /// A description of the input, and the fraction parsed so far.
+    /// The logs are being parsed. Holds a description of the input and the fraction parsed so far (0 to 1).
     Parsing(String, f64),
-    /// The logs couldn't be analyzed, for this reason.
+    /// The logs couldn't be analyzed. Holds the error message.
     Failed(String),
     Loaded(Arc<Incident>),
 }
@@ -160,7 +160,7 @@ impl LogViewer {
         self.scroll_to(at);
     }
 
-    /// Pauses just after the event with this index.
+    /// Seeks to just after the log event with this index and pauses playback.
     pub fn go_to_event(self, event: usize) {
         let Some(incident) = self.incident_untracked() else { return };
         let Some(log_event) = incident.run.events.get(event) else { return };

@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
 pub enum ParseUpdate {
-    /// The fraction of the input parsed so far.
+    /// The worker is still parsing the logs. Holds the fraction of the input parsed so far (0 to 1).
     Progress(f64),
     /// Parsing ended. Holds the parsed events and their summary, serialized as text, or an error message.
     Done(Result<String, ErrorMessage>),
@@ -21,7 +21,7 @@ pub enum ParseUpdate {
 type Listener = Rc<dyn Fn(ParseUpdate)>;
 
 thread_local! {
-    /// An idle worker that waits while the start screen is shown.
+    /// A web worker that is started early, on the log viewer's start screen, so that it is ready to parse.
     static WARM_WORKER: RefCell<Option<Worker>> = const { RefCell::new(None) };
 }
 

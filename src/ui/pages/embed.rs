@@ -42,7 +42,7 @@ chunk! { keeping:
 }
 
 chunk! { diagram:
-    /// The timeline, for embeds that have room for it.
+    /// Returns the timeline view of an embedded simulation. It is hidden while `is_shown` is false.
     fn load_timeline(session: Session, is_shown: Memo<bool>) -> ViewFn {
         ViewFn::from(move || view! {
             <div class="embed-lanes" hidden=move || !is_shown.get()><Timeline session/></div>

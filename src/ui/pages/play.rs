@@ -145,7 +145,7 @@ impl Region {
 }
 
 chunk! { keeping:
-    /// An empty view that starts autosave.
+    /// Returns a view that renders nothing and exists only to start autosaving the session.
     fn load_autosave(session: Session, is_default_route: bool) -> ViewFn {
         ViewFn::from(move || {
             if is_default_route {

@@ -17,7 +17,7 @@ use leptos::prelude::*;
 pub enum StageMode {
     ReadOnly,
     Interactive,
-    /// The user can interact with the cluster and also drag nodes to new positions.
+    /// The user can interact with the drawing of the cluster and also drag nodes to new positions.
     Draggable,
 }
 
@@ -36,10 +36,10 @@ pub fn SessionStage(
     /// The stage's element ID. A second stage on the same page must override the default.
     #[prop(default = "stage")]
     id: &'static str,
-    /// Extra elements that are positioned over the drawing.
+    /// Extra elements that are positioned over the drawing of the cluster.
     #[prop(optional)]
     overlay: Option<AnyView>,
-    /// Extra elements in the stage's container.
+    /// Extra elements to place in the container that holds the drawing of the cluster.
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {

@@ -40,7 +40,7 @@ impl Announcer {
         }
     }
 
-    /// Announces `sentence` immediately.
+    /// Announces `sentence` to screen readers immediately.
     pub fn alert(&self, sentence: &str) {
         self.assertive.set(to_speech(sentence));
     }

@@ -68,7 +68,7 @@ impl EventFilter {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct EventPage {
     pub lines: Vec<EventLine>,
-    /// Describes the number and order of the events.
+    /// The event log's caption, which says how many events are listed and in what order.
     pub caption: String,
     pub has_older: bool,
     /// The event at the playback position, which is kept scrolled into view.

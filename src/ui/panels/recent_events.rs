@@ -8,7 +8,7 @@ use conclave_text::messages::panels;
 use conclave_text::{EventLine, describe_event, format_instant, t};
 use leptos::prelude::*;
 
-/// Number of lines that fit in the sidebar.
+/// Maximum number of recent events that the sidebar lists.
 const MAX_LINES: usize = 4;
 /// How many of the latest events are searched for non-routine ones to list.
 const MAX_SCANNED_EVENTS: usize = 400;

@@ -20,7 +20,7 @@ pub struct PropertyRow {
     pub name: String,
     pub status: String,
     pub detail: Option<String>,
-    /// The violating event and its formatted time.
+    /// The ID and formatted time of the event that violated this safety property, if any.
     pub event: Option<(EventId, String)>,
     pub sort_key: u8,
     /// The invariant's index in the simulation's list, which identifies it after the rows have been sorted.

@@ -27,7 +27,7 @@ pub fn is_default_route() -> bool {
 /// Lazily loaded protocol code that is still needed before a URL can be fully parsed.
 pub enum MissingEngine {
     Protocol(Algorithm),
-    /// Every protocol is needed: the link can't be decoded yet, and the rest of the URL doesn't name one.
+    /// All protocols' code must be loaded, because the link can't be decoded yet and the URL names no protocol.
     AllProtocols,
 }
 
@@ -177,7 +177,7 @@ pub fn apply_deferred_state() {
     }
 }
 
-/// The state stored in the current history entry.
+/// The autosaved session text stored in the browser's current history entry, if any.
 pub fn history_state() -> Option<String> {
     window().history().ok()?.state().ok()?.as_string().filter(|state| !state.is_empty())
 }

@@ -26,7 +26,7 @@ impl RulesDialogState {
 #[derive(Clone, Copy, Default)]
 pub struct SearchDialogState {
     pub open: RwSignal<bool>,
-    /// Starts the search as soon as the dialog opens.
+    /// Whether the counterexample search starts as soon as the dialog opens.
     pub auto_start: RwSignal<bool>,
     pub counterexample: RwSignal<Option<Counterexample>>,
 }

@@ -16,7 +16,7 @@ use web_sys::Storage;
 
 const STORAGE_KEY: &str = "conclave.tale";
 
-/// A worker's reply can't be opened as a run.
+/// The reason that a search worker's reply can't be opened as a counterexample run.
 #[derive(Debug, thiserror::Error)]
 pub enum ReplyError {
     #[error("{}", t!("search-no-workers"))]

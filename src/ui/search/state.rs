@@ -53,7 +53,7 @@ pub struct SearchState {
     task: StoredValue<SearchTask>,
     next_round: StoredValue<u64>,
     started_ms: StoredValue<f64>,
-    /// The time limit, measured from `started_ms`.
+    /// The search's time limit, in wall-clock milliseconds since it started.
     deadline_ms: StoredValue<f64>,
 }
 

@@ -69,7 +69,7 @@ pub struct SessionState {
     pub generation: RwSignal<u32>,
     /// The furthest simulated time that playback has reached.
     pub latest_time: RwSignal<Micros>,
-    /// Index into `SPEEDS`.
+    /// The playback speed, as an index into the `SPEEDS` table of simulated-to-real-time ratios.
     pub speed: RwSignal<usize>,
     /// A multiplier on the playback speed, raised to skip the idle time after an action.
     pub fast_forward: RwSignal<u32>,
@@ -83,7 +83,7 @@ pub struct SessionState {
     pub can_redo: RwSignal<bool>,
     /// Overrides for undo and redo, set when the latest change was a text edit rather than an action.
     pub undo_hooks: RwSignal<[Option<UndoHook>; 2]>,
-    /// A message that disappears automatically.
+    /// The notification currently shown to the user, if any. It disappears automatically.
     pub notice: RwSignal<Option<String>>,
 }
 
@@ -293,7 +293,7 @@ impl Session {
         self.play();
     }
 
-    /// Restarts the run without the user's actions.
+    /// Restarts the run from the same scenario and seed, without the user's actions.
     pub fn reset(&self) {
         self.start_run(self.setup.get_untracked());
         self.announcer.announce(t!("announce-new-run"));

@@ -76,7 +76,7 @@ impl Session {
         });
     }
 
-    /// Pauses just after an event.
+    /// Seeks to just after the given event and pauses playback.
     pub fn go_to_event(&self, event: EventId) {
         self.playing.set(false);
         self.update_player(|player| {

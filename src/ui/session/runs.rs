@@ -21,7 +21,7 @@ pub struct RunSummary {
     pub name: String,
     /// When this run diverged from the one that replaced it. `None` for the current run.
     pub branched_at: Option<Micros>,
-    /// The furthest time that playback reached.
+    /// The furthest simulated time that playback has reached in this run.
     pub latest_time: Micros,
     pub action_count: usize,
 }
@@ -38,7 +38,7 @@ pub struct SavedRun {
 pub struct SavedSession {
     /// Every run of the session, starting with the current one.
     pub runs: Vec<SavedRun>,
-    /// The redo stack, encoded as a recording.
+    /// The user's undone actions (the redo stack), if any, encoded in the share link format.
     pub undone: Option<ShareLink>,
 }
 
@@ -48,7 +48,7 @@ impl Session {
         self.player.with_value(|player| player.recording().clone())
     }
 
-    /// The exact playback position.
+    /// The exact playback position: the simulated time and the number of scheduler steps executed.
     pub fn moment(&self) -> Moment {
         self.player.with_value(Player::moment)
     }
@@ -187,12 +187,12 @@ impl Session {
         })
     }
 
-    /// Renames a run. An empty name restores its default letter.
+    /// Renames the session's run with this number. An empty name restores its default one-letter name.
     pub fn rename_run(&self, number: u32, name: &str) {
         self.player.update_value(|player| player.rename_branch(number, name));
     }
 
-    /// Makes another branch the current run.
+    /// Switches to the session's run with this number. Each run is one branch of the session's history.
     pub fn switch_to_run(&self, run: u32) {
         self.update_player(|player| {
             player.switch_branch(run);
@@ -202,7 +202,7 @@ impl Session {
         self.show_notice(t!("url-switched-run", run = name));
     }
 
-    /// Captures every branch and the redo stack for autosave.
+    /// Captures all of the session's runs and its redo stack for autosave.
     pub fn save(&self) -> SavedSession {
         self.player.with_value(|player| {
             let mut runs =

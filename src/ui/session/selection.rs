@@ -6,7 +6,7 @@ use conclave_engine::sim::{MessageId, ProcessId};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Selection {
     Process(ProcessId),
-    /// Both directions between two processes, with the lower ID first.
+    /// The network link between two processes is selected, in both directions. The lower ID comes first.
     Link(ProcessId, ProcessId),
     Message(MessageId),
 }

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 /// The URL of the app that generated links and embeds point to. All tabs of the Share dialog use this setting.
 #[derive(Clone, Copy)]
 pub struct BaseUrl {
-    /// The app's directory, with a trailing slash.
+    /// The URL of the app's directory, with a trailing slash. Shared links start with it.
     pub url: RwSignal<String>,
     is_invalid: RwSignal<bool>,
 }

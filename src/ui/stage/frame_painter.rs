@@ -6,8 +6,9 @@ use crate::ui::session::selection::Selection;
 use conclave_engine::sim::network::message::MessageKind;
 use conclave_engine::sim::{MessageId, Micros, ProcessId, TimerProgress};
 use conclave_render::stage::layout::Layout;
-use conclave_render::stage::motion::{Delivery, RING_STEPS, VisibleMessage, ring_dasharray, ring_remaining};
+use conclave_render::stage::motion::{Delivery, VisibleMessage};
 use conclave_render::stage::{MessageSprite, Rect, Track, clamp, is_blocked_by_partition, term_class};
+use conclave_render::stage::{RING_STEPS, ring_dasharray, ring_remaining};
 use leptos::prelude::document;
 use web_sys::Element;
 
@@ -43,10 +44,10 @@ struct RingElement {
     is_low: bool,
 }
 
-/// A pooled SVG group that displays one message at a time.
+/// A reusable SVG group that draws one in-flight message at a time.
 struct Sprite {
     root: Element,
-    /// The current inner HTML of `root`.
+    /// The current inner HTML of the sprite's SVG group.
     markup: String,
     /// The message's glyph and the trail behind it.
     moving_parts: Option<(Movable, Trail)>,

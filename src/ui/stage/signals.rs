@@ -30,7 +30,7 @@ pub struct SignalsInner {
     pub(super) nodes: RwSignal<Vec<ArcRwSignal<NodeModel>>>,
     pub(super) links: RwSignal<Vec<LinkModel>>,
     pub(super) partition: RwSignal<PartitionModel>,
-    /// Areas covered by a partition's label and line.
+    /// Areas that other elements must avoid: a network partition's label, if any, and its dividing line.
     pub(super) partition_obstacles: RwSignal<(Option<Rect>, Vec<Rect>)>,
     pub(super) ensemble_expanded: RwSignal<bool>,
     /// Which visual elements the protocol uses, such as votes and term colors. These determine the legend's entries.
@@ -200,7 +200,7 @@ impl StageSignals {
         });
     }
 
-    /// Time left on a node's timer as of the last painted frame.
+    /// Time left on the timer of the process with index `slot`, as of the last painted frame.
     pub(super) fn time_left(&self, slot: usize) -> Option<Micros> {
         self.frame.with_value(|frame| {
             let ring = (*frame.painter.rings.get(slot)?)?;

@@ -59,7 +59,7 @@ impl Trail {
         if track.bend == 0.0 { "<line class=\"trail\"/>" } else { "<path class=\"trail\"/>" }
     }
 
-    /// Wraps an element that was created from `Trail::markup`.
+    /// Wraps the SVG element, created from `Trail::markup`, that draws the trail behind a moving message.
     pub fn new(element: Element, track: &Track) -> Trail {
         Trail(match track.bend == 0.0 {
             true => TrailKind::Straight(element.unchecked_into::<Part>().x2().length()),
@@ -67,7 +67,7 @@ impl Trail {
         })
     }
 
-    /// Sets the trail's length to `fraction` of the track.
+    /// Draws the trail behind a moving message along the first `fraction` (0 to 1) of the message's path.
     pub fn extend_to(&self, track: &Track, fraction: f64) {
         match &self.0 {
             TrailKind::Straight(end) => end.set_value(track.length * fraction),

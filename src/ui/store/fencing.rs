@@ -41,7 +41,7 @@ pub fn set_issues_tokens(session: Session, on: bool) {
 pub struct FencingReplay {
     pub label: &'static str,
     setup: Setup,
-    /// Time of the corrupting or rejected write.
+    /// Simulated time of the write that corrupted the store or was rejected. The replay starts just before it.
     write_at: Micros,
 }
 

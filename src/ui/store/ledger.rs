@@ -66,7 +66,7 @@ pub fn LazyLedger(session: Session, signals: StageSignals, locked: bool, name: &
 pub fn Ledger(
     session: Session,
     model: Memo<Option<LedgerModel>>,
-    /// Disables the controls.
+    /// Disables the controls in the panel that lists the store's writes.
     #[prop(default = false)]
     locked: bool,
     #[prop(default = t!("store-title"))] name: &'static str,

@@ -22,7 +22,7 @@ const ZOOM_EASING: f64 = 0.3;
 const PLAYHEAD_ANCHOR: f64 = 0.8;
 /// The shortest time span that the timeline can be zoomed in to, in simulated microseconds.
 const MIN_WINDOW: f64 = 4.0 * MILLISECOND as f64;
-/// Shorter runs are displayed as if they had this length.
+/// The minimum time span of the timeline. Shorter runs are displayed as if they had this length.
 const MIN_RUN_LENGTH: Micros = 2 * SECOND;
 
 /// A fingerprint of the painted timeline, used to skip repaints that would look the same.
@@ -208,7 +208,7 @@ impl Viewport {
         self.target_length = None;
     }
 
-    /// Scrolls the window right by `pixels`.
+    /// Scrolls the timeline's visible time range right by `pixels` and stops following the playhead.
     pub fn pan(&mut self, session: Session, pixels: f64) {
         let layout = self.layout(session);
         self.window.from += pixels * layout.micros_per_px();

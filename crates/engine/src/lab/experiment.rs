@@ -14,20 +14,20 @@ pub const MAX_CASES: usize = 400;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MeasureFrom {
     Start,
-    /// When the script entry with this index runs.
+    /// Measurement starts when the entry with this index in the scenario's script runs.
     Entry(usize),
 }
 
 /// The event that ends an experiment's measurement of a simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MeasureUntil {
-    /// A new leader is elected.
+    /// Measurement ends when a new leader is elected.
     Elected,
-    /// A quorum follows a new leader.
+    /// Measurement ends when a quorum of nodes follows a newly elected leader.
     QuorumFollows,
-    /// The store accepts a write from a new leader.
+    /// Measurement ends when the shared store accepts a write from a newly elected leader.
     Written,
-    /// The time limit is reached.
+    /// Measurement continues until the experiment's time limit for one run.
     End,
 }
 

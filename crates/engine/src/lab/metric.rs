@@ -18,11 +18,11 @@ pub enum Unit {
 pub enum Metric {
     /// Failure detection time: from the start of measurement until any node becomes a candidate or a new leader.
     Detected,
-    /// Time until a new leader is elected.
+    /// Time from the start of measurement until a new leader is elected.
     NewLeader,
-    /// Time until a quorum follows a new leader.
+    /// Time from the start of measurement until a quorum of nodes follows a newly elected leader.
     QuorumFollows,
-    /// Time until the store accepts a write from a new leader.
+    /// Time from the start of measurement until the shared store accepts a write from a new leader.
     FirstWrite,
     /// Number of terms (or ballots or epochs) started.
     Terms,
@@ -38,25 +38,25 @@ pub enum Metric {
     HadTwoLeaders,
     /// Number of times that a node became leader.
     Leaders,
-    /// Writes that the store accepted.
+    /// Number of writes by leaders that the shared store accepted.
     AcceptedWrites,
-    /// Writes that the store rejected because of their fencing token.
+    /// Number of writes by leaders that the shared store rejected because of their fencing token.
     RejectedWrites,
-    /// Accepted writes that were stale or overwrote another leader's work.
+    /// Number of writes that the store accepted although they were stale or overwrote another leader's work.
     CorruptedWrites,
     /// Time during which a client write was pending and nothing was committed.
     Uncommitted,
-    /// Client writes that were acknowledged.
+    /// Number of client writes that the cluster acknowledged.
     AckedRequests,
-    /// Client writes that were rejected.
+    /// Number of client writes that the cluster rejected.
     RejectedRequests,
-    /// Client writes with an indeterminate outcome.
+    /// Number of client writes with an indeterminate outcome: they may or may not have taken effect.
     UnknownRequests,
-    /// Client writes that got no response.
+    /// Number of client writes that got no response.
     UnansweredRequests,
-    /// Client writes that were acknowledged and then lost.
+    /// Number of client writes that were acknowledged and then lost.
     LostWrites,
-    /// Client reads that violate linearizability.
+    /// Number of client reads that returned stale data, violating linearizability.
     StaleReads,
 }
 

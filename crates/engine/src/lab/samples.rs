@@ -16,7 +16,7 @@ pub struct Samples {
     pub cases: Vec<CaseSamples>,
 }
 
-/// Two sets of samples cannot be merged.
+/// Error from merging two batches of experiment results. The string explains why they don't fit together.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MergeError(pub String);
 

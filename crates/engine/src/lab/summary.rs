@@ -3,7 +3,7 @@
 use super::metric::{CENSORED, Metric, NOT_STARTED, Unit};
 use super::statistics::{self, Interval};
 
-/// The reported quantiles, in thousandths.
+/// The quantiles that an experiment reports for a metric, in thousandths (500 is the median).
 pub const QUANTILES: [u64; 7] = [50, 250, 500, 750, 900, 990, 999];
 
 #[derive(Clone, PartialEq, Eq, Debug)]

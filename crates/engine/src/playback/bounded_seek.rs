@@ -8,13 +8,13 @@ use crate::sim::{END_OF_TIME, EventId, Kernel, MILLISECOND, Micros};
 /// The position at which to open a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SeekTarget {
-    /// The given simulated time, after all steps due by then have run.
+    /// Seeks to this simulated time, after running every simulation step that is due by then.
     At(Micros),
-    /// Immediately after this event.
+    /// Seeks to the point immediately after the simulation event with this ID.
     Event(EventId),
-    /// An exact time and step count.
+    /// Seeks to an exact position, given as a simulated time and the number of steps executed.
     Moment(Moment),
-    /// Shortly after the last user action or fixed-time script entry.
+    /// Seeks to shortly after the last user action or fixed-time script entry, so that its effect is visible.
     End,
 }
 

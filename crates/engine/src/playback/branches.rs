@@ -13,14 +13,14 @@ const MAX_NAME_CHARS: usize = 40;
 /// An alternative version of the run, saved when the user rewound and then took a different action.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
-    /// Identifies the branch within a session, starting at 0.
+    /// Identifies this branch (an alternative version of the run) within a session, starting at 0.
     pub number: u32,
     /// Simulated time at which this version of the run diverges from the one that replaced it.
     pub at: Micros,
     pub actions: Vec<UserAction>,
     /// The furthest position that playback has reached on this branch.
     pub furthest: Moment,
-    /// Name given by the user, or empty.
+    /// The user's name for this branch (an alternative version of the run), or empty if it has none.
     pub name: String,
 }
 
@@ -35,7 +35,7 @@ pub(super) struct Branches {
 }
 
 impl Branches {
-    /// Adds the active branch to the list of inactive ones.
+    /// Archives the version of the run being played as a branch that diverges at time `at`.
     fn save(&mut self, at: Micros, actions: Vec<UserAction>, furthest: Moment) {
         if self.list.len() == MAX_BRANCHES {
             self.list.remove(0);
@@ -51,7 +51,7 @@ impl Player {
         &self.branches.list
     }
 
-    /// The user's name for the active branch, or empty.
+    /// The user's name for the branch (version of the run) being played, or empty if it has none.
     pub fn branch_name(&self) -> &str {
         &self.branches.name
     }

@@ -30,7 +30,7 @@ impl Checkpoint {
         self.simulation.now()
     }
 
-    /// Number of events before the checkpoint.
+    /// Number of simulation events that had occurred when this checkpoint was taken.
     pub fn events(&self) -> EventId {
         self.simulation.event_count()
     }

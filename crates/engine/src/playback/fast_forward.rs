@@ -13,7 +13,7 @@ pub const NORMAL_SPEED_HOLD: Micros = 1_000 * MILLISECOND;
 /// Minimum simulated time to search ahead for the next role change. Some real systems take this long to detect a
 /// failure.
 const MIN_LOOKAHEAD: Micros = 120 * SECOND;
-/// Wall-clock duration of a fast-forward.
+/// Target wall-clock time for fast-forwarding through the idle period before a node's next role change.
 const FAST_FORWARD_DURATION: Micros = 1_500 * MILLISECOND;
 /// Wall-clock time at normal speed between the end of a fast-forward and the role change that it skips ahead to.
 const LEAD_IN: Micros = 1_200 * MILLISECOND;

@@ -11,19 +11,19 @@ const MAX_LOOKAHEAD: Micros = 2 * MINUTE;
 /// A category of milestones (notable events, such as elections) that the user can jump between.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MilestoneFilter {
-    /// A node starts an election.
+    /// Matches the timeline events in which a node starts an election.
     Election,
-    /// A node becomes leader or steps down.
+    /// Matches the timeline events in which a node becomes leader or steps down.
     LeaderChange,
-    /// A scripted or user action, such as a crash, or a random process pause.
+    /// Matches scripted or user actions on the timeline, such as a crash, and random process pauses.
     Fault,
-    /// A node or the store rejects a request.
+    /// Matches the timeline events in which a node or the shared store rejects a request.
     Rejection,
-    /// An entry is committed.
+    /// Matches the timeline events in which a log entry is first committed.
     Commit,
-    /// A stale leader corrupts the store, or an acknowledged write is lost.
+    /// Matches timeline events in which a stale leader corrupts the store or an acknowledged write is lost.
     Corruption,
-    /// An invariant is violated.
+    /// Matches the timeline events in which an invariant is violated.
     Violation,
 }
 

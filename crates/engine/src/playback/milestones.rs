@@ -29,11 +29,11 @@ pub enum MilestoneKind {
     Corruption,
     /// An acknowledged write was lost.
     WriteLost,
-    /// The invariant with this index was violated.
+    /// An invariant was violated. Holds its index in the simulation's list of invariants.
     Violation(u8),
     /// A node rejected a peer's request, such as RequestVote or Prepare.
     VoteDenied,
-    /// The entry with this index was committed for the first time.
+    /// A log entry was committed for the first time. Holds its log index (in Paxos, its slot).
     Commit(u64),
 }
 
@@ -50,7 +50,7 @@ pub struct Milestone {
     pub kind: MilestoneKind,
     pub process: ProcessId,
     pub term: Option<Term>,
-    /// The event that produced the milestone.
+    /// ID of the simulation event that this milestone (a notable moment, such as an election) marks.
     pub event: EventId,
 }
 
@@ -89,7 +89,7 @@ impl Milestones {
         }
     }
 
-    /// Discards the milestones from `event` on.
+    /// Discards the milestones (notable moments) recorded for simulation event `event` and all later ones.
     pub fn truncate(&mut self, event: EventId) {
         self.list.retain(|milestone| milestone.event < event);
         self.minor.retain(|milestone| milestone.event < event);
@@ -111,7 +111,7 @@ impl Milestones {
         self.push(Milestone { at: event.at, kind, process: event.process, term, event: event.id });
     }
 
-    /// Classifies an event as a denied vote or a first commit.
+    /// Returns a milestone kind if `event` rejects a peer's request or first commits an entry, else `None`.
     fn minor_kind(&self, event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKind> {
         match event.kind {
             EventKind::Sent { message, .. } if message.from.is_node() && message.kind < FIRST_STORE_KIND => {

@@ -75,7 +75,7 @@ impl Recording {
         algorithm.check_disabled_rules(self.disabled_rule_mask())
     }
 
-    /// The faults in the script, followed by those of the user.
+    /// The faults in the scenario's script, followed by the faults that the user injected.
     fn faults(&self) -> impl Iterator<Item = &Fault> {
         let script = self.scenario.script.iter().map(|entry| &entry.action);
         script.chain(self.actions.iter().map(|action| &action.fault))

@@ -7,11 +7,11 @@ use crate::sim::{Changes, Initiator, Micros, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NextStep {
-    /// The next event in the simulation's queue.
+    /// The next step processes the earliest event in the simulation's queue.
     Event,
-    /// The script entry with this index.
+    /// The next step runs the entry with this index in the scenario's script.
     Script(usize),
-    /// The next recorded user action.
+    /// The next step replays a recorded user action.
     User,
 }
 
@@ -31,7 +31,7 @@ impl Scheduler {
         Scheduler { script_runner: ScriptRunner::new(&scenario.script, scenario.seed), next_action: 0, steps: 0 }
     }
 
-    /// Restarts the recording with a new seed.
+    /// Resets to the start of the script and the recorded user actions, for a new run with `seed`.
     pub(crate) fn restart(&mut self, seed: u64) {
         self.script_runner.restart(seed);
         (self.next_action, self.steps) = (0, 0);

@@ -31,5 +31,5 @@ pub static LEGEND_MESSAGES: [[(&str, Shape); 2]; 8] = [
     [("fetch", Shape::Request), ("state", Shape::Command)],
 ];
 
-/// Abbreviations of protocol ids, for hand-written URLs.
+/// Abbreviations accepted in hand-written URLs, as (abbreviation, full protocol id).
 pub(crate) const SHORT_IDS: &[(&str, &str)] = &[("zk", "zookeeper")];

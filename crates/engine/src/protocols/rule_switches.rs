@@ -13,7 +13,7 @@ macro_rules! switches {
             $($(#[$doc])* $name,)*
         }
 
-        /// The set of switches that are on in a run.
+        /// The set of protocol rules that are disabled in a run, as a bit mask with one bit per `Switch`.
         #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
         pub struct Switches(u32);
 

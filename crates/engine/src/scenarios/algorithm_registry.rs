@@ -40,7 +40,7 @@ macro_rules! for_all_protocols {
 pub struct Registration {
     /// Stable ID used in scenario files and URLs, such as `"raft"`.
     pub id: &'static str,
-    /// Stable number used in share links. Never reuse one.
+    /// The stable number that identifies this algorithm in share links. Never reuse a number.
     pub key: u8,
     /// Builds the table of the protocol's metadata and entry points. `None` if the protocol's code is loaded on demand.
     init: Option<fn() -> ProtocolVtable>,

@@ -11,7 +11,7 @@ use crate::sim::{Fault, FencingMode, Job, Micros, ResumeOrder, Target, WorkloadC
 /// links, which each simulation resolves separately.
 #[derive(Clone, Copy, Debug)]
 pub struct FaultSchedule {
-    /// Stable ID used in URLs.
+    /// The stable name that identifies this fault schedule in URLs, such as `"crash"`.
     pub id: &'static str,
     script: fn() -> Vec<Entry>,
 }

@@ -5,8 +5,8 @@ use crate::sim::{Kernel, Micros, ProcessId, Simulation, Status, Target, Verdict,
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Condition {
-    /// A running leader was elected since the closest earlier script entry with an `at` or `when` trigger ran, or else
-    /// since the start.
+    /// Holds if a running leader was elected since the closest earlier script entry with an `at` or `when` trigger ran
+    /// or, if there is no such entry, since the start of the run.
     Elected,
     /// A running (neither crashed nor paused) node is leader.
     Leader,

@@ -40,7 +40,7 @@ pub struct InitialState {
     pub down: bool,
     /// Overrides the speed of the process's disk.
     pub disk_override: DiskConfig,
-    /// Initial disk contents, by protocol-specific field name.
+    /// Initial disk contents as (field name, value) pairs. The fields depend on the protocol, like Raft's `log`.
     pub disk: Vec<(String, DataValue)>,
     /// Protocol settings for this process only, as pairs of a setting's number (`Field::key`) and its value.
     pub settings: Vec<(u8, Value)>,
@@ -121,7 +121,7 @@ impl Scenario {
         if let Some(&(_, Value::Count(mask))) = setting { mask } else { 0 }
     }
 
-    /// Disables the rules in `mask` and enables all others.
+    /// Disables each protocol rule whose bit is set in `mask` (bit i is `SWITCHES[i]`) and enables all others.
     pub fn set_disabled_rules(&mut self, mask: u64) {
         self.settings.retain(|&(key, _)| key != DISABLED_RULES_KEY);
         if mask != 0 {

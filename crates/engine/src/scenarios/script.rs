@@ -6,11 +6,11 @@ use crate::sim::{Fault, Micros};
 /// When a script entry runs. Times are drawn uniformly from an inclusive range, using the entry's own random stream.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Trigger {
-    /// At an absolute time, independently of other entries.
+    /// Runs a script entry at a random absolute time in (earliest, latest), independently of other entries.
     At(Micros, Micros),
-    /// This long after the previous entry, or after the start for the first entry.
+    /// Runs a script entry a random delay in (min, max) after the previous entry, or after the start if first.
     After(Micros, Micros),
-    /// As soon as the previous entry has run and the condition holds.
+    /// Runs a script entry as soon as the previous entry has run and the given condition holds.
     When(Condition),
 }
 

@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum EntryState {
-    /// The previous entry has not run yet.
+    /// The script entry cannot be scheduled yet, because the entry before it has not run.
     Blocked,
-    /// Runs at this time.
+    /// The script entry is scheduled to run at this simulated time.
     Due(Micros),
     /// The script entry has been waiting for its `when` condition since this time.
     Armed { since: Micros },
@@ -26,7 +26,7 @@ pub struct ScriptRunner {
     states: Vec<EntryState>,
     /// The earliest time at which an entry is due, or `NEVER`.
     next_due: Micros,
-    /// Number of entries waiting for a condition.
+    /// Number of script entries that are waiting for their `when` condition to hold.
     armed: usize,
     /// When a process last changed its role, term, leader or status (up, paused or down). Receiving a fencing token
     /// does not count.
@@ -82,7 +82,7 @@ impl ScriptRunner {
         self.armed == 0
     }
 
-    /// Runs an entry and schedules the one after it.
+    /// Injects the action of script entry `index`, schedules the next entry and returns what the action changed.
     pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
         let tenures = simulation.kernel().metrics.tenures.len();
         let changes = simulation.inject(Initiator::Script, &self.script[index].action);

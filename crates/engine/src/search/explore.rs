@@ -37,9 +37,9 @@ pub struct Search {
     seed: u64,
     /// Cluster sizes (in nodes) that successive search rounds cycle through.
     sizes: Vec<u8>,
-    /// Whether to generate membership changes.
+    /// Whether the search may inject membership changes, such as adding or removing a node.
     change_members: bool,
-    /// Whether to send reads to followers too.
+    /// Whether the search sends client reads to followers as well as to leaders.
     follower_reads: bool,
     max_entries: usize,
 }
@@ -47,7 +47,7 @@ pub struct Search {
 /// A simulation state that the search can expand by injecting more faults and running on.
 struct FrontierState {
     run: MonitoredRun,
-    /// Index of the state in the round's search tree.
+    /// This state's index in the search tree, which records the script entries that led to each state.
     tree_index: usize,
     entries: usize,
     expansions: u32,

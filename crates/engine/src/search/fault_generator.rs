@@ -18,7 +18,7 @@ enum Pattern {
     /// Reboots several nodes at once.
     RebootMany,
     Write,
-    /// Sends more writes than fit in one message, often to an isolated leader.
+    /// Sends a leader more client writes than fit in one replication message, often after isolating it.
     WriteBurst,
     Read,
     ReadAnyNode,
@@ -37,7 +37,7 @@ enum Pattern {
     /// Isolates a node that has messages in flight to it, and may delay those messages.
     IsolateReceiver,
     SlowDisk,
-    /// Toggles write latency on every disk.
+    /// Makes every process's disk slow or, if any disk is slow already, restores normal write latency on all.
     SlowDisks,
     Pause,
     Resume,
@@ -277,7 +277,7 @@ fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>
     })
 }
 
-/// Prepends a heal to `actions` if the network has faults.
+/// Returns `actions`, preceded by `Fault::Heal` if any link is cut or messages are being dropped or delayed.
 fn heal_then(kernel: &Kernel, actions: impl IntoIterator<Item = Fault>) -> Vec<Fault> {
     let is_healthy = kernel.network.cut_count == 0 && kernel.drop_filters.is_empty() && kernel.delay_filters.is_empty();
     (!is_healthy).then_some(Fault::Heal).into_iter().chain(actions).collect()

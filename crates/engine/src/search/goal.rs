@@ -9,30 +9,30 @@ use crate::sim::{
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Goal {
-    /// A script condition holds.
+    /// The search looks for a state in which the given condition holds, such as two nodes acting as leader.
     Condition(Condition),
-    /// An invariant is violated while its assumptions hold.
+    /// The search looks for a run that violates an invariant while the invariant's assumptions hold.
     Violation,
-    /// An acknowledged write is lost.
+    /// The search looks for a run that loses a write that was already acknowledged to the client.
     LostWrite,
-    /// A read violates linearizability.
+    /// The search looks for a run in which a client read returns a stale value, violating linearizability.
     StaleRead,
     /// The store accepts writes from two nodes while both believe they are the leader.
     TwoWriters,
     /// There is no leader for this long, although a majority is running and no links are cut or dropping messages.
     LeaderlessFor(Micros),
-    /// This many terms have a split vote.
+    /// The search looks for a run in which at least this many terms have a split vote.
     SplitVotes(u32),
 }
 
 impl Goal {
-    /// Whether the goal requires leaders to write to the store.
+    /// Whether this search goal can be reached only if leaders write to the shared store.
     pub fn needs_workload(self) -> bool {
         matches!(self, Goal::TwoWriters | Goal::Condition(Condition::Working(_)))
     }
 }
 
-/// Checks a run against a goal after each step.
+/// Checks after each simulation step whether a run has reached the search's goal, such as a lost write.
 #[derive(Clone, Debug)]
 pub struct GoalMonitor {
     goal: Goal,

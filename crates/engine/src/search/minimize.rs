@@ -17,7 +17,7 @@ pub(super) const LONG_SCRIPT: usize = 6;
 const MIN_NODES: u8 = 3;
 /// Roles that a mutation may target instead of a specific node.
 const ROLE_TARGETS: [Target; 4] = [Target::Leader, Target::OldLeader, Target::Candidate, Target::Follower];
-/// Limit on the searches for a shorter counterexample.
+/// Maximum number of new searches that the minimizer runs to find a shorter counterexample.
 const MAX_ATTEMPTS: u64 = 200;
 const BASE_EXPANSIONS: u64 = 3_000;
 /// Cap on the effort spent searching for a shorter counterexample. Effort is one unit per remaining script entry,
@@ -86,7 +86,7 @@ struct Minimizer {
     rng: Pcg,
     steps: u64,
     scenario: Scenario,
-    /// When `scenario` reaches the goal.
+    /// The simulated time at which the current counterexample (`scenario`) reaches the search's goal.
     end: Micros,
 }
 

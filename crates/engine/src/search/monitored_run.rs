@@ -34,7 +34,7 @@ impl MonitoredRun {
         }
     }
 
-    /// Forks the run with a new seed and a different scheduler.
+    /// Copies the run in its current state. The copy continues with random seed `seed` and with `scheduler`.
     pub(crate) fn fork_with(&mut self, scheduler: &Scheduler, seed: u64) -> MonitoredRun {
         let mut run = MonitoredRun { scheduler: scheduler.clone(), ..self.fork() };
         run.simulation.reseed(seed);
@@ -53,7 +53,7 @@ impl MonitoredRun {
         Some(changes)
     }
 
-    /// Runs to time `until`, or until the goal is reached.
+    /// Advances the simulation to time `until`, stopping early if it reaches the search's goal.
     pub(crate) fn run_until(&mut self, until: Micros) {
         while self.reached_at.is_none() {
             if self.step(until).is_none() {

@@ -1,6 +1,6 @@
 //! Tracks what simulation steps changed, so that the renderer can update only those parts.
 
-/// A summary of what one or more steps changed.
+/// Which parts of the simulation changed in one or more steps, so that the renderer can update only those.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Changes {
     /// Bit `s` is set if the process with index (slot) `s` was affected.
@@ -12,9 +12,9 @@ pub struct Changes {
     /// A process's role, term, known leader or status changed. Excludes changes to only the fencing token, which the
     /// history doesn't show.
     pub leadership: bool,
-    /// An invariant's verdict changed.
+    /// Whether any invariant's verdict changed, such as from holding to violated.
     pub verdicts: bool,
-    /// Number of steps and actions covered.
+    /// Number of simulation steps and injected actions that this summary of changes covers.
     pub steps: u32,
 }
 

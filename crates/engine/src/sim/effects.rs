@@ -18,19 +18,19 @@ pub struct Note {
 /// A side effect requested by a process. The world applies effects in order.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Effect<M, R> {
-    /// Sends a message, waiting until the write `after` is durable if one is given.
+    /// Sends `message` to `to`. If `after` names a disk write, the message waits until that write is durable.
     Send { to: ProcessId, message: M, after: Option<WriteId> },
     /// Starts or restarts a timer. `duration` is measured on the local clock.
     SetTimer { timer: u8, duration: Micros },
     /// Stops a running timer.
     CancelTimer { timer: u8 },
-    /// Starts a disk write.
+    /// Starts writing `record` to the process's disk. `write_id` identifies the write when it becomes durable.
     Persist { record: R, write_id: WriteId },
     /// Names the protocol rule that caused the current event's subsequent effects, for the Why? explanation.
     Because(Rule),
     /// Records why the process takes no further action on the event that it is handling.
     Ignore(Reason),
-    /// Adds a protocol-specific event to the history.
+    /// Adds a protocol-specific event, such as a commit, to the run's event history.
     Note(Note),
     /// Answers a client request.
     Respond(RequestId, Response),

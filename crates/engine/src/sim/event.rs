@@ -16,9 +16,9 @@ pub type EventId = u64;
 pub enum LossReason {
     /// The link was cut when the message was sent.
     LinkCut,
-    /// Random packet loss.
+    /// The message was lost at random, according to the link's packet loss probability.
     Random,
-    /// Dropped by an injected fault.
+    /// The message was dropped on purpose by an injected `Fault::Drop`.
     Dropped,
     /// The receiver was down on arrival, or crashed with the message in its inbox.
     ReceiverDown,
@@ -41,7 +41,7 @@ pub struct MessageRef {
 pub enum EventKind {
     /// A process started. `incarnation` counts its starts and is 1 for the first.
     Started { incarnation: u32 },
-    /// The process lost its memory and its unfinished disk writes.
+    /// The process crashed, losing its memory and its unfinished disk writes.
     Crashed,
     /// The process lost its disk.
     Wiped,
@@ -67,7 +67,7 @@ pub enum EventKind {
     RoleChanged(RoleState),
     /// A protocol-specific event, such as a commit.
     Note(Note),
-    /// The store applied a write whose token it had checked earlier (`check_then_apply`).
+    /// The shared store applied a write whose fencing token it had checked earlier (`check_then_apply` mode).
     StoreApplied,
     /// A leader finished a `stage` of its work against the store. `number` is the latest row version, job number or log
     /// offset that it knew of.
@@ -81,13 +81,13 @@ pub enum EventKind {
     WriteLost { id: RequestId, value: u64, is_leader: bool },
     /// The current leader has a write that was previously considered lost.
     WriteRecovered { id: RequestId, value: u64 },
-    /// An action was injected. `index` points into `History::actions`.
+    /// An action, such as a crash or a partition, was injected. `index` points into `History::actions`.
     Action { index: u32 },
     /// An action could not be applied. `Event::reason` says why.
     ActionFailed,
 }
 
-/// One entry in the history.
+/// One thing that happened to a process during a run, such as a message delivery, with its time and cause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Event {
     pub id: EventId,

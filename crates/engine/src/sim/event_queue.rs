@@ -19,7 +19,7 @@ pub enum QueueItem {
     PauseEnd { slot: u8, generation: u32 },
     /// The process with index `slot` learns that its connection to the one with index `peer` came up or broke.
     LinkChanged { slot: u8, peer: u8, up: bool },
-    /// The store applies a write whose token it has already checked.
+    /// The shared store applies a pending write whose fencing token it has already checked.
     StoreApply,
     /// The current stage of a leader's work against the store (such as a read or a write) ends or times out.
     Workload { slot: u8, generation: u32 },
@@ -60,7 +60,7 @@ const MAX_NEAR_ENTRIES: usize = 32;
 pub struct EventQueue {
     /// The entries due soonest, sorted with the earliest last. Empty only if the whole queue is empty.
     near: Vec<QueueEntry>,
-    /// Entries that are due after everything in `near`.
+    /// A heap of the later events: those due after everything in the short sorted vector `near`.
     far: BinaryHeap<QueueEntry>,
     sequence: u64,
 }

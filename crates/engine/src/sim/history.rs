@@ -25,7 +25,7 @@ pub struct History {
     events: VecDeque<Event>,
     first: EventId,
     capacity: usize,
-    /// Every action in the run, in order.
+    /// Every action (injected fault, repair or client request) in the run, in order.
     pub actions: Vec<Action>,
     digest: u64,
 }

@@ -9,10 +9,10 @@ use super::time::Micros;
 ///
 /// `P` is always the implementing type. The parameter lets this supertrait of `Protocol` name its associated types.
 pub trait Inspect<P: Protocol = Self> {
-    /// Describes a running process.
+    /// Fills `inspection` with the state of this running process, for display.
     fn inspect(&self, disk: &P::Disk, inspection: &mut Inspection);
 
-    /// Describes the durable state of a crashed process.
+    /// Fills `inspection` with the on-disk state of a crashed process, for display.
     fn inspect_disk(_disk: &P::Disk, _inspection: &mut Inspection) {}
 
     /// The local times at which this process last heard from the leader and at which its lease or session expires, if
@@ -47,7 +47,7 @@ pub struct InspectorRow {
 /// One cell in the row drawn below a node: a log entry, a Paxos slot or part of a vote.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogCell {
-    /// The number displayed in the cell.
+    /// The number displayed in this cell of the row (usually log entries) drawn below a node.
     pub number: u64,
     /// A letter shown before the number (`'e'` for epoch, `'z'` for zxid or `'s'` for server ID in a Zab vote), or a
     /// space for none.
@@ -64,7 +64,7 @@ pub struct LogCell {
 pub struct CastVote {
     pub candidate: ProcessId,
     pub term: Term,
-    /// False for a pre-vote, which is drawn as an outline.
+    /// True for a real vote. False for a pre-vote, which is drawn as an outline.
     pub binding: bool,
 }
 
@@ -81,10 +81,10 @@ pub enum VoterStatus {
 pub struct QuorumCount {
     /// Translation ID of what is counted, such as `"votes"`, `"pre_votes"`, `"heard"` or `"promises"`.
     pub label_id: &'static str,
-    /// One entry per configured voter.
+    /// Each configured voter, and whether it counts toward the quorum, has rejected the node or is pending.
     pub voters: Vec<(ProcessId, VoterStatus)>,
     pub needed: u8,
-    /// False for pre-votes, which are drawn as outlines.
+    /// True if real votes are being counted. False for pre-votes, which are drawn as outlines.
     pub binding: bool,
 }
 

@@ -83,11 +83,11 @@ pub struct Kernel {
     pub disabled_rules: u64,
     /// False if the protocol's leaders write without a fencing token.
     pub has_fencing_tokens: bool,
-    /// Indexes of reusable entries in `flights`.
+    /// Indexes of unused entries in `flights`, the table of in-flight messages, which can be reused.
     pub(super) free_flights: Vec<u32>,
     cause: Option<EventId>,
     step_event: EventId,
-    /// Time of the latest step or action.
+    /// Simulated time at which the latest scheduled event or injected action was processed.
     pub last_step_at: Micros,
     rule: Option<Rule>,
 }
@@ -211,7 +211,7 @@ impl Kernel {
         self.statuses[self.topology.slot(process)] == Status::Up
     }
 
-    /// A process's local time, including clock drift.
+    /// The time on the local clock of the process at index `slot`, including clock drift.
     pub(crate) fn local_now(&self, slot: usize) -> Micros {
         let runtime = &self.runtimes[slot];
         let elapsed = self.now - runtime.drift_since;
@@ -316,7 +316,7 @@ impl Kernel {
         }
     }
 
-    /// The first event of the current step.
+    /// The ID of the first event recorded in the current simulation step.
     pub fn step_event(&self) -> EventId {
         self.step_event
     }

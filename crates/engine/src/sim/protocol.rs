@@ -25,7 +25,7 @@ pub enum Transport {
 
 /// A protocol's timers, numbered from 0.
 pub trait Timer: Copy + Eq + Hash + Debug {
-    /// Stable IDs, indexed by timer number.
+    /// The stable string ID of each of the protocol's timers, indexed by timer number.
     const NAMES: &'static [&'static str];
     /// IDs of the timers that fire regularly in normal operation.
     const ROUTINE: &'static [&'static str];
@@ -36,7 +36,7 @@ pub trait Timer: Copy + Eq + Hash + Debug {
 
 /// A process's durable state, which survives crashes and is updated one record at a time.
 pub trait Disk: Clone + Default + Eq + Hash + Debug {
-    /// One incremental update, never a copy of the whole disk.
+    /// One incremental update to a process's durable state, never a copy of the whole disk.
     type Record: Clone + Eq + Hash + Debug;
 
     fn apply(&mut self, record: &Self::Record);
@@ -140,7 +140,7 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
 
     // Client requests, for algorithms that replicate data.
 
-    /// Handles a read or a write. The default rejects it.
+    /// Handles a client's read or write request. The default implementation rejects the request.
     fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Effects<'_, Self>) {
         fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
     }

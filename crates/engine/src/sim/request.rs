@@ -75,19 +75,19 @@ pub enum Response {
 /// The reasons that election-only protocols give for rejecting all client requests.
 pub const ELECTION_ONLY_REASONS: [Reason; 2] = [Reason("keeps_no_log"), Reason("keeps_no_values")];
 
-/// A command or notification from an operator or the store.
+/// A command from an operator, or a notification from the store, that is delivered to one process.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum AdminCommand {
-    /// Expires the election timer immediately.
+    /// Tells the receiving process to expire its election timer immediately.
     TimeoutNow,
     /// Transfers leadership to the given process, or to a successor that the protocol chooses.
     Transfer(Option<ProcessId>),
-    /// Steps down as leader.
+    /// Tells the receiving leader to step down.
     Resign,
-    /// Forgets the current leader, like etcd's `ForgetLeader`.
+    /// Tells the receiving follower to forget its current leader, like etcd's `ForgetLeader`.
     ForgetLeader,
-    /// The store rejected a write because it has seen this higher token.
+    /// Notifies a leader that the store rejected its write. Holds the highest fencing token the store has seen.
     Fenced(FencingToken),
-    /// A setting changed during the run. The new values are in `fx.settings`.
+    /// Notifies a process that a setting changed during the run. The new values are in `Effects::settings`.
     SettingsChanged,
 }

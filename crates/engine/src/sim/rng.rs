@@ -77,13 +77,13 @@ impl Pcg {
 /// values elsewhere.
 #[derive(Clone, Copy)]
 pub enum StreamKind {
-    /// Random choices made by the protocol.
+    /// The random number stream for a process's protocol decisions, such as randomized election timeouts.
     Protocol,
-    /// Disk latencies.
+    /// The random number stream for a process's disk latencies.
     Disk,
-    /// Random pauses and the `ResumeOrder`.
+    /// The random number stream for when a process pauses, for how long, and what it handles first on resuming.
     Pause,
-    /// Random times in a script.
+    /// The random number stream that picks a time from a range given in a scenario's script.
     Script,
 }
 

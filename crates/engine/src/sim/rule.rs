@@ -7,7 +7,7 @@ use std::fmt;
 pub struct Rule {
     pub prefix: char,
     pub number: u8,
-    /// The letter after the number, or a space for none.
+    /// The letter after the rule's number, such as the `b` in `R-6b`, or a space for none.
     pub suffix: char,
 }
 

@@ -42,7 +42,7 @@ impl Timers {
         &mut self.running[slot]
     }
 
-    /// A timer's state, or `None` if it is not running.
+    /// The state of timer number `timer` of the process at index `slot`, or `None` if it is not running.
     pub fn state(&self, slot: usize, timer: u8) -> Option<&TimerState> {
         let state = &self.states[slot][usize::from(timer)];
         (state.due != NEVER).then_some(state)

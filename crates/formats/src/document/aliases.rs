@@ -88,7 +88,7 @@ pub(crate) fn position(members: &[Member], name: &str) -> Option<usize> {
     exact.or_else(|| members.iter().position(|member| are_same(&member.name, name)))
 }
 
-/// The object member that has this name or its alias.
+/// The field of the JSON object `json` that is called `name` or an alias of `name`.
 pub fn member<'a>(json: &'a Json, name: &str) -> Option<&'a Member> {
     let Value::Map(members) = &json.value else { return None };
     position(members, name).map(|index| &members[index])

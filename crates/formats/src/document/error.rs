@@ -4,7 +4,7 @@ use super::aliases;
 use crate::syntax::parser::{Json, Member, Value};
 use std::fmt;
 
-/// Errors beyond this limit are dropped.
+/// The maximum number of errors reported for one document. Further errors are dropped.
 pub const MAX_ERRORS: usize = 50;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -52,7 +52,7 @@ impl<'a> Located<'a> {
         Located { json, path: String::new() }
     }
 
-    /// The value of one of this object's members.
+    /// The value of this JSON object's field `member`, together with its path for error messages.
     pub fn member(&self, member: &'a Member) -> Self {
         Located { json: &member.json, path: self.path_to(&member.name) }
     }

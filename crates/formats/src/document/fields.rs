@@ -104,7 +104,7 @@ pub fn expect_bool(input: &Located<'_>, errors: &mut ErrorList) -> Option<bool> 
     errors.capture(input, input.json.as_bool())
 }
 
-/// Turns `5.0` into `5`.
+/// Removes an all-zero fractional part from a number, so that `5.0` becomes `5`.
 pub fn strip_zero_fraction(number: &str) -> &str {
     match number.split_once('.') {
         Some((integer, zeros)) if !zeros.is_empty() && zeros.bytes().all(|byte| byte == b'0') => integer,

@@ -86,7 +86,7 @@ pub struct VariantDocument {
     /// An earlier name, so that CSV rows saved before a rename can still be read.
     #[serde(default, skip_serializing_if = "is_default")]
     pub formerly: Option<String>,
-    /// The position on the x-axis.
+    /// The position of this variant (one named configuration of an experiment) on the plot's x-axis.
     #[serde(default, skip_serializing_if = "is_default")]
     pub x: Option<AxisValue>,
     #[serde(default, skip_serializing_if = "is_default")]

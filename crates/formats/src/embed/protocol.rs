@@ -37,16 +37,16 @@ pub const MAX_DOCUMENT_BYTES: usize = 64_000;
 pub const MAX_SEEK_TIME: Micros = 3_600 * SECOND;
 /// The upper bound for numbers in commands. JavaScript represents integers up to this value exactly.
 const MAX_SAFE_INTEGER: f64 = 9.0e15;
-/// Rate limit for commands from the host.
+/// Rate limit for commands from the host page to the embed. Excess commands other than seeks are dropped.
 pub const MAX_COMMANDS_PER_SECOND: u32 = 60;
 
-/// The value of a message field.
+/// The value of one field in a command message from the host page.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 #[serde(untagged)]
 pub enum FieldValue {
     Number(f64),
     Text(String),
-    /// Any other JSON value.
+    /// A JSON value that is neither a number nor a string. Its content is discarded.
     Other(IgnoredAny),
 }
 
@@ -62,7 +62,7 @@ pub enum Command {
     LoadScenario(String),
     /// Loads the run that this URL fragment names.
     LoadLink(String),
-    /// Loads the text of a scenario file.
+    /// Loads a scenario from the given text of a scenario file.
     LoadDocument(String),
     /// Loads a trace from a real cluster's logs. It can be large, so it bypasses `CommandMessage`.
     LoadTrace(String),
@@ -207,7 +207,7 @@ pub enum Event {
 }
 
 impl Event {
-    /// Serializes the event together with the protocol version.
+    /// Serializes the event as one line of JSON, adding the embed protocol's version as `conclave`.
     pub fn to_json(&self) -> String {
         #[derive(Serialize)]
         struct Envelope<'a> {

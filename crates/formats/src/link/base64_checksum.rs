@@ -84,7 +84,7 @@ fn decode_base64(body: &str) -> Option<Vec<u8>> {
     Some(out)
 }
 
-/// The top 30 bits of the CRC-32 (IEEE), in base64url.
+/// The checksum of `text` for a share link: the top 30 bits of its CRC-32 (IEEE), in base64url.
 fn checksum(text: &str) -> String {
     let mut crc = u32::MAX;
     for &byte in text.as_bytes() {

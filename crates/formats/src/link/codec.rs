@@ -98,7 +98,7 @@ impl<'a> Decoder<'a> {
         self.fail_with(0)
     }
 
-    /// Reads a varint, and fails if it exceeds `max`.
+    /// Reads a varint. If it exceeds `max`, marks the input as invalid and returns 0.
     pub(crate) fn read_varint_up_to(&mut self, max: u64) -> u64 {
         let number = self.read_varint();
         if number > max { self.fail_with(0) } else { number }

@@ -38,7 +38,7 @@ pub enum SharedRun {
     Pair(Box<[Scenario; 2]>, Vec<UserAction>),
 }
 
-/// The item that the user had selected when sharing.
+/// The process, network link or message that was selected when the user created the share link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SharedSelection {
     Process(ProcessId),

@@ -16,7 +16,7 @@ use conclave_text::title_and_summary;
 /// A link is invalid if it has more script entries, network link overrides or initial states than this.
 const MAX_ENTRIES: usize = 10_000;
 const MAX_USER_ACTIONS: usize = 20_000;
-/// Titles and descriptions are truncated to this length.
+/// Scenario titles and descriptions are truncated to this many bytes in a share link.
 const MAX_TEXT_BYTES: usize = 300;
 
 pub fn write_scenario(scenario: &Scenario, encoder: &mut Encoder) {

@@ -16,7 +16,7 @@ pub fn read_duration(decoder: &mut Decoder<'_>) -> Micros {
     decoder.read_varint_up_to(END_OF_TIME)
 }
 
-/// Writes the lower bound and the width of the range.
+/// Encodes a range of times as two varints: its lower bound and its width.
 pub fn write_range((low, high): (Micros, Micros), encoder: &mut Encoder) {
     encoder.write_varint(low);
     encoder.write_varint(high.saturating_sub(low));

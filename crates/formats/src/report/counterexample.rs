@@ -13,7 +13,7 @@ pub struct CounterexampleReport {
     pub recording: Recording,
     /// The events that lead to the outcome: actions, leadership changes and responses to clients.
     pub steps: Vec<EventLine>,
-    /// A description of the final state.
+    /// A headline that describes the cluster's state at the end of the counterexample.
     pub outcome: Headline,
 }
 

@@ -20,7 +20,7 @@ pub fn csv_header(experiment: &Experiment) -> String {
     line
 }
 
-/// Appends the rows for one seed, each ending in a newline.
+/// Appends one CSV row per experiment configuration, with its metrics for `seed` and a final newline.
 pub fn write_csv_rows(experiment: &Experiment, samples: &Samples, seed: u64, out: &mut String) {
     let Some(index) = seed.checked_sub(samples.first_seed) else { return };
     for (case_index, case) in experiment.cases.iter().enumerate() {

@@ -141,7 +141,7 @@ fn is_log_line(line: &str) -> bool {
     shape.contains("00:00:00") || ip_octets.count() == 4 || first_word.is_some_and(|word| LEVELS.contains(&word))
 }
 
-/// Whether a line looks like `heartbeat = 100`.
+/// Whether a line has the form `name = value`, such as `heartbeat = 100`.
 fn is_assignment(line: &str) -> bool {
     let name = line.split('=').next().unwrap_or("").trim();
     line.contains('=') && !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-.".contains(c))

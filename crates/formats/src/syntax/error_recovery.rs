@@ -109,7 +109,7 @@ pub fn repair_yaml(text: &str, error: &SyntaxError) -> Option<String> {
     Some(lines.join("\n") + "\n").filter(|repaired| repaired.trim_end() != text.trim_end())
 }
 
-/// Whether a line looks like `nodes:5`.
+/// Whether a YAML line is missing the space after its key's colon, as in `nodes:5`.
 pub fn lacks_space_after_colon(line: &str) -> bool {
     let entry = line.trim().trim_start_matches("- ");
     let name = entry.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-').next().unwrap_or("");

@@ -51,7 +51,7 @@ struct TreeBuilder<'a> {
     text: &'a str,
     offset: usize,
     line: u32,
-    /// Errors that don't stop parsing.
+    /// The recoverable syntax errors found so far, which don't stop parsing.
     errors: Vec<SyntaxError>,
 }
 

@@ -11,7 +11,7 @@ pub fn format_document(value: &impl Serialize) -> String {
     format_with_style(value, Style::Scenario)
 }
 
-/// Formats an exercise, with spaces between values.
+/// Formats an exercise file as JSON, with one top-level field per line and spaces between nested values.
 pub fn format_exercise(value: &impl Serialize) -> String {
     format_with_style(value, Style::Exercise)
 }

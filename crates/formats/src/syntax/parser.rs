@@ -21,11 +21,11 @@ pub struct Json {
 pub enum Value {
     Null,
     Bool(bool),
-    /// The digits in JSON syntax: `12`, `-3`, `1.5e9`.
+    /// A number, kept as text in JSON syntax, such as `12`, `-3` or `1.5e9`.
     Number(String),
     String(String),
     List(Vec<Json>),
-    /// Members are in source order, and their names are unique.
+    /// A JSON object or YAML mapping. Its members are in source order and have unique names.
     Map(Vec<Member>),
 }
 
@@ -33,7 +33,7 @@ pub enum Value {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Member {
     pub name: String,
-    /// The line of the key.
+    /// The number of the source line on which the member's key appears.
     pub line: u32,
     pub json: Json,
 }

@@ -42,7 +42,7 @@ struct TreeBuilder<'a> {
     parser: Parser<'a, StrInput<'a>>,
     anchors: BTreeMap<usize, Anchored>,
     expanded: usize,
-    /// Errors that don't stop parsing.
+    /// The recoverable syntax errors found so far, which don't stop parsing.
     errors: Vec<SyntaxError>,
 }
 

@@ -4,7 +4,7 @@ use super::json_compact::to_json_line;
 use super::parser::{Json, Member, Value};
 use super::yaml_scalar::resolve_scalar;
 
-/// Objects that are longer than this are split across lines.
+/// A top-level object is written with one field per line if its key and inline form exceed this many bytes.
 const MAX_INLINE_WIDTH: usize = 90;
 
 /// Formats a document as YAML, with a trailing newline.

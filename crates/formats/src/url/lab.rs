@@ -18,7 +18,7 @@ pub struct LabRoute {
     /// Overrides for the experiment file, as pairs of a field path and a JSON value.
     pub overrides: Vec<(String, String)>,
     pub custom: CustomExperiment,
-    /// Show a table instead of the plot.
+    /// Whether the Lab page shows the experiment's results as a table instead of a plot.
     pub show_table: bool,
 }
 

@@ -17,7 +17,7 @@ pub enum LearnPage {
     Exercises,
     /// A built-in exercise: its id and the seed assigned to the student, if any.
     Exercise(String, Option<u64>),
-    /// An exercise that is encoded in the URL.
+    /// A custom exercise shared by link. Holds the encoded exercise from the URL.
     SharedExercise(String),
     /// The form that creates an exercise from a run. Holds the run's share link payload.
     NewExercise(String),

@@ -37,7 +37,7 @@ impl Parameter {
         trim_value(&percent_decode(&self.raw))
     }
 
-    /// The decoded value, otherwise unchanged.
+    /// The parameter's percent-decoded value, without trimming and without reading `+` as a space.
     pub fn value(&self) -> String {
         percent_decode(&self.raw)
     }

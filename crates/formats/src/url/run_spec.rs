@@ -15,11 +15,11 @@ use conclave_text::t;
 #[derive(Clone, PartialEq, Debug)]
 #[allow(clippy::large_enum_variant, reason = "only one value exists at a time")]
 pub enum RunSpec {
-    /// A fresh run, without user actions.
+    /// A fresh run of the scenario in the given `Setup`, without user actions.
     New(Setup),
-    /// A recorded run, including its user actions.
+    /// A recorded run decoded from a share link, including its user actions.
     Shared(ShareLink),
-    /// One run of a lab experiment. The `Setup` is a placeholder scenario until the experiment has loaded.
+    /// One run of a lab experiment: (scenario shown until it loads, the experiment, its configuration and seed).
     Trial(Setup, LabRoute, TrialId),
 }
 

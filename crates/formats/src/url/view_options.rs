@@ -11,12 +11,12 @@ use conclave_text::t;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Controls {
-    /// Step and play buttons, the timeline and the clock.
+    /// The player shows all playback controls: the step and play buttons, the timeline and the clock.
     #[default]
     Full,
-    /// The play button and the clock.
+    /// The player shows only the play button and the clock.
     Minimal,
-    /// No controls. The host page drives playback.
+    /// The embedded player shows no playback controls, and the host page drives playback.
     None,
 }
 
@@ -37,7 +37,7 @@ pub struct ViewOptions {
     pub start: Option<SeekTarget>,
     /// The time at which playback pauses.
     pub stop: Option<Micros>,
-    /// Restart from the beginning on reaching `stop`.
+    /// Whether playback restarts from the beginning when it reaches the `stop` time.
     pub looping: bool,
     /// The ratio of simulated time to real time, as a fraction.
     pub speed: Option<(u64, u64)>,
@@ -48,7 +48,7 @@ pub struct ViewOptions {
     /// Allow playback but no fault injection.
     pub locked: bool,
     pub controls: Controls,
-    /// Replaces the scenario's title.
+    /// A caption to display in place of the scenario's title.
     pub caption: Option<String>,
     /// Which of the `EMBED_PANELS` to show. With `None`, the player's size decides.
     pub panels: Option<[bool; 5]>,

@@ -11,7 +11,7 @@ use conclave_formats::document::{DISABLED_RULES_FIELD, aliases, setting_scopes};
 pub struct Allowance {
     /// An action id, or a setting's name as written in a script's `tune` action, which changes a setting.
     pub name: String,
-    /// Maximum number of uses, or `None` for no limit.
+    /// How many times a student may use this action or setting in the exercise, or `None` for no limit.
     pub max: Option<u32>,
 }
 

@@ -9,12 +9,12 @@ use conclave_engine::sim::{DEFAULT_CAPACITY, Micros, Simulation, check_lineariza
 /// The status of one clause of an exercise's goal (all clauses must be met), ordered from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum ClauseState {
-    /// Can no longer be met in this run.
+    /// This clause of the exercise's goal can no longer be met in this run.
     Missed,
     Open,
-    /// Met for now, but later events may change that.
+    /// This clause of the exercise's goal is met for now, but later events may change that.
     Holds,
-    /// Met regardless of what happens later.
+    /// This clause of the exercise's goal is met, regardless of what happens later.
     Reached,
 }
 

@@ -25,14 +25,14 @@ pub enum Criterion {
     /// A leader was replaced although it was running and could reach a majority.
     UnnecessaryLeaderChange,
     NoUnnecessaryLeaderChange,
-    /// A comparison with a field of the run's final summary, such as `store.corrupted >= 1`.
+    /// Requires a field of the run's final summary to satisfy a comparison, such as `store.corrupted >= 1`.
     Metric(MetricCheck),
 }
 
 /// When a goal's condition (written in scenario script syntax) must hold for the goal to be met.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Timing {
-    /// At some point, continuously for at least this long.
+    /// The goal's condition must hold at some point in the run, continuously for at least this duration.
     Once(Micros),
     Never,
     AtEnd,

@@ -15,7 +15,7 @@ pub struct MetricCheck {
     /// Dotted path of the summary field, such as `store.corrupted`.
     path: String,
     operator: &'static str,
-    /// The right-hand side, unparsed.
+    /// The value that the run summary's field is compared with, as text: the `1` in `store.corrupted >= 1`.
     expected: String,
 }
 
@@ -64,7 +64,7 @@ impl MetricCheck {
         }
     }
 
-    /// The summary field as text. A list yields its length.
+    /// The current value of the run summary's field at `self.path`, as text. A list yields its length.
     fn actual_value(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> Option<String> {
         let summary = parser::parse(&to_json_line(&RunSummary::new(simulation, algorithm, None))).ok()?;
         Some(match &field_path::find(&summary, &self.path)?.value {

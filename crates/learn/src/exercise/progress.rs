@@ -10,7 +10,7 @@ pub struct Progress {
     /// Whether each clause of the exercise's goal is met so far, in the goal's order.
     pub states: Vec<ClauseState>,
     pub faults: u32,
-    /// Why the run would be rejected even if it met the goal.
+    /// Why the student's run would be rejected even if it met the exercise's goal, or `None` if it is allowed.
     pub rejection: Option<String>,
     pub solved: bool,
     /// The simulated time at which the run is graded. Goal clauses that are met provisionally become final then.

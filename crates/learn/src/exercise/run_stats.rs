@@ -13,7 +13,7 @@ pub struct RunStats {
     next_event: EventId,
     next_action: usize,
     lost_writes: u64,
-    /// Peak number of writes that were missing at the same time.
+    /// Peak number of writes that had been lost and not yet recovered at any one time.
     pub max_lost_writes: u64,
     pub tenures_at_last_fault: usize,
     /// Time of the latest fault, which is not yet counted in `survived`, the number of faults the cluster recovered

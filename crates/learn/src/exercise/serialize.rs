@@ -10,7 +10,7 @@ use conclave_formats::syntax::json_pretty;
 use conclave_formats::syntax::parser::{Json, Member};
 
 impl Exercise {
-    /// The exercise file, including the solution.
+    /// Serializes the exercise as a JSON exercise file, including the solution.
     pub fn to_json(&self) -> String {
         let solution = self.solution_run().map(|run| RunSource::from_recording(run).url);
         self.format_file(scenario_to_json(&Recording::new(self.base.clone())), solution)

@@ -12,7 +12,7 @@ use conclave_text::{Words, t};
 pub struct SetupDiff {
     /// Names of the changed settings, as written in a script's `tune` action.
     pub settings: Vec<String>,
-    /// Entries added to the script.
+    /// The script entries that a student's submission adds to the exercise's starting scenario.
     pub entries: Vec<Entry>,
 }
 

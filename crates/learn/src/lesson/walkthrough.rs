@@ -44,17 +44,17 @@ impl Walkthrough {
     }
 }
 
-/// The point in the run at which a step pauses.
+/// The point in the run at which a step of a lesson's walkthrough pauses playback.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[serde(try_from = "WhenDocument")]
 pub enum When {
-    /// At an absolute simulated time.
+    /// The walkthrough step pauses playback at this absolute simulated time.
     At(Micros),
-    /// After a delay from the previous step.
+    /// The walkthrough step pauses playback this much simulated time after the previous step.
     After(Micros),
-    /// As soon as all of these assertions about the run hold, which may be immediately after the previous step.
+    /// The step pauses playback as soon as all these assertions about the run hold, even if they already do.
     Once(Vec<Claim>),
-    /// As soon as all of these assertions about the run hold, but only after it has advanced past the previous step.
+    /// Show this step once all of these assertions hold, but only after the run moves past the previous step.
     Next(Vec<Claim>),
 }
 
@@ -106,7 +106,7 @@ impl TryFrom<WhenDocument> for When {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stop {
     pub at: Micros,
-    /// Number of events up to this point.
+    /// The number of simulation events that occurred before this pause in the walkthrough.
     pub events: u64,
     /// Number of scheduler steps executed before this pause. Playback seeks to this count to reach it exactly.
     pub done: u64,

@@ -44,7 +44,7 @@ pub struct Question {
     pub correct: usize,
     /// First event of the simulation step that decided the outcome, if there is one.
     pub deciding_step: Option<EventId>,
-    /// One-line description of `deciding_step`.
+    /// A one-line description of the simulation event that decided the question's outcome.
     pub event_text: String,
     /// The protocol rule that decided the outcome.
     pub rule: Option<RuleText>,

@@ -244,7 +244,7 @@ pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
     Ok(fork.into_question(prompt, choices, count.min(MAX_CHOICES - 1), deciding_event))
 }
 
-/// Asks what the store does with the next write.
+/// Builds a question about whether the store accepts or rejects the next write that it receives.
 pub fn store(mut fork: Fork) -> QuestionResult {
     let write_count = |sim: &dyn Simulation| {
         let stats = &sim.kernel().store.stats;

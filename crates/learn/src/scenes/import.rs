@@ -17,7 +17,7 @@ pub enum ImportError {
     Submission(#[from] SubmissionError),
     #[error("{}", first_message(.0))]
     Document(Vec<DocumentError>),
-    /// The file is an exercise or an experiment.
+    /// The file to import is an exercise or a lab experiment, not a scenes file or a scenario.
     #[error("{}", t!("scenes-wrong-type"))]
     WrongKind,
     #[error(transparent)]

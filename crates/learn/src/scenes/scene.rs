@@ -14,7 +14,7 @@ const MAX_HEADING_CHARS: usize = 70;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scene {
-    /// A single run and the moment at which it is paused.
+    /// The run that this slide shows and the moment at which it is paused, as a share link.
     pub link: ShareLink,
     pub caption: String,
     pub question: String,

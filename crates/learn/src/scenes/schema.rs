@@ -19,7 +19,7 @@ pub struct ScenesDocument<S> {
 
 #[derive(Default, Deserialize, Serialize)]
 pub struct SceneDocument {
-    /// An inline scenario or a share link.
+    /// The run that this slide shows, written as an inline scenario or a share link.
     #[serde(default)]
     pub run: Json,
     #[serde(default, skip_serializing_if = "is_default")]

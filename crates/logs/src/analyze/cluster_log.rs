@@ -42,7 +42,7 @@ pub struct ClusterLog {
     /// The cluster's members, sorted by name.
     pub members: Vec<MemberId>,
     pub events: Vec<LogEvent>,
-    /// Each member's indices into `events`.
+    /// For each member, the indices of its own events in `events`.
     pub(super) event_indices: BTreeMap<MemberId, Vec<usize>>,
     /// Every election win in time order, as (time, winner, index of the next election with a different winner).
     pub(super) elections: Vec<(LogTime, MemberId, usize)>,
@@ -51,7 +51,7 @@ pub struct ClusterLog {
     /// When peers lost contact with each member.
     pub(super) losses: BTreeMap<MemberId, Vec<ContactLoss>>,
     pub membership: Membership,
-    /// When the PID in each member's log changed.
+    /// For each member, the times at which the PID in its log changed, which indicates a restart.
     pub(super) process_starts: BTreeMap<MemberId, Vec<LogTime>>,
     /// The time of the first line in any log.
     pub first: LogTime,

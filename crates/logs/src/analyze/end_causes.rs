@@ -10,7 +10,7 @@ use crate::time::{LogTime, SECOND};
 /// How long a restart, handover request or store failure remains a plausible cause of a leader change.
 const CAUSE_WINDOW: LogTime = 30 * SECOND;
 
-/// A member that logs at least this often is not paused.
+/// A replaced leader whose log lines are all less than this far apart counts as running, not paused.
 const MAX_STEADY_GAP: LogTime = SECOND / 5;
 
 /// A leader that logs more lines than this after its successor's election learned of it late. It could not log that
@@ -20,16 +20,16 @@ const MAX_IN_FLIGHT_LINES: usize = 20;
 /// How a leader stopped, or what evidence shows that it did.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StopKind {
-    /// Its log records a shutdown request.
+    /// The leader stopped on request: its log records a signal or a command to shut down.
     Requested,
-    /// A simulator trace records the crash.
+    /// The leader crashed, according to a simulator trace. A real process cannot log its own crash.
     Crashed,
     Paused,
     /// Peers lost their connections to the leader, and its log ends or shows a restart.
     ConnectionLost,
     /// Peers lost their connections to the leader, and its log is not available.
     LogMissing,
-    /// The only evidence is a gap in the leader's own log.
+    /// The leader appears to have stopped, but the only evidence is a gap in its own log.
     LogGap,
 }
 
@@ -48,15 +48,16 @@ pub enum EndCause {
     /// The leader kept running but was partitioned from its peers. `is_logged` is true if it logged that it stepped
     /// down.
     Isolated { isolation: Isolation, is_logged: bool },
-    /// `by` started an election against a healthy leader, after an election timeout if `missed_heartbeats` is true.
+    /// `by` started an election against a healthy leader, either after it missed heartbeats or after it came back from
+    /// an outage at `back_at`.
     Deposed { by: MemberId, back_at: Option<LogTime>, missed_heartbeats: bool },
     /// The service that stores the lock or lease stopped responding at time `from`.
     StoreFailed { from: LogTime },
-    /// The leader logged a fatal error.
+    /// Leadership ended with a fatal error in the leader's log. `back_at` is when it came back, if it did.
     FatalError { disk_full: bool, back_at: Option<LogTime> },
     /// Its peers or an operator removed the leader from the cluster.
     Left,
-    /// The logs show no cause.
+    /// The logs do not show why the member's leadership ended.
     Unknown,
 }
 

@@ -11,7 +11,7 @@ const CATCH_UP_TIME: LogTime = 3 * SECOND / 2;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Isolation {
-    /// When the member heard from its peers again.
+    /// When the partitioned leader heard from its peers again, or `None` if the logs do not show that.
     pub until: Option<LogTime>,
     /// Another member on the isolated member's side of the partition, if one is known.
     pub with: Option<MemberId>,

@@ -22,7 +22,7 @@ pub struct Tenure {
     /// Whether this period began when a replaced leader resumed from a pause, still considering itself leader.
     pub resumed: bool,
     pub end: Option<TenureEnd>,
-    /// The previous leader of the same shard.
+    /// The member that led the same shard before this leader took over, if known.
     pub replaces: Option<MemberId>,
 }
 

@@ -20,7 +20,7 @@ pub struct ParseContext<'a> {
     pub events: &'a mut Vec<LogEvent>,
     /// Whether the line identifies the member that wrote it.
     pub names_writer: bool,
-    /// The line's writer differs from the previous line's.
+    /// Whether a different member wrote this log line than wrote the previous one.
     pub is_other_writer: bool,
     /// What the line says about leadership, used to find its writer in a file that interleaves several members' lines.
     pub leader_hint: Option<LeaderHint>,
@@ -72,7 +72,7 @@ impl ParseContext<'_> {
         }
     }
 
-    /// Emits an event about the line's writer.
+    /// Records an event of this kind for the member that wrote the current log line.
     pub(crate) fn emit(&mut self, kind: LogEventKind) {
         self.emit_for(self.source.writer, kind);
     }
@@ -140,7 +140,7 @@ impl ParseContext<'_> {
         }
     }
 
-    /// Emits `FatalError` unless it repeats a recent one.
+    /// Records a `FatalError` event for the current line's writer, unless it repeats one from the last 5 s.
     pub(crate) fn emit_fatal_error(&mut self, disk_full: bool) {
         let is_repeat = |&(at, was_disk_full): &(LogTime, bool)| {
             self.at < at + FATAL_REPEAT_WINDOW && (was_disk_full || !disk_full)

@@ -43,7 +43,7 @@ pub enum LogEventKind {
     SawLeader { leader: MemberId, term: Option<u64> },
     /// A connection to `peer` was established or restored.
     FoundPeer { peer: MemberId },
-    /// The member gave up on its leader.
+    /// The member lost contact with its leader or timed out waiting for it. `leader` names it, if known.
     LostLeader { leader: Option<MemberId>, term: Option<u64> },
     /// `peer` stopped responding, or its connection was closed.
     LostPeer { peer: MemberId, closed: bool },
@@ -55,7 +55,7 @@ pub enum LogEventKind {
     Handover { to: Option<MemberId> },
     /// The member learned that the entry at `index` is committed. `term` and `value` identify the entry.
     Committed { index: u64, term: Option<u64>, value: u64 },
-    /// Reports the member's current term. If an election is starting, this is the term before that election.
+    /// The log line gives the member's current term. If an election is starting, this is the term before it.
     InTerm { term: Option<u64> },
     /// The member is running but cannot reach a quorum.
     Isolated,
@@ -64,7 +64,7 @@ pub enum LogEventKind {
     /// A sentinel (a monitoring process, as in Redis) began to monitor the leader, which was a standalone server until
     /// then.
     MonitoringStarted,
-    /// The member sent a message with this digest. Matching it with `Received` reveals clock skew.
+    /// The member sent a message. Holds its digest, which is matched with a `Received` event to find clock skew.
     Sent(u64),
     /// The member received a message from `from`. `message` is its digest, for matching with `Sent`.
     Received { from: MemberId, message: u64 },
@@ -110,7 +110,7 @@ impl LogEventKind {
         }
     }
 
-    /// The member that the event mentions besides its subject.
+    /// The other member that the event names, such as the candidate in a vote or the target of a handover.
     pub(crate) fn other_member(self) -> Option<MemberId> {
         match self {
             LogEventKind::BecameLeader { replaces: id, .. }
@@ -133,9 +133,9 @@ pub enum LeaderKind {
     /// The member was chosen as leader but is not serving yet.
     Prospective,
     Elected,
-    /// Elected with a ballot number that includes its own id, as in Paxos, so no other member can use it.
+    /// The leader's ballot number includes its own id, as in Paxos, so no other member can use that ballot.
     OwnBallot,
-    /// Leader by configuration, without an election.
+    /// The member is the leader because its configuration says so, without an election.
     Configured,
 }
 
@@ -146,9 +146,9 @@ pub enum StepDownReason {
     HigherTerm,
     StoreFailed,
     Stopped,
-    /// The member turned out never to have led a working cluster.
+    /// The member gave up leadership before it had served as the leader of a working cluster.
     NeverServed,
-    /// The member logged that there is no leader, which both a former leader and an isolated follower do.
+    /// The member logged only that there is no leader. It may be a former leader or an isolated follower.
     NoLeader,
     Unknown,
 }

@@ -9,11 +9,11 @@ pub struct MemberId(u32);
 /// Where a name comes from, from least to most reliable. The most reliable name is shown.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum NameOrigin {
-    /// Guessed from a file that no other member matched.
+    /// The member's name is a guess, taken from a log file that matched no other member.
     Elimination,
-    /// The name of the file, pod or container.
+    /// The member's name is taken from the name of its log file, pod or container.
     File,
-    /// Stated in a log line.
+    /// The member's name is stated in a log line, which is the most reliable source.
     Stated,
 }
 
@@ -27,7 +27,7 @@ pub struct MemberNames {
 #[derive(Clone)]
 struct Entry {
     id: String,
-    /// The next id toward the canonical one.
+    /// The union-find parent: another id of the same member, or `None` if this id is the canonical one.
     parent: Option<MemberId>,
     name: Option<(NameOrigin, String)>,
     /// Whether to hide the member from users, because it has only an id that means nothing to them.

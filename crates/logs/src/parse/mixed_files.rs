@@ -4,7 +4,7 @@ use super::member_names::{MemberId, MemberNames};
 use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The clues that a line gives about its writer.
+/// The clues in a log line about which member wrote it, for files that interleave several members' lines.
 pub struct WriterHints {
     /// The index of the `LogSource` (one process's log) that the first parsing pass assigned the line to.
     pub source: usize,
@@ -24,23 +24,23 @@ pub enum LeaderHint {
     BecameLeader,
     Serving,
     SteppedDown,
-    /// A follower gave up on its leader, which may still consider itself the leader.
+    /// The log line shows a follower timing out on its leader, which may still consider itself the leader.
     LeaderTimedOut,
-    /// A follower timed out without knowing any leader.
+    /// The log line shows a follower timing out without knowing of any leader.
     NoLeader,
 }
 
 /// Which member wrote a line, in a log that may interleave several members' lines.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Attribution {
-    /// The log has a single writer.
+    /// The line belongs to the only member that writes to this log.
     Sole,
     Process(u32),
-    /// The member that a line most recently named as its writer, identified by a number unique to that member.
+    /// The line belongs to the member that the log last named as its writer. Holds that member's unique number.
     Member(u32),
-    /// The winner of the log's nth election, credited with all leader-only lines until the next election.
+    /// Only a leader logs this line, so it belongs to the latest election winner. Holds the election's number.
     CurrentLeader(u32),
-    /// One of several members, before any line has named one.
+    /// The line's writer is unknown: several members share the log, and no line has named its writer yet.
     Unknown,
 }
 
@@ -98,7 +98,7 @@ struct LeaderTracker {
 struct CurrentLeader {
     number: u32,
     is_established: bool,
-    /// A previous leader may still consider itself the leader.
+    /// Whether an earlier leader may still be active, so that the next step-down line could be its own.
     has_rival: bool,
 }
 

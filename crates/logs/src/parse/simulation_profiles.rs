@@ -22,15 +22,15 @@ pub struct SimulationProfile {
 #[derive(Clone, Copy, Debug)]
 pub enum DurableState {
     Nothing,
-    /// The named field holds the node's last term.
+    /// Each simulated node starts with a term on disk. Holds the name of the scenario file field that sets it.
     Term(&'static str),
-    /// The named field holds the node's last zxid, as `[epoch, count]`. The node with the highest one wins the
-    /// election.
+    /// Each simulated node starts with its last zxid on disk, and the highest one wins the election. Holds the name of
+    /// the scenario file field that sets it, as `[epoch, count]`.
     History(&'static str),
 }
 
 impl SimulationProfile {
-    /// Raft with etcd's defaults.
+    /// The profile for simulating an observed etcd cluster: Raft with etcd's default settings.
     pub(crate) const ETCD: SimulationProfile = SimulationProfile {
         algorithm_id: "raft",
         preset: "etcd",

@@ -10,12 +10,12 @@ pub type Position = (usize, usize);
 /// The log of one process, and the parser state carried between its lines.
 #[derive(Default)]
 pub struct LogSource {
-    /// A placeholder id for the writer until it is identified.
+    /// A placeholder id for the member that wrote this log, used until that member is identified.
     pub owner: MemberId,
-    /// The writer of the latest line.
+    /// The member that wrote the most recently parsed line of this log.
     pub writer: MemberId,
     pub writers: BTreeSet<MemberId>,
-    /// The index of the file that contains this source.
+    /// The index of the input file that contains this process's log.
     pub file: usize,
     /// The name of the file, pod or container.
     pub label: String,
@@ -33,7 +33,7 @@ pub struct LogSource {
     pub is_leader_only: bool,
     /// The members that this source mentions as peers.
     pub peers: BTreeSet<MemberId>,
-    /// No single member could have written all of the lines.
+    /// Whether the lines contradict each other, so that no single member could have written them all.
     pub is_inconsistent: bool,
     /// The state that the process entered last, as the log names it.
     pub state: &'static str,
@@ -77,7 +77,7 @@ pub struct LogSource {
     pub timed_out: bool,
     /// When a connection closed, kept until a later line names the peer at its other end.
     pub disconnected_at: Option<LogTime>,
-    /// Maps connection ids to peers.
+    /// The peer at the other end of each network connection, keyed by the connection id in the log.
     pub connections: BTreeMap<String, MemberId>,
     /// For each peer that this member considers failed: since when, and when it came back as a follower if it had led.
     pub lost_peers: BTreeMap<MemberId, (LogTime, Option<LogTime>)>,

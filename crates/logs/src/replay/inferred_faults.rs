@@ -20,18 +20,18 @@ pub struct InferredFault {
     /// The index of the affected member, or `None` for the lock service.
     pub member: Option<usize>,
     pub make_fault: MakeFault,
-    /// The leader just before the fault.
+    /// The index of the member that led the real cluster just before this fault, if any.
     pub leader: Option<usize>,
 }
 
 impl InferredFault {
     /// Builds the fault to inject into a simulation. `processes` maps each member index to its simulated process.
-    pub(crate) fn to_fault(&self, processes: &[ProcessId]) -> Fault {
+    pub(crate) fn to_fault(self, processes: &[ProcessId]) -> Fault {
         (self.make_fault)(Target::Process(self.member.map_or(ProcessId::Server(1), |member| processes[member])))
     }
 }
 
-/// The faults to inject, timed from the first one.
+/// The faults inferred from real logs, to inject into a simulation. Times count from the first fault.
 #[derive(Clone, Debug, Default)]
 pub struct FaultSchedule {
     pub faults: Vec<InferredFault>,

@@ -10,7 +10,7 @@ pub(super) struct Partition {
     /// The index of the unreachable member, or `None` for the lock service.
     pub member: Option<usize>,
     pub from: Micros,
-    /// `None` if the partition lasts to the end of the logs.
+    /// When the partition healed, or `None` if it lasts to the end of the logs.
     pub until: Option<Micros>,
 }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ObservedInvariant {
     pub text: String,
-    /// How many events were checked.
+    /// The number of events from the logs that this invariant was checked against.
     pub checks: u64,
     /// A description of the violation, or `None` if the invariant held.
     pub violation: Option<String>,

@@ -9,7 +9,7 @@ pub enum Liveness {
     #[default]
     Unknown,
     Up,
-    /// Paused or isolated. The member keeps its role.
+    /// The member is paused or cut off from its peers, and keeps its last known role.
     Unresponsive,
     Down,
 }
@@ -32,9 +32,9 @@ pub struct MemberState {
     pub term_color: Option<u64>,
     pub follows: Option<usize>,
     pub vote: Option<Vote>,
-    /// `liveness` was inferred from peers' logs.
+    /// Whether the member's liveness (up, unresponsive or down) was inferred from its peers' logs.
     pub inferred: bool,
-    /// When `liveness` last changed.
+    /// When the member entered its current liveness state (up, unresponsive or down).
     pub since: Micros,
 }
 

@@ -18,7 +18,7 @@ pub struct ObservedRun {
     pub events: Vec<ObservedEvent>,
     /// The Unix time of the first line in microseconds, or 0 if the logs have no date.
     pub start_time: LogTime,
-    /// The time from the first line to the last.
+    /// The duration of the run, from the first log line to the last.
     pub length: Micros,
     /// Why leadership changed, and when each cause took effect (`None` if it applies throughout).
     pub causes: Vec<(Option<Micros>, String)>,
@@ -39,7 +39,7 @@ pub struct ObservedEvent {
     pub node: usize,
     pub kind: ObservedKind,
     pub term: Option<u64>,
-    /// The other member involved.
+    /// The index of the other member involved in the event, such as the candidate that received a vote.
     pub peer: Option<usize>,
     /// The event was inferred rather than logged.
     pub inferred: bool,
@@ -52,8 +52,8 @@ pub enum ObservedKind {
     Started,
     Down,
     Unresponsive,
-    /// The member became leader. `already`: it led before the logs begin. `own_term`: no other member can lead in this
-    /// term.
+    /// The member became leader. `already` is true if it was leading before the logs begin, and `own_term` is true if
+    /// no other member can lead in this term.
     BecameLeader {
         already: bool,
         own_term: bool,

@@ -21,7 +21,7 @@ const TIMELINE_MARGIN_PX: f64 = 20.0;
 #[derive(PartialEq)]
 pub(super) struct Snapshot {
     pub headline: Headline,
-    /// SVG fragments for the background and for each member.
+    /// The drawing of the cluster, as SVG fragments for the background and for each member.
     pub stage: Vec<String>,
 }
 

@@ -20,7 +20,7 @@ const POLL_INTERVAL: Micros = 20 * MILLISECOND;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WhatIf {
     Baseline,
-    /// Pre-vote enabled or disabled.
+    /// Simulate the observed faults with pre-vote enabled (`true`) or disabled (`false`).
     PreVote(bool),
     HalfTimeouts,
     Members(u8),
@@ -33,7 +33,7 @@ pub struct WhatIfRunner {
     /// The actions that make the observed first leader lead in the simulation, before any fault is injected.
     warm_up: Vec<UserAction>,
     schedule: FaultSchedule,
-    /// The time without a leader in each run.
+    /// The total time without a leader in each simulated run so far, one entry per seed.
     leaderless: Vec<Micros>,
 }
 

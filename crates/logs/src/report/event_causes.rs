@@ -26,7 +26,7 @@ struct LatestEvents {
     any_vote: Option<usize>,
     any_candidacy: Option<usize>,
     handover: Option<usize>,
-    /// The latest store failure since the last leader change.
+    /// The index of the latest event in which the lock service failed, since the last leader change.
     store_failed: Option<usize>,
     /// The event that ended the last leader's tenure, as long as no new leader has taken over.
     vacancy: Option<usize>,

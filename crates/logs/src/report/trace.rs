@@ -51,7 +51,7 @@ enum Details<'a> {
         #[serde(rename = "reign")]
         term: Option<u64>,
     },
-    /// A committed log entry. `numbers` holds its index, its term (or 0) and a digest of its value.
+    /// Trace fields for a committed entry. `numbers` holds its index, its term (or 0) and a digest of its value.
     Commit {
         #[serde(rename = "tale")]
         name: &'static str,

@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 pub enum TraceEvent {
     Logged(Kind),
     TenureStart(Tenure),
-    /// Inferred: the process exited.
+    /// The member's process exited. This event is inferred from the logs rather than stated in them.
     Down,
-    /// Inferred: the process was paused or isolated.
+    /// The leader was paused or partitioned. This event is inferred from the logs rather than stated in them.
     Unresponsive,
 }
 

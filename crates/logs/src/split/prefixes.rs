@@ -182,7 +182,7 @@ fn split_stern_prefix(line: &str, now: LogTime) -> Option<(&str, &str)> {
     (is_pod && is_container && is_line()).then_some((pod, rest))
 }
 
-/// Splits `logs/n1.log:text` (`grep` over several files).
+/// Splits a line of multi-file `grep` output, such as `logs/n1.log:text`, into `n1` and `text`.
 fn split_grep_prefix(line: &str) -> Option<(&str, &str)> {
     let (file, rest) = line.split_once(':')?;
     let name = file.rsplit('/').next()?.strip_suffix(".log")?;

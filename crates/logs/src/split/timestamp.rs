@@ -142,7 +142,7 @@ fn parse_month(cursor: &mut Cursor) -> Option<i32> {
     i32::try_from(month).ok()
 }
 
-/// Parses `I1218 23:45:49.402000`.
+/// Parses a Kubernetes klog timestamp (`I1218 23:45:49.402000`). Returns the time and the rest of `text`.
 fn parse_klog(text: &str, now: LogTime) -> Option<(LogTime, &str)> {
     let mut cursor = Cursor(&text[1..]);
     let (month, day) = (cursor.number(2)?, cursor.number(2)?);

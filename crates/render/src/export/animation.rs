@@ -9,16 +9,16 @@ use super::side_column::{render_legend, render_side_column};
 use super::snapshot::render_headline;
 use super::span::{TimeSpan, replay_span};
 use super::static_stage::{
-    export_layout, has_ring, node_transform, render_background, render_node, render_vote_counts, small_screen_css,
-    timer_ring,
+    export_layout, node_transform, render_background, render_node, render_vote_counts, small_screen_css,
 };
 use super::svg_document::{ExportContext, render_document};
 use crate::stage::layout::Layout;
-use crate::stage::motion::{Delivery, VisibleMessage, collect_visible_messages, ring_dasharray, ring_remaining};
+use crate::stage::motion::{Delivery, VisibleMessage, collect_visible_messages};
 use crate::stage::scene::Scene;
 use crate::stage::{
     MessageSprite, Point, Rect, SVG_DEFS, fmt_num, format_ms, is_blocked_by_partition, render_text, term_class,
 };
+use crate::stage::{has_ring, render_timer_ring, ring_dasharray, ring_remaining};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::network::message::MessageKind;
 use conclave_engine::sim::{MILLISECOND, Micros, Simulation, TimerProgress};
@@ -236,7 +236,7 @@ impl AnimationWriter {
         }
         let animation_attr = self.add_keyframes(&css);
         let last = history.last().and_then(|(_, ring)| *ring);
-        let markup = timer_ring(last.as_ref(), to, layout, slot, &animation_attr);
+        let markup = render_timer_ring(last.as_ref(), to, layout, slot, &animation_attr);
         let _ = writeln!(body, "{}", markup.replace("class=\"ring\"", "class=\"ring m\""));
     }
 

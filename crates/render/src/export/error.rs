@@ -13,7 +13,7 @@ pub enum ReplayError {
     TooFar,
 }
 
-/// A time span can't be exported.
+/// Why a time span of a run can't be exported as an animation or a diagram.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum ExportError {
     #[error(transparent)]

@@ -6,10 +6,10 @@ use super::svg_document::FOOTER_HEIGHT_PX;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ImageSize {
-    /// Matches the web app at 1280 × 800, including the legend and the list of writes to the store.
+    /// An image laid out like the web app at 1280 × 800, with the legend and the list of writes to the store.
     #[default]
     Desktop,
-    /// Matches the web app on a phone, with only the nodes.
+    /// An image laid out like the web app on a phone, showing only the nodes.
     Phone,
 }
 

@@ -20,7 +20,7 @@ impl AnimationClock {
         (elapsed * u128::from(self.play_ms) * 100_000 / total.max(1)) as u64
     }
 
-    /// The keyframe selector for `at`, such as `12.5%`.
+    /// The position of time `at` in the animation loop, as a CSS keyframe selector such as `12.5%`.
     pub fn percent(&self, at: Micros) -> String {
         format_thousandths(self.offset(at), "%")
     }

@@ -24,11 +24,11 @@ pub struct SequenceRow {
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum RowKind {
-    /// The message with this index in `arrows` is sent.
+    /// A sequence diagram row in which a message is sent. `message` indexes the diagram's `arrows`.
     Sent { message: usize },
-    /// The message with this index in `arrows` is delivered or lost.
+    /// A sequence diagram row in which a message is delivered or lost. `message` indexes the diagram's `arrows`.
     Ended { message: usize },
-    /// An event at one process, or a cluster-wide event if `process` is `None`.
+    /// A sequence diagram row with a note on an event at `process`, or on a cluster-wide event if it is `None`.
     Note { process: Option<ProcessId>, text: String, leader_term: Option<Term> },
 }
 

@@ -15,7 +15,7 @@ pub struct SequenceOptions<'a> {
     /// Display names of the participants.
     pub names: Vec<String>,
     pub format_time: &'a dyn Fn(Micros) -> String,
-    /// The unit appended to the first time label.
+    /// The time unit, which is appended only to the diagram's first time label.
     pub unit: &'static str,
 }
 

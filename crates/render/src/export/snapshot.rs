@@ -3,8 +3,7 @@
 use super::image_size::ImageSize;
 use super::side_column::{render_legend, render_side_column};
 use super::static_stage::{
-    export_layout, has_ring, node_transform, render_background, render_message, render_node, render_vote_counts,
-    small_screen_css, timer_ring,
+    export_layout, node_transform, render_background, render_message, render_node, render_vote_counts, small_screen_css,
 };
 use super::svg_document::{ExportContext, render_document};
 use crate::stage::motion::{VisibleMessage, collect_visible_messages};
@@ -13,6 +12,7 @@ use crate::stage::{
     MessageSprite, Rect, SVG_DEFS, fmt_num, is_blocked_by_partition, layout_partition, render_countdown, render_text,
     tally_rects, wrap_text,
 };
+use crate::stage::{has_ring, render_timer_ring};
 use conclave_engine::sim::Simulation;
 use conclave_text::headline::{Headline, Severity, headline};
 use conclave_text::messages::captions::timestamp;
@@ -20,7 +20,7 @@ use std::fmt::Write;
 
 pub const HEADER_HEIGHT_PX: f64 = 76.0;
 
-/// Renders the simulation's current state.
+/// Renders the cluster's current state and a one-sentence summary as a standalone SVG document.
 pub fn export_snapshot(sim: &dyn Simulation, context: &ExportContext) -> String {
     let summary = headline(&context.words, sim);
     let image_size = context.image_size;
@@ -40,7 +40,7 @@ pub fn export_snapshot_without_headline(sim: &dyn Simulation, context: &ExportCo
     render_document(context, size, &timestamp(sim.now()), "", "", &body)
 }
 
-/// Draws the stage, offset downward by `top`.
+/// Renders the drawing of the cluster (the stage) as an SVG group, moved down by `top` pixels.
 fn render_stage(sim: &dyn Simulation, context: &ExportContext, top: f64) -> String {
     let now = sim.now();
     let scene = Scene::from_sim(sim);
@@ -65,8 +65,11 @@ fn render_stage(sim: &dyn Simulation, context: &ExportContext, top: f64) -> Stri
     body.push_str(&bubbles);
     let _ = writeln!(body, "{}", render_vote_counts(&scene, &layout));
     for (slot, node) in scene.nodes.iter().enumerate() {
-        let ring_svg =
-            if has_ring(node) { timer_ring(scene.rings[slot].as_ref(), now, &layout, slot, "") } else { String::new() };
+        let ring_svg = if has_ring(node) {
+            render_timer_ring(scene.rings[slot].as_ref(), now, &layout, slot, "")
+        } else {
+            String::new()
+        };
         let (transform, node_svg) = (node_transform(&layout, slot), render_node(node, &layout, slot));
         let _ = writeln!(body, "<g class=\"node\" transform=\"{transform}\">{ring_svg}{node_svg}</g>");
     }

@@ -3,14 +3,14 @@
 use super::image_size::ImageSize;
 use super::svg_document::ExportContext;
 use crate::stage::layout::{BADGE_RADIUS_PX, Layout, NodeSpot, RING_MARGIN_PX, StageConfig};
-use crate::stage::motion::{Delivery, VisibleMessage, ring_dasharray, ring_remaining};
+use crate::stage::motion::{Delivery, VisibleMessage};
 use crate::stage::scene::Scene;
 use crate::stage::{
     MessageSprite, NodeModel, Rect, StageFeatures, fmt_num, layout_partition, render_details, render_links,
     render_node_body, render_regions_for_nodes, render_service, render_tallies, render_vote_table, render_wait_arrows,
     term_class,
 };
-use conclave_engine::sim::{Micros, ProcessId, Simulation, Status, TimerProgress};
+use conclave_engine::sim::{Micros, ProcessId, Simulation};
 use std::fmt::Write;
 
 /// The width of the cluster drawing in an export, which matches the web app at 1280 × 800.
@@ -116,27 +116,6 @@ pub fn render_static_stage(scene: &Scene, layout: &Layout) -> Vec<String> {
     };
     let nodes = scene.nodes.iter().enumerate().map(render_placed);
     [render_background(scene, layout)].into_iter().chain(nodes).collect()
-}
-
-pub fn has_ring(node: &NodeModel) -> bool {
-    node.timer.is_some() && node.status != Status::Down
-}
-
-/// Draws the ring around a node that shows its timer's remaining time, over a gray circle. `attrs` is added to the
-/// ring.
-pub fn timer_ring(timer: Option<&TimerProgress>, now: Micros, layout: &Layout, slot: usize, attrs: &str) -> String {
-    let Some(spot) = layout.spots.get(slot) else { return String::new() };
-    let radius = fmt_num(spot.radius + 8.0);
-    let (steps, is_low) = timer.map_or((0, false), |ring| ring_remaining(ring, now));
-    let class = if is_low && attrs.is_empty() { "ring low" } else { "ring" };
-    let track = format!("<circle class=\"ring-t\" r=\"{radius}\" fill=\"none\"/>");
-    if steps == 0 && attrs.is_empty() {
-        return track;
-    }
-    let dash = ring_dasharray(steps);
-    format!(
-        "{track}<circle class=\"{class}\" r=\"{radius}\" pathLength=\"100\" transform=\"rotate(-90)\" stroke-dasharray=\"{dash}\" {attrs}/>"
-    )
 }
 
 /// Draws a message at its position at `now`. `is_blocked` (by a partition) omits the label that says why it stopped.

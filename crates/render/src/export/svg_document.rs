@@ -14,7 +14,7 @@ use std::fmt::Write;
 #[derive(Clone)]
 pub struct ExportContext<'a> {
     pub words: Words,
-    /// The protocol's id.
+    /// The id of the algorithm that the exported run uses, such as `"raft"`.
     pub protocol: &'static str,
     pub nodes: u8,
     pub seed: u64,
@@ -70,7 +70,7 @@ pub const FOOTER_HEIGHT_PX: f64 = 34.0;
 
 /// The attribution and styling of an SVG document, for simulated and observed runs alike.
 pub struct DocumentInfo<'a> {
-    /// Identifies the run in the title and the footer.
+    /// The text that identifies the run in the SVG's title and footer, such as its algorithm and seed.
     pub signature: String,
     pub link: &'a str,
     pub sheets: &'a Stylesheets<'a>,

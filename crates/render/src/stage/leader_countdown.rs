@@ -24,7 +24,7 @@ pub struct LeaderCountdown {
 /// A process with its status and its inspected state.
 pub type ProcessState<'a> = (ProcessId, Status, &'a Inspection);
 
-/// The value of the inspector row with this id.
+/// The value of the row named `id` in a process's state, as the inspector panel lists it.
 pub(super) fn row_value<'a>(inspection: &'a Inspection, id: &str) -> Option<&'a DisplayValue> {
     inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value)
 }

@@ -19,7 +19,7 @@ pub struct MessageSprite {
     pub track: Track,
     /// Dotted arrow to the receiver. Empty if the message will not arrive.
     pub remaining_path: String,
-    /// The glyph or speech bubble, centered on the origin.
+    /// SVG markup for the message's icon or speech bubble, centered on the origin.
     pub glyph: String,
     /// The marker left where the message is lost. Empty if it arrives.
     pub lost_glyph: &'static str,

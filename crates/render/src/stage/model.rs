@@ -11,7 +11,7 @@ pub const MAX_STRIP_CELLS: usize = 7;
 pub enum Membership {
     #[default]
     Voter,
-    /// Replicates the log but does not vote.
+    /// The node is a learner: it replicates the log but does not vote.
     Learner,
     NonMember,
 }
@@ -40,7 +40,7 @@ pub struct NodeModel {
     pub slip: Option<CastVote>,
     /// The most recent log entries, oldest first, which are drawn in a row next to the node.
     pub strip: Vec<LogCell>,
-    /// The number of older log entries left out of `strip`.
+    /// The number of older log entries omitted from the row of recent entries drawn next to the node.
     pub strip_hidden: u64,
     pub card: Vec<InspectorRow>,
     pub waits_for: Vec<ProcessId>,
@@ -54,7 +54,7 @@ pub struct NodeModel {
     pub inbox_len: usize,
     /// The voters that follow this node. Set only if it is one of several leaders and not every voter follows it.
     pub followers: Option<Vec<ProcessId>>,
-    /// Name of the timer that the timer ring shows.
+    /// The name of the timer whose countdown is drawn as a ring around the node, if any.
     pub timer: Option<&'static str>,
     /// The fencing token of a leader that writes to the store.
     pub token: Option<FencingToken>,

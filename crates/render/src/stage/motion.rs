@@ -1,21 +1,18 @@
-//! The parts of the stage that are functions of time: message positions and timer rings.
+//! Which messages are on the stage at a given time, and how far each has traveled.
 
 use super::links::BARRIER_FRACTION;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, Micros, TimerProgress};
+use conclave_engine::sim::{Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, Micros};
 
 /// The most messages drawn at once.
 const MAX_MESSAGES: usize = 120;
-
-/// The number of steps in which the countdown ring around a node empties. The ring is redrawn once per step.
-pub const RING_STEPS: u64 = 300;
 
 /// A message that is drawn on the stage: in flight, stalled or recently lost.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct VisibleMessage {
     pub id: MessageId,
-    /// Distinguishes duplicates of the same message.
+    /// Numbers the copies of a message that the network duplicated, starting at 0.
     pub copy: u8,
     pub kind: u8,
     pub shape: Shape,
@@ -29,14 +26,14 @@ pub struct VisibleMessage {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Delivery {
     Arrives,
-    /// Lost for this reason, at this position along its path, in thousandths of the path's length.
+    /// The message is lost. Holds the reason, and how far it gets, in thousandths of its path's length.
     Lost(LossReason, u16),
-    /// Queued on a cut link, and drawn at the link's barrier symbol.
+    /// The message is queued on a cut link, and is drawn waiting at the link's barrier symbol.
     Stalled,
 }
 
 impl VisibleMessage {
-    /// The fraction of the track covered at `now`, from 0 to 1.
+    /// The fraction of its path that the message has traveled at time `now`, from 0 to 1.
     pub fn progress(&self, now: Micros) -> f64 {
         let elapsed = now.saturating_sub(self.sent_at) as f64 / self.duration() as f64;
         let limit = match self.delivery {
@@ -129,20 +126,6 @@ fn loss_position(flight: &Flight, reason: LossReason) -> u16 {
     }
 }
 
-/// The time left on a timer, in steps from 0 to `RING_STEPS`, and whether less than 20% remains.
-pub fn ring_remaining(ring: &TimerProgress, now: Micros) -> (u64, bool) {
-    let total = ring.due_at.saturating_sub(ring.set_at).max(1);
-    let remaining = ring.due_at.saturating_sub(now).min(total);
-    let steps = (u128::from(remaining) * u128::from(RING_STEPS)).div_ceil(u128::from(total)) as u64;
-    (steps, steps * 5 < RING_STEPS)
-}
-
-/// The `stroke-dasharray` that fills `steps` of a ring whose `pathLength` is 100.
-pub fn ring_dasharray(steps: u64) -> String {
-    let tenths = steps * 1_000 / RING_STEPS;
-    format!("{}.{} 200", tenths / 10, tenths % 10)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -166,15 +149,5 @@ mod tests {
         assert_eq!(lost.progress(9_000), 0.5);
         assert!(!lost.has_been_lost(1_900) && lost.has_been_lost(2_000));
         assert!(lost.is_visible(4_000) && !lost.is_visible(4_001));
-    }
-
-    #[test]
-    fn ring_shows_remaining_time() {
-        let ring = TimerProgress { timer: 0, set_at: 0, due_at: 1_000 };
-        assert_eq!(ring_remaining(&ring, 0), (300, false));
-        assert_eq!(ring_remaining(&ring, 500), (150, false));
-        assert_eq!(ring_remaining(&ring, 810), (57, true));
-        assert_eq!(ring_remaining(&ring, 2_000), (0, true));
-        assert_eq!((ring_dasharray(300), ring_dasharray(150)), ("100.0 200".to_owned(), "50.0 200".to_owned()));
     }
 }

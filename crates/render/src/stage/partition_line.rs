@@ -16,7 +16,7 @@ use std::fmt::Write;
 pub struct PartitionLine {
     pub paths: Vec<String>,
     pub label: Option<(Rect, String)>,
-    /// Small rectangles that together cover the line.
+    /// Small rectangles that cover the line drawn between the partition's sides, for other elements to avoid.
     pub bounds: Vec<Rect>,
 }
 

@@ -8,11 +8,11 @@ use conclave_engine::sim::{
 };
 use conclave_text::headline::is_isolated_candidate;
 
-/// The state of one voter in a tally.
+/// How one voter appears in a candidate's vote tally, such as granted, rejected or pending.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum SeatState {
     Granted,
-    /// The vote was granted, but the response has not arrived yet.
+    /// The voter granted its vote, but the response has not reached the candidate yet.
     InFlight,
     Rejected,
     Pending,

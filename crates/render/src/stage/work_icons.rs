@@ -7,7 +7,7 @@ use conclave_text::{display_number, format_number};
 /// The outcome of the work behind one write to the store, judging by the recorded writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WorkStatus {
-    /// The write was rejected or was a retry, so it had no effect.
+    /// The write to the store was rejected or was a retry, so it had no effect.
     Skipped,
     /// The work took effect: a database sold a seat, a partition leader appended a record, or a scheduled job finished.
     Done,
@@ -15,9 +15,9 @@ pub enum WorkStatus {
     Started,
     /// The scheduled job never finished, and a later job has started.
     Abandoned,
-    /// Another leader later did the same work. Holds the index of that later write.
+    /// Another leader later repeated this write's work. Holds the later write's index in the list of writes.
     Overwritten(usize),
-    /// Another leader had already done the same work.
+    /// This write to the store repeats work that another leader had already done, such as selling a seat.
     Duplicate,
 }
 

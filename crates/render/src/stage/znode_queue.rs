@@ -23,7 +23,7 @@ pub struct Znode {
 /// The state of the coordination service, according to its most up-to-date server.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ServiceModel {
-    /// Sorted by sequence number.
+    /// The znodes in the election queue, sorted by sequence number.
     pub znodes: Vec<Znode>,
     /// The client and the znode number of each watch, across all live servers.
     pub watches: Vec<(ProcessId, u64)>,
@@ -123,7 +123,7 @@ impl ServiceModel {
     }
 }
 
-/// The top edge, height and font size of a znode.
+/// The top y coordinate, height and font size, in pixels, of the znodes drawn inside `rect`.
 fn znode_metrics(layout: &Layout, rect: Rect) -> (f64, f64, f64) {
     if layout.config.is_compact() {
         (rect.y + 4.0, 22.0, 13.0)

@@ -13,7 +13,7 @@ pub enum Color {
     AlarmWash,
     OnTerm,
     OnPrimary,
-    /// A term color: 1 to 6, or 7 to 12 for the same colors on their second cycle. 0 is for unnumbered terms.
+    /// The color of a term: 1 to 6, or 7 to 12 when those six colors repeat. 0 is for a term with no number.
     Term(u8),
 }
 
@@ -97,7 +97,7 @@ impl Color {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Paint {
     Fill,
-    /// Line width, and dash and gap lengths, in pixels. A gap of 0 gives a solid line.
+    /// Draw the path's outline. Holds the line width and (dash, gap) lengths in pixels. A gap of 0 is solid.
     Stroke(f64, (f64, f64)),
 }
 

@@ -22,7 +22,7 @@ pub trait LaneSource {
         false
     }
 
-    /// The label for a leader's bar, and a shorter fallback.
+    /// The label for the timeline bar that shows a period of leadership, and a shorter one for narrow bars.
     fn bar_labels(&self, row: usize, span: &Span) -> [String; 2];
 
     /// The wall-clock time at the start of the run. Axis ticks fall on round wall-clock times.

@@ -42,7 +42,7 @@ impl LanePaths {
 
 /// The left and right x coordinates of a period in which a process stays in one state.
 type XRange = (f64, f64);
-/// The center y and the height of a bar.
+/// The vertical extent of a timeline bar, in pixels: the y coordinate of its center, and its height.
 type Extent = (f64, f64);
 
 pub(super) fn bar_height(layout: &TimelineLayout) -> f64 {

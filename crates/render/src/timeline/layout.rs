@@ -29,10 +29,10 @@ impl TimeWindow {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Lane {
     Node(u8),
-    /// One lane shared by all servers of the coordination service.
+    /// The timeline row shared by all servers of the coordination service, such as ZooKeeper.
     Service,
     Store,
-    /// Client requests.
+    /// The timeline row that shows client requests as bars.
     Clients,
 }
 

@@ -30,17 +30,17 @@ pub(crate) fn disabled_rules_count(disabled: &[&str]) -> String {
     if disabled.is_empty() { String::new() } else { t!("picture-rules-disabled", count = disabled.len()) }
 }
 
-/// Formats `at 1,058 ms`.
+/// Formats a simulated time for an image caption: `at 1,058 ms`.
 pub fn timestamp(at: Micros) -> String {
     t!("picture-time", time = format_instant(at))
 }
 
-/// Formats `1,000 to 2,000 ms`.
+/// Formats a range of simulated time for an image caption: `1,000 to 2,000 ms`.
 pub fn time_range(from: Micros, to: Micros) -> String {
     t!("picture-time-range", from = format_instant(from), to = format_instant(to))
 }
 
-/// Formats `600 ms of simulated time, played in 7.5 s`.
+/// Formats an animation's speed for its caption: `600 ms of simulated time, played in 7.5 s`.
 pub fn playback_speed(length: Micros, played: Micros) -> String {
     let seconds = match (played / SECOND, played % SECOND / (100 * MILLISECOND)) {
         (seconds, 0) => seconds.to_string(),

@@ -32,7 +32,7 @@ pub fn compare_leaderless(left: &Side<'_>, right: &Side<'_>) -> String {
     }
 }
 
-/// Compares the time with two leaders.
+/// Says how long each of the two compared runs had more than one leader, in one sentence per run.
 pub fn compare_split_brain(left: &Side<'_>, right: &Side<'_>) -> String {
     let sentence = |side: &Side<'_>| match side.stats.two_leaders {
         0 => t!("compare-two-leaders-never", name = side.name),
@@ -44,7 +44,7 @@ pub fn compare_split_brain(left: &Side<'_>, right: &Side<'_>) -> String {
     [left, right].map(sentence).join(" ")
 }
 
-/// Describes how the store handled stale writes.
+/// Describes how the store handled stale writes in one of the two compared runs.
 pub fn describe_store(side: &Side<'_>) -> String {
     let ComparisonStats { rejected, conflicting, accepted, has_tokens, fenced, .. } = side.stats;
     let name = side.name;

@@ -74,7 +74,7 @@ pub fn metric_hint(metric: Metric) -> &'static str {
     }
 }
 
-/// Formats one value with its unit.
+/// Formats a measured value of a lab metric with the metric's unit.
 pub fn format_metric(metric: Metric, value: u64) -> String {
     match (value, metric.unit()) {
         (CENSORED, _) => t!("lab-value-over-limit").into(),

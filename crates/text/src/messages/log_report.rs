@@ -45,7 +45,7 @@ pub fn vocabulary(system: &str) -> Vocabulary {
     Vocabulary { system: name, leader, term, term_plural, store, limits }
 }
 
-/// Formats `n1, n2 and n3`.
+/// Joins names into a list for use in a sentence: `n1, n2 and n3`.
 pub(crate) fn format_names(names: &[&str]) -> String {
     match names {
         [] => String::new(),

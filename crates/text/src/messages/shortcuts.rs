@@ -5,7 +5,7 @@ use crate::t;
 const ZOOM_KEYS: &str = "+, \u{2212}, 0";
 const SPEED_KEYS: &str = "[, ]";
 
-/// Each shortcut and its description.
+/// The keys and the description of each keyboard shortcut.
 pub fn shortcuts() -> [(&'static str, &'static str); 32] {
     [
         (t!("keys-name-space"), t!("keys-play")),

@@ -7,7 +7,7 @@ use crate::t;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
 use conclave_engine::sim::{FencingMode, Job, LedgerEntry, Micros, ProcessId, Store, WriteStats};
 
-/// The name of a workload in the workload menu.
+/// The menu label of a workload (the kind of work that leaders do on the store).
 pub fn workload_name(workload: Job) -> &'static str {
     match workload {
         Job::None => t!("ledger-workload-none"),
@@ -27,7 +27,7 @@ pub fn panel_title(workload: Job) -> &'static str {
     }
 }
 
-/// A one-line description of a workload.
+/// A one-line description of a workload (the kind of work that leaders do on the store).
 pub fn workload_description(workload: Job) -> &'static str {
     match workload {
         Job::None => "",

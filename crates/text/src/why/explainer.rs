@@ -30,7 +30,7 @@ pub struct Explanation {
 /// No events are added to an explanation that has this many steps, to keep it readable.
 pub(super) const MAX_STEPS: usize = 14;
 
-/// Collects the steps of one explanation.
+/// Builds the answer to a "Why?" question as a list of steps, using the run's events and state.
 pub(super) struct Explainer<'a> {
     pub words: &'a Words,
     pub sim: &'a dyn Simulation,
@@ -42,7 +42,7 @@ impl<'a> Explainer<'a> {
         Explainer { words, sim, steps: Vec::new() }
     }
 
-    /// Adds a sentence about the current state.
+    /// Adds a sentence about the current state of the run to the "Why?" explanation.
     pub fn add_note(&mut self, text: impl Into<String>) {
         self.steps.push(Step { event: None, at: None, text: text.into(), rule: None });
     }
@@ -213,7 +213,7 @@ impl<'a> Explainer<'a> {
         start
     }
 
-    /// The value of a message's field, if present.
+    /// The value of the named numeric field of a protocol message, or `None` if the field is absent.
     pub fn message_field(&self, message: &MessageRef, name: &str) -> Option<u64> {
         let kind = message_kind(self.sim, message.kind)?;
         let index = kind.fields.iter().position(|field| *field == name)?;
@@ -224,7 +224,7 @@ impl<'a> Explainer<'a> {
         message_kind(self.sim, message.kind).is_some_and(|kind| kind.has_purpose(purpose))
     }
 
-    /// The action that an event records, if any.
+    /// The user or scripted action, such as a crash, that `event` records. `None` for other events.
     pub fn action(&self, event: &Event) -> Option<&'a Action> {
         match event.kind {
             EventKind::Action { index } => self.sim.history().actions.get(index as usize),

@@ -7,7 +7,7 @@ use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{EventKind, InvariantStatus, Verdict, Violation};
 
-/// Says how often an invariant that holds has been checked.
+/// A sentence that says how many times an invariant has been checked without a violation.
 pub fn describe_checks(checks: u64) -> String {
     match checks {
         0 => t!("why-property-unchecked").into(),

@@ -12,29 +12,29 @@ use conclave_engine::sim::{
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Question {
-    /// Why the run is in the state that the headline describes.
+    /// Asks why the run is in the state that its headline (the one-line status summary) describes.
     Headline,
-    /// Why this event happened. For a message, use its send event.
+    /// Asks why the event with this ID happened. To ask about a message, use its send event.
     Event(EventId),
-    /// Why there is no leader.
+    /// Asks why the cluster has no leader.
     NoLeader,
-    /// Why the store's data is corrupted.
+    /// Asks why the data in the store that leaders write to is corrupted.
     Corruption,
-    /// Why there are several leaders.
+    /// Asks why several nodes act as leader at the same time.
     MultipleLeaders,
-    /// Why this node is not the leader.
+    /// Asks why the given node is not the leader.
     NotLeader(ProcessId),
-    /// Why this node is, or still acts as, the leader.
+    /// Asks why the given node is, or still acts as, the leader.
     Leader(ProcessId),
-    /// Why this node started its last election.
+    /// Asks why the given node started its last election.
     StartedElection(ProcessId),
-    /// Why this node last rejected a request.
+    /// Asks about the last request that the given node rejected: why did it refuse?
     Rejected(ProcessId),
-    /// Why the store last rejected a write from this node.
+    /// Asks why the store last rejected (fenced off) a write from the given node.
     Fenced(ProcessId),
-    /// Why the entry at this index is not committed, or why this node does not know that it is.
+    /// Asks why the given node's log entry at the given index is not committed, as far as that node knows.
     NotCommitted(ProcessId, u64),
-    /// Why the invariant at this index holds, was violated or is not guaranteed.
+    /// Asks why the invariant at this index of `sim.invariants()` holds, was violated or is not guaranteed.
     Invariant(usize),
 }
 

@@ -6,15 +6,15 @@ use conclave_engine::sim::Rule;
 /// A topic, such as winning an election, for which an explanation can cite the current protocol's rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum RuleTopic {
-    /// How a node becomes leader.
+    /// Selects the protocol rule that says how a node becomes leader.
     Winning,
-    /// When a leader keeps or gives up leadership.
+    /// Selects the protocol rule that says when a leader keeps or gives up leadership.
     StayingLeader,
-    /// When a leader steps down for a higher term.
+    /// Selects the protocol rule that makes a leader step down when it sees a higher term.
     SteppingDown,
-    /// When an entry is committed.
+    /// Selects the protocol rule that says when a log entry is committed.
     Committing,
-    /// When a node starts an election.
+    /// Selects the protocol rule that says when a node starts an election.
     StartingElection,
 }
 

@@ -46,7 +46,7 @@ impl Axes {
         canvas.text(y_label, (0.25 * rem, 0.7 * rem), false, PlotColor::Soft, HPos::Left);
     }
 
-    pub fn to_px(&self, x: f64, y: f64) -> (f64, f64) {
+    pub fn to_px(self, x: f64, y: f64) -> (f64, f64) {
         (self.x.to_px(x), self.y.to_px(y))
     }
 }

@@ -10,10 +10,10 @@ pub mod line_chart;
 mod scale;
 pub mod trade_off;
 
-/// A clickable point on a plot that represents a trial.
+/// A clickable point on a lab plot. It represents one trial (a single simulated run), which a click opens.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Hotspot {
-    /// CSS pixels from the top left corner of the canvas.
+    /// Horizontal position, in CSS pixels from the left edge of the canvas.
     pub x: f64,
     pub y: f64,
     pub case: usize,

@@ -72,7 +72,7 @@ impl Scale {
         Scale { from, to, ..self }
     }
 
-    pub fn to_px(&self, value: f64) -> f64 {
+    pub fn to_px(self, value: f64) -> f64 {
         let fraction = if self.is_log {
             (value.max(self.low * 1e-3) / self.low).ln() / (self.high / self.low).ln()
         } else {

@@ -202,7 +202,7 @@ impl LabState {
         browser_url::replace(&self.fragment(self.route.get_untracked()));
     }
 
-    /// Returns the URL that opens one trial on the Play page.
+    /// Returns the URL that opens one trial (a single run of the experiment) on the Play page.
     pub fn trial_url(&self, trial: TrialId) -> String {
         let loaded = self.loaded.get_untracked();
         let case = loaded.as_ref().and_then(|loaded| loaded.experiment.cases.get(trial.case));

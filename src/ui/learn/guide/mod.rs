@@ -23,13 +23,13 @@ const MAX_TRANSITION_TIME: Micros = 5_000 * MILLISECOND;
 /// Whether the guide or the user controls playback. The CSS and browser tests match these variant names in `data-mode`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GuideMode {
-    /// No walkthrough is active.
+    /// No walkthrough (step-by-step guided playback of a run) is active.
     Idle,
     /// The run is paused at a walkthrough step or at the answer to its question.
     Held,
     /// The run is playing toward the next walkthrough step or the answer to a question, where it will pause.
     Running,
-    /// The user has the controls.
+    /// Free play: the walkthrough has stopped directing playback, and the user controls the run.
     Free,
 }
 
@@ -216,7 +216,7 @@ impl Guide {
         self.jump(if is_at_stop { step.saturating_sub(1) } else { step });
     }
 
-    /// Plays until the run resolves `question`.
+    /// Plays the run up to the moment that reveals the answer to a prediction question.
     pub fn play_to_answer(&self, question: &Question) {
         let now = self.session.now.get_untracked();
         let destination = Destination::Outcome(question.resolved_at, question.deciding_step);

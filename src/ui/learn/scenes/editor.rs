@@ -21,7 +21,7 @@ pub struct SceneList {
     pub scenes: RwSignal<Scenes>,
     /// Incremented when the rows must be rebuilt. Typing in a row doesn't change it.
     pub revision: RwSignal<u32>,
-    /// The scenes that `undo` restores.
+    /// The earlier list of scenes (captioned moments of runs) that `undo` restores, if any.
     undo_state: RwSignal<Option<Scenes>>,
     pub status: RwSignal<String>,
 }

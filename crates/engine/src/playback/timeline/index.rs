@@ -24,7 +24,7 @@ pub struct TimelineIndex {
     pub actions: Vec<Action>,
     /// Client requests and responses, as far as the run has been played.
     pub clients: ClientHistory,
-    /// Whether `clients` must be copied from the kernel again.
+    /// Whether this index's copy of the client request history is out of date and must be refreshed.
     clients_changed: bool,
     stale_reads: OnceCell<Vec<StaleRead>>,
 }
@@ -63,7 +63,7 @@ impl TimelineIndex {
         }
     }
 
-    /// Discards everything indexed from `event` on.
+    /// Discards the timeline data for simulation event `event` and all later ones.
     pub fn truncate(&mut self, event: EventId) {
         self.next_event = self.next_event.min(event);
         self.clients_changed = true;

@@ -7,7 +7,7 @@ use crate::sim::{Event, EventId, EventKind, Flight, LossReason, MILLISECOND, Mes
 /// oldest quarter is evicted.
 const MAX_SEGMENTS: usize = 1 << 18;
 
-/// Limit on the recorded duplicates of one message.
+/// Maximum number of copies of one message, counting network duplicates, that the timeline records.
 const MAX_COPIES: usize = 16;
 
 /// Longest assumed message delay. A query for a time range looks back this far for messages still in flight.
@@ -17,7 +17,7 @@ const MAX_FLIGHT_TIME: Micros = 5 * SECOND;
 pub enum DeliveryState {
     InFlight,
     Delivered,
-    /// Waiting in the inbox of a paused process.
+    /// The message has arrived, but is waiting in the inbox of a paused process.
     Queued,
     Lost(LossReason),
 }
@@ -31,7 +31,7 @@ pub struct Segment {
     pub end_event: EventId,
     /// Actual or expected arrival time, or `Micros::MAX` if unknown.
     pub end_at: Micros,
-    /// The message's term, or `NO_TERM`.
+    /// The term (or ballot or epoch) that the message carries, or `NO_TERM` if it has none.
     pub term: u64,
     /// The message's sequence number among those from this sender to this receiver.
     pub sequence: u32,

@@ -64,7 +64,7 @@ impl Traffic {
         usize::try_from(at / self.width).unwrap_or(usize::MAX)
     }
 
-    /// Merges adjacent buckets in pairs, doubling their width.
+    /// Halves the resolution of the message histogram by merging adjacent time buckets in pairs.
     fn merge_buckets(&mut self) {
         let slots = self.slots;
         let buckets = self.counts.len() / slots;

@@ -15,7 +15,7 @@ const FOLLOWS_LOWER_NODE: u64 = 2;
 const TWO_COORDINATORS: u64 = 3;
 const NOT_CONVERGED: u64 = 4;
 
-/// The last observed state of one node.
+/// One node's state as the invariant checker last saw it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct NodeSnapshot {
     incarnation: u32,
@@ -30,7 +30,7 @@ struct NodeSnapshot {
 pub struct Invariants {
     /// The last observed state of each node, by process index.
     snapshots: Vec<NodeSnapshot>,
-    /// Time of the last boot, crash or injected action.
+    /// Time of the last boot, crash or injected action. The deadline to agree on a leader counts from here.
     changed_at: Micros,
     /// Last time that Bully's synchrony assumption was broken, such as by a lost or late message, a pause or clock
     /// drift.
@@ -88,7 +88,7 @@ impl Invariants {
         self.converged = false;
     }
 
-    /// Updates a node's snapshot and returns the previous one.
+    /// Updates the checker's snapshot of the node at process index `slot`, and returns the previous snapshot.
     fn observe(&mut self, view: &View<'_>, slot: usize) -> NodeSnapshot {
         self.snapshots.resize(view.processes.len(), NodeSnapshot::default());
         let previous = self.snapshots[slot];

@@ -14,13 +14,13 @@ pub struct Attempt {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum BullyMessage {
-    /// Asks whether a higher node is alive.
+    /// Starts an election by asking a node with a higher ID whether it is alive.
     Election { attempt: Attempt },
-    /// Reply to `Election`: a higher node is alive and takes over.
+    /// Reply to an Election message: the sender has a higher ID, is alive and takes over the election.
     Ok { attempt: Attempt },
     /// Announces the new coordinator. `reply_to` is the receiver's latest attempt known to the sender.
     Coordinator { reply_to: Option<Attempt> },
-    /// The coordinator's periodic claim to lead.
+    /// The coordinator's periodic message that tells the other nodes that it is alive and still leading.
     Heartbeat,
     /// Tells a candidate or the coordinator that the sender is reachable and counts toward its quorum (B-10). `attempt`
     /// is the candidate's election attempt, or `None` in reply to a heartbeat.

@@ -18,13 +18,13 @@ pub(super) const fn rule(number: u8) -> Rule {
 /// A node's current phase in the Bully algorithm.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
-    /// No election is in progress. The coordinator may still be unknown.
+    /// The node is not running an election. It follows `coordinator`, or knows of none if that is `None`.
     Follower { coordinator: Option<ProcessId> },
-    /// Sent Election to the higher nodes and is waiting for an OK.
+    /// The node has sent Election to all nodes with higher IDs and is waiting for an OK reply.
     Electing,
-    /// Received an OK and is waiting for the announcement. `highest` is the highest node that replied.
+    /// The node got an OK and awaits a Coordinator message. `highest` is the highest node that replied.
     Waiting { highest: ProcessId },
-    /// Won the election and sends heartbeats.
+    /// The node won the election. It is the coordinator (leader) and sends heartbeats.
     Coordinator,
 }
 
@@ -55,7 +55,7 @@ pub enum BullyTimer {
     /// Runs for one answer timeout after this node announces itself as coordinator. Until it fires, the election still
     /// counts as in progress (B-9).
     Settling,
-    /// The coordinator checks that it still has a quorum (B-10).
+    /// Fires periodically on the coordinator, which steps down if too few nodes have replied (B-10).
     QuorumCheck,
 }
 

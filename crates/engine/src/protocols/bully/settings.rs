@@ -11,7 +11,7 @@ use crate::sim::{
 pub enum Acceptance {
     /// Accept a coordinator with a higher ID than this node. If its ID is lower, start an election.
     Higher,
-    /// A variant: accept any node at least as high as the current coordinator and ignore the rest.
+    /// Accept an announced coordinator only if its ID is at least the current coordinator's; ignore others.
     NotBelowCurrent,
 }
 

@@ -32,7 +32,7 @@ const ZOOKEEPER_TICK: Micros = 3 * SECOND;
 const FIRST_REBALANCE_DELAY: Micros = 5 * SECOND;
 
 impl Session {
-    /// The earliest time at which the broker counts as dead.
+    /// The time at which the controller considers the broker dead, unless another heartbeat arrives first.
     fn expires_at(&self, settings: &KafkaSettings) -> Micros {
         let deadline = self.last_heartbeat + settings.session_timeout;
         if settings.zookeeper_mode { (deadline / ZOOKEEPER_TICK + 1) * ZOOKEEPER_TICK } else { deadline + 1 }

@@ -20,11 +20,11 @@ pub(super) const fn rule(number: u8) -> Rule {
 pub enum Timer {
     /// On a broker, triggers the next heartbeat. On the controller, triggers the check for expired sessions.
     Heartbeat,
-    /// A follower retries its fetch; a leader answers delayed fetches.
+    /// On a follower, triggers a fetch retry. On the leader, triggers the responses to delayed fetches.
     Fetch,
-    /// The leader checks for lagging followers.
+    /// Fires on the leader, which asks to remove lagging followers from the in-sync replica set (ISR).
     LagCheck,
-    /// The controller checks whether the preferred leader can take over again.
+    /// Fires on the controller, which checks whether the preferred leader (broker 1) can take over again.
     Rebalance,
 }
 

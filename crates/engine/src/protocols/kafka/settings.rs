@@ -61,7 +61,7 @@ impl KafkaSettings {
         }
     }
 
-    /// Legacy Kafka with ZooKeeper and 18 s sessions.
+    /// Preset for legacy Kafka, which uses ZooKeeper and an 18 s broker session timeout.
     pub fn kafka_zookeeper() -> KafkaSettings {
         KafkaSettings {
             session_timeout: 18 * SECOND,

@@ -18,7 +18,7 @@ pub struct Candidate {
     pub(super) request_id: u64,
     /// The newest lease record seen, and the local time at which it was first seen.
     pub(super) observed: Option<(Lease, Micros)>,
-    /// Send time of the outstanding `Put`.
+    /// When this candidate sent its unanswered `Put` (a write of the lease record), if there is one.
     pub(super) put_sent_at: Option<Micros>,
     /// While this candidate is the leader, its term: the number of times that the lease has been acquired.
     pub(super) leader_term: Option<u64>,

@@ -10,15 +10,15 @@ pub const WATCH_ID: u64 = 0;
 /// A request or response. `request_id` is at least 1 and lets a candidate recognize late responses.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// Reads the lease record.
+    /// A candidate's request to read the lease record from the lease service.
     Get { request_id: u64 },
-    /// Compare-and-set: stores `lease` if its version directly follows the stored one.
+    /// A candidate's compare-and-set request: store `lease` if its version is the stored version plus one.
     Put { request_id: u64, lease: Lease },
-    /// The response to a `Get`, or a change notification.
+    /// The lease service's current record, sent in reply to a read (`Get`) or pushed as a change notification.
     Record { request_id: u64, lease: Lease },
-    /// The `Put` succeeded.
+    /// The lease service's reply to a successful write (`Put`). `lease` is the record that it stored.
     Done { request_id: u64, lease: Lease },
-    /// The `Put` was rejected. `lease` is the current record.
+    /// The lease service's reply to a rejected write (`Put`). `lease` is the current record.
     Conflict { request_id: u64, lease: Lease },
 }
 

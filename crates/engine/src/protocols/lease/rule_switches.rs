@@ -12,6 +12,6 @@ crate::protocols::rule_switches::switches! {
     /// The holder counts its renewal deadline from the service's response instead of from its request. This matters
     /// only if the deadline leaves no margin before the lease expires.
     DeadlineFromResponse = "count_from_the_answer", Rule::new('L', 4), Relevance::WithSetting(RENEW_DEADLINE_KEY, Value::Duration(2_990 * MILLISECOND));
-    /// A holder that can't renew stays leader.
+    /// A lease holder that can't renew its lease stays leader past the renew deadline.
     IgnoreRenewDeadline = "never_give_up", Rule::new('L', 5);
 }

@@ -18,7 +18,7 @@ pub struct LeaseSettings {
     pub jitter_percent: u64,
     /// How long the service blocks acquisition after a lease expires. Doesn't apply to a released lease.
     pub lock_delay: Micros,
-    /// Whether a holder clears the record when it resigns.
+    /// Whether a leader that resigns also releases its lease by clearing the lease record.
     pub release: bool,
     /// Send the lease's acquisition count with every write as a fencing token, like Chubby's sequencer and Consul's
     /// LockIndex. A plain lease has no token (docs/protocols/fencing.md).

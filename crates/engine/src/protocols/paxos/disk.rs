@@ -17,9 +17,9 @@ pub struct Acceptance {
 pub struct PaxosDisk {
     /// Acceptor: the highest ballot promised or accepted. It applies to all slots.
     pub promised: Ballot,
-    /// Acceptor: the latest acceptance in each slot.
+    /// For each log slot, the value that this acceptor last accepted and the ballot in which it did so.
     pub accepted: BTreeMap<Slot, Acceptance>,
-    /// Proposer: the number of the last ballot used.
+    /// The number of the last ballot that this node started as a proposer.
     pub last_ballot_number: u64,
     /// Learner: the chosen values from slot 1, without gaps. Optional, but avoids fetching them again after a restart.
     pub chosen: Vec<Value>,
@@ -30,9 +30,9 @@ const MAX_INITIAL_SLOT: Slot = 10_000;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PaxosRecord {
-    /// The acceptor has promised this ballot.
+    /// Disk record: the acceptor has promised to reject ballots lower than this one.
     Promised(Ballot),
-    /// The acceptor has accepted a value, which implies a promise.
+    /// Disk record: the acceptor has accepted `value` for log slot `slot`, which also promises `ballot`.
     Accepted { slot: Slot, ballot: Ballot, value: Value },
     /// The proposer has started this ballot, and the node's own acceptor has promised it.
     BallotUsed(Ballot),

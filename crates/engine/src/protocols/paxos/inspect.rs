@@ -134,7 +134,7 @@ impl PaxosDisk {
     }
 }
 
-/// Lists the latest chosen values in slot order.
+/// Formats the most recently chosen values as a comma-separated list in log order, for display.
 fn format_values(chosen: &[Value]) -> DisplayValue {
     let latest = &chosen[chosen.len().saturating_sub(MAX_VISIBLE_SLOTS as usize)..];
     match latest {

@@ -42,16 +42,16 @@ struct SlotHistory {
 struct ObservedNode {
     /// The highest ballot that the node has ever durably promised.
     promised: Ballot,
-    /// How many of the node's learned slots have been checked.
+    /// How many of the chosen values in this node's log the invariant checker has already verified.
     checked_slots: usize,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Invariants {
     slots: Vec<SlotHistory>,
-    /// Observed state, by process index.
+    /// Each node's state as the invariant checker last saw it, by process index.
     nodes: Vec<ObservedNode>,
-    /// Whether the initial disks have been read.
+    /// Whether the checker has loaded the state that was on the nodes' disks at the start of the run.
     is_initialized: bool,
     /// The highest accepted ballot on the initial disks. Ballots up to it predate the run, so SafeAt skips them.
     initial_ballot: Ballot,

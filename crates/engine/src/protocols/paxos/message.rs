@@ -43,7 +43,7 @@ pub enum PaxosMessage {
     /// Acknowledges heartbeat `seq`, and grants a lease if leases are enabled. The sender has learned all slots up to
     /// `chosen`.
     HeartbeatReply { ballot: Ballot, seq: u64, chosen: Slot },
-    /// Chosen values from `first_slot` on, for a lagging node.
+    /// Catch-up message for a lagging node: the values chosen for the log slots from `first_slot` on.
     Chosen { ballot: Ballot, first_slot: Slot, values: Vec<Value> },
     /// Asks whether the recipient has a leader. Carries the highest ballot that the sender has seen.
     Probe { ballot: Ballot },

@@ -27,9 +27,9 @@ pub(super) const fn rule(number: u8) -> Rule {
 /// The state of a node's proposer. Its acceptor and learner are always active.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Phase {
-    /// Not proposing. `leader` is the ballot of the current leader, if known.
+    /// The node is not proposing. `leader` is the ballot of the current leader, if known.
     Follower { leader: Option<Ballot> },
-    /// Probing for a live leader (P-16). `leader` is the latest heartbeat reported so far.
+    /// The node asks its peers for a live leader (P-16). `leader` is the latest heartbeat that they reported.
     Probing { replies: NodeSet, leader: Option<HeartbeatId> },
     /// A quorum of nodes reported no live leader. This node will start an election unless another node does so first.
     Waiting,
@@ -41,9 +41,9 @@ pub enum Phase {
         rejections: NodeSet,
         reports: BTreeMap<Slot, Acceptance>,
     },
-    /// Phase 2 in single-decree mode. `value` is `None` until there is a value to propose.
+    /// Single-decree phase 2: the proposer collects Accepted replies. `value` is `None` until it has a value.
     Accepting { ballot: Ballot, value: Option<Value>, accepts: NodeSet },
-    /// Phase 2 for all slots, in Multi-Paxos.
+    /// The node is the Multi-Paxos leader and runs phase 2 (Accept) for every log slot.
     Leading(Leader),
 }
 

@@ -5,11 +5,11 @@ use std::fmt;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Value {
-    /// Fills a gap in the log (P-9).
+    /// A no-op that a new leader proposes to fill a gap in the log (P-9).
     NoOp,
     /// A client write. Request 0 marks a value from the scenario's initial state.
     Write { request: RequestId, text: ShortText },
-    /// The voters for all later slots (P-17).
+    /// A membership change: these nodes are the voters for all later log slots (P-17).
     Voters(NodeSet),
 }
 

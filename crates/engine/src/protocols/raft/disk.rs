@@ -10,7 +10,7 @@ pub struct Disk {
     pub log: Log,
 }
 
-/// One atomic write to `Disk`.
+/// One atomic write to a Raft server's disk: either its term and vote, or a change to its log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Record {
     /// Stores the current term and vote. They are written together, because a new term clears the vote.

@@ -12,7 +12,7 @@ use crate::sim::{MILLISECOND, Micros, ProcessId, RequestId, Response, Rule};
 /// How long etcd waits for the read index before it retries (readIndexRetryTime).
 const RETRY_INTERVAL: Micros = 500 * MILLISECOND;
 
-/// A client read that is waiting at a follower.
+/// A client read that a follower holds until it has caught up to the leader's read index.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct FollowerRead {
     id: RequestId,

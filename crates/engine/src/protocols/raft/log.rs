@@ -5,7 +5,7 @@ use crate::sim::{Members, ShortText, WriteDigest};
 /// The payload of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
-    /// An empty entry that a new leader appends at the start of its term.
+    /// A no-op entry that a new leader appends at the start of its term.
     Noop,
     Write(ShortText),
     /// A new cluster configuration, which takes effect as soon as it is appended.
@@ -22,9 +22,9 @@ pub struct Entry {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Log {
     entries: Vec<Entry>,
-    /// The index of the latest configuration entry, or 0.
+    /// The log index of the latest membership configuration entry, or 0 if there is none.
     config_index: u64,
-    /// The last index that the snapshot covers, or 0.
+    /// The last log index that the snapshot covers, or 0 if there is no snapshot.
     pub(super) snapshot_index: u64,
 }
 
@@ -89,7 +89,7 @@ impl Log {
         }
     }
 
-    /// The last index that the snapshot covers, or 0.
+    /// The last log index that the snapshot covers, or 0 if there is no snapshot.
     pub(crate) fn snapshot_index(&self) -> u64 {
         self.snapshot_index
     }
@@ -104,7 +104,7 @@ impl Log {
         self.snapshot_index = index;
     }
 
-    /// The index of the latest configuration entry, or 0.
+    /// The log index of the latest membership configuration entry, or 0 if there is none.
     pub(crate) fn config_index(&self) -> u64 {
         self.config_index
     }

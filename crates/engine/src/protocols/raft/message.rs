@@ -40,7 +40,7 @@ pub struct AppendEntriesReply {
     pub success: bool,
     /// On success, the last index known to match. On failure, a hint at where the logs may match.
     pub index: u64,
-    /// On failure, the term of the follower's entry at `index`.
+    /// On failure, the term of the follower's entry at `index`. It helps the leader find where the logs match.
     pub hint_term: u64,
     pub round: u64,
 }
@@ -50,7 +50,7 @@ pub struct AppendEntriesReply {
 pub struct ReadIndex {
     pub term: u64,
     pub request: RequestId,
-    /// The read index in a reply, and `None` in a request.
+    /// In a reply, the log index that the follower must commit before serving the read. `None` in a request.
     pub index: Option<u64>,
 }
 

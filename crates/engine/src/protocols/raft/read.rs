@@ -14,9 +14,9 @@ const LOCAL_READ: Rule = Rule::with_suffix('R', 16, 'c');
 /// How a server confirms that its state is current before it serves a read.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ReadMode {
-    /// The leader contacts a quorum for every read.
+    /// The leader confirms its leadership with a quorum before it serves each read.
     ReadIndex,
-    /// The leader skips the round trip if a quorum has acknowledged a recent enough heartbeat.
+    /// The leader serves reads without contacting a quorum if one has acknowledged a recent enough heartbeat.
     Lease,
     /// Any server responds from its own state, which may be stale.
     Local,

@@ -6,13 +6,13 @@ use std::collections::VecDeque;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
-    /// Replicates the log of `leader`, if one is known.
+    /// The server is a follower. `leader` is the server whose log it replicates, if known.
     Follower { leader: Option<ProcessId> },
-    /// Collecting pre-votes before starting an election.
+    /// The server is collecting pre-votes to learn whether it could win before it starts an election.
     PreCandidate { votes: Votes },
-    /// Collecting votes for the current term.
+    /// The server has started an election and is collecting votes for its current term.
     Candidate { votes: Votes },
-    /// Won the election for the current term.
+    /// The server won the election for its current term. Holds the state that only a leader keeps.
     Leader(Leader),
 }
 
@@ -28,7 +28,7 @@ pub struct Votes {
 /// The leader's view of one server's log.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Progress {
-    /// The index of the next entry to send.
+    /// The index of the next log entry that the leader will send to this server.
     pub next_index: u64,
     /// The highest index known to be durable on the server. Never decreases within a term.
     pub match_index: u64,
@@ -43,7 +43,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Progress for a server that has not replied yet.
+    /// Creates the leader's replication state for a server that has not replied yet.
     pub(super) fn new(next_index: u64, heartbeats_per_timeout: u8) -> Progress {
         let missed_heartbeats = heartbeats_per_timeout.saturating_add(1);
         Progress { next_index, match_index: 0, round: 0, recheck_round: 0, missed_heartbeats }

@@ -15,7 +15,7 @@ crate::protocols::rule_switches::switches! {
     CompareLengthOnly = "compare_length_only", Rule::new('R', 5);
     /// The leader commits entries from earlier terms by counting replicas.
     CommitOldTerms = "count_old_terms", Rule::new('R', 14);
-    /// A majority of the replies so far wins an election.
+    /// A candidate wins as soon as it has more votes than rejections, even without a quorum.
     WinByPlurality = "plurality", Rule::new('R', 7);
     /// Followers accept entries from a stale leader.
     AcceptStaleAppend = "accept_stale_append", Rule::new('R', 2);

@@ -4,19 +4,19 @@ use crate::sim::protocol;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Timer {
-    /// The election timeout.
+    /// The election timeout. When it fires, a voter that is not the leader starts an election or a pre-vote.
     Election,
-    /// The leader's heartbeat interval.
+    /// Fires when it is time for the leader to send its next round of heartbeats.
     Heartbeat,
     /// Runs for the minimum election timeout after each AppendEntries, for leader stickiness.
     LeaderContact,
-    /// The leader's CheckQuorum interval.
+    /// Fires periodically on the leader, which steps down unless it has heard from a quorum.
     QuorumCheck,
-    /// The deadline for a leadership transfer.
+    /// Fires when a leadership transfer has taken too long, and makes the leader abort it.
     Transfer,
     /// Expires when a follower has finished installing a snapshot from the leader.
     Snapshot,
-    /// A follower's retry interval for ReadIndex requests (R-16d).
+    /// Fires when a follower's ReadIndex request to the leader is unanswered and must be resent (R-16d).
     ReadIndex,
 }
 

@@ -6,7 +6,7 @@ use crate::sim::{Invariant, InvariantChecker, Micros, ProcessId, Verdicts, World
 const ONE_LEADER: usize = 0;
 const HIGHEST_WINS: usize = 1;
 
-/// The last observed state of one node.
+/// One node's state as the invariant checker last saw it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct NodeSnapshot {
     incarnation: u32,
@@ -21,7 +21,7 @@ struct NodeSnapshot {
 pub struct Invariants {
     /// The last observed state of each node, indexed by node number minus 1.
     snapshots: Vec<NodeSnapshot>,
-    /// Time of the last boot, crash or injected action.
+    /// Time of the last boot, crash or injected action. The deadline to agree on a leader counts from here.
     changed_at: Micros,
     /// The last time that the synchrony assumption (bounded delays, no partitions or pauses) did not hold.
     asynchronous_at: Option<Micros>,

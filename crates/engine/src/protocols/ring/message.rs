@@ -8,11 +8,11 @@ use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Sh
 /// A ring message. `hops` counts the sends so far, starting at 1 for the originator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RingMessage {
-    /// Carries the highest id seen so far.
+    /// Nominates `candidate`, the highest id seen so far on the ring. `hops` counts the sends so far.
     Election { candidate: ProcessId, hops: u8 },
-    /// Announces the node whose id circled the ring.
+    /// Announces that `leader` won, because its id circled the ring. `hops` counts the sends so far.
     Elected { leader: ProcessId, hops: u8 },
-    /// The leader's heartbeat.
+    /// The leader's heartbeat, passed around the ring. `hops` counts the sends so far.
     Alive { leader: ProcessId, hops: u8 },
     /// Acknowledges a message, so that its sender doesn't presume this node dead and skip it.
     Ack,

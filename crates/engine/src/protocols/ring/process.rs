@@ -17,7 +17,7 @@ pub(super) const fn rule(number: u8) -> Rule {
 /// A node's role in the ring election.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
-    /// No election is in progress. The leader may still be unknown.
+    /// The node is not taking part in an election. It follows `leader`, or knows of none if that is `None`.
     Follower { leader: Option<ProcessId> },
     /// The node is taking part in an election: it has sent its own id or forwarded a higher one.
     Participant,

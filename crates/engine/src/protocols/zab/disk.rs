@@ -43,17 +43,17 @@ impl Disk {
     }
 }
 
-/// A durable update to the `Disk`.
+/// One update to a Zab server's persistent state: its epochs, transaction history or voter set.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Record {
     AcceptedEpoch(u32),
     CurrentEpoch(u32),
     Append(Txn),
-    /// Discards the transactions after this zxid.
+    /// A disk write that discards all transactions after this zxid from the server's history.
     Truncate(Zxid),
-    /// Replaces the history with a snapshot.
+    /// A disk write that replaces the server's whole history with a snapshot of these transactions.
     Snapshot(Vec<Txn>),
-    /// Compacts the log, keeping this many of the newest transactions.
+    /// A disk write that compacts the log into the snapshot, except for this many of the newest transactions.
     Purge(u32),
     Voters(Voters),
 }

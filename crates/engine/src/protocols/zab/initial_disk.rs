@@ -4,7 +4,7 @@ use super::disk::{Disk, Txn};
 use super::zxid::Zxid;
 use crate::sim::{DataValue, ValidationError};
 
-/// Maximum number of transactions in an initial history.
+/// Maximum number of transactions that a scenario file may put in a server's initial history.
 const MAX_HISTORY_LEN: u64 = 10_000;
 
 impl Disk {

@@ -19,7 +19,7 @@ const COMMITTED_BY_QUORUM: usize = 6;
 const ACKED_WRITES_DURABLE: usize = 7;
 const PRIMARY_INTEGRITY: usize = 8;
 
-/// The last observed state of one server.
+/// One server's state as the invariant checker last saw it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct ServerSnapshot {
     incarnation: u32,

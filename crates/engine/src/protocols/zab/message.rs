@@ -9,7 +9,7 @@ use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpo
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// A vote in Fast Leader Election.
+    /// A Fast Leader Election message that tells a peer which server the sender votes for.
     Notification(Ballot),
     /// A packet between a leader and a learner (a follower or observer). The learner chooses the `connection` number.
     Zab { connection: u64, packet: Packet },
@@ -21,22 +21,22 @@ pub enum Packet {
     FollowerInfo { accepted_epoch: u32 },
     /// Connection refused: the peer isn't leading, or hasn't opened its port yet.
     Refused,
-    /// LEADERINFO: proposes the new epoch.
+    /// LEADERINFO: the prospective leader proposes its new epoch to a follower.
     LeaderInfo { epoch: u32 },
     /// ACKEPOCH: acknowledges the new epoch and reports the follower's current epoch and last zxid. `current_epoch` is
     /// `None` if the follower had already accepted the new epoch; such an ack doesn't count toward the quorum.
     AckEpoch { current_epoch: Option<u32>, zxid: Zxid },
-    /// DIFF: the missing transactions up to `to` will follow.
+    /// DIFF: the leader will synchronize the follower by sending its missing transactions up to zxid `to`.
     Diff { to: Zxid },
     /// TRUNC: the follower must discard its transactions after `to`.
     Trunc { to: Zxid },
-    /// SNAP: replaces the follower's whole history.
+    /// SNAP: the leader sends a snapshot that replaces the follower's whole transaction history.
     Snap { history: Vec<Txn> },
     /// PROPOSAL: asks a follower to log a transaction.
     Proposal(Txn),
     /// COMMIT: all transactions up to `zxid` are committed.
     Commit { zxid: Zxid },
-    /// NEWLEADER: marks the end of synchronization.
+    /// NEWLEADER: the leader of `epoch` has finished sending its history and asks the follower to ack it.
     NewLeader { epoch: u32 },
     /// ACK: all transactions up to `zxid` are durable. A zxid with counter 0 acknowledges NEWLEADER.
     Ack { zxid: Zxid },
@@ -44,7 +44,7 @@ pub enum Packet {
     UpToDate,
     /// PING: the leader's heartbeat.
     Ping,
-    /// A learner's reply to PING.
+    /// A follower's or observer's reply to the leader's PING heartbeat.
     Pong,
     /// A client write that a follower forwards to the leader.
     Request { id: u32, value: u64 },
@@ -52,7 +52,7 @@ pub enum Packet {
     Closed,
     /// INFORM: sends a committed transaction to an observer.
     Inform(Txn),
-    /// The voter set after the last reconfiguration, sent ahead of a notification.
+    /// Tells a peer the voter set after the last reconfiguration. Sent just before an election notification.
     Voters(Voters),
 }
 

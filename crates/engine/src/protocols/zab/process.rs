@@ -29,7 +29,7 @@ pub struct Zab {
     /// The newest committed voter set. `next_voters` is the newest in the history, committed or not (Z-26).
     pub(super) voters: Voters,
     pub(super) next_voters: Voters,
-    /// Logged transactions that are not durable yet.
+    /// Disk writes of transactions that are not durable yet, as (write id, zxid of the transaction).
     pub(super) pending_writes: VecDeque<(WriteId, Zxid)>,
     /// The number of transactions, from the start of its history, that this server has delivered (applied).
     pub(super) delivered: usize,
@@ -58,7 +58,7 @@ impl Zab {
         }
     }
 
-    /// The state that the server reports in its notifications.
+    /// The server's state (LOOKING, FOLLOWING or LEADING), as reported in its election notifications.
     pub fn state(&self) -> State {
         match self.role {
             ServerRole::Looking(_) => State::Looking,

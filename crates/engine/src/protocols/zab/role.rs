@@ -19,7 +19,7 @@ pub enum ServerRole {
 pub struct Looking {
     /// The server's vote at the start of this election.
     pub initial_vote: Vote,
-    /// Votes from the current round.
+    /// The votes that this server has collected in the current election round.
     pub received: Ballots,
     /// Votes from LEADING and FOLLOWING servers (ZooKeeper's `outofelection`).
     pub out_of_election: Ballots,
@@ -48,7 +48,7 @@ pub struct Following {
     pub sync_mode: Option<SyncMode>,
     /// Whether NEWLEADER has arrived. Later proposals go straight to the log.
     pub got_new_leader: bool,
-    /// History received in a SNAP and not written yet.
+    /// The transaction history from the leader's SNAP (snapshot) packet, until it is written to disk.
     pub snapshot: Option<Vec<Txn>>,
     /// Transactions received during synchronization and not written yet.
     pub pending_txns: Vec<Txn>,
@@ -59,7 +59,7 @@ pub struct Following {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leading {
     pub phase: ZabPhase,
-    /// Whether followers can connect.
+    /// Whether this leader has started accepting connections from followers.
     pub port_open: bool,
     /// The leader's new epoch, or 0 until a quorum has reported its accepted epochs.
     pub epoch: u32,
@@ -67,7 +67,7 @@ pub struct Leading {
     pub learners: BTreeMap<u8, Learner>,
     /// The highest zxid that is durable on the leader's own disk.
     pub logged: Zxid,
-    /// Number of full ticks since the leader started serving.
+    /// Number of full ticks (ZooKeeper's `tickTime` intervals) since the leader started serving.
     pub ticks: u32,
     /// Whether the leader is halfway through a tick, so that the next half-tick timer also checks the quorum.
     pub mid_tick: bool,
@@ -91,13 +91,13 @@ pub struct Learner {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Progress {
-    /// The learner has opened the connection with FOLLOWERINFO.
+    /// The learner (a follower or observer) has connected to the leader by sending FOLLOWERINFO.
     Connected,
     /// The learner sent ACKEPOCH for an epoch that it had already accepted, which doesn't count toward the quorum.
     AckedKnownEpoch,
     AckedNewEpoch,
-    /// The leader has sent its history.
+    /// The leader has sent its history to the follower or observer, which has yet to acknowledge NEWLEADER.
     Synchronizing,
-    /// The learner has acknowledged NEWLEADER, so it has the leader's history.
+    /// The follower or observer has acknowledged NEWLEADER, so it has the leader's transaction history.
     Synced,
 }

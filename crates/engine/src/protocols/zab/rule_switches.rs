@@ -5,9 +5,9 @@ use crate::sim::{Relevance, Rule};
 
 crate::protocols::rule_switches::switches! {
     ZabSettings:
-    /// Votes are compared by server id only.
+    /// Breaks the election rule on purpose: votes are compared by server ID only, ignoring epoch and zxid.
     CompareServerIdOnly = "server_id_only", Rule::new('Z', 1);
-    /// Votes are compared by zxid before epoch.
+    /// Breaks the election rule on purpose: votes are compared by zxid first instead of by epoch first.
     CompareZxidFirst = "zxid_before_epoch", Rule::new('Z', 1);
     /// A server finalizes its vote without waiting for a better one.
     SkipFinalizeWait = "no_finalize_wait", Rule::new('Z', 4);
@@ -17,7 +17,7 @@ crate::protocols::rule_switches::switches! {
     SaveEpochBeforeHistory = "epoch_before_history", Rule::new('Z', 18);
     /// A server joins an elected leader without checking that it is LEADING.
     SkipLeaderCheck = "no_leader_check", Rule::new('Z', 6);
-    /// A server becomes leader on votes from any round.
+    /// Disables the check that a server becomes leader only on votes from its own election round.
     SkipRoundCheck = "no_round_check", Rule::new('Z', 6);
     /// On joining a newer election round, a server keeps the vote that it adopted from a peer instead of returning to
     /// its initial vote.
@@ -34,6 +34,6 @@ crate::protocols::rule_switches::switches! {
     RequireIdenticalVotes = "settled_by_every_field", Rule::new('Z', 7);
     /// A leader accepts followers whose history is newer than its own.
     AcceptNewerFollowers = "never_yields", Rule::new('Z', 14);
-    /// Observers count toward quorums.
+    /// Breaks the quorum rule on purpose: observers (non-voting servers) count toward quorums.
     CountObservers = "observers_count", Rule::new('Z', 25), Relevance::WithMembershipChanges;
 }

@@ -14,7 +14,7 @@ const MAX_SERVERS: u8 = 25;
 pub struct ZabSettings {
     /// The length of a tick, which is the unit of `init_limit` and `sync_limit`. The leader pings every half tick.
     pub tick_time: Micros,
-    /// Ticks allowed for each of discovery and synchronization.
+    /// Time limit, in ticks of `tick_time`, for each of a new leader's discovery and synchronization phases.
     pub init_limit: u32,
     /// Ticks of silence after which a leader and a synced follower disconnect.
     pub sync_limit: u32,
@@ -68,7 +68,7 @@ impl ZabSettings {
         }
     }
 
-    /// The `zookeeper` preset with a tenth of the tick time.
+    /// ZooKeeper's usual settings (the `zookeeper` preset), but with a tenth of the tick time: 200 ms.
     pub fn zookeeper_fast() -> ZabSettings {
         ZabSettings { tick_time: 200 * MILLISECOND, ..ZabSettings::zookeeper() }
     }

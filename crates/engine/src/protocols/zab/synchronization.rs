@@ -13,11 +13,11 @@ use crate::sim::protocol::Disk as _;
 /// How the leader brings a follower up to date.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SyncMode {
-    /// Send the missing transactions.
+    /// The leader sends only the transactions that the follower is missing.
     Diff,
-    /// Truncate the follower's log after this zxid, then send the missing transactions.
+    /// The follower truncates its log after this zxid, then receives the transactions that it is missing.
     Trunc(Zxid),
-    /// Send a full snapshot.
+    /// The leader sends the follower a full snapshot of its state.
     Snap,
 }
 

@@ -4,19 +4,19 @@ use crate::sim::protocol;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Timer {
-    /// LOOKING: resend the vote after a period without notifications.
+    /// Makes a LOOKING server resend its vote after a period without election notifications from its peers.
     Resend,
-    /// LOOKING: wait for a better vote after a quorum agrees (ZooKeeper's `finalizeWait`).
+    /// A LOOKING server's wait for a better vote after a quorum agrees (ZooKeeper's `finalizeWait`).
     FinalizeWait,
-    /// LEADING: ping the learners, and check the quorum every second time.
+    /// Every half tick, makes the leader ping followers and observers. Every second time, it checks its quorum.
     HalfTick,
-    /// FOLLOWING: the leader has been silent for too long.
+    /// Fires on a follower whose leader has been silent for too long, which makes it start a new election.
     Silence,
-    /// LEADING: discovery or synchronization has taken too long.
+    /// Makes a new leader step down if discovery or synchronization takes more than `init_limit` ticks.
     InitLimit,
-    /// FOLLOWING: retry a refused connection.
+    /// Makes a follower try again to connect to its leader after the connection was refused.
     Reconnect,
-    /// LEADING: start accepting connections.
+    /// Makes a newly elected leader start accepting connections from followers, after `port_open_delay`.
     OpenPort,
 }
 

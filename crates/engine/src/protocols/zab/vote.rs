@@ -57,7 +57,7 @@ impl Vote {
         (self.epoch, self.zxid, self.leader) > (other.epoch, other.zxid, other.leader)
     }
 
-    /// The first field in which two votes differ.
+    /// The field that decides between two votes: the first of epoch, zxid and server ID in which they differ.
     pub(crate) fn deciding_field(&self, other: &Vote) -> VoteField {
         if self.epoch != other.epoch {
             VoteField::Epoch
@@ -83,7 +83,7 @@ impl Ballot {
     }
 }
 
-/// The latest ballot from each server, keyed by server id.
+/// The latest ballot (a vote with its sender's election round and state) from each server, by server ID.
 pub type Ballots = BTreeMap<u8, Ballot>;
 
 /// Whether a quorum of both voter sets cast a ballot that matches `ballot`.

@@ -25,7 +25,7 @@ impl Zxid {
         self.counter == 0
     }
 
-    /// Whether this zxid may be logged directly after `last`.
+    /// Whether this zxid comes right after `last`: the next counter in its epoch, or counter 1 in a later one.
     pub(crate) fn follows(self, last: Zxid) -> bool {
         if self.epoch == last.epoch { self.counter == last.counter + 1 } else { self > last && self.counter == 1 }
     }

@@ -36,7 +36,7 @@ pub struct Client {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ConnectionState {
-    /// Backing off before trying the next server.
+    /// The client has no connection and is backing off before it tries the next server.
     Disconnected,
     Connecting,
     Connected,

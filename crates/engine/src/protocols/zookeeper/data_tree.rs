@@ -61,7 +61,7 @@ pub enum Outcome {
     Created(Znode),
     Deleted(u32),
     Synced,
-    /// The session has expired or was closed.
+    /// The operation failed because its session has expired or was closed.
     NoSession,
     NoNode(u32),
 }

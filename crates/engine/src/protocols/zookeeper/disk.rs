@@ -26,7 +26,7 @@ impl Disk {
 pub enum Record {
     AcceptedEpoch(u32),
     Append(Txn),
-    /// Commits all logged transactions up to this zxid.
+    /// A disk record that commits all logged transactions up to and including this zxid.
     Commit(u64),
     CurrentEpoch(u32),
     Snapshot(u32, DataTree, Vec<Txn>),

@@ -25,7 +25,7 @@ struct ProcessSnapshot {
 pub struct Invariants {
     /// The last observed state of each process: the clients first, then the servers.
     snapshots: Vec<ProcessSnapshot>,
-    /// The most recent tree that any server has applied.
+    /// The most up-to-date data tree (sessions and znodes) that any server has reached so far.
     newest_tree: DataTree,
     /// Fingerprint of the tree after each recent zxid, for comparison with servers that reach it later.
     fingerprints: BTreeMap<u64, u64>,

@@ -10,7 +10,7 @@ pub type EpochZxid = (u32, u64);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// A client request. The client chooses the `connection` number.
+    /// A request from a client to a server. `connection` is the client's own number for the connection.
     Request { connection: u64, request: ClientRequest },
     /// A server's reply, with the server's latest epoch and zxid.
     Reply { connection: u64, last_seen: EpochZxid, reply: Reply },
@@ -23,19 +23,19 @@ pub enum Message {
 pub enum ClientRequest {
     /// Resumes `session`, or opens a new session if it is `None`.
     Connect { session: Option<SessionId>, last_seen: EpochZxid, timeout: Micros },
-    /// Keeps the session alive.
+    /// A client heartbeat that keeps the session alive.
     Ping,
-    /// Creates an ephemeral sequential znode, tagged with `guid`.
+    /// Asks for an ephemeral sequential znode, tagged with `guid` so the client can find it after a lost reply.
     Create { guid: u64 },
-    /// Lists the znodes in the queue.
+    /// Asks for the children of the election znode: the znodes of all clients that compete for leadership.
     GetChildren,
-    /// Asks for a `WatchEvent` when the znode is deleted.
+    /// Asks the server to send a `WatchEvent` when the znode with this sequence number is deleted.
     Watch { sequence: u32 },
     /// Deletes the client's znode.
     Delete { sequence: u32 },
     /// Ends the session, which deletes its znodes.
     CloseSession,
-    /// Waits until the server has applied all earlier writes.
+    /// Asks the server to reply once it has applied all earlier writes, so that the next read is up to date.
     Sync,
     /// Closes the connection but keeps the session.
     Disconnect,
@@ -48,21 +48,21 @@ pub enum Reply {
     Connected { session: SessionId, timeout: Micros },
     /// The session has expired.
     Expired,
-    /// The server isn't serving, or is behind the client's last zxid.
+    /// The server refused the connection: it isn't serving clients, or is behind the client's last seen zxid.
     Refused,
-    /// Reply to `Create`.
+    /// Confirms a client's `Create` request and returns the new ephemeral sequential znode.
     Created { znode: Znode },
-    /// Reply to `GetChildren`.
+    /// Answers `GetChildren` with the znodes of all clients that compete for leadership.
     Children { znodes: Vec<Znode> },
-    /// Reply to `Watch`. The watch is set only if the znode exists.
+    /// Answers a request to watch the znode numbered `sequence`. The watch is set only if the znode `exists`.
     Watching { sequence: u32, exists: bool },
-    /// Reply to `Delete`, even if the znode was already gone.
+    /// Confirms the deletion of the znode numbered `sequence`. Also sent if the znode was already gone.
     Deleted { sequence: u32 },
     /// The server has applied all writes that preceded the client's `Sync` request.
     Synced,
-    /// The watched znode was deleted.
+    /// Notifies the client that the znode that it was watching, numbered `sequence`, was deleted.
     WatchEvent { sequence: u32 },
-    /// Reply to `Ping`.
+    /// The server's answer to a client's `Ping` heartbeat.
     Pong,
     /// The server closed the connection.
     Closed,
@@ -71,25 +71,25 @@ pub enum Reply {
 /// A message between servers of the ensemble.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PeerMessage {
-    /// Asks to follow the receiver if it is the leader.
+    /// A leaderless server asks to follow the receiver, in case the receiver is the ensemble's leader.
     Join { accepted_epoch: u32 },
-    /// Reply to `Join` from a server that has no leader either.
+    /// Answers a request to follow (`Join`): the sender has no leader either.
     NoLeader,
     /// Asks to lead `epoch`. `last_logged` is the sender's current epoch and last zxid.
     Claim { epoch: u32, last_logged: (u32, u64) },
-    /// Agrees to let the sender of a `Claim` lead `epoch`.
+    /// A vote for the candidate that asked, with a `Claim` message, to lead the ensemble in `epoch`.
     Grant { epoch: u32 },
-    /// The leader's complete state.
+    /// The leader's complete state, sent to a joining follower: its data tree and uncommitted transactions.
     Snapshot { epoch: u32, tree: DataTree, uncommitted: Vec<Txn> },
     /// Asks a follower to log a transaction.
     Propose { epoch: u32, txn: Txn },
-    /// All transactions up to `zxid` are durable on the sender.
+    /// A follower tells the leader that all transactions up to `zxid` are durable on its disk.
     Ack { epoch: u32, zxid: u64 },
-    /// All transactions up to `zxid` are committed.
+    /// The leader tells a follower that all transactions up to `zxid` are committed.
     Commit { epoch: u32, zxid: u64 },
-    /// Sent by the leader every half tick.
+    /// Tells a follower that the ensemble's leader is still alive. Sent every half tick.
     Heartbeat { epoch: u32 },
-    /// Lists the sessions that were active since the previous reply.
+    /// A follower's answer to a heartbeat, listing the client sessions active since its previous answer.
     HeartbeatReply { epoch: u32, touched_sessions: Vec<SessionId> },
     /// Forwards a client's operation to the leader.
     Submit { operation: Operation, origin: Origin },

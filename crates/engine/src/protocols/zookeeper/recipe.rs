@@ -12,18 +12,18 @@ use crate::sim::{Reason, insertion_sort_by_key};
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Step {
     Idle,
-    /// Waiting for the reply to a create.
+    /// The client has asked to create its election znode and is waiting for the reply.
     Creating,
-    /// Waiting for a sync, to find out whether an unanswered create succeeded.
+    /// The client awaits a sync reply, so it can check whether an unanswered request created its znode.
     Syncing,
     /// Waiting for the list of children, which are the znodes of all clients in the election.
     Listing,
     /// Waiting for the server to confirm a watch on the znode with this sequence number.
     SettingWatch(u32),
-    /// Waiting for the znode with this sequence number to be deleted.
+    /// The client is waiting for the watched znode ahead of its own, with this sequence number, to be deleted.
     Waiting(u32),
     Leading,
-    /// Waiting for its own znode to be deleted.
+    /// The client is giving up leadership and is waiting for its own znode to be deleted.
     Resigning,
     /// The client has resigned and will not rejoin the election.
     Resigned,
@@ -120,7 +120,7 @@ impl Client {
         self.lead_or_watch(own, znodes, fx);
     }
 
-    /// Finds the znode with this client's GUID.
+    /// Finds this client's znode among `znodes` by the unique ID (GUID) that the client created it with.
     fn find_own_znode(&self, znodes: &[Znode]) -> Option<Znode> {
         znodes.iter().find(|znode| Some(znode.guid) == self.guid).copied()
     }

@@ -9,7 +9,7 @@ crate::protocols::rule_switches::switches! {
     LeadOnWatchEvent = "lead_on_event", Rule::new('K', 4);
     /// A client doesn't check that the znode it is about to watch still exists.
     SkipExistsCheck = "no_recheck", Rule::new('K', 3);
-    /// A disconnected client keeps leading.
+    /// Breaks the recipe on purpose: a client keeps acting as leader after losing its ZooKeeper connection.
     IgnoreDisconnect = "ignore_disconnect", Rule::new('K', 6);
     /// A client doesn't check that its current session owns its znode.
     SkipOwnerCheck = "no_owner_test", Rule::new('K', 6), Relevance::WithSetting(CLIENT_SIDE_EXPIRY_KEY, Value::Bool(true));
@@ -21,6 +21,6 @@ crate::protocols::rule_switches::switches! {
     SkipWatchRestore = "no_rearm", Rule::new('K', 9);
     /// The fencing token is the znode's sequence number, which restarts when the empty parent is recreated.
     UseSequenceAsToken = "suffix_token", Rule::new('F', 3);
-    /// The fencing token is the session id.
+    /// Breaks fencing on purpose: a leader uses its session ID as its fencing token.
     UseSessionAsToken = "session_token", Rule::new('F', 3);
 }

@@ -25,7 +25,7 @@ pub struct Server {
     pub(super) touched_sessions: Vec<SessionId>,
 }
 
-/// The purpose of a disk write that is not durable yet.
+/// What a server's unfinished disk write records: an accepted epoch or a logged transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum PendingWrite {
     AcceptedEpoch(u32),

@@ -14,7 +14,7 @@ pub struct RecipeSettings {
     /// The timeout that clients request. The server clamps it to its minimum and maximum.
     pub session_timeout: Micros,
     pub tick_time: Micros,
-    /// Ticks of silence after which a server gives up on a peer.
+    /// Time without a message, in ticks of `tick_time`, after which a server considers another server failed.
     pub sync_limit: u32,
     /// How long the ensemble stays leaderless after losing its leader.
     pub outage: Micros,
@@ -22,13 +22,13 @@ pub struct RecipeSettings {
     pub herd: bool,
     /// A disconnected leader keeps leading until its session is lost, instead of stepping down immediately.
     pub lead_until_lost: bool,
-    /// A client rejoins the queue after resigning.
+    /// Whether a client that resigns as leader creates a new znode to rejoin the election.
     pub requeue: bool,
     /// A disconnected client expires its own session after 4/3 of the session timeout.
     pub client_side_expiry: bool,
-    /// The shortest timeout that servers grant. 0 means 2 ticks.
+    /// The shortest session timeout that servers grant to a client. 0 means twice `tick_time`.
     pub min_session_timeout: Micros,
-    /// The longest timeout that servers grant. 0 means 20 ticks.
+    /// The longest session timeout that servers grant to a client. 0 means 20 times `tick_time`.
     pub max_session_timeout: Micros,
     /// The protocol rules that are disabled for this run.
     pub switches: Switches,
@@ -52,7 +52,7 @@ impl RecipeSettings {
         }
     }
 
-    /// Short timeouts for interactive use.
+    /// A preset with short timeouts for interactive use: a 1 s session timeout and a 400 ms tick.
     pub fn quick() -> RecipeSettings {
         RecipeSettings { session_timeout: SECOND, tick_time: 400 * MILLISECOND, ..RecipeSettings::zookeeper() }
     }

@@ -4,21 +4,21 @@ use crate::sim::protocol;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Timer {
-    /// Client: nothing was sent for a third of the session timeout.
+    /// Makes a client ping its server after sending nothing for a third of the session timeout (at most 10 s).
     Ping,
-    /// Client: nothing was received for two thirds of the session timeout.
+    /// Makes a client disconnect after receiving nothing for two thirds of the session timeout.
     Read,
-    /// Client: try the next server.
+    /// Makes a disconnected client try to connect to the next ZooKeeper server.
     Connect,
-    /// Ensemble leader: send heartbeats, every half tick.
+    /// Fires every half tick on the ensemble's leader, which then sends heartbeats to its followers.
     Heartbeat,
-    /// Ensemble leader: expire sessions, every tick.
+    /// Fires every tick on the ensemble's leader, which then expires the client sessions that have timed out.
     Expire,
-    /// Ensemble follower: the leader has been silent for too long.
+    /// Makes a follower server look for a new leader after `sync_limit` ticks without hearing from its leader.
     Silence,
-    /// Server: the configured leaderless period (`outage`) is over, so try to become the leader of the next epoch.
+    /// Makes a server try to lead the next epoch once the configured leaderless period (`outage`) is over.
     Takeover,
-    /// Client: treat the session as expired without hearing from a server.
+    /// Makes a client that cannot reach any server treat its own session as expired.
     LocalExpiry,
 }
 

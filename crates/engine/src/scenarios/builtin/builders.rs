@@ -15,7 +15,7 @@ pub const fn node(number: u8) -> Target {
     Target::Process(ProcessId::Node(number))
 }
 
-/// Latency range within one data center.
+/// Minimum and maximum message latency within one data center.
 pub const LAN_LATENCY: (Micros, Micros) = (ms(10), ms(20));
 
 /// The algorithm's default scenario with fencing off. `job` is the kind of work that leaders do on the shared store.
@@ -69,7 +69,7 @@ impl Scenario {
             vec![("term".into(), DataValue::Number(term)), ("log".into(), DataValue::List(log))];
     }
 
-    /// An action that changes a protocol setting on every node.
+    /// An action that, when run, changes the protocol setting named `id` to `value` on every node.
     pub(super) fn tune(&self, id: &str, value: Value) -> Fault {
         let key = field_by_id(self.algorithm.fields(), id).map_or(u8::MAX, |field| field.key);
         Fault::ChangeSetting(SettingScope::Protocol, key, value)

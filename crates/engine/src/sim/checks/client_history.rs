@@ -8,14 +8,14 @@ pub type WriteDigest = (u64, u64);
 /// The outcome of a request from the client's point of view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RequestOutcome {
-    /// Waiting for a response.
+    /// The client is still waiting for a response to its request.
     Pending,
     /// The write was acknowledged. `index` and `digest` identify it in the log, and `is_lost` is set if it was lost.
     Written { index: u64, digest: Option<WriteDigest>, is_lost: bool },
     /// The read was answered. `found` is the value read, 0 if there was none, or `None` if the protocol doesn't record
     /// it.
     Read { found: Option<u64> },
-    /// The request had no effect.
+    /// The node rejected the client's request, so the request had no effect.
     Rejected,
     /// The node couldn't tell whether the write will commit.
     Unknown,
@@ -64,7 +64,7 @@ impl WriteCounts {
 pub struct ClientHistory {
     /// Every client request that reached a node, indexed by request ID minus 1.
     requests: Vec<ClientRequest>,
-    /// Writes whose target was not a running process.
+    /// Number of client writes that were never delivered because their target was not a running process.
     unroutable_writes: u64,
     /// Total length of the finished write stalls, which are periods in which a write was waiting and nothing committed.
     stall_time: Micros,

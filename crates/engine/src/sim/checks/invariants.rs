@@ -11,7 +11,7 @@ pub struct Invariant {
     pub id: &'static str,
     /// Whether the protocol has this property. If not, it is a common misconception and is never reported as violated.
     pub guaranteed: bool,
-    /// Whether losing a disk voids the guarantee.
+    /// Whether the invariant is no longer guaranteed once a process loses its disk contents.
     pub needs_durable_disks: bool,
 }
 
@@ -23,7 +23,7 @@ static STORE_INVARIANT: Invariant =
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Violation {
     pub at: Micros,
-    /// The event that caused the violation.
+    /// The ID (position in the run) of the event that caused the violation.
     pub event: u64,
     pub processes: [Option<ProcessId>; 2],
     pub numbers: [u64; 3],
@@ -32,16 +32,16 @@ pub struct Violation {
 /// Whether an invariant holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// No violation so far.
+    /// The invariant has not been violated so far in this run.
     Holds,
-    /// The first violation in the run.
+    /// The invariant was violated. Contains the details of its first violation in the run.
     Violated(Violation),
-    /// No longer guaranteed because `process` lost its disk. Includes the first violation since then, if any.
+    /// The invariant is no longer guaranteed, as `process` lost its disk. `violation` is the first since then.
     Voided { at: Micros, process: ProcessId, violation: Option<Violation> },
-    /// Not guaranteed while an assumption of the protocol fails. `reason` is the ID of the text that names the
-    /// assumption. Includes the first violation since the suspension, if any.
+    /// The invariant is not guaranteed while an assumption of the protocol fails. `reason` is the ID of the text that
+    /// names the assumption, and `violation` is the first violation since the suspension, if any.
     Suspended { at: Micros, reason: &'static str, violation: Option<Violation> },
-    /// The protocol does not have this property. See `Invariant::guaranteed`.
+    /// The protocol never guarantees this property (a common misconception), so no violation is reported.
     NotGuaranteed,
 }
 
@@ -71,7 +71,7 @@ impl Verdicts {
         verdicts
     }
 
-    /// Resets all verdicts, reusing the allocation.
+    /// Resets to initial verdicts for `invariants`, and store fencing if `with_store`. Reuses the allocation.
     pub(crate) fn reset(&mut self, invariants: &'static [Invariant], with_store: bool) {
         let initial_status = |invariant: &'static Invariant| InvariantStatus {
             invariant,
@@ -156,7 +156,7 @@ pub struct WorldView<'a, P: Protocol> {
     /// Number of times each process has started, by process index (slot).
     pub incarnations: &'a [u32],
     pub settings: &'a [P::Settings],
-    /// Process status and network state.
+    /// The protocol-independent simulator state, such as the network and which processes are running.
     pub kernel: &'a Kernel,
 }
 

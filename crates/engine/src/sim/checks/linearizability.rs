@@ -57,7 +57,7 @@ struct Operation {
     completed: EventId,
 }
 
-/// The operations that affect one key.
+/// The client reads and writes that affect one key, which are checked together for linearizability.
 struct KeyHistory {
     ops: Vec<Operation>,
     /// For each value, when the last read that returned it completed.

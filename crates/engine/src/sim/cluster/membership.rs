@@ -43,7 +43,7 @@ impl Members {
 pub enum MembershipChange {
     Add,
     AddLearner,
-    /// Makes a learner a voter.
+    /// Promotes a learner (a node that replicates the log but doesn't vote) to a voting member.
     Promote,
     Remove,
     /// Replaces the set of voters.

@@ -6,7 +6,7 @@ use std::fmt;
 /// A Raft term, Paxos ballot, Zab epoch or ZooKeeper czxid. Ordered by `number`, then `node`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Term {
-    /// The term, ballot round or epoch.
+    /// The Raft term, Paxos ballot round or Zab epoch. Terms are ordered by this number first.
     pub number: u64,
     /// The node ID that makes a ballot unique, or 0 if `number` is unique by itself.
     pub node: u8,

@@ -6,12 +6,12 @@ use crate::sim::{Micros, Rule};
 pub enum Value {
     Bool(bool),
     Duration(Micros),
-    /// Inclusive bounds of a uniformly distributed duration.
+    /// A setting value for a random duration, drawn uniformly between the inclusive bounds (min, max).
     Range(Micros, Micros),
     Count(u64),
     /// A probability in parts per million.
     Probability(u32),
-    /// Index into the options of `FieldKind::Choice`.
+    /// The selected option of a multiple-choice setting, as an index into its `FieldKind::Choice` list.
     Choice(u8),
 }
 
@@ -41,12 +41,12 @@ impl FieldKind {
     }
 }
 
-/// Describes one setting.
+/// Describes one configurable setting: its numeric key, name, type and valid range.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Field {
     /// The setting's stable number, used in shareable URLs. Never reuse a number.
     pub key: u8,
-    /// Stable ID, used in scenario files and catalog keys.
+    /// The setting's stable name, used in scenario files and in translation catalog keys.
     pub id: &'static str,
     pub kind: FieldKind,
 }
@@ -84,7 +84,7 @@ pub trait Settings: Clone + PartialEq + Eq + std::fmt::Debug + Default + 'static
     /// The rules that can be disabled. Shareable URLs refer to them by index.
     const SWITCHES: &'static [DisableableRule] = &[];
     const FIELDS: &'static [Field];
-    /// Named presets. The first is the default.
+    /// Ready-made configurations, as (name, constructor) pairs. The first is the default.
     const PRESETS: &'static [(&'static str, fn() -> Self)];
 
     fn value(&self, key: u8) -> Value;
@@ -102,7 +102,7 @@ pub trait Settings: Clone + PartialEq + Eq + std::fmt::Debug + Default + 'static
     }
 }
 
-/// The IDs of the rules whose bits are set.
+/// The IDs of the disabled protocol rules: each `switches[i]` for which bit `i` of `bits` is set.
 pub fn disabled_rule_ids(switches: &'static [DisableableRule], bits: u64) -> impl Iterator<Item = &'static str> {
     switches.iter().enumerate().filter(move |(index, _)| bits >> index & 1 == 1).map(|(_, switch)| switch.id)
 }

@@ -24,18 +24,18 @@ pub struct ActionField<'a> {
     pub value: FieldRef<'a>,
 }
 
-/// Where a field appears in a scenario file.
+/// Where a parameter of an action (such as the node to crash) appears in a scenario file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FieldLocation {
-    /// The value of the action's key: `"crash": 1`.
+    /// In a scenario file, the field is the value of the action's own key, like the 1 in `"crash": 1`.
     Primary,
-    /// In a nested object: `"cut": { "from": 1, "to": 3 }`.
+    /// In a scenario file, the field is in an object under the action's key: `"cut": { "from": 1, "to": 3 }`.
     Nested,
-    /// Next to the action's key: `"drift": 1, "rate": "+20%"`. All names are accepted, and the first is written.
+    /// A key beside the action's: `"drift": 1, "rate": "+20%"`. Any listed name parses; the first is written.
     Sibling(&'static [&'static str]),
-    /// Several keys next to the action's key: `"slow_disk": 1, "time": "9ms"`.
+    /// The field is split into several keys beside the action's key: `"slow_disk": 1, "time": "9ms"`.
     Flattened,
-    /// Next to the action's key under the given name, and omitted if it equals the default in `ACTIONS`.
+    /// The field has this key beside the action's key, and is omitted if it equals the default in `ACTIONS`.
     Optional(&'static str),
 }
 
@@ -46,13 +46,13 @@ pub const MAX_CONCURRENT_WRITES: u16 = 1_000;
 #[derive(PartialEq, Eq, Debug)]
 pub enum FieldRef<'a> {
     Target(&'a mut Target),
-    /// The next leader, or `None` to let the protocol choose.
+    /// The node that a leadership transfer hands over to, or `None` to let the protocol choose.
     Successor(&'a mut Option<Target>),
     /// The two ends of a link, and whether both directions are affected.
     Endpoints(&'a mut Target, &'a mut Target, &'a mut bool),
     LinkConfig(&'a mut LinkConfig),
     Groups(&'a mut Vec<Vec<Target>>),
-    /// A message selector, and whether the action may stay in effect until the next heal.
+    /// The messages that an action affects, and whether it may also affect future ones until the network heals.
     Messages(&'a mut MessageSelector, bool),
     Delay(&'a mut Micros),
     /// Clock drift in parts per million.
@@ -225,11 +225,11 @@ pub enum ButtonCondition {
     Up,
     Paused,
     Down,
-    /// Up or paused.
+    /// The button's action applies to a node that is running or paused, but not to a crashed one.
     Alive,
-    /// All of the node's links are cut in both directions.
+    /// The button's action applies to a node whose links are all cut in both directions.
     Isolated,
-    /// The node's disk latency is overridden.
+    /// The button's action applies to a node whose disk latency is overridden, such as by a slow disk fault.
     CustomDisk,
 }
 
@@ -247,7 +247,7 @@ const SLOW_DISK: DiskConfig = DiskConfig { latency: Some((100 * MILLISECOND, 100
 const DEFAULT_LINK: LinkConfig = LinkConfig { latency: None, loss: None };
 const ANY_MESSAGE: MessageSelector = MessageSelector::Matching { kind: None, from: None, to: None };
 
-/// Every action, in menu order.
+/// A template for every action that can be injected into a run, with default arguments, in menu order.
 pub static ACTIONS: &[ActionTemplate] = &[
     button(Fault::Crash(LEADER), "CrashOrRestart", "crash", ButtonCondition::Alive),
     button(Fault::Restart(LEADER), "CrashOrRestart", "restart", ButtonCondition::Down),

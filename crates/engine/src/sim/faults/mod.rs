@@ -14,13 +14,13 @@ use slow_disk::DiskConfig;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Target {
     Process(ProcessId),
-    /// The live node that believes it is the leader in the highest term.
+    /// Targets the running or paused node that believes it is the leader, in the highest term if several do.
     Leader,
-    /// A live node other than `Leader` that still believes it is the leader.
+    /// Targets a stale leader: a running or paused node that still acts as leader but is not the newest one.
     OldLeader,
-    /// The lowest-numbered live candidate.
+    /// Targets the lowest-numbered candidate that has not crashed.
     Candidate,
-    /// The lowest-numbered live follower.
+    /// Targets the lowest-numbered follower that has not crashed.
     Follower,
     /// The node that most live nodes consider the leader, even if it is down.
     MostFollowed,
@@ -39,7 +39,7 @@ pub struct MessageId {
 pub enum MessageSelector {
     /// A single message in flight.
     One(MessageId),
-    /// The matching messages in flight (`None` matches any). If there are none, a drop hits the next match.
+    /// Selects in-flight messages by kind and link (`None` matches any). If none match, a drop hits the next.
     Matching { kind: Option<u8>, from: Option<Target>, to: Option<Target> },
     /// Every message with this kind, sender and receiver (`None` matches any) until the network is healed.
     All { kind: Option<u8>, from: Option<Target>, to: Option<Target> },
@@ -57,9 +57,9 @@ pub enum ResumeOrder {
 /// The group of settings that a `Fault::ChangeSetting` applies to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum SettingScope {
-    /// Protocol settings on all processes.
+    /// The setting change applies to a protocol setting, such as the election timeout, on all processes.
     Protocol,
-    /// Protocol settings on one process.
+    /// The setting change applies to a protocol setting on the given process only.
     Node(ProcessId),
     Network,
     Pauses,
@@ -86,7 +86,7 @@ pub enum Fault {
     Wipe(Target),
     /// Freezes the process without losing state. Expired timers and incoming messages wait until it resumes.
     Pause(Target),
-    /// Ends a pause.
+    /// Resumes a paused process. `ResumeOrder` says whether queued messages or expired timers run first.
     Resume(Target, ResumeOrder),
     /// Cuts a directed link, and the reverse direction too if `both` is set.
     CutLink { from: Target, to: Target, both: bool },
@@ -99,7 +99,7 @@ pub enum Fault {
     /// Cuts all links between the groups. Unlisted processes join the first group, except for the store, which stays
     /// reachable from every group unless it is listed.
     Partition(Vec<Vec<Target>>),
-    /// Restores all links and removes drop and delay filters. `LinkConfig` overrides remain.
+    /// Restores all cut links and stops injected drops and delays. Link latency and loss overrides remain.
     Heal,
     /// Overrides a link's latency or loss. An empty `config` restores the defaults.
     ConfigureLink { from: Target, to: Target, both: bool, config: LinkConfig },
@@ -107,21 +107,21 @@ pub enum Fault {
     Drop(MessageSelector),
     /// Delivers the selected messages twice. This affects only datagrams: connections discard duplicates.
     Duplicate(MessageSelector),
-    /// Postpones delivery by the given duration.
+    /// Postpones delivery of the selected messages by the given duration.
     Delay(MessageSelector, Micros),
-    /// Delivers the messages immediately.
+    /// Delivers the selected in-flight messages immediately, without waiting for their network latency.
     Deliver(MessageSelector),
-    /// Sets the clock drift in parts per million. Positive values make the clock run fast.
+    /// Sets the target process's clock drift, in parts per million. Positive values make the clock run fast.
     Drift(Target, i32),
     /// Overrides a process's disk latency. An empty `DiskConfig` restores the default.
     SlowDisk(Target, DiskConfig),
-    /// A client writes a value, such as `x=1`.
+    /// A client sends a write request with the given text, such as `x=1`, to the target node.
     Write(ShortText, Target),
-    /// The given number of clients write at the same instant.
+    /// The given number of clients each send a write request to the target node at the same instant.
     ConcurrentWrites(u16, Target),
-    /// A client reads a key.
+    /// A client asks the target node for the value of the given key, such as `x`.
     Read(ShortText, Target),
-    /// Expires the election timer immediately.
+    /// Expires the target node's election timer immediately.
     TimeoutNow(Target),
     /// Transfers leadership to `to`, or to a successor that the protocol chooses.
     Transfer { from: Target, to: Option<Target> },
@@ -129,9 +129,9 @@ pub enum Fault {
     Resign(Target),
     /// Makes a follower forget its leader, like etcd's `ForgetLeader`.
     ForgetLeader(Target),
-    /// Adds, promotes or removes the first target. The second target receives the request.
+    /// Adds, promotes or removes a member, given as (kind of change, member, node that receives the request).
     ChangeMember(MembershipChange, Target, Target),
-    /// Replaces the set of voters. The target receives the request.
+    /// Replaces the set of voters, given as (kind of change, new voters, node that receives the request).
     SetVoters(MembershipChange, NodeSet, Target),
     /// Changes a setting during the run, given as (group of settings, the setting's `Field::key`, new value).
     ChangeSetting(SettingScope, u8, Value),

@@ -12,7 +12,7 @@ pub struct WorkloadConfig {
     pub job: Job,
     /// Time between the starts of a leader's consecutive tasks, each of which ends in a write to the store.
     pub interval: Micros,
-    /// Time from the start of a task until its write is sent.
+    /// Time from the start of a leader's task until the leader sends the resulting write to the store.
     pub duration: Micros,
     /// Whether a new leader registers its fencing token with the store before its first read (F-4).
     pub raise_fence: bool,
@@ -70,15 +70,15 @@ pub enum WorkerStage {
     /// The node is not the leader, so it does not write to the store.
     #[default]
     Idle,
-    /// Newly elected and registering its token with the store.
+    /// The newly elected leader is registering its fencing token, so that the store rejects lower ones.
     RaisingFence,
-    /// Reading the store's current state.
+    /// The leader is waiting for the store to answer a read of its current state.
     Reading,
     /// The leader is waiting to start its next task, which will end in a write to the store.
     Ready,
-    /// Running a task. The write is sent when the task ends.
+    /// The leader is running a task that ends in a write for row version, job or log offset `number`.
     Processing { number: u64, finishes: bool },
-    /// Waiting for the store to accept the task's write.
+    /// The leader has sent the write for row version, job or log offset `number` and awaits the store's reply.
     AwaitingAck { number: u64, finishes: bool },
     /// The store rejected the token, so the leader stops writing with it.
     Fenced,
@@ -88,7 +88,7 @@ pub enum WorkerStage {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaderWorker {
     pub stage: WorkerStage,
-    /// The token that the election protocol issued.
+    /// The fencing token that the election protocol issued to this node as leader.
     pub protocol_token: Option<FencingToken>,
     /// The token sent with writes, which comes from the protocol, the local clock or the store.
     pub token: Option<FencingToken>,

@@ -87,7 +87,7 @@ pub struct Link {
     stalled: bool,
 }
 
-/// The network's decision for one message.
+/// The network's decision on whether and when one message arrives.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Delivery {
     Arrives(Micros),

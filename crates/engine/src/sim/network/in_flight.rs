@@ -29,16 +29,16 @@ pub struct Flight {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FlightState {
     InFlight,
-    /// Waiting for a cut connection to heal.
+    /// The message is held until its partitioned connection heals.
     Stalled,
-    /// Waiting in a paused process's inbox.
+    /// The message has arrived and is waiting in a paused process's inbox.
     InInbox,
     Lost(LossReason),
-    /// An unused entry in `Kernel::flights`.
+    /// No message: this entry in the table of in-flight messages (`Kernel::flights`) can be reused.
     Free,
 }
 
-/// Counters for one kind of message.
+/// How many messages of one kind were sent, delivered and lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct MessageCounts {
     pub sent: u64,
@@ -64,7 +64,7 @@ pub struct DropFilter {
     pub kind: Option<u8>,
     pub from: Option<Target>,
     pub to: Option<Target>,
-    /// Drop only the next match.
+    /// Whether the filter drops only the next matching message instead of every one.
     pub once: bool,
 }
 

@@ -16,30 +16,30 @@ pub enum Shape {
     Entries,
     /// A write with a fencing token, drawn as a page with a seal.
     Write,
-    /// A command or an announcement.
+    /// A message that gives an order or announces a result, such as TimeoutNow or Coordinator, drawn as a flag.
     Command,
 }
 
 /// The function of a message kind. Protocol-independent code uses this instead of message IDs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Purpose {
-    /// Helps choose a leader, so it counts toward the cost of an election.
+    /// The message helps choose a leader, so it counts toward the cost of an election.
     Election,
     /// Asks the receiver to accept the sender as leader. Ignoring it with a recorded `Reason` counts as a rejection.
     Candidacy,
     /// A request, other than a bid for leadership, that the receiver can reject or ignore.
     Request,
-    /// Always a rejection. A response that can go either way has a `granted` or `success` field instead.
+    /// The message always rejects a request. Responses that can go either way have `granted` or `success`.
     Rejection,
     /// Names the sender's choice of leader. The message is drawn as a ballot.
     Vote,
     /// A binding vote or promise, which the sender persists before sending.
     DurableVote,
-    /// Only shows that the sender is alive. Omitted from sequence diagrams and the condensed event log.
+    /// The message only shows that its sender is alive. Sequence diagrams and the condensed event log omit it.
     Heartbeat,
-    /// Sent regularly in normal operation. Omitted from the condensed event log unless it carries entries.
+    /// The message is sent regularly in normal operation. The condensed event log omits it if it has no entries.
     Routine,
-    /// Carries log entries.
+    /// The message carries log entries to be replicated.
     Replication,
 }
 
@@ -48,7 +48,7 @@ pub enum Purpose {
 pub struct MessageKind {
     /// Stable ID, such as `"vote_request"`, used in scenario files and translation keys.
     pub id: &'static str,
-    /// The names of the entries in `FieldValues`, in order.
+    /// The names of this message type's fields, in the order of their values in `FieldValues`.
     pub fields: &'static [&'static str],
     pub purposes: &'static [Purpose],
 }
@@ -62,7 +62,7 @@ impl MessageKind {
 /// A message's numeric fields, in the order of `MessageKind::fields`. Unused entries are `ABSENT`.
 pub type FieldValues = [u64; 5];
 
-/// Marks an entry of `FieldValues` that has no value.
+/// The placeholder in a message's `FieldValues` for a field that has no value.
 pub const ABSENT: u64 = u64::MAX;
 
 /// Implemented by each protocol's message type.

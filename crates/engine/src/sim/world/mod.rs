@@ -23,7 +23,7 @@ use super::{
 };
 use std::collections::VecDeque;
 
-/// A message that is held until a disk write is durable.
+/// An outgoing message that is not sent until the sender's disk write `write_id` is durable.
 #[derive(Clone, Debug)]
 struct HeldMessage<M> {
     write_id: WriteId,

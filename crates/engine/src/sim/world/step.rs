@@ -68,7 +68,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Drops a message and records a `Lost` event at `process`.
+    /// Drops the in-flight message at `index` in `Kernel::flights` and records a `Lost` event at `process`.
     pub(super) fn lose_flight(&mut self, index: u32, process: ProcessId, reason: LossReason) {
         self.kernel.record(process, EventKind::Lost { message: self.kernel.flights[index as usize].message, reason });
         self.drop_flight(index, reason);

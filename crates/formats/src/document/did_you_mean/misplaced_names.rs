@@ -32,7 +32,7 @@ fn name_variants(name: &str) -> Vec<String> {
     variants
 }
 
-/// A hint for an unknown top-level field of a scenario file.
+/// Suggests a fix for the unknown top-level field `name` in a scenario file, for use in an error message.
 pub fn top_level_field_hint(name: &str, algorithm: Option<Algorithm>) -> Option<String> {
     match to_lookup_key(name).as_str() {
         "preset" => return Some(t!("error-field-renamed", name, field = "settings.preset")),
@@ -51,7 +51,7 @@ pub fn is_known_setting(name: &str) -> bool {
     algorithm_with_setting(name).is_some()
 }
 
-/// A hint for an unknown field under `settings`.
+/// Suggests a fix for the unknown field `name` under a scenario's `settings`, for use in an error message.
 pub fn setting_hint(name: &str, algorithm: Algorithm) -> Option<String> {
     find_hint(name, algorithm, "")
 }

@@ -160,7 +160,7 @@ pub fn is_repeat_field(name: &str) -> bool {
         .contains(&to_lookup_key(name).as_str())
 }
 
-/// Whether `name` looks like an attempt to add a comment.
+/// Whether the field name `name`, such as `note`, suggests that the author meant to add a comment.
 pub fn is_comment_field(name: &str) -> bool {
     ["comment", "note", "description", "desc", "why", "title", "name", "label", "id"]
         .contains(&to_lookup_key(name).as_str())

@@ -36,7 +36,7 @@ impl TryFrom<Json> for AxisValue {
     }
 }
 
-/// Pairs of a field path and the value to set there.
+/// Changes that an experiment makes to a scenario, as pairs of a field path and the value to set there.
 #[derive(Clone, PartialEq, Default, Deserialize, Serialize)]
 #[serde(try_from = "Json", into = "Json")]
 pub struct Overrides(pub Vec<Member>);

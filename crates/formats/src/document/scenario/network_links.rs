@@ -14,7 +14,7 @@ pub type Endpoints = (Target, Target, bool);
 pub const ENDPOINT_FIELDS: &[&str] = &["from", "to", "one_way"];
 pub const LINK_CONFIG_FIELDS: &[&str] = &["latency", "loss"];
 
-/// Parses `{ "from": 1, "to": 3, "one_way": true }`.
+/// Parses a network link's endpoints and direction, such as `{ "from": 1, "to": 3, "one_way": true }`.
 pub fn parse_endpoints(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Endpoints> {
     let mut endpoint = |name: &str| match input.child(name) {
         Some(endpoint) => expect_target(&endpoint, topology, errors),

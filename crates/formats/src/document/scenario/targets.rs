@@ -50,7 +50,7 @@ pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut Error
     }
 }
 
-/// Parses a specific process, and rejects roles.
+/// Parses the ID of a specific process. Reports an error for a role such as `leader`.
 pub fn expect_process(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<ProcessId> {
     match expect_target(input, topology, errors)? {
         Target::Process(process) => Some(process),

@@ -126,7 +126,7 @@ fn intern_server_name(cx: &mut ParseContext, name: &str) -> MemberId {
     id
 }
 
-/// Parses Raft messages, which appear only at debug level.
+/// Parses the Raft lines in a NATS JetStream log, which appear only at debug level, and emits their events.
 fn parse_raft(cx: &mut ParseContext, text: &str) {
     if let Some([term]) = match_pattern("Sending out voteRequest {term:{} ", text) {
         cx.source.term = parse_number(term);

@@ -24,7 +24,7 @@ pub struct StageConfig {
     pub store: bool,
     /// Reserve space on the right for the legend, or for the panel that replaces it.
     pub legend: bool,
-    /// Reserve space at the upper left for the headline.
+    /// Whether to reserve space at the upper left for the headline, a one-sentence summary of the cluster.
     pub headline: bool,
     /// Show a box with protocol state (a card) next to each node. Cards are taller than rows of log entries.
     pub cards: bool,
@@ -101,7 +101,7 @@ impl NodeSpot {
         NodeSpot { center, radius, badge: center.offset(-0.825 * radius, -0.775 * radius), slip, block: None }
     }
 
-    /// The radius including the timer ring.
+    /// The radius of the node's circle in pixels, including the countdown ring drawn around it.
     pub fn outer_radius(&self) -> f64 {
         self.radius + RING_MARGIN_PX
     }

@@ -39,7 +39,7 @@ mod tests {
 
     thread_local!(static COMPARISONS: Cell<u32> = const { Cell::new(0) });
 
-    /// A key that counts its comparisons.
+    /// A test key that counts how often it is compared, to check that lookups don't scan all keys.
     #[derive(Clone, Copy, PartialEq, Eq)]
     struct Key(u32);
 

@@ -48,7 +48,7 @@ impl ObservedNode {
         self.is_leader && self.incarnation == incarnation && self.term == term
     }
 
-    /// Records a crash, which only the state on disk survives.
+    /// Updates the checker's view of a crashed node: it no longer leads, and the term on `disk` is durable.
     pub(crate) fn on_crash(&mut self, disk: &Disk) {
         self.durable_term = self.durable_term.max(disk.term);
         self.is_leader = false;

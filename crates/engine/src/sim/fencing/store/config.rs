@@ -5,14 +5,14 @@ use crate::sim::{Field, FieldKind, Settings, Value};
 /// How the store checks fencing tokens. The last four modes are deliberately buggy.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub enum FencingMode {
-    /// Every write is accepted.
+    /// Fencing is disabled: the store accepts every write, whatever its token.
     Off,
     /// Correct fencing: rejects a token lower than the highest seen (rules F-1 and F-2).
     #[default]
     On,
     /// Keeps the highest token only in memory, so the store forgets it in a crash.
     InMemory,
-    /// Wrongly rejects a token equal to the highest seen, as well as lower ones.
+    /// Faulty fencing: rejects a token equal to the highest seen, as well as lower ones.
     Strict,
     /// Checks the token and applies the write later, so a newer leader's write can land in between.
     CheckThenApply,
@@ -63,11 +63,11 @@ pub enum Job {
     /// Leaders don't write to the store.
     #[default]
     None,
-    /// A database primary that reads, modifies and writes back a row.
+    /// The leader acts as a database primary that reads, modifies and writes back a row.
     Database,
-    /// A singleton scheduler that should run each job exactly once.
+    /// The leader acts as a singleton scheduler that should run each job exactly once.
     Scheduler,
-    /// A log partition leader that appends at the next offset.
+    /// The leader owns a log partition and appends records at the next offset.
     Partition,
 }
 

@@ -19,11 +19,11 @@ pub enum StoreMessage {
     RaiseFence { request: u64, token: Option<FencingToken> },
     /// Writes to the store. `number` is the row version that the writer read, the job number or the log offset.
     Write { request: u64, token: Option<FencingToken>, number: u64, finishes: bool },
-    /// The response to `Read`, with the latest version, job number or offset.
+    /// The store's response to `Read`. `latest` is its current row version, job number or log offset.
     State { request: u64, latest: u64, granted: Option<FencingToken> },
     /// The response to a successful `RaiseFence` or `Write`.
     Accepted { request: u64, latest: u64 },
-    /// The request was rejected because the store has seen a higher token.
+    /// The store's response when it rejects a request's fencing token. `seen` is the highest it has seen.
     Fenced { request: u64, seen: FencingToken },
 }
 
@@ -33,11 +33,11 @@ pub enum WriteOutcome {
     Accepted,
     /// A retry of an accepted write, which is not applied again.
     Duplicate,
-    /// Rejected by the fencing token check.
+    /// The store rejected the write because its fencing token failed the check.
     Rejected,
-    /// Accepted even though a higher token had already been accepted.
+    /// The store accepted the write even though it had already accepted a higher fencing token.
     Stale,
-    /// Accepted, overwriting or duplicating another leader's work.
+    /// The store accepted the write, which overwrote or duplicated another leader's work.
     Overwrote,
 }
 
@@ -47,7 +47,7 @@ pub struct LedgerEntry {
     pub at: Micros,
     pub writer: ProcessId,
     pub token: Option<FencingToken>,
-    /// The row version, job number or log offset.
+    /// The database row version, scheduler job number or log offset that the write refers to.
     pub number: u64,
     /// For scheduler jobs, false when the job starts and true when it finishes.
     pub finishes: bool,
@@ -102,7 +102,7 @@ const FAST_APPLY_DELAY: Micros = 5 * MILLISECOND;
 pub struct Store {
     pub config: StoreConfig,
     pub job: Job,
-    /// The highest token that the store remembers seeing.
+    /// The highest fencing token that the store remembers seeing.
     pub highest_token: Option<FencingToken>,
     pub ledger: VecDeque<LedgerEntry>,
     /// Total number of writes recorded in `ledger`, including those since evicted.
