@@ -1,3 +1,4 @@
+#!/usr/bin/env -S node --no-warnings
 // Runs a test or a bench that was compiled to WebAssembly: cargo calls it (.cargo/config.toml).
 import { readFile } from "node:fs/promises";
 import { WASI } from "node:wasi";

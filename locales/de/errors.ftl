@@ -217,7 +217,6 @@ error-above-maximum = darf höchstens { $max } sein
 error-not-below-limit = muss kleiner als { $limit } sein
 error-expected-non-negative = muss eine nichtnegative ganze Zahl sein
 error-expected-list = muss eine Liste sein
-error-expected-boolean = muss true oder false sein
 error-node-out-of-range = muss ein Knoten von 1 bis { $max } sein
 error-node-count = muss zwischen 1 und { $max } liegen
 error-link-endpoints = muss zwei verschiedene Knoten dieses Szenarios verbinden

@@ -217,7 +217,6 @@ error-above-maximum = must be at most { $max }
 error-not-below-limit = must be less than { $limit }
 error-expected-non-negative = must be a non-negative integer
 error-expected-list = must be a list
-error-expected-boolean = must be true or false
 error-node-out-of-range = must be a node from 1 to { $max }
 error-node-count = must be from 1 to { $max }
 error-link-endpoints = must connect two different nodes that exist in this scenario
