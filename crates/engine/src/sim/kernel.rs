@@ -1,8 +1,9 @@
 //! The protocol-independent state of a world: clock, event queue, RNGs, network, process status and history. It is not
 //! generic, so it is compiled once for all protocols.
 
-use super::changes::Changes;
+use super::clock_drift::LocalClock;
 use super::cluster::term_and_role::{Role, RoleState};
+use super::dirty_flags::Changes;
 use super::event::{Event, EventId, EventKind};
 use super::event_queue::EventQueue;
 use super::fencing::workload::LeaderWorker;
@@ -40,9 +41,7 @@ pub struct ProcessRuntime {
     pub status_since: Micros,
     /// The role at the time of the last crash or pause.
     pub role_when_stopped: Role,
-    drift_ppm: i32,
-    drift_since: Micros,
-    clock_at_drift: Micros,
+    clock: LocalClock,
 }
 
 #[derive(Clone, Debug)]
@@ -161,9 +160,7 @@ impl Kernel {
                 pause_generation: 0,
                 status_since: 0,
                 role_when_stopped: Role::Follower,
-                drift_ppm: 0,
-                drift_since: 0,
-                clock_at_drift: 0,
+                clock: LocalClock::default(),
             }
         }));
         self.statuses.clear();
@@ -213,18 +210,13 @@ impl Kernel {
 
     /// The time on the local clock of the process at index `slot`, including clock drift.
     pub(crate) fn local_now(&self, slot: usize) -> Micros {
-        let runtime = &self.runtimes[slot];
-        let elapsed = self.now - runtime.drift_since;
-        if runtime.drift_ppm == 0 {
-            return runtime.clock_at_drift + elapsed;
-        }
-        runtime.clock_at_drift + scale(elapsed, 1_000_000 + i64::from(runtime.drift_ppm), 1_000_000)
+        self.runtimes[slot].clock.read(self.now)
     }
 
     /// Converts a process's local time to simulated time, assuming its current drift.
     pub(crate) fn world_time(&self, slot: usize, local: Micros) -> Micros {
         let clock = self.local_now(slot);
-        let to_world = |local: Micros| scale(local, 1_000_000, 1_000_000 + i64::from(self.runtimes[slot].drift_ppm));
+        let to_world = |duration| self.runtimes[slot].clock.simulated_duration(duration);
         if local < clock {
             self.now.saturating_sub(to_world(clock - local))
         } else {
@@ -233,23 +225,17 @@ impl Kernel {
     }
 
     pub(crate) fn set_drift(&mut self, slot: usize, drift_ppm: i32) {
-        let clock = self.local_now(slot);
-        let runtime = &mut self.runtimes[slot];
-        runtime.clock_at_drift = clock;
-        runtime.drift_since = self.now;
-        runtime.drift_ppm = drift_ppm.clamp(-900_000, 9_000_000);
+        self.runtimes[slot].clock.set_drift(self.now, drift_ppm);
     }
 
     pub fn drift(&self, slot: usize) -> i32 {
-        self.runtimes[slot].drift_ppm
+        self.runtimes[slot].clock.drift_ppm
     }
 
     /// Starts a timer. `duration` is measured on the process's local clock.
     pub(crate) fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {
-        let drift = self.runtimes[slot].drift_ppm;
         // Don't round down to zero, or a process could keep setting the same timer without time advancing.
-        let scaled = || scale(duration, 1_000_000, 1_000_000 + i64::from(drift)).max(duration.min(1));
-        let duration = if drift == 0 { duration } else { scaled() };
+        let duration = self.runtimes[slot].clock.simulated_duration(duration).max(duration.min(1));
         let due = self.now.saturating_add(duration).min(END_OF_TIME);
         self.timers.set(slot, timer, self.now, due, self.step_event, &mut self.queue);
     }
@@ -320,8 +306,4 @@ impl Kernel {
     pub fn step_event(&self) -> EventId {
         self.step_event
     }
-}
-
-fn scale(duration: Micros, numerator: i64, denominator: i64) -> Micros {
-    (u128::from(duration) * numerator.max(1) as u128 / denominator.max(1) as u128) as Micros
 }

@@ -4,10 +4,11 @@
 //! Each algorithm implements `Protocol`, `World` runs one instance of it per process, and `Simulation` is the
 //! type-erased interface to a world.
 
-mod changes;
 mod checks;
+mod clock_drift;
 pub mod cluster;
 mod config;
+mod dirty_flags;
 mod effects;
 mod event;
 mod event_queue;
@@ -27,7 +28,6 @@ mod time;
 mod timers;
 mod world;
 
-pub use changes::Changes;
 pub use checks::client_history::{ClientHistory, ClientRequest, RequestOutcome};
 pub(crate) use checks::client_history::{WriteCounts, WriteDigest};
 pub use checks::invariants::{Invariant, InvariantChecker, InvariantStatus, Verdict, Verdicts, Violation, WorldView};
@@ -42,6 +42,7 @@ pub use config::settings::{
     DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value, disabled_rule_ids, field_by_id,
 };
 pub use config::validation_error::ValidationError;
+pub use dirty_flags::Changes;
 pub use effects::{Effect, EffectOf, Effects};
 pub use event::{Event, EventId, EventKind, LossReason, MessageRef};
 pub use faults::random_pauses::PauseConfig;

@@ -1,6 +1,6 @@
 //! The protocol-independent interface to a running simulation.
 
-use super::changes::Changes;
+use super::dirty_flags::Changes;
 use super::event::EventId;
 use super::faults::{Fault, Initiator};
 use super::history::History;

@@ -2,7 +2,7 @@
 
 use super::error::RouteError;
 use super::find_algorithm;
-use super::parser::Url;
+use super::tokenizer::Url;
 use crate::link::ShareLink;
 use crate::setup::Setup;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;

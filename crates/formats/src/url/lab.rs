@@ -1,7 +1,7 @@
 //! The route of the Lab page: an experiment, its overrides and a range of seeds. The same URL gives the same results.
 
 use super::error::{RouteError, truncate_value};
-use super::parser::{Url, percent_encode};
+use super::tokenizer::{Url, percent_encode};
 use crate::document::CustomExperiment;
 
 /// The id of the custom lab experiment, which the user configures in a form instead of an experiment file.

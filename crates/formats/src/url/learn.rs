@@ -1,6 +1,6 @@
 //! The routes under `#/learn`.
 
-use super::parser::{Parameter, Url};
+use super::tokenizer::{Parameter, Url};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LearnPage {

@@ -5,18 +5,18 @@ mod compare;
 mod error;
 mod lab;
 mod learn;
-mod parser;
 pub mod playback_parameters;
-mod run_spec;
+mod run_parameters;
+mod tokenizer;
 mod view_options;
 
 pub use compare::Comparison;
 pub use error::RouteError;
 pub use lab::{CUSTOM_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
 pub use learn::LearnPage;
-pub(crate) use parser::percent_encode;
-pub use parser::{Url, is_invisible};
-pub use run_spec::{RunSpec, fits_short_url, short_url};
+pub use run_parameters::{RunSpec, fits_short_url, short_url};
+pub(crate) use tokenizer::percent_encode;
+pub use tokenizer::{Url, is_invisible};
 pub use view_options::{Controls, ViewOptions};
 
 use crate::link::{ShareLink, SharedRun, link_payload};

@@ -2,7 +2,6 @@
 //! Start at `server.rs`, which holds the state and dispatches events. Every decision cites a rule such as R-5.
 //! The rules are listed in `rules.rs` and explained in docs/protocols/raft.md.
 
-mod admin;
 mod append_entries;
 mod check_quorum;
 mod commit;
@@ -20,11 +19,13 @@ mod presets;
 mod priority;
 mod read;
 mod replication;
+mod resign;
 mod role;
 mod rule_switches;
 mod rules;
 mod server;
 mod settings;
+mod settings_update;
 mod snapshot;
 mod term;
 mod timer;

@@ -3,11 +3,11 @@
 
 mod actions;
 mod crash_and_pause;
-mod lost_writes;
-mod simulation;
+mod lost_write_check;
+mod simulation_impl;
 mod step;
 
-use super::changes::Changes;
+use super::dirty_flags::Changes;
 use super::effects::{EffectOf, Effects};
 use super::event::EventId;
 use super::event_queue::QueueItem;

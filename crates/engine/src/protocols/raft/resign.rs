@@ -1,8 +1,8 @@
-//! Admin commands from operators, and fencing rejections from the store.
+//! Giving up leadership, or forgetting the leader, because an operator or the fenced store says so.
 
 use super::read::ReadMode;
 use super::role::Role;
-use super::rules::{self, reason};
+use super::rules::reason;
 use super::server::{Fx, Raft};
 use super::timer::Timer;
 use crate::sim::cluster::term_and_role::FencingToken;
@@ -37,21 +37,5 @@ impl Raft {
         }
         fx.note("fenced", [token.number, 0, 0]);
         self.become_follower(None, fx);
-    }
-
-    /// A leader applies new settings immediately. A follower applies them when it next resets its election timer.
-    pub(super) fn on_settings_changed(&mut self, fx: &mut Fx<'_>) {
-        self.refresh_membership(fx);
-        if !self.is_leader() {
-            self.randomized_timeout = 0;
-            return;
-        }
-        fx.because(rules::LEADER_APPENDS);
-        fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat);
-        if !fx.settings.check_quorum {
-            fx.cancel_timer(Timer::QuorumCheck);
-        } else if !fx.is_running(Timer::QuorumCheck) {
-            fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
-        }
     }
 }
