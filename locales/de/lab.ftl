@@ -199,8 +199,14 @@ lab-column-false-elections = Unnötige Wahlen pro Stunde (ohne Absturz)
 
 ## Plots
 
-# The point where a trade-off curve bends most sharply.
-lab-plot-knee = Knickpunkt
+# Marks the timeout that lab-limit-answer names.
+lab-plot-recommended = kürzester im Limit
+lab-plot-limit = Limit
+lab-limit-label = Akzeptable unnötige Wahlen pro Stunde
+lab-limit-answer = Der kürzeste Timeout innerhalb dieses Limits ist { $name }: Failover im Median { $failover }, { $rate } unnötige Wahlen pro Stunde ({ $runs } Läufe pro Timeout).
+lab-limit-unmet = Keiner dieser Timeouts hält das Limit ein. Es braucht ein höheres Limit oder kürzere Pausen und Latenzen.
+lab-limit-pending = Der kürzeste Timeout innerhalb dieses Limits erscheint, wenn die Läufe fertig sind.
+lab-plot-time = Zeit
 lab-plot-share-finished = Anteil fertiger Läufe
 lab-plot-legend-formula = Punkte: simuliert, gepunktete Linien: Formel
 lab-plot-legend-published = Kreise: veröffentlichte Werte

@@ -196,8 +196,14 @@ lab-column-false-elections = Spurious elections per hour (no crash)
 
 ## Plots
 
-# The point where a trade-off curve bends most sharply.
-lab-plot-knee = knee point
+# Marks the timeout that lab-limit-answer names.
+lab-plot-recommended = shortest within the limit
+lab-plot-limit = your limit
+lab-limit-label = Acceptable spurious elections per hour
+lab-limit-answer = The shortest timeout within this limit is { $name }: median failover { $failover }, { $rate } spurious elections per hour ({ $runs } runs per timeout).
+lab-limit-unmet = None of these timeouts stays within the limit. Raise the limit, or reduce the pauses and the latency.
+lab-limit-pending = The shortest timeout within this limit is shown when the runs finish.
+lab-plot-time = time
 lab-plot-share-finished = share of runs finished
 lab-plot-legend-formula = dots: simulated, dotted lines: formula
 lab-plot-legend-published = circles: published results

@@ -13,6 +13,7 @@ mod measurements;
 pub mod open_trial;
 mod plot_view;
 mod plots;
+mod recommendation;
 mod result_cache;
 pub mod results;
 mod setting_field;

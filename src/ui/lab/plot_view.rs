@@ -2,6 +2,7 @@
 
 use super::plots::canvas::PlotCanvas;
 use super::plots::{Hotspot, cdf, line_chart, trade_off};
+use super::recommendation::TradeOff;
 use super::state::LabState;
 use crate::ui::app::preferences::Preferences;
 use conclave_engine::lab::Plot;
@@ -39,7 +40,9 @@ pub fn PlotView(lab: LabState, canvas: NodeRef<html::Canvas>, #[prop(into)] summ
         let drawn = lab.with_visible_results(|results| match loaded.experiment.display.plot {
             Plot::Cdf => cdf::draw(&plot, &loaded, results),
             Plot::Curve => line_chart::draw(&plot, &loaded, results),
-            Plot::TradeOff => trade_off::draw(&plot, &loaded, results),
+            Plot::TradeOff => {
+                trade_off::draw(&plot, &loaded.experiment, &TradeOff::new(lab, &loaded.experiment, results))
+            }
             Plot::Table => Vec::new(),
         });
         hotspots.set_value(drawn);

@@ -3,6 +3,7 @@
 use super::export;
 use super::job_scheduler::Phase;
 use super::plot_view::PlotView;
+use super::recommendation::Recommendation;
 use super::state::LabState;
 use super::table::ResultsTable;
 use crate::ui::learn::linked_text::render_segments;
@@ -65,6 +66,7 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
                 </div>
                 {move || names().map(|names| view! { <ol class="lab-names">{names.into_iter().map(|name| view! { <li>{name}</li> }).collect_view()}</ol> })}
                 {move || shows_table.get().then(|| view! { <ResultsTable lab/> })}
+                <Recommendation lab/>
                 <div class="lab-saves">
                     <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() class:hidden=is_table on:click=toggle_table>
                         {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}

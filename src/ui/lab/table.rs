@@ -2,7 +2,8 @@
 
 use super::case_results::CaseResults;
 use super::loader::LoadedExperiment;
-use super::plots::{line_chart, trade_off};
+use super::plots::line_chart;
+use super::recommendation::{TradeOff, format_rate};
 use super::state::LabState;
 use conclave_engine::lab::{
     CENSORED, Metric, Plot, Reference, ReferencePoints, Summary, Unit, formulas, sorted_values, statistics,
@@ -50,7 +51,7 @@ pub fn ResultsTable(lab: LabState) -> impl IntoView {
     let table = move || {
         lab.revision.track();
         let loaded = lab.loaded.get()?;
-        Some(lab.with_visible_results(|results| build_table(&loaded, results)))
+        Some(lab.with_visible_results(|results| build_table(lab, &loaded, results)))
     };
     let row = move |row: Row| {
         let cell = move |cell: Cell| {
@@ -85,10 +86,10 @@ pub fn ResultsTable(lab: LabState) -> impl IntoView {
     }
 }
 
-fn build_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
+fn build_table(lab: LabState, loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
     match loaded.experiment.display.plot {
         Plot::Table => matrix_table(loaded, results),
-        Plot::TradeOff => trade_off_table(loaded, results),
+        Plot::TradeOff => trade_off_table(lab, loaded, results),
         Plot::Cdf | Plot::Curve => distribution_table(loaded, results),
     }
 }
@@ -225,8 +226,8 @@ fn reference_text(loaded: &LoadedExperiment, case: usize, metric: Metric) -> Opt
     })
 }
 
-fn trade_off_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
-    let (points, knee_index) = trade_off::compute_points(&loaded.experiment, results);
+fn trade_off_table(lab: LabState, loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
+    let TradeOff { points, recommended, .. } = TradeOff::new(lab, &loaded.experiment, results);
     let headers = vec![
         (t!("lab-column-failover").to_owned(), metric_hint(Metric::NewLeader)),
         (t!("lab-column-false-elections").to_owned(), ""),
@@ -234,14 +235,13 @@ fn trade_off_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableD
     ];
     let rows = points.iter().enumerate().map(|(index, point)| {
         let failover = format_metric(loaded.experiment.metrics[0], point.failover);
-        let tenths = (point.false_elections * 10.0).round() as u64;
         Row {
             name: point.name.clone(),
             is_highlighted: point.name == loaded.experiment.display.highlighted,
             cells: vec![
                 Cell::linked(&results[point.case], point.case, 0, point.failover, failover),
-                Cell::plain(format!("{}{}{}", format_number(tenths / 10), t!("number-decimal-point"), tenths % 10)),
-                Cell::plain(if knee_index == Some(index) { t!("lab-plot-knee") } else { "" }),
+                Cell::plain(format_rate(point.spurious_per_hour)),
+                Cell::plain(if recommended == Some(index) { t!("lab-plot-recommended") } else { "" }),
             ],
         }
     });

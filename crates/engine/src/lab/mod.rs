@@ -10,6 +10,7 @@ mod metric;
 mod samples;
 pub mod statistics;
 mod summary;
+pub mod trade_off;
 mod trial;
 
 pub use batch::{run_case, run_seeds};

@@ -148,24 +148,6 @@ fn ks_critical_ppm(n: usize, m: usize) -> u64 {
     (1.358 * ((n + m) / (n * m)).sqrt() * 1e6 + 0.5) as u64
 }
 
-/// Index of a curve's knee: the point furthest from the line between its endpoints, with both axes normalized. `None`
-/// for fewer than three points or a flat or straight curve.
-pub fn knee(points: &[(f64, f64)]) -> Option<usize> {
-    let (&(x0, y0), &(x1, y1)) = (points.first()?, points.last()?);
-    let (width, height) = (x1 - x0, y1 - y0);
-    if points.len() < 3 || width == 0.0 || height == 0.0 {
-        return None;
-    }
-    let deviation = |&(x, y): &(f64, f64)| ((y - y0) / height - (x - x0) / width).abs();
-    let mut best = (0, 0.0);
-    for (index, point) in points.iter().enumerate() {
-        if deviation(point) > best.1 {
-            best = (index, deviation(point));
-        }
-    }
-    (best.1 > 0.0).then_some(best.0)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -221,12 +203,5 @@ mod tests {
         assert_eq!(same.ppm, 0);
         // 1.358 * sqrt(200 / 10,000)
         assert_eq!(ks_critical_ppm(100, 100), 192_050);
-    }
-
-    #[test]
-    fn knee_is_point_furthest_from_chord() {
-        let curve: Vec<(f64, f64)> = [(0.0, 10.0), (1.0, 2.0), (2.0, 1.0), (10.0, 0.0)].into();
-        assert_eq!(knee(&curve), Some(1));
-        assert_eq!(knee(&[(0.0, 0.0), (1.0, 1.0), (2.0, 2.0)]), None, "a straight line has no knee");
     }
 }

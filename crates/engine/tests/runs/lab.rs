@@ -201,7 +201,6 @@ fn longer_timeouts_slow_failover_and_reduce_false_positives() {
     assert!(points.is_sorted_by(|a, b| a.0 < b.0), "recovery takes longer: {points:?}");
     assert!(points.is_sorted_by(|a, b| a.1 >= b.1), "false alarms get rarer: {points:?}");
     assert!(points[0].1 > 5.0 * points[points.len() - 2].1);
-    assert!(statistics::knee(&points).is_some());
 }
 
 #[test]

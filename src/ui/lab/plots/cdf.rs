@@ -41,7 +41,7 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
     });
     let mut curves: Vec<Curve> = curves.collect();
     let axes = fit_axes(canvas, loaded, &curves);
-    let x_label = if experiment.display.x_label.is_empty() { "time" } else { &experiment.display.x_label };
+    let x_label = if experiment.display.x_label.is_empty() { t!("lab-plot-time") } else { &experiment.display.x_label };
     axes.draw(canvas, x_label, t!("lab-plot-share-finished"));
     let mut labels = LabelPlacer::new(axes.x.from, axes.y.to - 4.0, canvas.width, axes.y.from);
     let mut hotspots = Vec::new();
@@ -87,7 +87,15 @@ fn fit_axes(canvas: &PlotCanvas, loaded: &LoadedExperiment, curves: &[Curve]) ->
         values.extend(measured.first().into_iter().chain(measured.last()).map(|&micros| micros as f64));
     }
     let x = Scale::fit(values.into_iter(), display.log_x, AxisUnit::Time, TIGHT);
-    let y = Scale { low: 0.0, high: FULL_PPM, is_log: false, unit: AxisUnit::Proportion, from: 0.0, to: 1.0 };
+    let y = Scale {
+        low: 0.0,
+        high: FULL_PPM,
+        is_log: false,
+        low_is_zero: false,
+        unit: AxisUnit::Proportion,
+        from: 0.0,
+        to: 1.0,
+    };
     Axes::new(canvas, x, y, 1.5)
 }
 

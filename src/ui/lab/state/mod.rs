@@ -5,6 +5,7 @@ mod dispatch;
 use super::case_results::CaseResults;
 use super::job_scheduler::{JobScheduler, Phase, Progress};
 use super::loader::{LoadedExperiment, load_experiment};
+use super::recommendation::DEFAULT_LIMIT;
 use super::result_cache::{CachedResults, ResultCache};
 use super::worker_pool::WorkerPool;
 use crate::ui::routing::browser_url;
@@ -34,6 +35,8 @@ pub struct LabState {
     pub revision: RwSignal<u32>,
     pub trials: RwSignal<u64>,
     pub first_seed: RwSignal<u64>,
+    /// The acceptable number of spurious elections per hour, which the trade-off plot recommends a timeout for.
+    pub spurious_limit: RwSignal<u32>,
     results: StoredValue<Vec<CaseResults>, LocalStorage>,
     cache: StoredValue<ResultCache, LocalStorage>,
     scheduler: StoredValue<JobScheduler, LocalStorage>,
@@ -54,6 +57,7 @@ impl LabState {
             revision: RwSignal::new(0),
             trials: RwSignal::new(0),
             first_seed: RwSignal::new(1),
+            spurious_limit: RwSignal::new(DEFAULT_LIMIT),
             results: StoredValue::new_local(Vec::new()),
             cache: StoredValue::new_local(ResultCache::default()),
             scheduler: StoredValue::new_local(JobScheduler::default()),

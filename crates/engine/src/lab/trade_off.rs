@@ -1,0 +1,61 @@
+//! The trade-off between fast failover and spurious elections: which timeout meets a limit on their rate.
+
+use super::{Experiment, Summary, sorted_values, statistics};
+use crate::sim::HOUR;
+
+/// The failover time and the spurious election rate measured for one timeout.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TradeOffPoint {
+    /// Index of the experiment's configuration that measured the failover.
+    pub case: usize,
+    pub name: String,
+    /// Median failover time in microseconds, taken from the first metric of the experiment's first series.
+    pub failover: u64,
+    /// Mean number of spurious elections per hour, taken from the second metric of the experiment's second series.
+    pub spurious_per_hour: f64,
+}
+
+/// One point for each timeout that has results. `values(case, metric)` returns the trial results so far.
+pub fn points<'a>(experiment: &Experiment, values: impl Fn(usize, usize) -> &'a [u64]) -> Vec<TradeOffPoint> {
+    let point_at = |point: usize| {
+        let (case, quiet_case) = (experiment.case_at(0, point)?, experiment.case_at(1, point)?);
+        let failover = statistics::quantile(&sorted_values(values(case, 0)), 500)?;
+        let thousandths = Summary::new(*experiment.metrics.get(1)?, values(quiet_case, 1)).mean?;
+        let duration = experiment.cases[quiet_case].plan.limit.max(1);
+        let spurious_per_hour = thousandths as f64 / 1_000.0 * HOUR as f64 / duration as f64;
+        Some(TradeOffPoint { case, name: experiment.points[point].name.clone(), failover, spurious_per_hour })
+    };
+    (0..experiment.points.len()).filter_map(point_at).collect()
+}
+
+/// Index of the point with the fastest failover among those with at most `limit` spurious elections per hour. A point
+/// that meets the limit while a slower one exceeds it is treated as sampling noise and skipped.
+pub fn fastest_within(points: &[TradeOffPoint], limit: f64) -> Option<usize> {
+    let over_limit = points.iter().filter(|point| point.spurious_per_hour > limit);
+    let slowest_over_limit = over_limit.map(|point| point.failover).max();
+    let candidates = points.iter().enumerate().filter(|(_, point)| Some(point.failover) > slowest_over_limit);
+    candidates.min_by_key(|(_, point)| point.failover).map(|(index, _)| index)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn curve(rates: &[f64]) -> Vec<TradeOffPoint> {
+        let point =
+            |(case, &rate)| TradeOffPoint { case, name: String::new(), failover: case as u64, spurious_per_hour: rate };
+        rates.iter().enumerate().map(point).collect()
+    }
+
+    #[test]
+    fn picks_the_fastest_point_that_meets_the_limit() {
+        let points = curve(&[90.0, 30.0, 3.5, 0.0]);
+        assert_eq!([100.0, 5.0, 3.5, 1.0].map(|limit| fastest_within(&points, limit)), [0, 2, 2, 3].map(Some));
+        assert_eq!(fastest_within(&points[..3], 1.0), None);
+    }
+
+    #[test]
+    fn skips_a_point_that_meets_the_limit_by_chance() {
+        assert_eq!(fastest_within(&curve(&[90.0, 0.0, 12.0, 0.0]), 5.0), Some(3));
+    }
+}
