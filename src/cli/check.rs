@@ -8,6 +8,8 @@ use conclave_learn::validate::validate;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:
+  conclave-cli check SCENARIO.yaml EXERCISE.yaml")]
 pub struct CheckArgs {
     /// Scenario, experiment, exercise or scene files (JSON or YAML), or files containing a link. Use - for standard input.
     #[arg(required = true)]

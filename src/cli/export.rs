@@ -1,7 +1,7 @@
 //! `conclave-cli export`: exports a run in formats that need no JavaScript.
 
 use crate::input::report_errors;
-use crate::output::print_text;
+use crate::output::Output;
 use crate::source::load_source;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::RunSource;
@@ -16,6 +16,9 @@ use std::process::ExitCode;
 
 #[derive(clap::Args)]
 #[command(group = clap::ArgGroup::new("kind").required(true).multiple(false))]
+#[command(after_help = "Examples:
+  conclave-cli export raft-split-vote --svg -o cluster.svg
+  conclave-cli export raft-split-vote --mermaid --from 100ms --to 200ms")]
 pub struct ExportArgs {
     /// A scenario file (JSON or YAML), a link in quotes, or the name of a built-in scenario such as raft-split-vote.
     /// Use - for standard input.
@@ -60,9 +63,8 @@ pub struct ExportArgs {
     /// Base URL of the web app, prepended to links that start with #.
     #[arg(long, value_name = "URL")]
     base: Option<String>,
-    /// Write to this file instead of standard output.
-    #[arg(short, long)]
-    output: Option<String>,
+    #[command(flatten)]
+    output: Output,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -74,14 +76,9 @@ fn parse_theme(name: &str) -> Result<Theme, ThemeError> {
 }
 
 pub fn export(args: &ExportArgs) -> ExitCode {
-    let text = match render(args) {
-        Ok(text) => text,
-        Err(error) => return report_errors(&[error]),
-    };
-    let Some(file) = &args.output else { return print_text(&text) };
-    match std::fs::write(file, text) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => report_errors(&[format!("cannot write {file}: {error}")]),
+    match render(args) {
+        Ok(text) => args.output.print(text),
+        Err(error) => report_errors(&[error]),
     }
 }
 

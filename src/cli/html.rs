@@ -1,13 +1,15 @@
 //! `conclave-cli html`: prints HTML that embeds a scenario, with a fallback for readers without JavaScript.
 
 use crate::input::{format_problem, format_warning, read_text, report_errors};
-use crate::output::{print_stderr, print_text};
+use crate::output::{Output, print_stderr};
 use conclave_formats::RunSource;
 use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_formats::embed::element_with_fallback;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:
+  conclave-cli html SCENARIO.yaml --site /conclave/ -o EMBED.html")]
 pub struct HtmlArgs {
     /// A scenario file (JSON or YAML). Use - for standard input.
     file: String,
@@ -20,13 +22,15 @@ pub struct HtmlArgs {
     /// Number of lines that precede the scenario in that file, added to line numbers in error messages.
     #[arg(long, value_name = "LINES", default_value_t = 0)]
     above: u32,
+    #[command(flatten)]
+    output: Output,
 }
 
 pub fn html(args: &HtmlArgs) -> ExitCode {
     let name = args.name.as_ref().unwrap_or(&args.file);
     let text = read_text(&args.file).map_err(|error| vec![error.into()]);
     match text.and_then(|text| embed_html(&text, name, args.above, &args.site)) {
-        Ok(html) => print_text(format!("{html}\n")),
+        Ok(html) => args.output.print(format!("{html}\n")),
         Err(problems) => {
             let lines: Vec<String> = problems.iter().map(|problem| format_problem(name, args.above, problem)).collect();
             report_errors(&lines)

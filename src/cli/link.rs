@@ -6,6 +6,8 @@ use crate::source::load_source;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:
+  conclave-cli link raft-split-vote --base https://example.com/conclave/")]
 pub struct LinkArgs {
     /// A scenario file (JSON or YAML) or the name of a built-in scenario such as raft-split-vote. Use - for standard
     /// input.

@@ -1,7 +1,7 @@
 //! `conclave-cli log`: analyzes a real cluster's logs and reports each leader change and its cause.
 
 use crate::input::{read_bytes, report_errors};
-use crate::output::exit_code;
+use crate::output::{Output, sanitize};
 use conclave_formats::syntax::to_json_line;
 use conclave_logs::analyze::{ClusterLog, Tenure, find_tenures};
 use conclave_logs::pipeline::{LogError, LogFile, parse_logs};
@@ -12,11 +12,14 @@ use conclave_render::export::BUNDLED_STYLESHEETS;
 use conclave_text::messages::log_report;
 use conclave_text::t;
 use std::io;
-use std::io::{BufWriter, Write};
+use std::io::Write;
 use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:
+  conclave-cli log N1.log N2.log N3.log --text
+  conclave-cli log N1.log N2.log N3.log --svg -o LEADERS.svg")]
 pub struct LogArgs {
     /// Log files, either one per member or combined, optionally gzipped. Use - for standard input.
     #[arg(required = true)]
@@ -39,6 +42,8 @@ pub struct LogArgs {
     /// Print the sequence diagram in Mermaid syntax.
     #[arg(long, conflicts_with_all = ["events", "text", "svg", "animated_svg", "sequence"])]
     mermaid: bool,
+    #[command(flatten)]
+    output: Output,
 }
 
 pub fn log(args: &LogArgs) -> ExitCode {
@@ -57,17 +62,15 @@ pub fn log(args: &LogArgs) -> ExitCode {
         Err(LogError::NoTimestamps(system)) => return report_errors(&[log_report::no_timestamps(system)]),
         Err(LogError::NoLeadership(system)) => return report_errors(&[log_report::no_leadership(system)]),
     };
-    exit_code(print_analysis(&log, args))
+    args.output.write_with(|out| print_analysis(&log, args, out))
 }
 
-fn print_analysis(log: &ClusterLog, args: &LogArgs) -> io::Result<()> {
-    let mut out = BufWriter::new(io::stdout().lock());
+fn print_analysis(log: &ClusterLog, args: &LogArgs, out: &mut dyn Write) -> io::Result<()> {
     let tenures = find_tenures(log);
     let report = build_report(log, &tenures);
     if args.text {
         for line in report.lines.iter().chain(violations(log, &tenures, &report).iter().flatten()) {
-            // Names come from untrusted logs, so replace control characters that a terminal would interpret.
-            writeln!(out, "{}", line.replace(char::is_control, "\u{fffd}"))?;
+            writeln!(out, "{}", sanitize(line))?;
         }
         return out.flush();
     }

@@ -1,29 +1,45 @@
 //! The command-line interface.
 #![allow(clippy::disallowed_methods, reason = "the CLI reads files and the clock")]
 
+mod builtin;
 mod check;
 mod code_fences;
+mod completions;
 mod export;
 mod grade;
 mod html;
 mod input;
 mod lab;
+mod lab_text;
 mod link;
+mod list;
 mod log;
 mod mdbook;
 mod output;
+mod progress;
 mod run;
+mod run_text;
 mod search;
 mod source;
 mod submission_columns;
 mod submissions;
+mod table;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, Parser, Subcommand};
 use std::process::ExitCode;
 
 /// Simulate leader election, inject faults, and check safety properties.
 #[derive(Parser)]
-#[command(name = "conclave-cli", version)]
+#[command(
+    name = "conclave-cli",
+    version,
+    after_help = "Examples:
+  conclave-cli list
+  conclave-cli run raft-split-vote --text
+  conclave-cli lab wide-area --trials 100 --text
+
+Run conclave-cli COMMAND --help for a command's options and examples."
+)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -31,11 +47,11 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Run a scenario and print a summary as JSON Lines.
+    /// Run a scenario and print a summary as JSON Lines or text.
     Run(run::RunArgs),
     /// Export a run as an SVG image, a diagram or a transcript.
     Export(export::ExportArgs),
-    /// Run an experiment over many seeds in parallel and print the results as JSON Lines or CSV.
+    /// Run an experiment over many seeds in parallel and print the results as JSON Lines, CSV or a table.
     Lab(lab::LabArgs),
     /// Search for a counterexample, such as a safety violation, and print it as a scenario file.
     Search(search::SearchArgs),
@@ -51,6 +67,10 @@ enum Command {
     Log(log::LogArgs),
     /// Grade students' answers to an exercise and print the results as CSV.
     Grade(grade::GradeArgs),
+    /// List the built-in scenarios, experiments, exercises, presets and rules.
+    List(list::ListArgs),
+    /// Print a completion script for your shell.
+    Completions(completions::CompletionsArgs),
 }
 
 fn main() -> ExitCode {
@@ -65,5 +85,7 @@ fn main() -> ExitCode {
         Command::Mdbook(args) => mdbook::mdbook(&args),
         Command::Log(args) => log::log(&args),
         Command::Grade(args) => grade::grade(&args),
+        Command::List(args) => list::list(&args),
+        Command::Completions(args) => completions::completions(&args, Cli::command()),
     }
 }

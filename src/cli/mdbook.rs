@@ -10,6 +10,8 @@ use std::io;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:
+  In book.toml, under [preprocessor.conclave]:  command = \"conclave-cli mdbook\"")]
 pub struct MdBookArgs {
     #[command(subcommand)]
     command: Option<MdBookCommand>,

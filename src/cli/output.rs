@@ -1,10 +1,50 @@
 //! Output helpers. A closed pipe, as with `| head`, ends the command quietly and successfully. `print!` would panic
 //! instead, so Clippy forbids it in the CLI.
 
+use crate::input::report_errors;
 use std::fmt::Display;
+use std::fs::File;
 use std::io;
-use std::io::{ErrorKind, Write};
+use std::io::{BufWriter, ErrorKind, Write};
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+
+/// The `-o` option: where a command writes its result.
+#[derive(clap::Args)]
+pub struct Output {
+    /// Write to this file instead of standard output.
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
+}
+
+impl Output {
+    /// The file to write to, or `None` for standard output, which `-o -` also selects.
+    pub fn file(&self) -> Option<&Path> {
+        self.output.as_deref().filter(|&path| path != "-")
+    }
+
+    pub fn print(&self, bytes: impl AsRef<[u8]>) -> ExitCode {
+        self.write_with(|out| out.write_all(bytes.as_ref()))
+    }
+
+    /// Opens the destination and passes it to `write`. This empties an existing file, so validate the input first.
+    pub fn write_with(&self, write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> ExitCode {
+        let write_to = |out: &mut dyn Write| {
+            let mut out = BufWriter::new(out);
+            write(&mut out).and_then(|()| out.flush())
+        };
+        let Some(path) = self.file() else { return exit_code(write_to(&mut io::stdout().lock())) };
+        match File::create(path).and_then(|mut file| write_to(&mut file)) {
+            Ok(()) => ExitCode::SUCCESS,
+            Err(error) => report_errors(&[format!("cannot write {}: {error}", path.display())]),
+        }
+    }
+}
+
+/// Replaces the control characters in one line of user text, which a terminal would interpret.
+pub fn sanitize(line: &str) -> String {
+    line.replace(['\n', '\t'], " ").replace(char::is_control, "\u{fffd}")
+}
 
 /// Writes the text to standard output and returns the exit code.
 pub fn print_text(text: impl AsRef<[u8]>) -> ExitCode {

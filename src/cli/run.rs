@@ -1,7 +1,8 @@
 //! `conclave-cli run`: runs a scenario and prints its events and summary.
 
 use crate::input::report_errors;
-use crate::output::{exit_code, print_stderr};
+use crate::output::{Output, print_stderr};
+use crate::run_text::describe_run;
 use crate::source::load_source;
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
@@ -13,14 +14,18 @@ use conclave_formats::report::run_summary::RunSummary;
 use conclave_formats::report::{DisabledRulesLine, EventLine, ShivizWriter, replay_events, replay_to};
 use conclave_formats::syntax::append_json_line;
 use conclave_text::messages::describe_scenario_error;
-use conclave_text::t;
+use conclave_text::{t, title_and_summary};
 use serde::Serialize;
 use std::io;
-use std::io::{BufWriter, Write};
+use std::io::Write;
 use std::process::ExitCode;
 use std::time::Instant;
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:
+  conclave-cli run raft-split-vote --text
+  conclave-cli run '#/play/zab?n=3&seed=7' --until 2s --events
+  conclave-cli run raft-split-vote --document -o scenario.json")]
 pub struct RunArgs {
     /// A scenario file (JSON or YAML), a link in quotes, or the name of a built-in scenario such as raft-split-vote.
     /// Use - for standard input.
@@ -31,6 +36,9 @@ pub struct RunArgs {
     /// Override the scenario's random seed.
     #[arg(long)]
     seed: Option<u64>,
+    /// Print a short timeline and the outcome instead of JSON.
+    #[arg(long, conflicts_with_all = ["events", "shiviz", "document"])]
+    text: bool,
     /// Print each event as a line of JSON before the summary.
     #[arg(long)]
     events: bool,
@@ -40,6 +48,8 @@ pub struct RunArgs {
     /// Print the scenario as a JSON file instead of running it.
     #[arg(long, conflicts_with_all = ["events", "shiviz", "until"])]
     document: bool,
+    #[command(flatten)]
+    output: Output,
 }
 
 pub fn run(args: &RunArgs) -> ExitCode {
@@ -48,14 +58,31 @@ pub fn run(args: &RunArgs) -> ExitCode {
         Err(error) => return report_errors(&[error]),
     };
     source.warnings.iter().for_each(|problem| print_stderr(format_args!("warning: {}", problem.message)));
-    let mut printer = Printer { out: BufWriter::new(io::stdout().lock()), buffer: Vec::new() };
+    let mut invalid = None;
+    let code = args.output.write_with(|out| {
+        invalid = print_runs(&source, args, &mut Printer { out, buffer: Vec::new() })?.err();
+        Ok(())
+    });
+    invalid.map_or(code, |error| report_errors(&[describe_scenario_error(&error)]))
+}
+
+/// Prints the source's run, or both runs of a comparison.
+fn print_runs(
+    source: &RunSource,
+    args: &RunArgs,
+    printer: &mut Printer<impl Write>,
+) -> io::Result<Result<(), ScenarioError>> {
     for (index, recording) in source.recordings.iter().enumerate() {
         let until = args.until.map_or_else(|| source.end_moment(recording), |at| Moment { at, steps: u64::MAX });
         let mut recording = recording.clone();
         recording.scenario.seed = args.seed.unwrap_or(recording.scenario.seed);
-        match print_run(&recording, until, args, source.link.is_some(), &mut printer) {
-            Ok(Ok(simulation)) => {
-                warn_if_script_unfinished(&source, &recording, until.at, args);
+        if args.text {
+            name_builtin(&args.file, &mut recording);
+            write!(printer.out, "{}", if index > 0 { "\n" } else { "" })?;
+        }
+        match print_run(&recording, until, args, source.link.is_some(), printer)? {
+            Ok(simulation) => {
+                warn_if_script_unfinished(source, &recording, until.at, args);
                 // A replay can only be compared with the shared run if it has the same seed and end.
                 let is_as_shared = source.view.stop.is_none() && args.until.is_none() && args.seed.is_none();
                 if is_as_shared
@@ -65,11 +92,17 @@ pub fn run(args: &RunArgs) -> ExitCode {
                     print_stderr(message);
                 }
             }
-            Ok(Err(error)) => return report_errors(&[describe_scenario_error(&error)]),
-            Err(error) => return exit_code(Err(error)),
+            Err(error) => return Ok(Err(error)),
         }
     }
-    ExitCode::SUCCESS
+    Ok(Ok(()))
+}
+
+/// Gives a built-in scenario its title, which comes from the catalog.
+fn name_builtin(argument: &str, recording: &mut Recording) {
+    if let Some((title, _)) = title_and_summary(argument).filter(|_| recording.scenario.title.is_empty()) {
+        recording.scenario.title = title.into();
+    }
 }
 
 /// Warns if the default duration ended the run before the script's last timed entry.
@@ -97,6 +130,12 @@ fn print_run(
         write!(printer.out, "{}", format_scenario_json(recording))?;
         printer.out.flush()?;
         return Ok(Ok(None));
+    }
+    if args.text {
+        return match describe_run(recording, until) {
+            Ok((text, simulation)) => write!(printer.out, "{text}").map(|()| Ok(Some(simulation))),
+            Err(error) => Ok(Err(error)),
+        };
     }
     let start = Instant::now();
     let algorithm = recording.scenario.algorithm;

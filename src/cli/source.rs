@@ -1,6 +1,8 @@
 //! Resolves a command's input: a file, standard input, a link, or the name of a built-in scenario.
 
+use crate::builtin::not_found;
 use crate::input::{FileError, read_text};
+use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_formats::document::parse_search_faults;
 use conclave_formats::{RunSource, RunSourceError};
 use std::path::Path;
@@ -39,6 +41,9 @@ fn resolve_text(argument: &str) -> Result<String, FileError> {
     }
     match RunSource::is_reference(argument) {
         true => Ok(argument.into()),
-        false => Err(FileError::new(argument, "no such file, and not a link or a built-in scenario")),
+        false => Err(FileError::new(
+            argument,
+            not_found("scenarios", argument, BuiltinScenario::all().map(|builtin| builtin.id)),
+        )),
     }
 }

@@ -7,5 +7,6 @@ mod export;
 mod grade;
 mod lab;
 mod mdbook;
+mod readable_output;
 mod run_check_link;
 mod search;

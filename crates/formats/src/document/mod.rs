@@ -21,7 +21,7 @@ mod units;
 mod value_error;
 mod warnings;
 
-pub use did_you_mean::unknown_name_message;
+pub use did_you_mean::{closest_name, unknown_name_message};
 pub use embedded_run::parse_embedded_run;
 pub use error::{DocumentError, ErrorList, Located, first_message};
 pub use experiment::custom::{AlgorithmPreset, BoundError, CustomExperiment, series_name};

@@ -1,0 +1,43 @@
+//! The experiments that are compiled into the CLI, and suggestions for mistyped built-in names.
+
+use conclave_formats::document::closest_name;
+
+macro_rules! experiments {
+    ($($id:literal),*) => { &[$(($id, include_str!(concat!("../../assets/lab/", $id, ".json")))),*] };
+}
+
+/// The name and file contents of each experiment in `assets/lab`.
+pub const EXPERIMENTS: &[(&str, &str)] = experiments![
+    "figure-16",
+    "figure-16-range",
+    "wide-area",
+    "split-votes",
+    "trade-off",
+    "messages",
+    "approaches",
+    "lost-majority",
+    "cheat-sheet",
+    "one-page",
+    "etcd",
+    "etcd-fast",
+    "zookeeper",
+    "recipe"
+];
+
+/// The error for an argument that is neither a file nor a built-in name. `kind` is a `conclave-cli list` topic.
+pub fn not_found<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str>) -> String {
+    let hint = match suggest(name, &known.collect::<Vec<_>>()) {
+        Some(suggestion) => format!("Did you mean {suggestion}?"),
+        None => format!("To see them, run: conclave-cli list {kind}"),
+    };
+    format!("no such file, and not one of the built-in {kind}. {hint}")
+}
+
+/// The known name that `name` is a typo or a part of, as `split-vote` is of `raft-split-vote`.
+fn suggest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
+    let mut known = known.iter().copied();
+    let normalize = |name: &str| name.replace(['-', '_', ' '], "").to_ascii_lowercase();
+    let stem = name.trim_end_matches(".json").trim_end_matches(".yaml");
+    let part = normalize(stem);
+    closest_name(stem, known.clone()).or_else(|| known.find(|known| part.len() > 3 && normalize(known).contains(&part)))
+}

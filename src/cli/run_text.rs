@@ -1,0 +1,167 @@
+//! `conclave-cli run --text`: a short timeline of a run, followed by its outcome.
+
+use crate::output::sanitize;
+use crate::table::format_table;
+use conclave_engine::playback::Recording;
+use conclave_engine::playback::player::Moment;
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{
+    Event, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, WriteOutcome, check_linearizability,
+};
+use conclave_formats::report::replay_events;
+use conclave_text::headline::{describe_violation, headline};
+use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
+use conclave_text::{
+    Topic, Words, describe_disabled_rules, describe_event, describe_stale_read, format_duration, format_instant,
+    format_nodes, format_number,
+};
+use std::collections::VecDeque;
+
+/// A longer timeline keeps this many lines from its start and as many from its end.
+const LINES_PER_END: usize = 20;
+
+/// Simulates the run up to `until`, and returns the report and the final simulation.
+pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box<dyn Simulation>), ScenarioError> {
+    let scenario = &recording.scenario;
+    let words = Words::for_algorithm(scenario.algorithm.id());
+    let mut timeline = Timeline::default();
+    let simulation = replay_events(recording, until, &mut |event, simulation| {
+        timeline.record(&words, simulation, event);
+        true
+    })?;
+    let mut lines = vec![scenario.title.clone()];
+    lines.push(format!(
+        "{}, {} nodes, seed {}, {} of simulated time",
+        words.algorithm_name(scenario.algorithm.id()),
+        simulation.kernel().topology.nodes().count(),
+        scenario.seed,
+        format_duration(simulation.now())
+    ));
+    let disabled = recording.disabled_rules();
+    lines.extend((!disabled.is_empty()).then(|| describe_disabled_rules(&words, &disabled)));
+    let heading: String = lines.iter().filter(|line| !line.is_empty()).map(|line| sanitize(line) + "\n").collect();
+    let outcome = format_table(&outcome(&words, simulation.as_ref()), usize::MAX);
+    Ok((format!("{heading}\n{}\n{outcome}", timeline.finish()), simulation))
+}
+
+/// Collects the actions, leader changes, client responses and harmful store writes of a run, in bounded memory.
+#[derive(Default)]
+struct Timeline {
+    first: Vec<String>,
+    last: VecDeque<String>,
+    omitted: u64,
+    /// The candidacies since the last line, which become a single line.
+    campaign: Option<Campaign>,
+    ledger_entries_seen: u64,
+    /// The writer of the last store line and whether it was rejected. Repeats of that line are skipped.
+    last_store_line: Option<(ProcessId, bool)>,
+}
+
+struct Campaign {
+    from: Micros,
+    first_line: String,
+    candidates: Vec<ProcessId>,
+    count: u64,
+}
+
+impl Timeline {
+    fn record(&mut self, words: &Words, simulation: &dyn Simulation, event: &Event) {
+        let store = &simulation.kernel().store;
+        if std::mem::replace(&mut self.ledger_entries_seen, store.entry_count) < store.entry_count {
+            store.ledger.back().inspect(|entry| self.record_write(store.job, entry));
+        }
+        let is_irrelevant = matches!(
+            event.kind,
+            EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::TimerFired { .. } | EventKind::Note(_)
+        );
+        if is_irrelevant {
+            return;
+        }
+        let line = describe_event(words, simulation, event);
+        match event.kind {
+            _ if line.routine || matches!(line.topic, Topic::Messages | Topic::Internal) => {}
+            EventKind::RoleChanged(state) if state.role == Role::Candidate => {
+                let new = || Campaign { from: event.at, first_line: line.text, candidates: Vec::new(), count: 0 };
+                let campaign = self.campaign.get_or_insert_with(new);
+                campaign.count += 1;
+                if let Err(index) = campaign.candidates.binary_search(&event.process) {
+                    campaign.candidates.insert(index, event.process);
+                }
+            }
+            _ => self.push(event.at, &line.text),
+        }
+    }
+
+    fn record_write(&mut self, job: Job, entry: &LedgerEntry) {
+        let is_rejected = entry.outcome == WriteOutcome::Rejected;
+        let rejection = || format!("{}'s write to the store is {}.", entry.writer, describe_outcome(entry));
+        let Some(text) = is_rejected.then(rejection).or_else(|| describe_corruption(job, entry)) else { return };
+        if self.last_store_line.replace((entry.writer, is_rejected)) != Some((entry.writer, is_rejected)) {
+            self.push(entry.at, &text);
+        }
+    }
+
+    fn end_campaign(&mut self) {
+        match self.campaign.take() {
+            Some(Campaign { from, first_line, count: 1, .. }) => self.push(from, &first_line),
+            Some(Campaign { from, candidates, count, .. }) => {
+                let verb = if candidates.len() == 1 { "campaigns" } else { "campaign" };
+                let times = if count > candidates.len() as u64 { " repeatedly" } else { "" };
+                self.push(from, &format!("{} {verb} for leadership{times}.", format_nodes(&candidates)));
+            }
+            None => {}
+        }
+    }
+
+    fn push(&mut self, at: Micros, text: &str) {
+        self.end_campaign();
+        let line = format!("{:>9} ms  {}\n", format_instant(at), sanitize(text));
+        if self.first.len() < LINES_PER_END {
+            return self.first.push(line);
+        }
+        self.last.push_back(line);
+        if self.last.len() > LINES_PER_END {
+            self.last.pop_front();
+            self.omitted += 1;
+        }
+    }
+
+    fn finish(mut self) -> String {
+        self.end_campaign();
+        if self.omitted > 0 {
+            let count = format_number(self.omitted);
+            self.first.push(format!("{:>12}  (lines left out: {count}; use --events to see every event)\n", "..."));
+        }
+        self.first.into_iter().chain(self.last).collect()
+    }
+}
+
+/// The final state, availability and safety verdicts, as rows of a label and a value.
+fn outcome(words: &Words, simulation: &dyn Simulation) -> Vec<Vec<String>> {
+    let kernel = simulation.kernel();
+    let mut rows = Vec::new();
+    let mut add = |label: &str, value: String| rows.push(vec![format!("{label}:"), value]);
+    add("At the end", headline(words, simulation).title);
+    add("Leaders elected", format_number(kernel.metrics.tenures.len() as u64));
+    add("Without a leader", format_duration(kernel.metrics.leaderless));
+    if kernel.metrics.multi_leader > 0 {
+        add("With several leaders", format_duration(kernel.metrics.multi_leader));
+    }
+    if kernel.workload.job != Job::None {
+        let stats = kernel.store.stats;
+        let [accepted, rejected, corrupted] = [stats.accepted, stats.rejected, stats.corrupted].map(format_number);
+        add("Store writes", format!("{accepted} accepted, {rejected} fenced, {corrupted} corrupting"));
+    }
+    let lost_writes = kernel.clients.write_counts().lost;
+    if lost_writes > 0 {
+        add("Lost writes", format_number(lost_writes));
+    }
+    if let Some(read) = check_linearizability(&kernel.clients).stale_reads.first() {
+        add("Stale read", describe_stale_read(&kernel.clients, read));
+    }
+    let mut violations = simulation.invariants().iter().filter_map(|status| describe_violation(words, status));
+    add("Protocol safety", violations.next().unwrap_or_else(|| "no violations".into()));
+    violations.for_each(|violation| add("Protocol safety", violation));
+    rows
+}

@@ -1,0 +1,99 @@
+//! The parts of the CLI that are meant for people: `--text`, `list`, built-in names, `-o`, help and completions.
+#![allow(clippy::disallowed_methods, reason = "reads asset and output files")]
+
+use crate::run_check_link::{cli, stdout_lines};
+use std::fs;
+
+fn output(arguments: &[&str]) -> String {
+    stdout_lines(&cli(arguments, "")).join("\n")
+}
+
+fn listed(kind: &str) -> Vec<String> {
+    output(&["list", kind]).lines().map(|line| line.split(' ').next().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn run_text_shows_the_fault_the_new_leader_and_the_damage_in_order() {
+    let text = output(&["run", "raft-minority-writes", "--text"]);
+    let expected = ["partitioned", "N5 becomes the leader in term 2", "sold twice", "At the end:", "5 corrupting"];
+    let positions = expected.map(|part| text.find(part).unwrap_or_else(|| panic!("no {part:?} in\n{text}")));
+    assert!(positions.is_sorted(), "{text}");
+    assert!(output(&["run", "raft-empty-disks", "--text"]).contains("Leader Completeness violated"));
+}
+
+#[test]
+fn run_text_stays_short_and_says_what_it_left_out() {
+    for name in listed("scenarios") {
+        let text = output(&["run", &name, "--text"]);
+        assert!(text.lines().count() < 60 && text.contains("Protocol safety:"), "{name}:\n{text}");
+    }
+    let entries: Vec<String> = (1..=60).map(|second| format!("{{at: {second}s, request: x}}")).collect();
+    let scenario = format!("{{algorithm: raft, title: \"a\\e[2Jb\", script: [{}]}}", entries.join(", "));
+    let text = stdout_lines(&cli(&["run", "-", "--until", "61s", "--text"], &scenario)).join("\n");
+    assert!(text.contains("lines left out") && text.contains("60,000 ms"), "{text}");
+    assert!(!text.contains('\u{1b}'), "user text must not control the terminal");
+}
+
+#[test]
+fn lab_text_agrees_with_the_json() {
+    let json = stdout_lines(&cli(&["lab", "wide-area", "--trials", "20"], ""));
+    let first: serde_json::Value = serde_json::from_str(&json[0]).unwrap();
+    let text = output(&["lab", "wide-area", "--trials", "20", "--text"]);
+    let row =
+        text.lines().find(|line| line.contains(first["point"].as_str().unwrap()) && line.contains(" ms")).unwrap();
+    let median = conclave_text::format_duration(first["median_us"].as_u64().unwrap());
+    assert_eq!(row.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).nth(2), Some(median.as_str()), "{text}");
+}
+
+#[test]
+fn list_covers_every_built_in_file() {
+    for (kind, directory, suffix) in
+        [("experiments", "assets/lab", ".json"), ("exercises", "assets/exercises", ".en.json")]
+    {
+        let names = fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+        let mut files: Vec<String> =
+            names.map(|name| name.replace(suffix, "")).filter(|name| name != "index").collect();
+        let mut listed = listed(kind);
+        files.sort();
+        listed.sort();
+        assert_eq!(listed, files);
+    }
+    assert!(listed("presets").contains(&"etcd".into()) && listed("rules").contains(&"no_log_check".into()));
+}
+
+#[test]
+fn mistyped_names_get_a_suggestion() {
+    for (command, name, expected) in [
+        ("run", "split-vote", "Did you mean raft-split-vote?"),
+        ("run", "raft-splitvote", "Did you mean raft-split-vote?"),
+        ("link", "raft-split-voet.yaml", "Did you mean raft-split-vote?"),
+        ("lab", "figure16", "Did you mean figure-16?"),
+        ("lab", "xyz", "conclave-cli list experiments"),
+    ] {
+        let output = cli(&[command, name], "");
+        let message = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && message.contains(expected), "{name}: {message}");
+    }
+}
+
+#[test]
+fn output_option_writes_the_file_and_keeps_it_if_the_input_is_invalid() {
+    let file = format!("{}/output-option.csv", env!("CARGO_TARGET_TMPDIR"));
+    let arguments = ["lab", "wide-area", "--trials", "300", "--csv"];
+    assert_eq!(output(&[&arguments[..], &["-o", &file]].concat()), "");
+    assert_eq!(output(&["lab", "wide-area", "--rows", &file]), output(&arguments[..4]));
+    let saved = fs::read(&file).unwrap();
+    assert_eq!(cli(&["run", "-", "-o", &file], "algorithm: none").status.code(), Some(2));
+    assert_eq!(fs::read(&file).unwrap(), saved);
+}
+
+#[test]
+fn every_command_has_examples_and_completions() {
+    let (help, completions) = (output(&["--help"]), output(&["completions", "fish"]));
+    let section = help.split("Commands:\n").nth(1).unwrap().split("\n\n").next().unwrap();
+    let commands = section.lines().filter_map(|line| line.split_whitespace().next()).filter(|&name| name != "help");
+    for command in commands {
+        assert!(output(&[command, "--help"]).contains("Examples:"), "{command}");
+        assert!(completions.contains(&format!("-a \"{command}\"")), "{command}");
+    }
+}
