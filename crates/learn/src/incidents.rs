@@ -12,7 +12,7 @@ pub struct Incident {
     /// The incident's title, which states the symptom as an operator would report it.
     pub title: String,
     pub about: String,
-    /// Path of the content file that holds the runs, such as `wild/etcd`.
+    /// The file in `assets/` that holds the simulations of this incident, without its extension: `wild/etcd`.
     pub from: String,
     /// Index, in the content file `from`, of the run that reproduces the incident. `fixed_run` is the index of the same
     /// situation with the remedy applied.
@@ -65,7 +65,8 @@ struct SourceFile {
     defaults: Vec<DefaultSetting>,
 }
 
-/// Parses the runs and settings from the content file of a real system or an interview question.
+/// Extracts the simulations and default settings that an incident page shows from the JSON of a real system's page or
+/// of an interview question.
 ///
 /// # Errors
 /// The file is malformed.

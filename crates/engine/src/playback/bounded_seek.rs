@@ -95,7 +95,7 @@ pub fn is_overloaded(kernel: &Kernel) -> bool {
     kernel.flights.len() > MAX_PENDING || kernel.queue.len() > MAX_PENDING
 }
 
-/// Time of the last user action or fixed-time script entry.
+/// The simulated time of the last action in `recording` that has a fixed time, whether a user or the script made it.
 pub fn last_action_time(recording: &Recording) -> Micros {
     let scripted = recording.scenario.script.iter().map(|entry| match entry.trigger {
         Trigger::At(_, high) => high,

@@ -55,8 +55,8 @@ fn ends_isolation(event: &LogEvent) -> bool {
     }
 }
 
-/// Finds a sentinel (a monitoring process, as in Redis) on `member`'s side of a partition: one that lost contact with
-/// other peers at the time, but not with `member`.
+/// Finds a Redis Sentinel that was partitioned together with the leader `member`. Between `since` (the leader's last
+/// contact) and `replaced_at`, that sentinel lost contact with other peers, but not with `member`.
 fn same_side_sentinel(log: &ClusterLog, member: MemberId, since: LogTime, replaced_at: LogTime) -> Option<MemberId> {
     if !log.system.has_sentinels {
         return None;

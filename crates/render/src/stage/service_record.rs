@@ -68,7 +68,7 @@ pub fn render_record(
     .concat()
 }
 
-/// The start point and font size of the bottom line in the service box.
+/// Where to draw the last line of text inside the coordination service's box `rect`, and its font size in pixels.
 fn footer_position(rect: Rect, layout: &Layout) -> (Point, f64) {
     let scale = if layout.config.is_compact() { 0.75 } else { rect.h / BASE_HEIGHT_PX };
     let inset = if layout.config.is_compact() { (12.0, 14.0) } else { (20.0 * scale, 24.0 * scale) };

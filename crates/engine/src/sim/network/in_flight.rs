@@ -52,7 +52,7 @@ pub struct MessageCounts {
 pub struct Disruption {
     /// Whether an injected action, rather than the protocol, started the current simulation step.
     pub from_action: bool,
-    /// The highest latency of any message scheduled or delivered.
+    /// The longest one-way delay of any message so far, including messages that are still in flight.
     pub max_latency: Micros,
     /// Whether a message was lost for a reason other than its receiver being down.
     pub message_lost: bool,

@@ -58,7 +58,8 @@ impl From<Overrides> for Json {
     }
 }
 
-/// The fields that `set` and `vary` override in the experiment itself. Other paths refer to its base scenario.
+/// The keys of an experiment file that control measurement. When a case overrides one of these keys, it changes the
+/// measurement. Any other key changes the scenario.
 const PLAN_FIELDS: &[&str] = &["since", "until", "settle", "limit", "messages"];
 
 const STOP_CONDITIONS: [(&str, MeasureUntil); 4] = [
