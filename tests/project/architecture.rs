@@ -146,6 +146,7 @@ const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "crates/engine/src/protocols",
     "crates/engine/src/scenarios/builtin",
     "crates/engine/src/scenarios/legacy_presets.rs",
+    "crates/learn/src/pseudocode/listings",
     "crates/logs/src/parse/systems",
     "crates/logs/src/parse/simulation_profiles.rs",
     "crates/text/src/catalog.rs",

@@ -10,6 +10,7 @@ mod incidents;
 pub mod interview;
 pub mod lesson;
 pub mod prediction;
+pub mod pseudocode;
 pub mod real_systems;
 pub mod scenes;
 pub mod suggestion;

@@ -7,6 +7,8 @@ mod incidents;
 mod interview;
 mod practice;
 mod prediction_questions;
+mod pseudocode;
+mod pseudocode_runs;
 mod real_systems;
 mod scene_lists;
 mod walkthroughs;

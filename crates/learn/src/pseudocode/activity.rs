@@ -1,0 +1,64 @@
+//! The lines that one process has run recently, with the values that decided them.
+
+use super::listing::Listing;
+use super::step::Step;
+use conclave_engine::sim::{EventId, Micros};
+use std::collections::BTreeMap;
+
+/// The lines that a process ran in one simulation step.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Execution {
+    pub at: Micros,
+    /// The event that triggered the step.
+    pub event: EventId,
+    /// Each line's index in the listing, with its deciding values, such as `lastLogTerm 2 < 3: reject`.
+    pub lines: Vec<(usize, Option<String>)>,
+}
+
+impl Execution {
+    pub fn includes(&self, line: usize) -> bool {
+        self.lines.iter().any(|(index, _)| *index == line)
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Activity {
+    /// The latest step that decided something. Routine work, such as a heartbeat, doesn't replace it.
+    pub decision: Option<Execution>,
+    /// The latest routine step, if there has been one since `decision`.
+    pub routine: Option<Execution>,
+    /// The latest deciding values of each line in the current or last election, by line index.
+    pub values: BTreeMap<usize, String>,
+}
+
+impl Activity {
+    /// The latest step that ran any line.
+    pub fn latest(&self) -> Option<&Execution> {
+        self.routine.as_ref().or(self.decision.as_ref())
+    }
+
+    /// Records that `step` ran these lines of `listing`, and returns whether it made a decision.
+    pub(super) fn record(&mut self, listing: &Listing, step: &Step<'_>, indexes: &[usize]) -> bool {
+        let lines = || indexes.iter().map(|&index| &listing.lines[index]);
+        let execution = Execution {
+            at: step.events[0].at,
+            event: step.events[0].id,
+            lines: indexes.iter().copied().zip(lines().map(|line| (line.values)(step))).collect(),
+        };
+        if !lines().any(|line| !line.is_heading() && (line.is_decision)(step)) {
+            self.routine = Some(execution);
+            return false;
+        }
+        if lines().any(|line| line.begins_election) {
+            self.values.clear();
+        }
+        for (index, values) in &execution.lines {
+            match values {
+                Some(values) => self.values.insert(*index, values.clone()),
+                None => self.values.remove(index),
+            };
+        }
+        (self.decision, self.routine) = (Some(execution), None);
+        true
+    }
+}

@@ -1,0 +1,101 @@
+//! The ring election of Chang and Roberts, extended to tolerate crashes (docs/protocols/ring.md).
+
+use crate::pseudocode::condition::Condition::*;
+use crate::pseudocode::listing::{Line, Listing, line};
+use crate::pseudocode::step::Step;
+
+pub(super) static LISTING: Listing = Listing { algorithm: "ring", lines: LINES };
+
+const LINES: &[Line] = &[
+    line("when the leader's heartbeats stop:").when(&[Rule("C-1")]),
+    line("  participant ← true; send Election(my ID)").rules("C-1").begins_election().shows(sent_election),
+    line("on Election(id):").when(&[Received("election")]),
+    line("  if id = my ID and I am a participant:")
+        .rules("C-5")
+        .when(&[Rule("C-5"), If(is_own_id)])
+        .routine_unless(|s| s.reason().is_none())
+        .shows(|s| compare_ids(s, '=', if s.reason().is_none() { "it went around the ring" } else { "too late" })),
+    line("    become leader; send Elected(my ID)")
+        .rules("C-5")
+        .when(&[Rule("C-5"), NoReason])
+        .shows(|s| Some(format!("{} is the leader", s.me))),
+    line("  if id has passed every node: discard it")
+        .rules("C-9")
+        .switch("no_end")
+        .when(&[Reason("went_all_round")])
+        .shows(|s| Some(format!("hops {} ≥ nodes {}: discard", s.field("hops")?, s.sim.kernel().topology.nodes))),
+    line("  if id > my ID:")
+        .rules("C-2")
+        .when(&[Rule("C-2"), If(|s| s.field("candidate") > Some(s.me.number().into()))])
+        .shows(|s| compare_ids(s, '>', "forward")),
+    line("    participant ← true; forward Election(id)")
+        .rules("C-2")
+        .when(&[Rule("C-2")])
+        .begins_election()
+        .shows(sent_election),
+    line("  if id < my ID and I am not a participant:")
+        .rules("C-3")
+        .switch("no_replacing")
+        .when(&[Rule("C-3")])
+        .shows(|s| compare_ids(s, '<', "replace it")),
+    line("    participant ← true; send Election(my ID)")
+        .rules("C-3")
+        .when(&[Rule("C-3")])
+        .begins_election()
+        .shows(sent_election),
+    line("  if id < my ID and I am a participant: discard it")
+        .rules("C-4")
+        .switch("no_stopping")
+        .when(&[Rule("C-4")])
+        .shows(|s| compare_ids(s, '<', "discard")),
+    line("on Elected(id):").when(&[Received("elected")]),
+    line("  if it has passed every node: stop").rules("C-6").when(&[Reason("went_all_round")]).routine(),
+    line("  if I am a participant and id < my ID: discard it")
+        .rules("C-4")
+        .when(&[Reason("higher_id_on_its_way")])
+        .shows(|s| Some(format!("id {} < my ID {}: discard", s.field("leader")?, s.me.number()))),
+    line("  leader ← id; participant ← false; forward it")
+        .rules("C-6")
+        .when(&[NoReason])
+        .routine()
+        .shows(|s| Some(format!("leader ← N{}", s.field("leader")?))),
+    line("if an election doesn't finish in time:").when(&[Timer("election")]),
+    line("  send Election(my ID) again").rules("C-9").switch("no_starting_over").begins_election().shows(sent_election),
+    line("if my successor doesn't acknowledge:").when(&[Timer("answer")]),
+    line("  skip it and resend to the next node")
+        .rules("C-7")
+        .switch("no_skipping")
+        .when(&[Note("skips")])
+        .shows(|s| s.note("skips").map(|[silent, ..]| format!("skip N{silent}"))),
+    line("as leader:").when(&[Timer("heartbeat"), Rule("C-8")]),
+    line("  send Alive(my ID) at a fixed interval").rules("C-8").routine(),
+    line("on Alive(id):").when(&[Received("alive")]),
+    line("  if it has passed every node: stop").rules("C-8").when(&[Reason("went_all_round")]).routine(),
+    line("  if I am a participant or leader > id: discard it")
+        .rules("C-8")
+        .when(&[Reason("election_runs follows_a_higher_one")])
+        .routine(),
+    line("  leader ← id; reset the timeout; forward it")
+        .rules("C-8")
+        .when(&[NoReason])
+        .routine_unless(|s| s.before.role().leader == Some(s.me))
+        .shows(|s| Some(format!("leader ← N{}", s.field("leader")?))),
+    line("when sending or forwarding Alive:").when(&[Sent("alive"), Rule("C-8")]),
+    line("  also send it to skipped nodes, so they can rejoin")
+        .rules("C-8")
+        .switch("no_returning")
+        .when(&[If(|s| s.recipients("alive").iter().any(|node| s.after.processes("skipped").contains(node)))])
+        .routine(),
+];
+
+fn is_own_id(s: &Step<'_>) -> bool {
+    s.field("candidate") == Some(s.me.number().into())
+}
+
+fn compare_ids(s: &Step<'_>, operator: char, verdict: &str) -> Option<String> {
+    Some(format!("id {} {operator} my ID {}: {verdict}", s.field("candidate")?, s.me.number()))
+}
+
+fn sent_election(s: &Step<'_>) -> Option<String> {
+    Some(format!("Election({}) goes to {}", s.sent_field("election", "candidate")?, s.recipients("election").first()?))
+}

@@ -1,0 +1,132 @@
+//! Random runs of every algorithm, traced step by step, for the pseudocode tests.
+
+use conclave_engine::playback::Recording;
+use conclave_engine::playback::player::Player;
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::sim::{
+    DiskConfig, Fault, FieldKind, MILLISECOND, MembershipChange, MessageSelector, Pcg, ProcessId, ResumeOrder, SECOND,
+    SettingScope, ShortText, Simulation, Status, Target, Value,
+};
+use conclave_learn::pseudocode::Tracer;
+
+const STEPS_PER_RUN: u64 = 4_000;
+const SEEDS_PER_PRESET: u64 = 12;
+
+/// Calls `check` after every step of many runs: with each preset, with each rule disabled, and each built-in scenario.
+pub fn for_each_step(algorithm: Algorithm, mut check: impl FnMut(&dyn Simulation, &Tracer)) {
+    let presets = algorithm.presets();
+    let scenario = |preset, seed: u64| {
+        let mut scenario = Scenario { preset, seed, nodes: [3, 5, 4][seed as usize % 3], ..Scenario::new(algorithm) };
+        if seed % 2 == 1 {
+            scenario.network.disk_latency = (MILLISECOND, 20 * MILLISECOND);
+        }
+        scenario
+    };
+    for (preset, seed) in presets.iter().flat_map(|preset| (0..SEEDS_PER_PRESET).map(move |seed| (*preset, seed))) {
+        run(scenario(preset, seed), true, &mut check);
+    }
+    for (bit, seed) in (0..algorithm.switches().len()).flat_map(|bit| [(bit, 100 + bit), (bit, 201 + bit)]) {
+        let mut scenario = scenario(presets[seed % presets.len()], seed as u64);
+        scenario.set_disabled_rules(1 << bit);
+        run(scenario, true, &mut check);
+    }
+    for builtin in BuiltinScenario::all() {
+        let scenario = builtin.scenario();
+        if scenario.algorithm == algorithm {
+            run(scenario, false, &mut check);
+        }
+    }
+}
+
+fn run(scenario: Scenario, has_faults: bool, check: &mut impl FnMut(&dyn Simulation, &Tracer)) {
+    let mut rng = Pcg::new(scenario.seed, 7);
+    // Faults come in bursts in some runs, and leave time for slow timeouts in others.
+    let mean_gap = [15, 40, 120, 250][scenario.seed as usize % 4];
+    let mut player = Player::without_timeline(Recording::new(scenario)).expect("a valid scenario");
+    let mut tracer = Tracer::new(player.recording()).expect("a listing");
+    // Record the run first. A tracer that sees one action at a time replays from a checkpoint for each.
+    for _ in 0..STEPS_PER_RUN {
+        if has_faults && (rng.between(0, mean_gap) == 0 || player.sim().next_event_at().is_none()) {
+            let faults =
+                if rng.bernoulli(30_000) { leave_log_gap() } else { vec![random_fault(player.sim(), &mut rng)] };
+            for fault in faults {
+                player.apply_action(fault);
+            }
+        }
+        player.step();
+    }
+    let recording = player.recording().clone();
+    let mut player = Player::without_timeline(recording.clone()).expect("a valid scenario");
+    for _ in 0..STEPS_PER_RUN {
+        player.step();
+        if tracer.seek(&recording, player.moment()) {
+            check(player.sim(), &tracer);
+        }
+    }
+}
+
+/// The leader crashes after the first of two writes was lost on its way to every follower.
+fn leave_log_gap() -> Vec<Fault> {
+    let write = |value| Fault::Write(ShortText::from_u64(value), Target::Leader);
+    let in_flight = MessageSelector::All { kind: None, from: Some(Target::Leader), to: None };
+    vec![write(1), Fault::Drop(in_flight), write(2), Fault::Crash(Target::Leader)]
+}
+
+pub fn random_fault(sim: &dyn Simulation, rng: &mut Pcg) -> Fault {
+    let kernel = sim.kernel();
+    let slot = rng.between(0, kernel.topology.process_count() as u64 - 1) as usize;
+    let any = Target::Process(kernel.topology.process_at(slot));
+    let node = ProcessId::Node(rng.between(1, kernel.topology.nodes.into()) as u8);
+    let target = if rng.bernoulli(400_000) { Target::Leader } else { any };
+    let kind = Some(rng.between(0, sim.message_kinds().len() as u64 - 1) as u8);
+    let messages = MessageSelector::Matching { kind, from: None, to: None };
+    match (kernel.statuses[slot], rng.between(0, 21)) {
+        (Status::Down, _) => Fault::Restart(any),
+        (Status::Paused, _) => Fault::Resume(any, ResumeOrder::Random),
+        (_, 0 | 1) => Fault::Crash(target),
+        (_, 2) => Fault::Pause(target),
+        (_, 3) => Fault::Isolate(target),
+        (_, 4) => Fault::CutLink { from: target, to: Target::Process(node), both: rng.bernoulli(500_000) },
+        (_, 5) => Fault::Resign(target),
+        (_, 6 | 7) => Fault::TimeoutNow(any),
+        (_, 8) => Fault::Transfer { from: target, to: None },
+        (_, 9) => Fault::Drop(messages),
+        (_, 10) => Fault::Duplicate(messages),
+        (_, 11) => Fault::Delay(messages, rng.between(1, 3 * SECOND)),
+        (_, 12..=14) => Fault::Write(ShortText::from_u64(rng.between(1, 1 << 20)), target),
+        (_, 15) => Fault::Read(ShortText::default(), target),
+        (_, 16) => random_setting(sim, node, rng),
+        (_, 17) if rng.bernoulli(300_000) => Fault::Wipe(any),
+        (_, 18) if rng.bernoulli(200_000) => {
+            let change = if rng.bernoulli(500_000) { MembershipChange::Remove } else { MembershipChange::Add };
+            Fault::ChangeMember(change, Target::Process(node), Target::Leader)
+        }
+        (_, 19) if rng.bernoulli(500_000) => Fault::SlowDisk(
+            any,
+            DiskConfig { latency: Some((MILLISECOND, 200 * MILLISECOND)), ..DiskConfig::default() },
+        ),
+        _ => Fault::Heal,
+    }
+}
+
+/// Flips an option, or turns on one of the numeric settings that enable a branch of an algorithm.
+fn random_setting(sim: &dyn Simulation, node: ProcessId, rng: &mut Pcg) -> Fault {
+    let candidates: Vec<Fault> = sim
+        .setting_fields()
+        .iter()
+        .filter_map(|field| {
+            let (scope, value) = match (field.id, &field.kind) {
+                (_, FieldKind::Bool) => (SettingScope::Protocol, Value::Bool(rng.bernoulli(500_000))),
+                ("priority", _) => (SettingScope::Node(node), Value::Count(5)),
+                ("lag", _) => (SettingScope::Node(node), Value::Count(10_000_000)),
+                ("maximum_lag", _) => (SettingScope::Protocol, Value::Count(1_000)),
+                ("quorum" | "weighted", _) => (SettingScope::Protocol, Value::Count(rng.between(0, 1) * 3)),
+                _ => return None,
+            };
+            Some(Fault::ChangeSetting(scope, field.key, value))
+        })
+        .collect();
+    candidates.get(rng.between(0, candidates.len() as u64) as usize).cloned().unwrap_or(Fault::Heal)
+}
