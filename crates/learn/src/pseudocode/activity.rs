@@ -13,6 +13,8 @@ pub struct Execution {
     pub event: EventId,
     /// Each line's index in the listing, with its deciding values, such as `lastLogTerm 2 < 3: reject`.
     pub lines: Vec<(usize, Option<String>)>,
+    /// The line that best sums up the step, to show first if not all lines fit on the screen.
+    pub outcome: usize,
 }
 
 impl Execution {
@@ -40,12 +42,12 @@ impl Activity {
     /// Records that `step` ran these lines of `listing`, and returns whether it made a decision.
     pub(super) fn record(&mut self, listing: &Listing, step: &Step<'_>, indexes: &[usize]) -> bool {
         let lines = || indexes.iter().map(|&index| &listing.lines[index]);
-        let execution = Execution {
-            at: step.events[0].at,
-            event: step.events[0].id,
-            lines: indexes.iter().copied().zip(lines().map(|line| (line.values)(step))).collect(),
-        };
-        if !lines().any(|line| !line.is_heading() && (line.is_decision)(step)) {
+        let is_decision = |index: usize| !listing.lines[index].is_heading() && (listing.lines[index].is_decision)(step);
+        let run: Vec<_> = indexes.iter().copied().zip(lines().map(|line| (line.values)(step))).collect();
+        let outcome = run.iter().max_by_key(|(index, values)| (is_decision(*index), values.is_some()));
+        let outcome = outcome.map_or(0, |(index, _)| *index);
+        let execution = Execution { at: step.events[0].at, event: step.events[0].id, lines: run, outcome };
+        if !is_decision(outcome) {
             self.routine = Some(execution);
             return false;
         }

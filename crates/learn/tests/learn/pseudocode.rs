@@ -21,7 +21,7 @@ const OTHER_RULES: &[&str] = &[
     // Kafka: replication.
     "A-9",
     // Fencing at the store, which is the same for all algorithms.
-    "F-1 F-2 F-4 F-5 F-6",
+    "F-1 F-2 F-4",
 ];
 
 fn is_election_rule(id: &str) -> bool {

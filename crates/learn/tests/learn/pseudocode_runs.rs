@@ -70,7 +70,7 @@ fn run(scenario: Scenario, has_faults: bool, check: &mut impl FnMut(&dyn Simulat
 /// The leader crashes after the first of two writes was lost on its way to every follower.
 fn leave_log_gap() -> Vec<Fault> {
     let write = |value| Fault::Write(ShortText::from_u64(value), Target::Leader);
-    let in_flight = MessageSelector::All { kind: None, from: Some(Target::Leader), to: None };
+    let in_flight = MessageSelector::Matching { kind: None, from: Some(Target::Leader), to: None };
     vec![write(1), Fault::Drop(in_flight), write(2), Fault::Crash(Target::Leader)]
 }
 

@@ -9,17 +9,18 @@ pub(super) static LISTING: Listing = Listing { algorithm: "raft", lines: LINES }
 
 const LINES: &[Line] = &[
     line("on election timeout:").when(&[Timer("election")]).or(&[If(is_forced_timeout)]),
-    line("  if PreVote is on: first ask a majority for pre-votes")
+    line("  if PreVote is on: first collect a majority of pre-votes")
         .rules("R-17")
         .when(&[Rule("R-17")])
         .begins_election()
-        .shows(|s| Some(format!("would you vote for {} in term {}?", s.me, s.before.term()? + 1))),
+        .shows(|s| Some(format!("asking for pre-votes for term {}", s.before.term()? + 1))),
+    line("  otherwise: start an election").rules("R-4").when(&[If(campaigned), Not(&Rule("R-17"))]),
     line("to start an election:").when(&[If(campaigned)]),
     line("  currentTerm += 1; votedFor ← self; send RequestVote")
         .rules("R-4")
         .begins_election()
         .shows(|s| Some(format!("currentTerm {} → {}", s.before.term()?, s.after.term()?))),
-    line("  after TimeoutNow, ask voters to drop their leader")
+    line("  after TimeoutNow: tell voters to ignore their leader")
         .rules("R-24")
         .switch("no_force")
         .when(&[Received("timeout_now")]),
@@ -55,7 +56,7 @@ const LINES: &[Line] = &[
         .rules("R-5")
         .switch("compare_length_only")
         .when(&[Reason("log_not_up_to_date"), If(|s| !s.is_disabled("no_log_check"))]),
-    line("  if my priority is higher and its log no longer: reject").rules("R-5b").when(&[Rule("R-5b")]),
+    line("  if I have a higher priority and as long a log: reject").rules("R-5b").when(&[Rule("R-5b")]),
     line("  grant; unless it is a PreVote, votedFor ← candidateId")
         .rules("R-5 R-6 R-18 R-19")
         .when(&[NoReason])

@@ -1,0 +1,143 @@
+//! The listing: one row per line, with its highlight, its deciding values and the switch for its rule.
+
+use super::trace::Trace;
+use crate::ui::session::Session;
+use crate::ui::widgets::dom;
+use crate::ui::widgets::roving_focus::move_roving_focus;
+use conclave_learn::pseudocode::{Execution, Line, Listing};
+use conclave_text::t;
+use leptos::html;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, KeyboardEvent};
+
+#[component]
+pub fn Lines(session: Session, trace: Trace, listing: &'static Listing) -> impl IntoView {
+    let list = NodeRef::<html::Ol>::new();
+    let tab_stop = RwSignal::new(0);
+    keep_highlight_in_view(session, trace, list);
+    // Left and Right still step through the run.
+    let on_key = |event: KeyboardEvent| {
+        if !matches!(event.key().as_str(), "ArrowLeft" | "ArrowRight") {
+            move_roving_focus(&event, ".code-line", false);
+        }
+    };
+    let rows = listing.lines.iter().enumerate().map(|(index, line)| view! { <Row session trace index line tab_stop/> });
+    view! { <ol class="code-lines" node_ref=list on:keydown=on_key>{rows.collect_view()}</ol> }
+}
+
+#[component]
+fn Row(session: Session, trace: Trace, index: usize, line: &'static Line, tab_stop: RwSignal<usize>) -> impl IntoView {
+    let switch = line.switch.and_then(|id| {
+        let position = session.with_sim(|sim| sim.switches().iter().position(|switch| switch.id == id))?;
+        Some((id, position))
+    });
+    let is_disabled = Memo::new(move |_| switch.is_some_and(|(_, bit)| trace.disabled_rules.get() >> bit & 1 == 1));
+    let includes = move |execution: &Option<Execution>| execution.as_ref().is_some_and(|run| run.includes(index));
+    let is_decided = Memo::new(move |_| trace.activity.with(|activity| includes(&activity.decision)));
+    let is_latest =
+        Memo::new(move |_| trace.activity.with(|activity| activity.latest().is_some_and(|run| run.includes(index))));
+    let values = Memo::new(move |_| trace.activity.with(|activity| activity.values.get(&index).cloned()));
+    let not_found = move || trace.not_found.get().filter(|(clicked, _)| *clicked == index).map(|(_, text)| text);
+    let on_click = move |_| {
+        if trace.access.can_seek.get_untracked() {
+            trace.run_to(index, is_disabled.get_untracked());
+        }
+    };
+    let toggle = move || {
+        let (id, position) = switch.filter(|_| trace.access.can_disable_rules.get())?;
+        let label = t!("pseudocode-switch", line = index + 1, purpose = session.words().name("for", id));
+        Some(view! {
+            <button
+                class="code-switch"
+                role="switch"
+                data-switch=id
+                aria-checked=move || (!is_disabled.get()).to_string()
+                aria-label=label.clone()
+                title=label
+                tabindex=move || if tab_stop.get() == index { "0" } else { "-1" }
+                on:click=move |_| trace.toggle_rule(position)
+            ></button>
+        })
+    };
+    let effect = move || {
+        let (id, _) = switch.filter(|_| is_disabled.get())?;
+        let text = t!("pseudocode-disabled", effect = session.words().name("without", id));
+        Some(view! { <p class="code-notice">{text}</p> })
+    };
+    view! {
+        <li
+            class:heading=line.is_heading()
+            class:decided=is_decided
+            class:latest=is_latest
+            class:disabled=is_disabled
+            style=format!("--depth:{}", line.depth())
+        >
+            <button
+                class="code-line"
+                title=(!line.rules.is_empty()).then(|| t!("pseudocode-line-rules", rules = line.rules.replace(' ', ", ")))
+                tabindex=move || if tab_stop.get() == index { "0" } else { "-1" }
+                aria-current=move || is_decided.get().then_some("step")
+                aria-disabled=move || (!trace.access.can_seek.get()).then_some("true")
+                on:focus=move |_| tab_stop.set(index)
+                on:click=on_click
+            >
+                <span class="code-number">{index + 1}</span>
+                <code lang="en" translate="no">
+                    <span class="code-text">{line.text()}</span>
+                    {move || values.get().map(|values| view! { <span class="code-values">{values}</span> })}
+                </code>
+            </button>
+            {toggle}
+            {effect}
+            {move || not_found().map(|text| view! { <p class="code-notice not-found">{text}</p> })}
+        </li>
+    }
+}
+
+/// Scrolls the list to each new decision, or else to the line that the user clicked. During playback, the list holds
+/// still while the mouse is over it.
+fn keep_highlight_in_view(session: Session, trace: Trace, list: NodeRef<html::Ol>) {
+    // The step's first event, and its rows in ascending order of importance.
+    let highlighted = Memo::new(move |_| {
+        trace.activity.with(|activity| {
+            if let Some((run, line)) = activity.latest().zip(trace.clicked_line.get()) {
+                return Some((run.event, [line; 3]));
+            }
+            let run = activity.decision.as_ref()?;
+            Some((run.event, [run.lines.last()?.0, run.lines.first()?.0, run.outcome]))
+        })
+    });
+    let reveal = move |rows: Vec<usize>| {
+        // Wait until the rows have their new heights.
+        request_animation_frame(move || {
+            if let Some(list) = list.try_get_untracked().flatten() {
+                rows.into_iter().for_each(|row| scroll_to_row(&list, row));
+            }
+        });
+    };
+    Effect::new(move |_| {
+        let is_in_use = || session.playing.get_untracked() && dom::query(".code-lines:hover").is_some() && has_mouse();
+        if let Some((_, rows)) = highlighted.get().filter(|_| !is_in_use()) {
+            reveal(rows.into());
+        }
+    });
+    Effect::new(move |_| {
+        if let Some((row, _)) = trace.not_found.get() {
+            reveal(vec![row]);
+        }
+    });
+}
+
+/// On a touch screen, `:hover` sticks to the last element that was touched.
+fn has_mouse() -> bool {
+    window().match_media("(hover:hover)").ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Scrolls `list` as little as possible to show a row. Unlike `scrollIntoView`, it never scrolls an embed's host page.
+fn scroll_to_row(list: &HtmlElement, index: usize) {
+    let row = list.query_selector(&format!("li:nth-child({})", index + 1)).ok().flatten();
+    let Some(row) = row.and_then(|row| row.dyn_into::<HtmlElement>().ok()) else { return };
+    let (top, bottom) = (row.offset_top(), row.offset_top() + row.offset_height());
+    list.set_scroll_top(list.scroll_top().max(bottom - list.client_height()).min(top));
+}

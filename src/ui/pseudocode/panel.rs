@@ -1,0 +1,124 @@
+//! The panel's frame: its title, the node picker, and the status lines above and below the listing.
+
+use super::PseudocodeAccess;
+use super::lines::Lines;
+use super::trace::Trace;
+use crate::ui::app::open_panels::Panel;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::session::Session;
+use crate::ui::session::selection::Selection;
+use crate::ui::widgets::dom;
+use conclave_engine::sim::{ProcessId, Status};
+use conclave_learn::pseudocode::Listing;
+use conclave_text::{format_instant, t};
+use leptos::prelude::*;
+
+/// The class on the root element that makes the page leave room for the panel.
+const ROOT_CLASS: &str = "with-pseudocode";
+
+fn set_root_class(is_set: bool) {
+    if let Some(root) = document().document_element() {
+        let _ = root.class_list().toggle_with_force(ROOT_CLASS, is_set);
+    }
+}
+
+#[component]
+pub fn PseudocodePanel(session: Session, access: PseudocodeAccess) -> impl IntoView {
+    set_root_class(true);
+    on_cleanup(|| set_root_class(false));
+    let trace = Trace::start(session, access);
+    let algorithm = Memo::new(move |_| session.setup.with(|setup| setup.algorithm().id()));
+    let title = move || {
+        let id = algorithm.get();
+        t!("pseudocode-title", algorithm = session.words().algorithm_name(id))
+    };
+    let lines = move || {
+        algorithm.track();
+        let listing = session.setup.with_untracked(|setup| Listing::for_algorithm(setup.algorithm()))?;
+        Some(view! { <Lines session trace listing/> })
+    };
+    let panels = Overlays::from_context().panels;
+    let close = move |_| {
+        panels.set_open(Panel::Pseudocode, false);
+        // A small screen hides the button until the panel is gone.
+        request_animation_frame(|| dom::focus(dom::query("[data-act=Pseudocode]")));
+    };
+    let hint = move || match (access.can_seek.get(), access.can_disable_rules.get()) {
+        (true, true) => t!("pseudocode-hint-switches"),
+        (true, false) => t!("pseudocode-hint"),
+        (false, _) => "",
+    };
+    view! {
+        <aside class="pseudocode" data-panel=Panel::Pseudocode.id() aria-labelledby="pseudocode-title">
+            <div class="pseudocode-head">
+                <h2 id="pseudocode-title">{title}</h2>
+                <NodePicker session trace/>
+                {access.can_close.then(|| view! {
+                    <button class="linkish" data-act="ClosePseudocode" aria-label=t!("panel-close", panel = Panel::Pseudocode.label()) on:click=close>
+                        {t!("controls-close")}
+                    </button>
+                })}
+            </div>
+            <p class="pseudocode-status">{move || describe_decision(session, trace)}</p>
+            {lines}
+            <p class="pseudocode-routine">{move || describe_routine(trace)}</p>
+            <p class="pseudocode-hint">{hint}</p>
+        </aside>
+    }
+}
+
+/// Chooses the process to show by selecting it, so that the stage and the panel always agree.
+#[component]
+fn NodePicker(session: Session, trace: Trace) -> impl IntoView {
+    let processes = Memo::new(move |_| {
+        session.generation.track();
+        let all = session.with_sim(|sim| sim.kernel().topology.all());
+        all.filter(|&process| process != ProcessId::Store).collect::<Vec<_>>()
+    });
+    let on_change = move |event| {
+        let name = event_target_value(&event);
+        let process = processes.get_untracked().into_iter().find(|process| process.to_string() == name);
+        session.select(process.map(Selection::Process));
+    };
+    let option = move |process: ProcessId| {
+        view! { <option value=process.to_string() prop:selected=move || trace.selected() == Some(process)>{process.to_string()}</option> }
+    };
+    view! {
+        <select class="pick" data-act="PseudocodeNode" aria-label=t!("pseudocode-node") on:change=on_change>
+            <option value="" prop:selected=move || trace.selected().is_none()>{t!("pseudocode-follow")}</option>
+            {move || processes.get().into_iter().map(option).collect_view()}
+        </select>
+    }
+}
+
+/// Says whose decision is highlighted, and when it was made.
+fn describe_decision(session: Session, trace: Trace) -> String {
+    let Some(process) = trace.process.get() else { return t!("pseudocode-waiting").into() };
+    let node = process.to_string();
+    let Some(at) = trace.activity.with(|activity| activity.decision.as_ref().map(|decision| decision.at)) else {
+        return t!("pseudocode-undecided", node);
+    };
+    let time = format_instant(at);
+    let status = session.with_sim_tracked(|sim| {
+        let kernel = sim.kernel();
+        kernel.topology.contains(process).then(|| kernel.statuses[kernel.topology.slot(process)])
+    });
+    match status {
+        Some(Status::Down) => t!("pseudocode-decided-down", node, time),
+        Some(Status::Paused) => t!("pseudocode-decided-paused", node, time),
+        _ if trace.selected().is_some() || trace.clicked_line.get().is_some() => t!("pseudocode-decided", node, time),
+        _ => t!("pseudocode-following", node, time),
+    }
+}
+
+/// Describes the routine work that the process has done since its decision, such as handling a heartbeat.
+fn describe_routine(trace: Trace) -> Option<String> {
+    let node = trace.process.get()?.to_string();
+    trace.activity.with(|activity| {
+        let lines = &activity.routine.as_ref()?.lines;
+        Some(match lines.iter().rev().find_map(|(index, values)| Some((index, values.as_ref()?))) {
+            Some((index, values)) => t!("pseudocode-routine-values", node, line = index + 1, values = values.as_str()),
+            None => t!("pseudocode-routine", node, line = lines.last()?.0 + 1),
+        })
+    })
+}
