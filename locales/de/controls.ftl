@@ -23,6 +23,7 @@ menu-safety-properties = Sicherheitseigenschaften
 menu-node-logs = Knoten-Logs
 menu-messages = Nachrichten
 menu-legend = Legende
+menu-pseudocode = Pseudocode
 menu-settings = Einstellungen
 menu-toggle-panels = Alle ein- oder ausblenden
 menu-node-table = Knotentabelle

@@ -49,6 +49,7 @@ share-autoplay = Autoplay
 share-loop = Schleife
 share-show-store = Store anzeigen
 share-show-status = Statuszeile anzeigen
+share-show-pseudocode = Pseudocode anzeigen
 share-format = Format
 share-format-custom-element = Custom Element
 share-markdown-hint = Für Websites, die Skripte entfernen: Eingebettet wird ein Bild, das auf den Lauf verlinkt. Speichere es im Tab „Bild“ neben deiner Markdown-Datei.

@@ -23,6 +23,7 @@ menu-safety-properties = Safety properties
 menu-node-logs = Node logs
 menu-messages = Messages
 menu-legend = Legend
+menu-pseudocode = Pseudocode
 menu-settings = Settings
 menu-toggle-panels = Show or hide all panels
 menu-node-table = Node table

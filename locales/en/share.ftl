@@ -49,6 +49,7 @@ share-autoplay = Autoplay
 share-loop = Loop
 share-show-store = Show the store
 share-show-status = Show the status line
+share-show-pseudocode = Show the pseudocode
 share-format = Format
 share-format-custom-element = Custom element
 share-markdown-hint = Use this code on sites that strip scripts. The code embeds an image that links to the run. Download the image from the Image tab and put it in the same folder as your Markdown file.

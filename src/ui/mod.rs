@@ -15,6 +15,7 @@ mod loading;
 mod logs;
 mod pages;
 mod panels;
+mod pseudocode;
 mod reactive;
 mod routing;
 mod search;

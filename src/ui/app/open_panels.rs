@@ -15,13 +15,23 @@ pub enum Panel {
     Messages,
     Legend,
     Settings,
+    /// The live pseudocode, which takes its own space beside or below the page.
+    Pseudocode,
 }
 
 const STORAGE_KEY: &str = "conclave.panels";
 
 impl Panel {
-    pub const ALL: [Panel; 7] =
-        [Self::Events, Self::NodeState, Self::Invariants, Self::NodeLogs, Self::Messages, Self::Legend, Self::Settings];
+    pub const ALL: [Panel; 8] = [
+        Self::Pseudocode,
+        Self::Events,
+        Self::NodeState,
+        Self::Invariants,
+        Self::NodeLogs,
+        Self::Messages,
+        Self::Legend,
+        Self::Settings,
+    ];
 
     /// The name under which local storage remembers that this panel is open.
     pub fn id(self) -> &'static str {
@@ -33,6 +43,7 @@ impl Panel {
             Panel::Messages => "messages",
             Panel::Legend => "key",
             Panel::Settings => "setup",
+            Panel::Pseudocode => "code",
         }
     }
 
@@ -45,6 +56,7 @@ impl Panel {
             Panel::Messages => t!("menu-messages"),
             Panel::Legend => t!("menu-legend"),
             Panel::Settings => t!("menu-settings"),
+            Panel::Pseudocode => t!("menu-pseudocode"),
         }
     }
 }
@@ -81,16 +93,21 @@ impl OpenPanels {
 
     /// Whether a panel that sits beside the cluster view is open.
     pub fn any_side_panel(&self) -> bool {
-        self.0.with(|open| open.iter().any(|panel| !matches!(panel, Panel::NodeLogs | Panel::Messages | Panel::Legend)))
+        self.0.with(|open| {
+            open.iter()
+                .any(|panel| !matches!(panel, Panel::NodeLogs | Panel::Messages | Panel::Legend | Panel::Pseudocode))
+        })
     }
 
+    /// Whether any panel other than the pseudocode is open.
     pub fn any_open(&self) -> bool {
-        self.0.with(|open| !open.is_empty())
+        self.0.with(|open| open.iter().any(|panel| *panel != Panel::Pseudocode))
     }
 
-    /// Closes all panels if any is open, and otherwise opens them all.
+    /// Closes all panels if `any_open`, and otherwise opens all but the pseudocode, which would crowd them out.
     pub fn toggle_all(&self) {
-        self.0.update(|open| *open = if open.is_empty() { Panel::ALL.into() } else { Vec::new() });
+        let opens = !untrack(|| self.any_open());
+        self.0.set(Panel::ALL.into_iter().filter(|panel| opens && *panel != Panel::Pseudocode).collect());
         self.save();
     }
 

@@ -3,6 +3,7 @@
 use crate::ui::app::preferences::Preferences;
 use crate::ui::controls::header::Brand;
 use crate::ui::controls::nav::PageNav;
+use crate::ui::pseudocode::PseudocodeButton;
 use crate::ui::session::Session;
 use crate::ui::widgets::full_screen;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -18,6 +19,7 @@ pub fn LearnHeader() -> impl IntoView {
             <Brand/>
             <PageNav/>
             <span class="grow"></span>
+            <PseudocodeButton/>
             <button class="btn icon quiet" data-act="Theme" aria-label=theme_label title=theme_label aria-keyshortcuts="D" on:click=move |_| preferences.cycle_theme()>
                 <Icon glyph=Glyph::Theme/>
             </button>

@@ -15,6 +15,7 @@ pub mod linked_text;
 pub mod mock_interview;
 pub mod practice;
 mod prediction;
+pub mod pseudocode;
 pub mod real_systems;
 pub mod route;
 pub mod scenes;

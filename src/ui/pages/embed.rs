@@ -14,6 +14,7 @@ use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::panels::headline::HeadlineBox;
 use crate::ui::panels::toast::Toast;
+use crate::ui::pseudocode::{LazyPseudocode, PseudocodeAccess};
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
@@ -98,6 +99,7 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
     let show_legend = [view.shows("key", false), view.shows("key", true)];
     let (controls, shows) = (view.controls, move |panel: &str, default: bool| view.shows(panel, default));
     let (show_store, show_log, show_headline) = (shows("store", true), shows("log", false), shows("say", true));
+    let pseudocode = shows("code", false).then(|| PseudocodeAccess::in_embed(locked, controls));
     signals.headline_min_width.set(if show_headline { 0.0 } else { f64::MAX });
     let is_large = move || size.with(|&(width, height)| width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1);
     render_effect(move || signals.force_legend.set_if_changed(show_legend[usize::from(is_large())]));
@@ -139,6 +141,7 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
                 <Lazy session when=show_timeline load=move || load_timeline(session, show_timeline)/>
             </div>
         </div>
+        {pseudocode.map(|access| view! { <LazyPseudocode session access/> })}
         <div class="held"><LazyContextMenu session/></div>
     }
 }

@@ -15,6 +15,7 @@ use crate::ui::learn::interview::{InterviewCardPage, InterviewIndexPage};
 use crate::ui::learn::lesson::LessonPage;
 use crate::ui::learn::mock_interview::MockInterviewPage;
 use crate::ui::learn::practice::PracticePage;
+use crate::ui::learn::pseudocode::LearnPseudocode;
 use crate::ui::learn::real_systems::{SystemListPage, SystemPage};
 use crate::ui::learn::scenes::page::LazyScenesPage;
 use crate::ui::learn::stage_pane::StagePane;
@@ -112,6 +113,7 @@ fn LearnApp() -> impl IntoView {
             <main class="learn-text" id="learn-text" tabindex="-1">{page}</main>
             <StagePane session guide locked is_lesson/>
         </div>
+        <LearnPseudocode guide locked location/>
         <LiveRegions announcer=session.announcer/>
     }
     .into_any()

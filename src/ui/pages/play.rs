@@ -24,6 +24,7 @@ use crate::ui::panels::announcer::LiveRegions;
 use crate::ui::panels::headline::SessionHeadline;
 use crate::ui::panels::sidebar::LazySidebar;
 use crate::ui::panels::toast::Toast;
+use crate::ui::pseudocode::{LazyPseudocode, PseudocodeAccess};
 use crate::ui::reactive::SetIfChanged;
 use crate::ui::routing::browser_url;
 use crate::ui::routing::navigation::{self, Alerts};
@@ -208,6 +209,7 @@ chunk! { controls:
             Region::Timeline => view! { <Timeline session/> }.into_any(),
             Region::Dialogs => view! {
                 <div class="held">
+                    <LazyPseudocode session access=PseudocodeAccess::on_play_page(locked)/>
                     <LazyDialogs session/>
                     <DropOverlay session/>
                     <Lazy session when=needs_autosave load=move || load_autosave(session, is_default_route)/>

@@ -48,6 +48,11 @@ impl Session {
         self.player.with_value(|player| player.recording().clone())
     }
 
+    /// Reads the recording and the playback position without copying the recording.
+    pub fn with_recording<R>(&self, f: impl FnOnce(&Recording, Moment) -> R) -> R {
+        self.player.with_value(|player| f(player.recording(), player.moment()))
+    }
+
     /// The exact playback position: the simulated time and the number of scheduler steps executed.
     pub fn moment(&self) -> Moment {
         self.player.with_value(Player::moment)

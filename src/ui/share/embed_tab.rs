@@ -25,6 +25,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let theme = RwSignal::new(String::from("auto"));
     let (locked, autoplay, looping, show_store, show_headline) =
         (RwSignal::new(false), RwSignal::new(false), RwSignal::new(false), RwSignal::new(true), RwSignal::new(true));
+    let show_pseudocode = RwSignal::new(false);
     let frame = Memo::new(move |_| {
         let (width, height) = size.pixels();
         let mut frame = EmbedConfig { width, height, base_url: base_url.url.get(), ..default_frame.get_value() };
@@ -45,8 +46,8 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         add_option("theme", theme.get(), "auto");
         add_option("autoplay", if autoplay.get() { "1".into() } else { String::new() }, "");
         add_option("lock", if locked.get() { "1".into() } else { String::new() }, "");
-        let shown = [(show_store.get(), "store"), (show_headline.get(), "say")];
-        if shown.iter().any(|(shown, _)| !shown) {
+        let shown = [(show_store.get(), "store"), (show_headline.get(), "say"), (show_pseudocode.get(), "code")];
+        if shown.map(|(shown, _)| shown) != [true, true, false] {
             let list: Vec<&str> = shown.iter().filter(|(shown, _)| *shown).map(|(_, panel)| *panel).collect();
             // An empty list shows only the stage.
             frame.options.push(("show", if list.is_empty() { ",".into() } else { list.join(",") }));
@@ -125,6 +126,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
             {checkbox(t!("share-loop"), "Loop", looping)}
             {checkbox(t!("share-show-store"), "ShowStore", show_store)}
             {checkbox(t!("share-show-status"), "ShowSay", show_headline)}
+            {checkbox(t!("share-show-pseudocode"), "ShowCode", show_pseudocode)}
         </div>
         <div class="chip-row" role="group" aria-label=t!("share-format")>{format_buttons.collect_view()}</div>
         <CopyField text=snippet label=share_dialog::tabs()[1] rows=5/>

@@ -30,7 +30,7 @@ impl Controls {
 }
 
 /// The embedded player's optional panels, by the names that the `show=` URL parameter uses.
-pub const EMBED_PANELS: [&str; 5] = ["store", "key", "log", "timeline", "say"];
+pub const EMBED_PANELS: [&str; 6] = ["store", "key", "log", "timeline", "say", "code"];
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ViewOptions {
@@ -51,7 +51,7 @@ pub struct ViewOptions {
     /// A caption to display in place of the scenario's title.
     pub caption: Option<String>,
     /// Which of the `EMBED_PANELS` to show. With `None`, the player's size decides.
-    pub panels: Option<[bool; 5]>,
+    pub panels: Option<[bool; EMBED_PANELS.len()]>,
     /// Skip the questions in a lesson.
     pub skip_questions: bool,
     /// The requested language, as a BCP 47 tag. Only the site knows which languages it has.
@@ -114,7 +114,7 @@ impl ViewOptions {
         add("autoplay", flag(self.autoplay));
         add("lock", flag(self.locked));
         add("caption", self.caption.clone());
-        let list_panels = |panels: [bool; 5]| {
+        let list_panels = |panels: [bool; EMBED_PANELS.len()]| {
             let shown = EMBED_PANELS.into_iter().zip(panels).filter_map(|(name, is_shown)| is_shown.then_some(name));
             // A lone comma is the empty list, which hides every panel.
             if panels.contains(&true) { shown.collect::<Vec<_>>().join(",") } else { ",".into() }
@@ -137,8 +137,8 @@ fn sanitize_caption(text: &str) -> Option<String> {
     Some(line.trim().to_owned()).filter(|line| !line.is_empty())
 }
 
-fn parse_panels(list: &str, errors: &mut Vec<RouteError>) -> [bool; 5] {
-    let mut panels = [false; 5];
+fn parse_panels(list: &str, errors: &mut Vec<RouteError>) -> [bool; EMBED_PANELS.len()] {
+    let mut panels = [false; EMBED_PANELS.len()];
     for name in list.split(|c: char| !c.is_alphanumeric()).filter(|name| !name.is_empty()) {
         match EMBED_PANELS.iter().position(|known| *known == name) {
             Some(index) => panels[index] = true,

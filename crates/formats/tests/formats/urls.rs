@@ -310,7 +310,7 @@ fn any_view_options() -> impl Strategy<Value = ViewOptions> {
         "[^\\pC\\pZ](\\PC{0,60}[^\\pC\\pZ])?",
     );
     let controls = prop::sample::select(vec![Controls::Full, Controls::Minimal, Controls::None]);
-    (time, appearance, controls, prop::option::of(any::<[bool; 5]>()), any::<[bool; 6]>()).prop_map(
+    (time, appearance, controls, prop::option::of(any::<[bool; 6]>()), any::<[bool; 6]>()).prop_map(
         |(
             (at, stop, speed),
             (theme, caption),
