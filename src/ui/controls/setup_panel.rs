@@ -6,6 +6,7 @@ use crate::ui::app::preferences::is_narrow;
 use crate::ui::autosave;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_chunks::with_protocol;
+use crate::ui::pseudocode::PseudocodeButton;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
@@ -62,6 +63,7 @@ pub fn SetupSummary(session: Session) -> impl IntoView {
                 <span>{summary}</span>
                 <Icon glyph=Glyph::ChevronDown/>
             </button>
+            <PseudocodeButton/>
         </div>
     }
 }
