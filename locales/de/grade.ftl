@@ -1,0 +1,166 @@
+## Grading a class: files that can't be read
+
+gradebook-error-too-large = Die Datei ist größer als { $megabytes } MB. Entferne nicht benötigte Spalten oder teile die Datei auf.
+gradebook-error-unpacked-too-large = Die Arbeitsmappe enthält mehr als { $megabytes } MB Daten. Speichere das Blatt mit den Antworten als CSV.
+gradebook-error-too-many-rows = Die Datei hat mehr als { $thousands }.000 Zeilen. Teile sie in kleinere Dateien auf.
+gradebook-error-too-many-columns = Die Datei hat mehr als { $thousands }.000 Spalten. Entferne nicht benötigte Spalten.
+gradebook-error-too-many-cells = Die Datei hat mehr als { $millions } Mio. Zellen. Entferne nicht benötigte Spalten oder teile die Datei auf.
+gradebook-error-wrong-type = Das ist { $kind }. Exportiere die Antworten als CSV, TSV oder xlsx.
+gradebook-format-json = eine JSON-Datei
+gradebook-error-old-workbook = Das ist eine alte (.xls) oder passwortgeschützte Arbeitsmappe. Speichere sie ohne Passwort als xlsx oder als CSV.
+gradebook-error-workbook = Diese Datei ist eine beschädigte Arbeitsmappe oder ein anderes Archiv wie .ods, .numbers oder .zip. Entpacke sie oder speichere sie als xlsx oder CSV.
+gradebook-error-utf16 = Die Datei ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig. Exportiere sie erneut.
+gradebook-error-unclosed-quote = In Zeile { $row }, die mit "{ $start }" beginnt, wird ein Anführungszeichen nicht geschlossen. Entferne oder verdopple es.
+gradebook-error-unknown-exercise = Es gibt keine mitgelieferte Aufgabe mit der ID „{ $id }“.
+gradebook-error-not-an-exercise-link = Dieser Link öffnet keine Aufgabe. Verwende den Link, den du an deinen Kurs verteilt hast.
+gradebook-error-invalid-exercise = Das ist keine gültige Aufgabe: { $reason }
+gradebook-legacy-encoding = Die Datei ist kein UTF-8 und wurde als Windows-1252 gelesen. Falls Namen falsch aussehen, speichere sie als "CSV UTF-8".
+gradebook-empty = Die Datei enthält keine Antworten.
+
+## Columns, students and results
+
+gradebook-column = { $letter } ({ $header })
+gradebook-column-by-value = { $letter } (beginnt mit „{ $value }“)
+gradebook-untitled = Aufgabe ohne Titel
+gradebook-unnamed = Abgabe { $number }
+gradebook-exercise-link-only = Dieser Link öffnet die Aufgabe, enthält aber keinen Lauf.
+gradebook-no-linked-exercise = Der Link nennt weder eine mitgelieferte noch eine von dir hinzugefügte Aufgabe.
+gradebook-note-other-exercise = Der Link gehört zu einer anderen Aufgabe: „{ $title }“. Bewertet wurde nach der ausgewählten Aufgabe.
+gradebook-note-altered-exercise = Die Aufgabe im Link weicht von der ausgewählten ab. Bewertet wurde nach der ausgewählten Aufgabe.
+gradebook-note-several-runs = Die Zelle enthält { $count } verschiedene Läufe. Bewertet wurde der erste.
+gradebook-note-other-column = Spalte { $column } enthält einen Lauf, der nicht bewertet wurde.
+gradebook-note-resubmission = Das ist die { $number }. Abgabe unter diesem Namen.
+# The header of the sample CSV file. Keep the commas.
+gradebook-sample-header = Zeitstempel,Name,Aufgabe 1,Aufgabe 2
+
+## The command line. Each message follows a file name, and those that end in a colon are followed by a list.
+
+gradebook-cli-sheet = verwendet wird das Blatt "{ $sheet }"
+gradebook-cli-header = Überschriften in Zeile { $row }
+gradebook-cli-no-header = keine Kopfzeile
+gradebook-cli-names =
+    Namen aus { $count ->
+        [one] Spalte
+       *[other] den Spalten
+    } { $columns }
+gradebook-cli-no-names = keine Namensspalte; wähle eine mit --name-column
+gradebook-cli-answers = Antworten aus Spalte { $column }
+gradebook-cli-warning = Warnung: { $message }
+gradebook-cli-note = Warnung: { $student }: { $note }
+gradebook-cli-which-sheet = mehrere Blätter könnten die Antworten zu dieser Aufgabe enthalten; wähle eines mit --sheet:
+gradebook-cli-which-answers = mehrere Spalten könnten die Antworten zu dieser Aufgabe enthalten; wähle eine mit --answer-column:
+gradebook-cli-no-answers = keine Zelle enthält einen Link zu einem Lauf; um trotzdem eine Spalte zu bewerten, wähle sie mit --answer-column:
+gradebook-cli-which-names = mehrere Spalten könnten die Namen enthalten; wähle eine mit --name-column oder wiederhole die Option, um sie zu verbinden:
+gradebook-cli-unknown-sheet = es gibt kein Blatt "{ $sheet }"; vorhanden sind:
+gradebook-cli-unknown-column = "{ $column }" bezeichnet nicht genau eine Spalte; verwende den Buchstaben einer dieser Spalten:
+gradebook-cli-unknown-row = Zeile { $row } ist leer oder fehlt und kann deshalb nicht die Kopfzeile sein
+gradebook-cli-unknown-exercise = ist weder eine Datei noch eine mitgelieferte Aufgabe; mitgeliefert sind:
+
+## The page
+
+gradebook-back = Für Lehrende
+gradebook-title = Abgaben bewerten
+gradebook-intro = Sammle die Antwortlinks deines Kurses mit einem beliebigen Formular und öffne den Export hier. Jeder Lauf wird abgespielt und am Ziel der Aufgabe gemessen.
+gradebook-privacy = Die Bewertung läuft in deinem Browser. Nichts wird hochgeladen oder gespeichert.
+gradebook-drop = Formularexport hier ablegen
+gradebook-formats = CSV, TSV oder xlsx aus Google Forms, Microsoft Forms, Moodle, Canvas oder einer Tabellenkalkulation. Bis zu { $megabytes } MB und { $thousands }.000 Zeilen.
+gradebook-choose-file = Datei auswählen
+gradebook-try-sample = Beispiel ausprobieren
+gradebook-paste-label = Oder füge Tabellenzellen oder eine Liste von Links ein
+gradebook-grade-pasted = Eingefügten Text bewerten
+gradebook-source-pasted = Eingefügter Text
+gradebook-source-sample = Beispielkurs
+gradebook-one-file = Lege immer nur eine Datei ab.
+gradebook-file-error = { $name }: { $reason }
+gradebook-unreadable-file = Die Datei konnte nicht gelesen werden.
+gradebook-row-count =
+    { $count ->
+        [one] { $count } Abgabe
+       *[other] { $count } Abgaben
+    }
+gradebook-start-over = Andere Datei bewerten
+gradebook-reading = Zeile { $done } von { $total } wird gelesen…
+gradebook-grading = Abgabe { $done } von { $total } wird bewertet…
+
+gradebook-exercise = Aufgabe
+gradebook-detect = Aus den Antworten erkennen
+gradebook-own-exercise = Eigene Aufgabe verwenden
+gradebook-own-label = Link zur Aufgabe oder Inhalt einer Aufgabendatei
+gradebook-own-add = Diese Aufgabe verwenden
+gradebook-own-file = Aufgabendatei auswählen
+gradebook-own-added = „{ $title }“ wurde hinzugefügt.
+gradebook-group-matching = Passt zu den Antworten
+gradebook-group-own = Deine Aufgaben
+gradebook-group-builtin = Mitgelieferte Aufgaben
+gradebook-per-link = Die im jeweiligen Link genannte Aufgabe
+
+gradebook-columns = Spalten
+gradebook-choose = Auswählen…
+gradebook-none = Keine
+gradebook-sheet = Blatt
+gradebook-header-row = Kopfzeile
+gradebook-row-option = Zeile { $number }: { $preview }
+gradebook-names = Namensspalte
+gradebook-names-second = Zweite Namensspalte
+gradebook-answers = Antwortspalte
+gradebook-add-column = Antwortspalte hinzufügen
+gradebook-remove-column = Entfernen
+gradebook-remove-column-label = Spalte { $column } entfernen
+gradebook-ask-sheet = Mehrere Blätter enthalten Antworten: { $sheets }. Wähle das Blatt, das bewertet werden soll.
+gradebook-ask-names = Mehrere Spalten könnten die Namen enthalten: { $columns }. Wähle eine aus.
+gradebook-ask-column = Füge eine Antwortspalte hinzu, um die Ergebnisse zu sehen.
+gradebook-no-runs = Keine Zelle enthält einen Link zu einem Lauf. Falls die Zellen verlinkten Text zeigen, lade die Tabelle als xlsx herunter. Dabei bleiben Hyperlinks erhalten.
+gradebook-ask-among = Welche Aufgabe hast du gestellt? Diese Antworten passen zu: { $exercises }.
+gradebook-ask-unknown = Diese Antworten passen zu keiner mitgelieferten Aufgabe. Wähle eine aus oder füge unten deine eigene hinzu.
+gradebook-ask-mixed = Die Links in dieser Spalte gehören zu verschiedenen Aufgaben. Wähle eine davon oder „Die im jeweiligen Link genannte Aufgabe“.
+gradebook-ask-contested = Mehrere Spalten könnten die Antworten zu { $exercise } enthalten. Wähle die Aufgabe dieser Spalte oder entferne die Spalte.
+gradebook-quoted = „{ $title }“
+gradebook-basis-header = An der Spaltenüberschrift erkannt.
+gradebook-basis-links = An den Antwortlinks erkannt.
+gradebook-basis-runs = Aus den Läufen abgeleitet. Prüfe, ob du diese Aufgabe gestellt hast.
+gradebook-basis-students = Diese Aufgabe stammt aus den abgegebenen Links. Prüfe ihr Ziel oder füge unten dein eigenes Exemplar hinzu.
+gradebook-goal = Ziel: { $goal }.
+gradebook-trivial-goal = Dieses Ziel wird auch ohne Fehler erreicht. Ein leerer Lauf gilt deshalb als gelöst.
+gradebook-open-exercise = Aufgabe öffnen
+
+gradebook-results = Ergebnisse
+gradebook-waiting = Beantworte die Fragen oben, um die Ergebnisse zu sehen.
+gradebook-done =
+    { $count ->
+        [one] { $count } Antwort bewertet.
+       *[other] { $count } Antworten bewertet.
+    }
+gradebook-no-exercise = Keine Aufgabe
+gradebook-summary-solved = { $solved } von { $total } gelöst
+gradebook-summary-not-solved = { $count } nicht gelöst
+gradebook-summary-unreadable = { $count } nicht lesbar
+gradebook-summary-missing = { $count } ohne Antwort
+gradebook-summary-identical = { $count } identisch mit einer anderen
+gradebook-summary-mismatched = { $count } mit Link zu einer anderen Aufgabe
+gradebook-download = CSV herunterladen
+gradebook-filter = Anzeigen
+gradebook-filter-all = Alle Antworten
+gradebook-filter-unsolved = Nicht gelöst
+gradebook-filter-flagged = Identisch oder mit Hinweis
+gradebook-filter-empty = Keine Antwort passt zu diesem Filter.
+gradebook-show-more = Mehr anzeigen (noch { $count })
+gradebook-heading-student = Name
+gradebook-heading-result = Ergebnis
+gradebook-heading-reason = Begründung
+gradebook-solved = Gelöst
+gradebook-not-solved = Nicht gelöst
+gradebook-unreadable = Nicht lesbar
+gradebook-missing = Keine Antwort
+gradebook-reached =
+    Ziel mit { $count ->
+        [one] { $count } Fehler
+       *[other] { $count } Fehlern
+    } erreicht.
+gradebook-reached-with-par =
+    Ziel mit { $count ->
+        [one] { $count } Fehler
+       *[other] { $count } Fehlern
+    } erreicht (Par { $par }).
+gradebook-same-as = Identisch mit der Antwort von { $name }.
+gradebook-replay = Abspielen
+gradebook-replay-label = Antwort von { $name } in einem neuen Tab abspielen
