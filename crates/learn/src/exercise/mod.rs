@@ -23,3 +23,4 @@ pub use index::{ExerciseSummary, parse_index};
 pub(crate) use parse::exercise_from_json;
 pub use parse::parse_exercise;
 pub use progress::Progress;
+pub(crate) use setup_diff::diff_setup;

@@ -22,7 +22,7 @@ pub enum SubmissionError {
 }
 
 /// Whether the text appears to contain a link or a scenario, valid or not.
-pub fn looks_like_run(text: &str) -> bool {
+fn looks_like_run(text: &str) -> bool {
     let lowercase = text.to_ascii_lowercase();
     URL_PREFIXES.iter().any(|prefix| lowercase.contains(prefix))
         || lowercase.contains("algorithm")
@@ -71,15 +71,17 @@ fn candidates(text: &str) -> Vec<String> {
     if !looks_like_run(text) {
         return if RunSource::is_reference(text) && !text.contains('=') { vec![text.to_owned()] } else { Vec::new() };
     }
-    if text.contains("algorithm") && text.contains(':') {
-        return vec![text.to_owned()];
-    }
     let lowercase = text.to_ascii_lowercase();
     let start = URL_PREFIXES.iter().filter_map(|prefix| lowercase.find(prefix)).min().unwrap_or(0);
     let url = &text[start..];
     let joined: String = url.chars().filter(|&c| !is_invisible(c)).collect();
     let first_token = url.split(|c: char| c.is_whitespace() || "\"'<>".contains(c)).next().unwrap_or("");
-    vec![joined, first_token.to_owned(), text.to_owned()]
+    let mut candidates = vec![joined, first_token.to_owned(), text.to_owned()];
+    // A scenario's description may contain a link, so text that could be a scenario is tried as a whole first.
+    if text.contains("algorithm") && text.contains(':') {
+        candidates.rotate_right(1);
+    }
+    candidates
 }
 
 /// Rejects URLs that name no page of the web app, which would otherwise open the default run.
