@@ -1,10 +1,34 @@
-//! Makes the linker keep the relocations that scripts/parts.mjs needs to split the wasm module into chunks.
+//! Embeds the built-in exercises in the CLI, and makes the linker keep the relocations that scripts/parts.mjs needs to
+//! split the wasm module into chunks.
 
 #![allow(clippy::disallowed_methods, reason = "Cargo passes the enabled features in the environment")]
 
-fn main() {
+use std::path::Path;
+use std::{env, fs, io};
+
+fn main() -> io::Result<()> {
     println!("cargo:rerun-if-changed=build.rs");
-    if std::env::var_os("CARGO_FEATURE_SPLIT").is_some() {
+    if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
         println!("cargo:rustc-link-arg-bins=--emit-relocs");
     }
+    if env::var_os("CARGO_FEATURE_CLI").is_some() {
+        write_exercise_list()?;
+    }
+    Ok(())
+}
+
+/// Writes the list of (id, file contents) that src/cli/builtin_exercises.rs includes.
+fn write_exercise_list() -> io::Result<()> {
+    println!("cargo:rerun-if-changed=assets/exercises");
+    let mut items = Vec::new();
+    for file in fs::read_dir("assets/exercises")? {
+        let name = file?.file_name().to_string_lossy().into_owned();
+        if let Some(id) = name.strip_suffix(".en.json").filter(|&id| id != "index") {
+            let path = format!("concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/assets/exercises/{name}\")");
+            items.push(format!("({id:?}, include_str!({path}))"));
+        }
+    }
+    items.sort();
+    let directory = env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR");
+    fs::write(Path::new(&directory).join("exercises.rs"), format!("&[{}]", items.join(",\n")))
 }

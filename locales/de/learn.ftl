@@ -392,14 +392,6 @@ grade-action-over-limit = Die Antwort verwendet die Aktion „{ $action }“ { $
 grade-goal-not-met = Ziel nicht erreicht: { $goal }.
 grade-trivial-seed = Mit Seed { $seed } wird das Ziel ohne jede Aktion erreicht, daher zählt die Antwort nicht.
 
-## Errors in a CSV file of answers. Each follows the file name.
-
-grade-csv-workbook = ist eine Arbeitsmappe; exportiere sie als CSV und übergib diese Datei
-grade-csv-empty = Warnung: Die Datei enthält keine Antworten
-grade-csv-not-utf8 = Warnung: Die Datei ist kein UTF-8 und wurde als Windows-1252 gelesen; falls Namen falsch aussehen, speichere sie als "CSV UTF-8"
-grade-csv-wrong-type = ist { $kind }; erwartet wird eine CSV-Datei mit Namen und Links
-grade-csv-unclosed-quote = in der Zeile für "{ $name }" wird ein Anführungszeichen nicht geschlossen; entferne oder verdopple es
-
 ## Scenes
 
 scenes-title = Meine Szenen

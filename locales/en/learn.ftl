@@ -409,14 +409,6 @@ grade-action-over-limit =
 grade-goal-not-met = Goal not met: { $goal }.
 grade-trivial-seed = With seed { $seed }, the goal is met without any action, so the answer doesn't count.
 
-## Errors in a CSV file of answers. Each follows the file name.
-
-grade-csv-workbook = is a spreadsheet workbook; export it as CSV and pass that file instead
-grade-csv-empty = warning: the file contains no answers
-grade-csv-not-utf8 = warning: the file isn't UTF-8, so it was read as Windows-1252; if names look wrong, save it as "CSV UTF-8"
-grade-csv-wrong-type = is { $kind }; expected a CSV file of names and links
-grade-csv-unclosed-quote = the row for "{ $name }" has an unclosed quotation mark; remove the mark, or escape it by doubling it
-
 ## Scenes
 
 scenes-title = My scenes

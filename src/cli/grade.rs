@@ -1,83 +1,205 @@
 //! `conclave-cli grade`: grades the answers to an exercise and prints one CSV row per answer.
 
-use crate::input::{FileError, read_bytes, read_text, report_errors};
-use crate::output::{exit_code, print_stderr, print_text};
-use crate::submissions::{Submission, TableError, parse_submissions};
-use conclave_engine::playback::Recording;
-use conclave_learn::exercise::{Exercise, parse_exercise, submission};
-use conclave_text::messages::exercise_goals;
+use crate::builtin_exercises;
+use crate::input::{FileError, read_text, read_up_to, report_errors};
+use crate::output::{print_stderr, print_text};
+use conclave_learn::exercise::parse_exercise;
+use conclave_learn::gradebook::{
+    Assignment, ExerciseLink, Fit, GradedAnswer, Library, MAX_FILE_BYTES, NameColumns, Sheet, SheetReader, TableError,
+    best_columns, detect_name_columns, find_exercise_link, grade_rows, grades_csv, read_tables, sheets_with_answers,
+};
 use conclave_text::t;
+use std::fmt::Display;
 use std::io;
+use std::path::Path;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
 pub struct GradeArgs {
-    /// The exercise file (JSON or YAML), with the fields base, allow, goal and par.
+    /// The exercise: a file (JSON or YAML), a link, or the id of a built-in exercise such as two-leaders.
     exercise: String,
-    /// A CSV file with a student's name and answer link in each row. Use - for standard input.
+    /// A CSV, TSV or xlsx file with a student's name and answer link in each row. Use - for standard input.
     answers: String,
+    /// The column with the answers, as a header, a letter or a number. By default, the column whose runs fit the
+    /// exercise.
+    #[arg(long, value_name = "COLUMN")]
+    answer_column: Option<String>,
+    /// The column with the names, or "none". Repeat the option to join a first and a last name.
+    #[arg(long, value_name = "COLUMN")]
+    name_column: Vec<String>,
+    /// The sheet of an xlsx workbook, as a name or a number.
+    #[arg(long)]
+    sheet: Option<String>,
+    /// The number of the header row, or 0 if there is none.
+    #[arg(long, value_name = "ROW")]
+    header_row: Option<usize>,
+}
+
+/// Why the answers can't be graded. The lists are formatted with `list`.
+#[derive(Debug, thiserror::Error)]
+enum AnswersError {
+    #[error(transparent)]
+    Io(#[from] io::Error),
+    #[error(transparent)]
+    Table(#[from] TableError),
+    #[error("{}{}", t!("gradebook-cli-which-sheet"), .0)]
+    AmbiguousSheet(String),
+    #[error("{}{}", t!("gradebook-cli-which-answers"), .0)]
+    AmbiguousAnswers(String),
+    #[error("{}{}", t!("gradebook-cli-no-answers"), .0)]
+    NoAnswerColumn(String),
+    #[error("{}{}", t!("gradebook-cli-which-names"), .0)]
+    AmbiguousNames(String),
+    #[error("{}{}", t!("gradebook-cli-unknown-sheet", sheet = .0), .1)]
+    UnknownSheet(String, String),
+    #[error("{}{}", t!("gradebook-cli-unknown-column", column = .0), .1)]
+    UnknownColumn(String, String),
+    #[error("{}", t!("gradebook-cli-unknown-row", row = .0))]
+    UnknownRow(usize),
 }
 
 pub fn grade(args: &GradeArgs) -> ExitCode {
-    let GradeArgs { exercise: file, answers } = args;
-    let exercise = match read_text(file).map(|text| parse_exercise(&text)) {
-        Ok(Ok(exercise)) => exercise,
-        Ok(Err(errors)) => {
-            return report_errors(&errors.iter().map(|error| FileError::new(file, error)).collect::<Vec<_>>());
+    let mut library = builtin_exercises::library();
+    let index = match load_exercise(&args.exercise, &mut library) {
+        Ok(index) => index,
+        Err(errors) => return report_errors(&errors),
+    };
+    if library.entries()[index].is_trivial() {
+        print_stderr(t!("grade-file-trivial-goal", file = args.exercise));
+    }
+    match grade_file(args, &mut library, index) {
+        Ok(answers) => print_text(grades_csv(&answers)),
+        Err(error) => report_errors(&[FileError::new(&args.answers, error)]),
+    }
+}
+
+/// Returns the exercise's index in the library. An existing file takes precedence over a built-in id.
+fn load_exercise(argument: &str, library: &mut Library) -> Result<usize, Vec<FileError>> {
+    let fail = |error: &dyn Display| vec![FileError::new(argument, error)];
+    if argument != "-" && !Path::new(argument).is_file() {
+        if let Some(link) = find_exercise_link(argument) {
+            return library.add_link(&link).map_err(|error| fail(&error));
         }
-        Err(error) => return report_errors(&[FileError::new(file, error)]),
-    };
-    let table = match read_bytes(answers).map_err(TableError::Io).and_then(parse_submissions) {
-        Ok(table) => table,
-        Err(error) => return report_errors(&[FileError::new(answers, error)]),
-    };
-    for problem in &table.warnings {
-        print_stderr(format_args!("{answers}: {problem}"));
+        if !argument.contains(['.', '/', '\\']) {
+            let unknown = || format!("{}{}", t!("gradebook-cli-unknown-exercise"), list(builtin_exercises::ids()));
+            return library.find(&ExerciseLink::Builtin(argument.into())).ok_or_else(|| fail(&unknown()));
+        }
     }
-    if exercise.evaluate(&exercise.baseline_run(exercise.base.seed)).is_ok() {
-        print_stderr(t!("grade-file-trivial-goal", file));
-    }
-    match grade_to_csv(&exercise, &table.submissions) {
-        Ok(rows) => print_text(rows),
-        Err(error) => exit_code(Err(error)),
+    let text = read_text(argument).map_err(|error| fail(&error))?;
+    match parse_exercise(&text) {
+        Ok(exercise) => Ok(library.add(exercise)),
+        Err(errors) => Err(errors.iter().map(|error| FileError::new(argument, error)).collect()),
     }
 }
 
-fn grade_to_csv(exercise: &Exercise, submissions: &[Submission]) -> io::Result<Vec<u8>> {
-    let mut out = csv::Writer::from_writer(Vec::new());
-    out.write_record(["name", "solved", "faults", "problem", "same_as"])?;
-    let mut seen: Vec<(Recording, String)> = Vec::new();
-    for (row, Submission { name, link }) in submissions.iter().enumerate() {
-        let (faults, problem, same_as) = match submission::parse_submission(link) {
-            Ok(run) => {
-                let result = exercise.grade(&run);
-                let run = without_titles(run);
-                let same_as = seen.iter().find(|(other, _)| *other == run).map(|(_, name)| name.clone());
-                if same_as.is_none() {
-                    let label = if name.is_empty() { exercise_goals::row_label(row + 1) } else { name.clone() };
-                    seen.push((run, label));
-                }
-                (result.faults.to_string(), result.failure, same_as.unwrap_or_default())
-            }
-            Err(error) => (String::new(), Some(error.to_string()), String::new()),
-        };
-        let solved = if problem.is_none() { "yes" } else { "no" };
-        let problem = escape_formula(&problem.unwrap_or_default());
-        out.write_record([&escape_formula(name), solved, &faults, &problem, &escape_formula(&same_as)])?;
+fn grade_file(args: &GradeArgs, library: &mut Library, exercise: usize) -> Result<Vec<GradedAnswer>, AnswersError> {
+    let report = |message: &dyn Display| print_stderr(format_args!("{}: {message}", args.answers));
+    let file = read_tables(&read_up_to(&args.answers, MAX_FILE_BYTES as u64 + 1)?)?;
+    if file.is_legacy_encoding {
+        report(&t!("gradebook-cli-warning", message = t!("gradebook-legacy-encoding")));
     }
-    out.into_inner().map_err(csv::IntoInnerError::into_error)
+    let mut sheets: Vec<Sheet> = file.tables.into_iter().map(|table| SheetReader::new(table).finish()).collect();
+    sheets.iter().for_each(|sheet| library.add_linked_exercises(sheet));
+    let mut sheet = sheets.swap_remove(choose_sheet(args, &sheets, library, exercise)?);
+    if let Some(row) = args.header_row {
+        if !sheet.set_header_row(Some(row).filter(|&row| row > 0)) {
+            return Err(AnswersError::UnknownRow(row));
+        }
+        library.add_linked_exercises(&sheet);
+    }
+    if sheet.student_count() == 0 {
+        report(&t!("gradebook-cli-warning", message = t!("gradebook-empty")));
+        return Ok(Vec::new());
+    }
+    let column = choose_answer_column(args, &sheet, library, exercise)?;
+    let names = choose_name_columns(args, &sheet, column)?;
+    describe_choices(&sheet, &names, column).iter().for_each(|line| report(line));
+    let assignments = [Assignment::chosen(column, exercise)];
+    let answers: Vec<GradedAnswer> = grade_rows(&sheet, library, &names, &assignments).flatten().collect();
+    for answer in &answers {
+        for note in &answer.notes {
+            report(&t!("gradebook-cli-note", student = answer.student.label(), note));
+        }
+    }
+    Ok(answers)
 }
 
-/// Clears the title and description, so that they do not hide duplicate submissions.
-fn without_titles(mut run: Recording) -> Recording {
-    run.scenario.title.clear();
-    run.scenario.description.clear();
-    run
+fn choose_sheet(args: &GradeArgs, sheets: &[Sheet], library: &Library, exercise: usize) -> Result<usize, AnswersError> {
+    if let Some(wanted) = &args.sheet {
+        let by_name = sheets.iter().position(|sheet| sheet.name.to_lowercase() == wanted.to_lowercase());
+        let by_number = || (0..sheets.len()).find(|index| wanted.parse() == Ok(index + 1));
+        let unknown = || AnswersError::UnknownSheet(wanted.clone(), list(sheets.iter().map(|sheet| &sheet.name)));
+        return by_name.or_else(by_number).ok_or_else(unknown);
+    }
+    let rate = |index: usize| (index, best_columns(&sheets[index], library, exercise).1);
+    let mut rated: Vec<(usize, Fit)> = sheets_with_answers(sheets).into_iter().map(rate).collect();
+    // Two classes may have answered the same exercise, one with answer links and one with Play links.
+    let best = rated.iter().map(|&(_, fit)| fit).max().unwrap_or(Fit::Unrelated).min(Fit::SameScenario);
+    rated.retain(|&(_, fit)| fit >= best);
+    match rated[..] {
+        [(index, _)] => Ok(index),
+        _ => Err(AnswersError::AmbiguousSheet(list(rated.iter().map(|&(index, _)| &sheets[index].name)))),
+    }
 }
 
-/// Escapes a cell so that spreadsheets do not evaluate it as a formula.
-fn escape_formula(cell: &str) -> String {
-    let is_formula =
-        cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) || cell.starts_with(['\t', '\r']);
-    if is_formula { format!("'{cell}") } else { cell.to_owned() }
+fn choose_answer_column(
+    args: &GradeArgs,
+    sheet: &Sheet,
+    library: &Library,
+    exercise: usize,
+) -> Result<usize, AnswersError> {
+    if let Some(reference) = &args.answer_column {
+        return find_column(sheet, reference);
+    }
+    match best_columns(sheet, library, exercise).0[..] {
+        [] => Err(AnswersError::NoAnswerColumn(list_columns(sheet, &sheet.columns()))),
+        [column] => Ok(column),
+        ref columns => Err(AnswersError::AmbiguousAnswers(list_columns(sheet, columns))),
+    }
+}
+
+fn choose_name_columns(args: &GradeArgs, sheet: &Sheet, answer_column: usize) -> Result<Vec<usize>, AnswersError> {
+    match &args.name_column[..] {
+        [] => match detect_name_columns(sheet) {
+            NameColumns::Chosen(columns) => Ok(columns.into_iter().filter(|&it| it != answer_column).collect()),
+            NameColumns::Ambiguous(columns) => Err(AnswersError::AmbiguousNames(list_columns(sheet, &columns))),
+        },
+        [only] if only == "none" => Ok(Vec::new()),
+        references => references.iter().map(|reference| find_column(sheet, reference)).collect(),
+    }
+}
+
+fn find_column(sheet: &Sheet, reference: &str) -> Result<usize, AnswersError> {
+    match sheet.find_columns(reference)[..] {
+        [column] => Ok(column),
+        _ => Err(AnswersError::UnknownColumn(reference.into(), list_columns(sheet, &sheet.columns()))),
+    }
+}
+
+/// The lines that tell the user which sheet, header and columns are used.
+fn describe_choices(sheet: &Sheet, names: &[usize], answers: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    if !sheet.name.is_empty() {
+        lines.push(t!("gradebook-cli-sheet", sheet = sheet.name));
+    }
+    lines.push(match sheet.header_row() {
+        Some(row) => t!("gradebook-cli-header", row),
+        None => t!("gradebook-cli-no-header").into(),
+    });
+    let names: Vec<String> = names.iter().map(|&column| sheet.describe_column(column)).collect();
+    lines.push(match names.len() {
+        0 => t!("gradebook-cli-no-names").into(),
+        count => t!("gradebook-cli-names", count, columns = names.join(" + ")),
+    });
+    lines.push(t!("gradebook-cli-answers", column = sheet.describe_column(answers)));
+    lines
+}
+
+fn list_columns(sheet: &Sheet, columns: &[usize]) -> String {
+    list(columns.iter().map(|&column| sheet.describe_column(column)))
+}
+
+/// Puts each item on an indented line of its own.
+fn list(items: impl IntoIterator<Item = impl Display>) -> String {
+    items.into_iter().map(|item| format!("\n  {item}")).collect()
 }

@@ -15,7 +15,7 @@ use std::process::ExitCode;
 pub const EXIT_BAD_INPUT: u8 = 2;
 
 /// Reads at most `limit` bytes from a file, or from standard input for `-`.
-fn read_up_to(file: &str, limit: u64) -> io::Result<Vec<u8>> {
+pub fn read_up_to(file: &str, limit: u64) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     match file {
         "-" => io::stdin().lock().take(limit).read_to_end(&mut bytes),

@@ -1,6 +1,7 @@
 //! The command-line interface.
 #![allow(clippy::disallowed_methods, reason = "the CLI reads files and the clock")]
 
+mod builtin_exercises;
 mod check;
 mod code_fences;
 mod export;
@@ -15,8 +16,6 @@ mod output;
 mod run;
 mod search;
 mod source;
-mod submission_columns;
-mod submissions;
 
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
@@ -49,7 +48,7 @@ enum Command {
     Mdbook(mdbook::MdBookArgs),
     /// Analyze a real cluster's logs and report each leader change and its cause, as JSON or text.
     Log(log::LogArgs),
-    /// Grade students' answers to an exercise and print the results as CSV.
+    /// Grade students' answers to an exercise from a form export, and print the results as CSV.
     Grade(grade::GradeArgs),
 }
 

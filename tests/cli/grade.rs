@@ -189,6 +189,69 @@ fn unreadable_files_exit_with_code_2() {
     }
 }
 
+/// Runs `grade` on a table from standard input. Returns the exit code, standard output and standard error.
+fn grade_with(arguments: &[&str], table: &str) -> (Option<i32>, String, String) {
+    let output = cli(&[&["grade"], arguments].concat(), table);
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    (output.status.code(), text(&output.stdout), text(&output.stderr))
+}
+
+#[test]
+fn the_exercise_may_be_an_id_or_a_link_and_the_chosen_columns_are_reported() {
+    let table = format!("Time,Name,Link\n9:00:00,Ann,{}\n", solution());
+    let custom = format!("https://conclave.example/#/learn/exercises/own?e={}", exercise().to_url_payload());
+    for exercise in ["two-leaders", "#/learn/exercises/two-leaders", &custom] {
+        let (code, rows, report) = grade_with(&[exercise, "-"], &table);
+        assert_eq!((code, rows), (Some(0), format!("{HEADER}\nAnn,yes,1,,\n")), "{report}");
+        assert_eq!(report, "-: header in row 1\n-: names from column B (Name)\n-: answers from column C (Link)\n");
+    }
+    let (code, _, report) = grade_with(&["two-leader", "-"], "");
+    assert!(code == Some(2) && report.contains("\n  two-leaders\n"), "{report}");
+}
+
+#[test]
+fn an_ambiguous_sheet_is_refused_until_an_option_decides() {
+    let (right, wrong) = (solution(), url_for(&run_with(&[Fault::Isolate(Target::Follower)])));
+    let table = format!("Name,Student,First try,Second try\nAnn,Lee,{wrong},{right}\n");
+    for (options, expected) in [
+        (&[][..], "--answer-column:\n  C (First try)\n  D (Second try)\n"),
+        (&["--answer-column", "D"], "--name-column, or repeat the option to join them:\n  A (Name)\n  B (Student)\n"),
+        (&["--answer-column", "try"], "doesn't identify exactly one column"),
+        (&["--header-row", "9"], "row 9"),
+    ] {
+        let (code, rows, report) = grade_with(&[&[EXERCISE_FILE, "-"], options].concat(), &table);
+        assert!(code == Some(2) && rows.is_empty() && report.contains(expected), "{options:?}: {report}");
+    }
+    let options = [EXERCISE_FILE, "-", "--answer-column", "second", "--name-column", "1", "--name-column", "Student"];
+    assert_eq!(grade_with(&options, &table).1, format!("{HEADER}\nAnn Lee,yes,1,,\n"));
+    let options = [EXERCISE_FILE, "-", "--answer-column", "D", "--name-column", "A", "--header-row", "0"];
+    assert!(grade_with(&options, &table).1.contains("\nName,no,"));
+}
+
+#[test]
+fn the_sheet_of_a_workbook_is_chosen_by_its_answers_or_by_an_option() {
+    let grade = |file: &str, options: &[&str]| {
+        let file = format!("crates/learn/tests/fixtures/{file}.xlsx");
+        grade_with(&[&["docs/examples/exercise.yaml", &file], options].concat(), "")
+    };
+    let (_, rows, report) = grade("hyperlinks", &[]);
+    assert!(rows.contains("\nZoë Fox,yes,1,,") && report.contains("sheet \"Responses\""), "{rows}{report}");
+    let (code, _, report) = grade("two_classes", &[]);
+    assert!(code == Some(2) && report.contains("--sheet:\n  Monday\n  Tuesday"), "{report}");
+    assert!(grade("two_classes", &["--sheet", "tuesday"]).1.contains("\nBen Ray,no,"));
+}
+
+#[test]
+fn a_link_to_another_exercise_is_graded_against_the_teachers_with_a_warning() {
+    let run = solution().split_once("s=").expect("a run").1.to_owned();
+    let table =
+        format!("Ann,#/learn/exercises/two-leaders?answer={run}\nBen,#/learn/exercises/no-majority?answer={run}\n");
+    let (_, rows, report) = grade_with(&[EXERCISE_FILE, "-"], &table);
+    assert_eq!(rows, format!("{HEADER}\nAnn,yes,1,,\nBen,yes,1,,Ann\n"));
+    let warnings: Vec<&str> = report.lines().filter(|line| line.contains("warning")).collect();
+    assert!(matches!(warnings[..], [only] if only.contains("Ben: The link is for a different exercise")), "{report}");
+}
+
 #[test]
 fn yaml_exercise_accepts_a_link_as_its_base() {
     let base = url_for(&Recording::new(Scenario { seed: 3, ..exercise().base }));

@@ -6,6 +6,7 @@
 pub mod content;
 pub mod exercise;
 mod facts;
+pub mod gradebook;
 mod incidents;
 pub mod interview;
 pub mod lesson;

@@ -3,6 +3,7 @@
 mod cheat_sheet;
 mod exercises;
 mod fencing_suggestions;
+mod gradebook;
 mod incidents;
 mod interview;
 mod practice;

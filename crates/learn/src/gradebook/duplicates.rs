@@ -1,0 +1,46 @@
+//! Detects identical answers, and students who submitted more than once.
+
+use conclave_engine::playback::Recording;
+use conclave_formats::link::ShareLink;
+use std::collections::BTreeMap;
+
+/// Remembers a value for each distinct run. Two runs are identical if they have the same scenario, the same seed and
+/// the same actions at the same times. The title and description are ignored, so that renaming doesn't hide a copy.
+pub(super) struct DistinctRuns<T> {
+    /// The runs, grouped by their encoding.
+    seen: BTreeMap<String, Vec<(Recording, T)>>,
+}
+
+impl<T> Default for DistinctRuns<T> {
+    fn default() -> Self {
+        DistinctRuns { seen: BTreeMap::new() }
+    }
+}
+
+impl<T> DistinctRuns<T> {
+    /// The value of the first run that is identical to `run`. If there is none, stores the result of `compute`.
+    pub fn first_or_insert_with(&mut self, run: &Recording, compute: impl FnOnce() -> T) -> &T {
+        let mut run = run.clone();
+        run.scenario.title.clear();
+        run.scenario.description.clear();
+        let group = self.seen.entry(ShareLink::from_recording(run.clone(), 0).encode()).or_default();
+        let index = group.iter().position(|(other, _)| *other == run).unwrap_or_else(|| {
+            group.push((run, compute()));
+            group.len() - 1
+        });
+        &group[index].1
+    }
+}
+
+/// Counts how often each student has answered each exercise.
+#[derive(Default)]
+pub(super) struct Attempts(BTreeMap<(String, usize), usize>);
+
+impl Attempts {
+    /// Records an answer and returns its number, starting at 1. Answers without a name always count as the first.
+    pub fn record(&mut self, name: &str, exercise: usize) -> usize {
+        let count = self.0.entry((name.to_lowercase(), exercise)).or_default();
+        *count = if name.is_empty() { 1 } else { *count + 1 };
+        *count
+    }
+}

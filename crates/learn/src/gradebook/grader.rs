@@ -1,0 +1,199 @@
+//! Grades each student's answers against the exercises that the columns are assigned to.
+
+use super::answer::{Answer, Content};
+use super::answer_columns::{answer_columns, answer_fit};
+use super::assignment::{Assignment, Target};
+use super::duplicates::{Attempts, DistinctRuns};
+use super::library::{Library, Origin};
+use super::name_columns::student_names;
+use super::sheet::{Sheet, SheetRow};
+use super::table::{excerpt, single_line};
+use crate::exercise::submission::SubmissionError;
+use conclave_text::t;
+use std::collections::BTreeMap;
+use std::fmt;
+
+/// One student's result for one exercise.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct GradedAnswer {
+    pub student: Student,
+    /// The exercise's index in the library, or `None` if it was to be taken from a link that names none.
+    pub exercise: Option<usize>,
+    pub outcome: Outcome,
+    /// The number of faults that the run uses, if there is a run.
+    pub faults: Option<u32>,
+    /// Why the exercise isn't solved. Empty if it is.
+    pub problem: String,
+    /// The first student who submitted an identical run for this exercise.
+    pub same_as: Option<Student>,
+    pub notes: Vec<Note>,
+    /// The URL fragment that replays the run with its verdict.
+    pub replay: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Student {
+    /// Empty if the sheet doesn't identify the student.
+    pub name: String,
+    /// The student's position in the sheet, starting at 1.
+    pub position: usize,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Outcome {
+    Solved,
+    NotSolved,
+    /// The cell isn't empty, but it has no run that can be graded.
+    Unreadable,
+    Missing,
+}
+
+/// Something that the teacher should check. It doesn't affect the outcome.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Note {
+    /// The answer link names another exercise, with this title, than the one that it was graded against.
+    OtherExercise(String),
+    /// The answer link contains an unknown exercise, or an altered copy of the right one.
+    AlteredExercise,
+    /// The cell contains this many different runs.
+    SeveralRuns(usize),
+    /// The answer cell has no run, but the column with this description does.
+    RunInOtherColumn(String),
+    /// An earlier row has the same name. This is the student's nth answer to the exercise.
+    Resubmission(usize),
+}
+
+impl Note {
+    /// Whether the student's link disagrees with the teacher about the exercise.
+    pub fn is_mismatch(&self) -> bool {
+        matches!(self, Note::OtherExercise(_) | Note::AlteredExercise)
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&match self {
+            Note::OtherExercise(title) => t!("gradebook-note-other-exercise", title),
+            Note::AlteredExercise => t!("gradebook-note-altered-exercise").into(),
+            Note::SeveralRuns(count) => t!("gradebook-note-several-runs", count),
+            Note::RunInOtherColumn(column) => t!("gradebook-note-other-column", column),
+            Note::Resubmission(number) => t!("gradebook-note-resubmission", number),
+        })
+    }
+}
+
+impl Student {
+    /// The name, or a numbered placeholder.
+    pub fn label(&self) -> String {
+        if self.name.is_empty() { t!("gradebook-unnamed", number = self.position) } else { self.name.clone() }
+    }
+}
+
+/// Grades lazily, yielding the results of one student at a time. Assignments without a target are skipped.
+pub fn grade_rows<'a>(
+    sheet: &'a Sheet,
+    library: &'a Library,
+    name_columns: &[usize],
+    assignments: &'a [Assignment],
+) -> impl Iterator<Item = Vec<GradedAnswer>> + use<'a> {
+    let mut answer_columns = answer_columns(sheet);
+    answer_columns.extend(assignments.iter().map(|assignment| assignment.column));
+    let mut grader = Grader { sheet, library, answer_columns, runs: BTreeMap::new(), attempts: Attempts::default() };
+    let students = student_names(sheet, name_columns).into_iter().zip(1..);
+    sheet.students().zip(students).map(move |(row, (name, position))| {
+        let student = Student { name, position };
+        let mut results = Vec::new();
+        for assignment in assignments {
+            let exercises = match assignment.target {
+                Some(Target::Exercise(exercise)) => vec![Some(exercise)],
+                Some(Target::PerLink) => linked_exercises(row.content(assignment.column), library),
+                None => Vec::new(),
+            };
+            results.extend(exercises.into_iter().map(|it| grader.grade(&student, row, assignment.column, it)));
+        }
+        results
+    })
+}
+
+/// The trusted exercises that a cell's links name, or a single `None` if there are none.
+fn linked_exercises(content: &Content, library: &Library) -> Vec<Option<usize>> {
+    let linked = content.runs().iter().filter_map(|answer| library.find(answer.exercise.as_ref()?));
+    let mut exercises: Vec<_> = linked.filter(|&it| library.entries()[it].origin != Origin::Sheet).map(Some).collect();
+    exercises.sort_unstable();
+    exercises.dedup();
+    if exercises.is_empty() { vec![None] } else { exercises }
+}
+
+struct Grader<'a> {
+    sheet: &'a Sheet,
+    library: &'a Library,
+    answer_columns: Vec<usize>,
+    /// The verdicts so far, by exercise. Identical runs are simulated only once.
+    runs: BTreeMap<usize, DistinctRuns<Verdict>>,
+    attempts: Attempts,
+}
+
+struct Verdict {
+    first_student: Student,
+    faults: u32,
+    failure: Option<String>,
+}
+
+impl Grader<'_> {
+    fn grade(&mut self, student: &Student, row: &SheetRow, column: usize, exercise: Option<usize>) -> GradedAnswer {
+        let failed = |outcome: Outcome, problem: String| GradedAnswer {
+            student: student.clone(),
+            exercise,
+            outcome,
+            faults: None,
+            problem: single_line(&problem),
+            same_as: None,
+            notes: Vec::new(),
+            replay: None,
+        };
+        let mut result = match (row.content(column), exercise) {
+            (Content::Runs(answers), Some(exercise)) => return self.grade_runs(student, answers, exercise),
+            (Content::Runs(_), None) => return failed(Outcome::Unreadable, t!("gradebook-no-linked-exercise").into()),
+            (Content::Unreadable(error), _) => failed(Outcome::Unreadable, error.to_string()),
+            (Content::Text, _) => failed(Outcome::Unreadable, SubmissionError::NotALink.to_string()),
+            (Content::Empty, _) => failed(Outcome::Missing, SubmissionError::Empty.to_string()),
+        };
+        let is_misplaced = |other: &usize| {
+            !self.answer_columns.contains(other) && row.content(*other).runs().iter().any(Answer::has_actions)
+        };
+        let misplaced = (0..row.cells.len()).find(is_misplaced);
+        result.notes.extend(misplaced.map(|other| Note::RunInOtherColumn(self.sheet.describe_column(other))));
+        result
+    }
+
+    /// Grades the first of the runs in a cell that fit the exercise best.
+    fn grade_runs(&mut self, student: &Student, answers: &[Answer], exercise: usize) -> GradedAnswer {
+        let (library, entry) = (self.library, &self.library.entries()[exercise]);
+        let rank = |answer: &Answer| (answer.has_actions(), answer_fit(answer, library, exercise));
+        let answer = answers.iter().rev().max_by_key(|answer| rank(answer)).expect("at least one run");
+        let mut notes = Vec::new();
+        if let Some(link) = answer.exercise.as_ref().filter(|link| !library.is_link_to(link, exercise)) {
+            let other = library.find(link).map(|other| library.entries()[other].title());
+            let other = other.filter(|title| *title != entry.title());
+            notes.push(other.map_or(Note::AlteredExercise, |title| Note::OtherExercise(excerpt(&title))));
+        }
+        let rivals = answers.iter().filter(|other| rank(other) == rank(answer)).count();
+        notes.extend((rivals > 1).then_some(Note::SeveralRuns(rivals)));
+        let attempt = self.attempts.record(&student.name, exercise);
+        notes.extend((attempt > 1).then_some(Note::Resubmission(attempt)));
+        let verdict = self.runs.entry(exercise).or_default().first_or_insert_with(&answer.run, || {
+            let grade = entry.exercise.grade(&answer.run);
+            Verdict { first_student: student.clone(), faults: grade.faults, failure: grade.failure }
+        });
+        GradedAnswer {
+            student: student.clone(),
+            exercise: Some(exercise),
+            outcome: if verdict.failure.is_none() { Outcome::Solved } else { Outcome::NotSolved },
+            faults: Some(verdict.faults),
+            problem: single_line(verdict.failure.as_deref().unwrap_or("")),
+            same_as: Some(verdict.first_student.clone()).filter(|first| first != student),
+            notes,
+            replay: Some(entry.answer_fragment(answer)),
+        }
+    }
+}
