@@ -1,0 +1,107 @@
+//! Lets the teacher pick a built-in exercise, or add a custom one from its link or file.
+
+use super::select::{Choice, FileButton, Select};
+use super::state::{GradeState, read_file};
+use conclave_formats::syntax::encoding_and_file_type::decode_text;
+use conclave_learn::gradebook::{Library, LibraryEntry, Origin};
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use web_sys::File;
+
+/// The exercises to choose from, starting with the `candidates`. Exercises from students' links are offered only if
+/// they are candidates.
+pub fn exercise_choices(library: &Library, candidates: &[usize]) -> Vec<Choice> {
+    let choice = |group, index: usize| Choice { group, value: Some(index), label: library.entries()[index].title() };
+    let others = || (0..library.entries().len()).filter(|index| !candidates.contains(index));
+    let origin = |index: usize| &library.entries()[index].origin;
+    let matching = candidates.iter().map(|&index| choice(t!("gradebook-group-matching"), index));
+    let own = others().filter(|&index| *origin(index) == Origin::Teacher);
+    let builtin = others().filter(|&index| matches!(origin(index), Origin::Builtin(_)));
+    matching
+        .chain(own.map(|index| choice(t!("gradebook-group-own"), index)))
+        .chain(builtin.map(|index| choice(t!("gradebook-group-builtin"), index)))
+        .collect()
+}
+
+/// States an exercise's goal and links to the exercise.
+pub fn render_goal(entry: &LibraryEntry) -> AnyView {
+    let (goal, href) = (t!("gradebook-goal", goal = entry.goal()), entry.fragment().to_owned());
+    let is_trivial = !matches!(entry.origin, Origin::Builtin(_)) && entry.is_trivial();
+    let warning = is_trivial.then(|| view! { <span class="grade-flag">{t!("gradebook-trivial-goal")}</span> });
+    view! { <span>{goal}" "<a href=href target="_blank" rel="noopener">{t!("gradebook-open-exercise")}</a>{warning}</span> }
+        .into_any()
+}
+
+/// Selects the exercise before any answers are open.
+#[component]
+pub fn TeacherExercise(state: GradeState) -> impl IntoView {
+    let choices = Signal::derive(move || {
+        [vec![Choice::new(None, t!("gradebook-detect"))], exercise_choices(&state.library.get(), &[])].concat()
+    });
+    let selected = Signal::derive(move || Some(state.teacher_exercise.get()));
+    let on_change = Callback::new(move |exercise| state.teacher_exercise.set(exercise));
+    let goal = move || state.teacher_exercise.get().map(|index| render_goal(&state.library.get().entries()[index]));
+    view! {
+        <div class="grade-row">
+            <Select label=t!("gradebook-exercise") act="Exercise" choices selected on_change/>
+            <p class="grade-hint">{goal}</p>
+        </div>
+    }
+}
+
+#[component]
+pub fn OwnExercise(state: GradeState) -> impl IntoView {
+    let (text, error, status) =
+        (RwSignal::new(String::new()), RwSignal::new(String::new()), RwSignal::new(String::new()));
+    let on_added = move |index: usize| {
+        text.try_set(String::new());
+        status.try_set(t!("gradebook-own-added", title = state.library.get_untracked().entries()[index].title()));
+    };
+    let on_submit = move |event: web_sys::SubmitEvent| {
+        event.prevent_default();
+        status.set(String::new());
+        error.set(String::new());
+        match state.use_exercise(|library| library.add_text(&text.get_untracked())) {
+            Ok(index) => on_added(index),
+            Err(reason) => error.set(reason.to_string()),
+        }
+    };
+    let on_pick = Callback::new(move |file| {
+        status.set(String::new());
+        open_exercise_file(state, file, error, on_added);
+    });
+    view! {
+        <details class="grade-own">
+            <summary data-act="OwnExercise">{t!("gradebook-own-exercise")}</summary>
+            <form on:submit=on_submit>
+                <label class="grade-field"><span>{t!("gradebook-own-label")}</span>
+                    <textarea data-act="ExerciseText" rows="2" required spellcheck="false" prop:value=text on:input=move |event| text.set(event_target_value(&event))></textarea>
+                </label>
+                <div class="grade-actions">
+                    <button type="submit" class="btn" data-act="AddExercise">{t!("gradebook-own-add")}</button>
+                    <FileButton label=t!("gradebook-own-file") act="ExerciseFile" accept=".json,.yaml,.yml,.txt" on_pick/>
+                    <span role="status">{status}</span>
+                </div>
+                <p class="grade-error" role="alert">{error}</p>
+            </form>
+        </details>
+    }
+}
+
+/// Adds the exercise in a file and passes its index to `on_added`, or sets `error`.
+pub fn open_exercise_file(state: GradeState, file: File, error: RwSignal<String>, on_added: impl Fn(usize) + 'static) {
+    error.set(String::new());
+    spawn_local(async move {
+        let text = read_file(&file).await.ok().and_then(|bytes| decode_text(bytes).ok());
+        if state.library.is_disposed() {
+            return;
+        }
+        let reason = match text.map(|text| state.use_exercise(|library| library.add_text(&text))) {
+            Some(Ok(index)) => return on_added(index),
+            Some(Err(reason)) => reason.to_string(),
+            None => t!("gradebook-unreadable-file").into(),
+        };
+        error.try_set(t!("gradebook-file-error", name = file.name(), reason));
+    });
+}
