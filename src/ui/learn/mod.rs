@@ -5,6 +5,7 @@
 pub mod cheat_sheet;
 mod content_loader;
 pub mod exercises;
+pub mod grade;
 pub mod guide;
 pub mod header;
 pub mod incidents;

@@ -7,6 +7,7 @@ use crate::ui::learn::cheat_sheet::CheatSheetPage;
 use crate::ui::learn::exercises::editor::NewExercisePage;
 use crate::ui::learn::exercises::list::ExerciseListPage;
 use crate::ui::learn::exercises::page::{ExercisePage, SharedExercisePage};
+use crate::ui::learn::grade::LazyGradePage;
 use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::header::{self, LearnHeader};
 use crate::ui::learn::incidents::IncidentPage;
@@ -92,6 +93,7 @@ fn LearnApp() -> impl IntoView {
         LearnPage::Exercise(id, seed) => view! { <ExercisePage id seed guide/> }.into_any(),
         LearnPage::SharedExercise(exercise) => view! { <SharedExercisePage exercise guide/> }.into_any(),
         LearnPage::NewExercise(run) => view! { <NewExercisePage run guide/> }.into_any(),
+        LearnPage::Grade { id, payload } => view! { <LazyGradePage session id payload/> }.into_any(),
         LearnPage::Trainer => view! { <TrainerPage/> }.into_any(),
         LearnPage::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),
         LearnPage::Worksheet(id) => view! { <WorksheetPage id/> }.into_any(),

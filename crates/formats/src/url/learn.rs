@@ -21,6 +21,12 @@ pub enum LearnPage {
     SharedExercise(String),
     /// The form that creates an exercise from a run. Holds the run's share link payload.
     NewExercise(String),
+    /// The page that grades a class. A built-in exercise's id or an encoded custom exercise preselects the exercise.
+    /// Either may be empty.
+    Grade {
+        id: String,
+        payload: String,
+    },
     Trainer,
     /// The case study of a real outage with this id.
     Incident(String),
@@ -57,6 +63,7 @@ impl LearnPage {
             ("exercises", "own") => LearnPage::SharedExercise(parameter("e")),
             ("exercises", "new") => LearnPage::NewExercise(parameter("s")),
             ("exercises", _) => LearnPage::Exercise(id(2), parameter("seed").parse().ok()),
+            ("grade", _) => LearnPage::Grade { id: parameter("exercise"), payload: parameter("e") },
             ("trainer", _) => LearnPage::Trainer,
             ("incident", _) => LearnPage::Incident(id(2)),
             ("worksheet", _) => LearnPage::Worksheet(id(2)),
@@ -84,6 +91,7 @@ impl LearnPage {
             LearnPage::Exercise(id, _) => format!("learn/exercises/{id}"),
             LearnPage::SharedExercise(_) => "learn/exercises/own".into(),
             LearnPage::NewExercise(_) => "learn/exercises/new".into(),
+            LearnPage::Grade { .. } => "learn/grade".into(),
             LearnPage::Trainer => "learn/trainer".into(),
             LearnPage::Incident(id) => format!("learn/incident/{id}"),
             LearnPage::Worksheet(id) => format!("learn/worksheet/{id}"),
@@ -100,6 +108,8 @@ impl LearnPage {
             | LearnPage::Scenes(Some(payload))
             | LearnPage::Handout(Some(payload)) => format!("e={payload}"),
             LearnPage::NewExercise(payload) => format!("s={payload}"),
+            LearnPage::Grade { id, .. } if !id.is_empty() => format!("exercise={}", super::percent_encode(id)),
+            LearnPage::Grade { payload, .. } if !payload.is_empty() => format!("e={payload}"),
             _ => String::new(),
         }
     }
