@@ -52,7 +52,7 @@ test("Grade: a dropped export is graded in place, with replay links and a downlo
 test("Grade: an ambiguous sheet is graded only after the teacher decides", { at: `${at}?exercise=two-leaders` }, async ({ page }) => {
   await act(page, "Pasted").fill(`Ann Lee\tDr Wu\t${playLink(WRONG)}\t${playLink(RIGHT)}`);
   await act(page, "GradePasted").click();
-  await page.getByText("Several columns could hold the names").waitFor();
+  await page.getByText("Which column holds the students' names?").waitFor();
   await act(page, "NameColumn").selectOption("0");
   await act(page, "RemoveColumn").click();
   await becomes(() => selected(page, "AnswerColumn").then((label) => label[0]), "D");

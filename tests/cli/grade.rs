@@ -215,7 +215,7 @@ fn an_ambiguous_sheet_is_refused_until_an_option_decides() {
     let table = format!("Name,Student,First try,Second try\nAnn,Lee,{wrong},{right}\n");
     for (options, expected) in [
         (&[][..], "--answer-column:\n  C (First try)\n  D (Second try)\n"),
-        (&["--answer-column", "D"], "--name-column, or repeat the option to join them:\n  A (Name)\n  B (Student)\n"),
+        (&["--answer-column", "D"], "or with \"none\":\n  A (Name)\n  B (Student)\n"),
         (&["--answer-column", "try"], "doesn't identify exactly one column"),
         (&["--header-row", "9"], "row 9"),
     ] {

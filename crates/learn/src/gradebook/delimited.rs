@@ -105,7 +105,7 @@ fn is_blank(row: &Row) -> bool {
         || row.cells.iter().all(|cell| cell.text.trim_matches(['-', ':', '=', '+', ' ']).is_empty())
 }
 
-/// Reads text without a delimiter, in which each line has a link that may follow a name: `Ann: https://...`.
+/// Reads text without a delimiter, in which each line has a link and may have a name: `Ann: https://...`.
 fn list_rows(text: &str) -> impl Iterator<Item = Row> {
     // A single column has no delimiter, but its cells may be quoted.
     let lines = || records(text, 0).map(|(row, _)| (row.number, row.cells[0].text.clone()));
@@ -113,13 +113,16 @@ fn list_rows(text: &str) -> impl Iterator<Item = Row> {
         let is_separator = |c: char| c.is_whitespace() || ":-–—*•<([\"'".contains(c);
         Cell::new(line[..link_start(line).unwrap_or(line.len())].trim_matches(is_separator))
     };
-    let has_link = |(_, line): &(usize, String)| link_start(line).is_some();
-    let named: Vec<bool> =
-        lines().filter(has_link).take(SAMPLE_ROWS).map(|(_, line)| !name_of(&line).is_empty()).collect();
-    let has_names = 2 * named.iter().filter(|&&is_named| is_named).count() > named.len();
+    let sample: Vec<String> =
+        lines().map(|(_, line)| line).filter(|line| link_start(line).is_some()).take(SAMPLE_ROWS).collect();
+    let has_names = 2 * sample.iter().filter(|line| !name_of(line).is_empty()).count() > sample.len();
+    let has_trailing_names = 2 * sample.iter().filter_map(|line| split_after_link(line)).count() > sample.len();
     lines().map(move |(number, line)| {
         let cells = match link_start(&line) {
-            _ if !has_names => vec![Cell::new(&line)],
+            _ if !has_names => match split_after_link(&line).filter(|_| has_trailing_names) {
+                Some((link, name)) => vec![Cell::new(link), name_of(name.trim_end_matches(')'))],
+                None => vec![Cell::new(&line)],
+            },
             Some(start) => vec![name_of(&line), Cell::new(&line[start..])],
             None => {
                 let parts = [":", " - ", "  "].iter().find_map(|separator| line.split_once(separator));
@@ -129,4 +132,9 @@ fn list_rows(text: &str) -> impl Iterator<Item = Row> {
         };
         Row { number, cells }
     })
+}
+
+/// Splits a line such as `https://... (Ann)` into its link and the words that follow.
+fn split_after_link(line: &str) -> Option<(&str, &str)> {
+    line.split_once(' ').filter(|(link, rest)| is_lone_link(link) && link_start(rest).is_none())
 }

@@ -13,7 +13,7 @@ const PLACEHOLDERS: [&str; 9] = ["", "-", "n/a", "anonymous", "anonym", "anonyme
 pub enum NameColumns {
     /// The columns whose values are joined to form a name. Empty if nothing identifies the students.
     Chosen(Vec<usize>),
-    /// Any of these columns could hold the names.
+    /// Any of these columns could hold the names, but none clearly does.
     Ambiguous(Vec<usize>),
 }
 
@@ -79,9 +79,15 @@ pub fn detect_name_columns(sheet: &Sheet) -> NameColumns {
         if has_header || all.len() > 1 { Vec::new() } else { all.iter().collect() },
     ];
     let tier = tiers.into_iter().find(|tier| !tier.is_empty()).unwrap_or_default();
+    // Under an unknown header, a word or two could also be a comment or the day of a tutorial.
+    let is_convincing = |it: &Candidate| {
+        let is_full_name = |text: &str| looks_like_name(text) && text.contains(' ');
+        let is_recognized = it.label.is_some() || it.shape == Shape::Email || it.mostly(is_full_name);
+        is_recognized || !has_header || sheet.columns().len() <= 2
+    };
     match tier.iter().rev().max_by_key(|it| it.values.len()) {
         None => NameColumns::Chosen(Vec::new()),
-        Some(fullest) if tier.iter().all(|other| agree(sheet, fullest, other)) => {
+        Some(fullest) if is_convincing(fullest) && tier.iter().all(|other| agree(sheet, fullest, other)) => {
             NameColumns::Chosen(vec![fullest.column])
         }
         Some(_) => NameColumns::Ambiguous(tier.iter().map(|it| it.column).collect()),

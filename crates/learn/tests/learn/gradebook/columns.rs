@@ -175,6 +175,8 @@ fn ambiguous_sheets_list_their_candidates() {
     ] {
         assert_eq!(detect_name_columns(&sheet(table)), NameColumns::Ambiguous(candidates.into()), "{table}");
     }
+    let remarks = sheet("Timestamp,Link,Anything else?\n9:00:00,@right,Thanks\n9:00:01,@wrong,Too hard");
+    assert_eq!(detect_name_columns(&remarks), NameColumns::Ambiguous(vec![2]));
 }
 
 #[test]

@@ -71,6 +71,7 @@ fn pasted_cells_and_plain_lists_are_read() {
         ("Ann Lee\t@right\nBen Ray\t@wrong\n", BOTH),
         ("Lee, Ann\t@right\nRay, Ben\t@wrong", "Lee, Ann: yes | Ray, Ben: no"),
         ("Ann Lee: @right\n- Ben Ray - @wrong\nCy: sorry", "Ann Lee: yes | Ben Ray: no | Cy: unreadable"),
+        ("@right Ann Lee\n@wrong (Ben Ray)", BOTH),
         ("Name Link\nAnn Lee @right\nBen Ray @wrong", BOTH),
         ("name, link\n\"Ann Lee\", \"@right\"\n\"Ben Ray\", \"@wrong\"", BOTH),
         ("@right\n\n@wrong\n", ": yes | : no"),
