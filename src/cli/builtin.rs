@@ -1,6 +1,8 @@
-//! The experiments that are compiled into the CLI, and suggestions for mistyped built-in names.
+//! The experiments and exercises that are compiled into the CLI, and suggestions for mistyped built-in names.
 
 use conclave_formats::document::closest_name;
+use conclave_learn::exercise::parse_exercise;
+use conclave_learn::gradebook::Library;
 
 macro_rules! experiments {
     ($($id:literal),*) => { &[$(($id, include_str!(concat!("../../assets/lab/", $id, ".json")))),*] };
@@ -23,6 +25,18 @@ pub const EXPERIMENTS: &[(&str, &str)] = experiments![
     "zookeeper",
     "recipe"
 ];
+
+/// The name and file contents of each exercise in `assets/exercises`, as listed by `build.rs`.
+const EXERCISES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));
+
+pub fn exercise_ids() -> impl Iterator<Item = &'static str> {
+    EXERCISES.iter().map(|&(id, _)| id)
+}
+
+pub fn exercise_library() -> Library {
+    let parse = |&(id, text): &(&str, &str)| (id.to_owned(), parse_exercise(text).expect("a valid built-in exercise"));
+    Library::new(EXERCISES.iter().map(parse))
+}
 
 /// The error for an argument that is neither a file nor a built-in name. `kind` is a `conclave-cli list` topic.
 pub fn not_found<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str>) -> String {

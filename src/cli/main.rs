@@ -21,8 +21,6 @@ mod run;
 mod run_text;
 mod search;
 mod source;
-mod submission_columns;
-mod submissions;
 mod table;
 
 use clap::{CommandFactory, Parser, Subcommand};
@@ -65,7 +63,7 @@ enum Command {
     Mdbook(mdbook::MdBookArgs),
     /// Analyze a real cluster's logs and report each leader change and its cause, as JSON or text.
     Log(log::LogArgs),
-    /// Grade students' answers to an exercise and print the results as CSV.
+    /// Grade students' answers to an exercise from a form export, and print the results as CSV.
     Grade(grade::GradeArgs),
     /// List the built-in scenarios, experiments, exercises, presets and rules.
     List(list::ListArgs),

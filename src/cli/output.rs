@@ -53,7 +53,7 @@ pub fn print_text(text: impl AsRef<[u8]>) -> ExitCode {
 }
 
 /// Converts the result of writing to standard output into an exit code. A broken pipe counts as success.
-pub fn exit_code(result: io::Result<()>) -> ExitCode {
+fn exit_code(result: io::Result<()>) -> ExitCode {
     match result {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
             print_stderr(format_args!("cannot write to standard output: {error}"));
