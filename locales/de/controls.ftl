@@ -43,6 +43,9 @@ controls-try-crash = Lass den Leader abstürzen. Welcher Knoten übernimmt?
 controls-try-partition = Isoliere den Leader. Kann es zwei Leader geben?
 controls-try-split-vote = Erzwinge einen Split Vote. Welcher Knoten gewinnt am Ende?
 controls-try-heal = Behebe die Partition. Welcher Knoten ist danach Leader?
+controls-try-pause = Pausiere den Leader, bis ein anderer Knoten übernimmt. Was wird aus seinem nächsten Schreibzugriff?
+controls-try-resume-and-retry = Beim pausierten Leader steht kein Schreibzugriff aus, der einen Konflikt auslöst. Setze ihn fort und versuche es erneut.
+controls-paused-before-write = { $node } wurde kurz vor dem nächsten Schreibzugriff pausiert.
 controls-try-restart = Starte einen Knoten neu, damit wieder eine Mehrheit läuft.
 controls-hide-hint = Ausblenden
 

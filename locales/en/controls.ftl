@@ -43,6 +43,9 @@ controls-try-crash = Try crashing the leader. Which node takes over?
 controls-try-partition = Try isolating the leader. Can there be two leaders?
 controls-try-split-vote = Try splitting the vote. Which node eventually wins?
 controls-try-heal = Try healing the partition. Which node ends up as leader?
+controls-try-pause = Try pausing the leader until another node takes over. What happens to its next write?
+controls-try-resume-and-retry = The paused leader has no conflicting write waiting. Resume it, then try again.
+controls-paused-before-write = Paused { $node } just before its next write.
 controls-try-restart = Try restarting a node to restore a majority.
 controls-hide-hint = Hide
 

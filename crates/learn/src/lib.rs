@@ -12,6 +12,7 @@ pub mod lesson;
 pub mod prediction;
 pub mod real_systems;
 pub mod scenes;
+pub mod stale_write;
 pub mod suggestion;
 mod text_links;
 mod trainer_progress;

@@ -1,5 +1,6 @@
 //! Suggests what the user should try next in a run. The web app offers the suggestion as its primary button.
 
+use crate::stale_write::holds_stale_write;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
     Fault, FencingMode, Flight, FlightState, Job, ProcessId, ResumeOrder, Simulation, Status, Target, WorkerStage,
@@ -17,8 +18,12 @@ pub enum Suggestion {
     Restart,
     /// Suggest that the user have the leader write to the store, so that split brain has visible consequences.
     StartWorkload,
+    /// Suggest pausing the leader. The pause must follow `stale_write::advance_to_next_write`.
     Pause,
+    /// Suggest resuming the paused old leader, whose pending write will corrupt the store or be rejected.
     Resume,
+    /// Suggest resuming the paused old leader only to start over, because it holds no such write.
+    ResumeAndRetry,
     /// Suggest that the user repeat the split-brain demonstration with fencing enabled.
     EnableFencing,
     /// Suggest that the user just watch, because an election is in progress or about to start.
@@ -124,12 +129,21 @@ pub fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggesti
     let has_written = recent_rows.any(|row| row.writer == leader && row.outcome == WriteOutcome::Accepted);
     match kernel.resolve(Target::OldLeader) {
         // Wait for the new leader's first write. Until then, the old leader's write would not be stale.
-        Some(old) if is_paused(old) => Some(if has_written { Suggestion::Resume } else { Suggestion::Watch }),
+        Some(old) if is_paused(old) && !has_written => Some(Suggestion::Watch),
+        Some(old) if is_paused(old) && holds_stale_write(sim, old) => Some(Suggestion::Resume),
+        Some(old) if is_paused(old) => Some(Suggestion::ResumeAndRetry),
         // The old leader cannot reach the store or never started working, so it will not write.
         Some(old) if kernel.network.is_cut(leader, old) && !can_write(old) => Some(Suggestion::Heal),
         Some(_) => Some(Suggestion::Watch),
         None if is_paused(leader) || !is_connected(sim, leader) => Some(Suggestion::Watch),
         None if !has_written || has_pending_stale_write(sim, leader) => Some(Suggestion::Watch),
-        None => Some(if words.find(PAUSE_ONLY_HINT).is_some() { Suggestion::Pause } else { Suggestion::Partition }),
+        None if words.find(PAUSE_ONLY_HINT).is_some() || was_partitioned(sim) => Some(Suggestion::Pause),
+        None => Some(Suggestion::Partition),
     }
+}
+
+/// Whether the run has had a network partition. With settings such as CheckQuorum, a partition causes no stale write,
+/// so the demonstration suggests one only once.
+pub fn was_partitioned(sim: &dyn Simulation) -> bool {
+    sim.kernel().history.actions.iter().any(|action| matches!(action.fault, Fault::Partition(_) | Fault::Isolate(_)))
 }

@@ -2,10 +2,10 @@
 
 use crate::ui::faults::network_toolbar::force_split_vote;
 use crate::ui::faults::node_actions::ButtonAction;
-use crate::ui::faults::suggestion::next_suggestion;
+use crate::ui::faults::suggestion::{next_suggestion, set_guiding};
 use crate::ui::session::Session;
-use conclave_engine::sim::{Fault, ProcessId, Simulation, Status, Target};
-use conclave_learn::suggestion::Suggestion;
+use conclave_engine::sim::{ProcessId, Simulation, Status, Target};
+use conclave_learn::suggestion::{Suggestion, was_partitioned};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -20,15 +20,11 @@ fn action_for(suggestion: Suggestion, sim: &dyn Simulation) -> Option<(ButtonAct
         Suggestion::Restart => Some((ButtonAction::CrashOrRestart, crashed_node())),
         Suggestion::Partition => Some((ButtonAction::IsolateOrRejoin, leader)),
         Suggestion::Heal => Some((ButtonAction::Heal, None)),
-        Suggestion::Pause | Suggestion::Resume => {
+        Suggestion::Pause | Suggestion::Resume | Suggestion::ResumeAndRetry => {
             Some((ButtonAction::PauseOrResume, kernel.resolve(Target::OldLeader).or(leader)))
         }
         _ => None,
     }
-}
-
-fn was_partitioned(sim: &dyn Simulation) -> bool {
-    sim.kernel().history.actions.iter().any(|action| matches!(action.fault, Fault::Partition(_) | Fault::Isolate(_)))
 }
 
 /// The next action to suggest to the user, leaving out those that would start a new run while the user is reading.
@@ -44,6 +40,7 @@ fn suggested(session: Session) -> Option<Suggestion> {
 /// A button that applies the suggested fault and resumes playback to show its effect.
 #[component]
 pub fn SuggestionButton(session: Session) -> impl IntoView {
+    set_guiding(true);
     let label = move || {
         let Some(suggestion) = suggested(session) else { return String::new() };
         let words = session.words();

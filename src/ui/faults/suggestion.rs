@@ -1,6 +1,7 @@
 //! The suggested next step for the user. Its button is highlighted, and the hint explains it.
 
 use crate::ui::session::Session;
+use conclave_engine::sim::ProcessId;
 use conclave_learn::suggestion::{self, StoreSuggester, Suggestion};
 use conclave_text::Words;
 use leptos::prelude::*;
@@ -12,6 +13,7 @@ type StoreGuide = (StoreSuggester, fn(&Words, Suggestion) -> &'static str);
 
 thread_local! {
     static STORE_GUIDE: Cell<StoreGuide> = const { Cell::new((|_, _| Some(Suggestion::Watch), |_, _| "")) };
+    static IS_GUIDING: Cell<bool> = const { Cell::new(false) };
 }
 
 pub fn register_store_guide(session: Session, guide: StoreGuide) {
@@ -24,6 +26,16 @@ pub fn next_suggestion(session: Session) -> Suggestion {
     let words = session.words();
     let next = session.with_sim_tracked(|sim| suggestion::suggest_next(&words, sim, STORE_GUIDE.get().0));
     if session.has_future_actions() { Suggestion::Watch } else { next }
+}
+
+/// Sets whether the page shows suggestions. Only then is the suggested pause timed for the user.
+pub fn set_guiding(is_guiding: bool) {
+    IS_GUIDING.set(is_guiding);
+}
+
+/// Whether pausing `node` follows a suggestion, in which case the pause waits for the leader's next write.
+pub fn is_timed_pause(session: Session, node: ProcessId) -> bool {
+    IS_GUIDING.get() && session.leader() == Some(node) && untrack(|| next_suggestion(session)) == Suggestion::Pause
 }
 
 pub fn store_hint(session: Session, suggestion: Suggestion) -> &'static str {

@@ -1,6 +1,6 @@
 //! A dismissible hint below the headline that suggests what to try next.
 
-use crate::ui::faults::suggestion::{next_suggestion, store_hint};
+use crate::ui::faults::suggestion::{next_suggestion, set_guiding, store_hint};
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
@@ -35,6 +35,7 @@ chunk! { controls:
 #[component]
 fn Hint(session: Session, signals: StageSignals) -> impl IntoView {
     let dismissed = RwSignal::new(false);
+    Effect::new(move |_| set_guiding(!dismissed.get()));
     let description = move || session.setup.with(|setup| setup.scenario.description.clone());
     let text = move || match next_suggestion(session) {
         // Show the scenario's description until the user acts, unless the headline needs the space.

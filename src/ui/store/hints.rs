@@ -7,8 +7,9 @@ use conclave_text::{Words, t};
 
 pub fn register_store_hints(session: Session) {
     let hint_text = |words: &Words, suggestion| match suggestion {
-        Suggestion::Pause => words.find(PAUSE_ONLY_HINT).unwrap_or_default(),
+        Suggestion::Pause => words.find(PAUSE_ONLY_HINT).unwrap_or(t!("controls-try-pause")),
         Suggestion::Resume => t!("store-hint-resume"),
+        Suggestion::ResumeAndRetry => t!("controls-try-resume-and-retry"),
         Suggestion::EnableFencing => t!("store-hint-replay"),
         // The remaining suggestions need no hint.
         _ => "",

@@ -8,6 +8,7 @@ use conclave_engine::sim::{
     Fault, FencingMode, Job, MILLISECOND, Micros, ProcessId, ResumeOrder, SECOND, Status, Target, WriteStats,
 };
 use conclave_formats::{CLUSTER_SIZES, Setup};
+use conclave_learn::stale_write::advance_to_next_write;
 use conclave_learn::suggestion::{Suggestion, adapt_for_store, suggest_for_store, suggest_next};
 use conclave_text::Words;
 
@@ -46,12 +47,23 @@ impl User {
     /// Takes the suggested action after a short reaction time.
     fn follow(&mut self, suggestion: Suggestion) {
         self.player.advance(REACTION_TIME * (1 + self.actions.len() as u64));
+        self.click(suggestion);
+    }
+
+    /// Presses the button for `suggestion` now.
+    fn click(&mut self, suggestion: Suggestion) {
+        if suggestion == Suggestion::Pause {
+            let leader = self.player.sim().kernel().resolve(Target::Leader).expect("a leader");
+            assert!(advance_to_next_write(&mut self.player, leader));
+        }
         let kernel = self.player.sim().kernel();
         let resolve = |target| Target::Process(kernel.resolve(target).expect("there is one"));
         let is_down = |process: &ProcessId| kernel.statuses[kernel.topology.slot(*process)] == Status::Down;
         let fault = match suggestion {
             Suggestion::Pause => Fault::Pause(resolve(Target::Leader)),
-            Suggestion::Resume => Fault::Resume(resolve(Target::OldLeader), ResumeOrder::Random),
+            Suggestion::Resume | Suggestion::ResumeAndRetry => {
+                Fault::Resume(resolve(Target::OldLeader), ResumeOrder::Random)
+            }
             Suggestion::Restart => {
                 Fault::Restart(Target::Process(kernel.topology.nodes().find(is_down).expect("a node is down")))
             }
@@ -60,6 +72,40 @@ impl User {
             other => panic!("unexpected suggestion {other:?} after {:?}", self.actions),
         };
         self.inject(fault);
+    }
+
+    /// A user who has just added a workload to the run, with fencing off.
+    fn start(setup: &Setup) -> User {
+        let mut recording = setup.recording();
+        recording.scenario.store.fencing = FencingMode::Off;
+        let mut player = Player::without_timeline(recording).expect("valid scenario");
+        player.advance(setup.preview_time());
+        User { player, actions: Vec::new() }
+    }
+
+    /// Follows suggestions, each `delay` after it appears, until fencing is suggested. Returns those it followed.
+    fn follow_until_corrupted(&mut self, delay: Micros) -> Vec<Suggestion> {
+        let mut followed = Vec::new();
+        while !matches!(self.wait_for_suggestion(), Suggestion::EnableFencing | Suggestion::Watch) && followed.len() < 8
+        {
+            self.player.advance(delay);
+            let suggestion = self.wait_for_suggestion();
+            self.click(suggestion);
+            followed.push(suggestion);
+        }
+        followed
+    }
+
+    /// Asserts that the store is corrupted, and that replaying the same actions with fencing rejects the write instead.
+    #[track_caller]
+    fn assert_corrupted_then_fenced(&self, context: &str) {
+        assert!(self.damage().corrupted > 0, "{context}: {:?}", self.actions);
+        let mut recording = self.player.recording().clone();
+        recording.scenario = recording.scenario.with_correct_fencing();
+        let mut fenced = Player::without_timeline(recording).expect("valid scenario");
+        fenced.advance(self.player.now() + SECOND);
+        let stats = fenced.sim().kernel().store.stats;
+        assert!(stats.rejected > 0 && stats.corrupted == 0, "{context}, with fencing: {stats:?}");
     }
 
     fn damage(&self) -> WriteStats {
@@ -120,4 +166,52 @@ fn following_suggestions_shows_damage_and_then_rejection() {
             }
         }
     }
+}
+
+#[test]
+fn first_attempt_succeeds_whenever_the_user_clicks() {
+    for algorithm in Algorithm::all() {
+        for (job, seed) in Job::ALL[1..].iter().flat_map(|&job| (1..=4).map(move |seed| (job, seed))) {
+            let setup = Setup::default_for(algorithm).with_job(job).with_seed(seed);
+            // The delays cover every phase of the workload's cycle of 200 ms.
+            for delay in (0..10).map(|step| (step * 23 + seed * 400) * MILLISECOND) {
+                let context = format!("{}, {job:?}, seed {seed}, delay {delay}", algorithm.id());
+                let mut user = User::start(&setup);
+                let followed = user.follow_until_corrupted(delay);
+                let is_direct =
+                    matches!(followed[..], [Suggestion::Partition] | [Suggestion::Pause, Suggestion::Resume]);
+                assert!(is_direct, "{context}: {followed:?}");
+                user.assert_corrupted_then_fenced(&context);
+            }
+        }
+    }
+}
+
+#[test]
+fn resume_is_suggested_only_if_it_corrupts_the_store() {
+    let setup = Setup::default_for(Algorithm::by_id("zookeeper").expect("an algorithm")).with_job(Job::Database);
+    let mut suggestions = Vec::new();
+    for delay in (0..10).map(|step| step * 20 * MILLISECOND) {
+        let mut user = User::start(&setup);
+        assert_eq!(user.wait_for_suggestion(), Suggestion::Pause);
+        // The user pauses the leader at an arbitrary moment, as with the hint hidden.
+        user.player.advance(delay);
+        user.inject(Fault::Pause(Target::Leader));
+        let followed = user.follow_until_corrupted(0);
+        assert!(followed[0] == Suggestion::ResumeAndRetry || followed == [Suggestion::Resume], "{followed:?}");
+        user.assert_corrupted_then_fenced(&format!("delay {delay}"));
+        suggestions.push(followed[0]);
+    }
+    assert!(suggestions.contains(&Suggestion::Resume) && suggestions.contains(&Suggestion::ResumeAndRetry));
+}
+
+#[test]
+fn pause_is_suggested_if_the_leader_steps_down_in_a_partition() {
+    let raft = Algorithm::by_id("raft").expect("an algorithm");
+    let mut user = User::start(&Setup::default_for(raft).with_preset("cockroachdb").with_job(Job::Database));
+    user.wait_for_suggestion();
+    user.inject(Fault::Isolate(Target::Leader));
+    user.inject(Fault::Heal);
+    assert_eq!(user.follow_until_corrupted(SECOND), [Suggestion::Pause, Suggestion::Resume]);
+    user.assert_corrupted_then_fenced("CheckQuorum");
 }
