@@ -99,7 +99,7 @@ impl ButtonAction {
             return session.show_notice(t!("faults-select-node-first").into());
         }
         let fault = session.with_sim(|sim| self.fault(sim, target));
-        session.apply_action(fault);
+        session.apply_button_action(fault);
     }
 
     fn fault(self, sim: &dyn Simulation, target: Option<ProcessId>) -> Fault {

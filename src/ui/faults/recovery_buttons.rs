@@ -36,7 +36,7 @@ fn NodeRecoveryButtons(session: Session, signals: StageSignals, node_slot: usize
     let button = move |action, shown_for: Status| {
         let suggested = Signal::derive(move || match next_suggestion(session) {
             Suggestion::Restart => true,
-            Suggestion::Resume => shown_for == Status::Paused,
+            Suggestion::Resume | Suggestion::ResumeAndRetry => shown_for == Status::Paused,
             _ => false,
         });
         let hidden = Signal::derive(move || status() != shown_for);

@@ -28,7 +28,7 @@ fn LogsOverlay(session: Session) -> impl IntoView {
 }
 
 #[component]
-fn LogComparison(table: LogTable) -> impl IntoView {
+pub fn LogComparison(table: LogTable) -> impl IntoView {
     let LogTable { first_index: first, columns, commit_index: committed, rows } = table;
     let is_committed = move |column: u64| first + column <= committed;
     let uncommitted_columns = columns - (0..columns).filter(|&column| is_committed(column)).count() as u64;

@@ -5,6 +5,7 @@
 mod playback;
 mod runs;
 pub mod selection;
+mod timed_pause;
 
 pub use runs::{RunSummary, SavedRun, SavedSession};
 

@@ -1,0 +1,23 @@
+//! Times the pause that the hints suggest, so that the paused leader holds back a write.
+
+use super::Session;
+use crate::ui::faults::suggestion::is_timed_pause;
+use conclave_engine::sim::{Fault, Target};
+use conclave_learn::stale_write::advance_to_next_write;
+use conclave_text::t;
+
+impl Session {
+    /// Applies a button's action. If that is the suggested pause, first plays on until the leader is about to write.
+    pub fn apply_button_action(&self, fault: Fault) {
+        let mut paused_before_write = None;
+        if let Fault::Pause(Target::Process(node)) = fault
+            && is_timed_pause(*self, node)
+        {
+            self.update_player(|player| paused_before_write = advance_to_next_write(player, node).then_some(node));
+        }
+        self.apply_action(fault);
+        if let Some(node) = paused_before_write {
+            self.show_notice(t!("controls-paused-before-write", node));
+        }
+    }
+}
