@@ -118,7 +118,7 @@ search-stop = Abbrechen
 search-searching = Suche läuft …
 search-progress = { $runs } Läufe in { $seconds } s ausprobiert
 search-minimizing = Gegenbeispiel gefunden. Es wird minimiert …
-search-not-found = Kein Gegenbeispiel in { $runs } Läufen ({ $seconds } s). Manche Regeln sparen nur Zeit oder Nachrichten. Ohne sie wird keine Sicherheitseigenschaft verletzt.
+search-not-found = Kein Gegenbeispiel in { $runs } Läufen ({ $seconds } s). Manche Regeln schützen die Verfügbarkeit statt der Sicherheit. Was eine solche Regel verhindert, siehst du, wenn du unter "Regel deaktivieren" nur sie ausschaltest.
 search-impossible = Das kann bei diesem Algorithmus nicht passieren: { $reason }.
 search-no-workers = Die Suche ist nicht verfügbar, weil der Browser keinen Web Worker starten konnte. Nutze stattdessen "conclave-cli search".
 
@@ -172,6 +172,9 @@ compare-side-algorithm = Algorithmus { $side }
 compare-side-fencing = Fencing { $side }
 compare-fencing-on = Fencing an
 compare-fencing-off = Fencing aus
+# Names a side when the two runs differ in their disabled rules.
+compare-rule-disabled = Regel deaktiviert
+compare-rule-enabled = Regel aktiv
 # Names a side when both sides run the same algorithm.
 compare-side-name =
     { $fenced ->

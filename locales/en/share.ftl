@@ -118,7 +118,7 @@ search-stop = Stop
 search-searching = Searching…
 search-progress = Tried { $runs } runs in { $seconds } s
 search-minimizing = Found a counterexample. Minimizing it…
-search-not-found = No counterexample found in { $runs } runs ({ $seconds } s). Some rules are only optimizations that save time or messages. Disabling those rules never violates safety.
+search-not-found = No counterexample found in { $runs } runs ({ $seconds } s). Some rules protect availability rather than safety. To see what one of them prevents, disable only that rule under "Disable a rule".
 search-impossible = That can't happen with this algorithm: { $reason }.
 search-no-workers = The search is unavailable because the browser could not start a web worker. Use "conclave-cli search" instead.
 
@@ -172,6 +172,9 @@ compare-side-algorithm = Algorithm on the { $side }
 compare-side-fencing = Fencing on the { $side }
 compare-fencing-on = Fencing on
 compare-fencing-off = Fencing off
+# Names a side when the two runs differ in their disabled rules.
+compare-rule-disabled = Rule disabled
+compare-rule-enabled = Rule enabled
 # Names a side when both sides run the same algorithm.
 compare-side-name =
     { $fenced ->

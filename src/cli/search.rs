@@ -8,6 +8,7 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::turning_point::{Likelihood, estimate_likelihoods, turning_point};
 use conclave_engine::search::{Goal, MAX_RUN_TIME, Search, time_to_goal};
 use conclave_engine::sim::Micros;
+use conclave_formats::counterexample::{Counterexample, ExampleError, builtin_example, preferred_goal};
 use conclave_formats::document::{
     SearchGoalError, find_rule_mask, format_scenario_json, parse_duration, parse_search_goal, unknown_rule_message,
     why_unreachable,
@@ -20,7 +21,8 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-/// The most steps of a counterexample to print. A longer one is cut to its last steps.
+/// The most steps of a counterexample to print. A longer one is cut to its last steps and the step at which the
+/// disabled rule would have applied.
 const MAX_STEPS_SHOWN: usize = 40;
 /// Wall-clock time between progress messages.
 const PROGRESS_INTERVAL: Micros = 2_000_000;
@@ -32,11 +34,15 @@ pub struct SearchArgs {
     file: String,
     /// The outcome to search for: "violation", "two writers", "lost write", "stale read", "leaderless for 5s",
     /// "split vote twice", or any "when" condition of a script.
-    #[arg(long = "for", value_name = "GOAL", value_parser = parse_goal_arg)]
-    target: GoalArg,
+    #[arg(long = "for", value_name = "GOAL", value_parser = parse_goal_arg, required_unless_present = "example")]
+    target: Option<GoalArg>,
     /// Disable a rule before searching, by name (no_log_check) or by number. Can be repeated.
     #[arg(long, value_name = "ID", value_delimiter = ',')]
     without: Vec<String>,
+    /// Print the built-in counterexample for the one disabled rule instead of searching. Only the scenario's algorithm
+    /// and disabled rule are used. This also covers rules that protect availability rather than safety.
+    #[arg(long, conflicts_with_all = ["target", "budget", "seed", "found"])]
+    example: bool,
     /// Time limit for the search, in wall-clock time.
     #[arg(long, value_parser = parse_duration, default_value = "60s")]
     budget: Micros,
@@ -77,28 +83,45 @@ pub fn search(args: &SearchArgs) -> ExitCode {
         disabled |= rule_bits;
     }
     scenario.set_disabled_rules(disabled);
+    let example = builtin_example(scenario.algorithm, disabled);
+    let Some(target) = &args.target else {
+        return match example {
+            Ok(example) => print_counterexample(&example, "", &[]),
+            Err(error @ ExampleError::NoHarm) => report_not_found(error.to_string()),
+            Err(error) => report_errors(&[error]),
+        };
+    };
+    let preferred = preferred_goal(&scenario, target.goal);
     if !args.found.is_empty() {
-        return match shortest_of_files(&args.found, &scenario, args.target.goal) {
-            Ok(Some((minimized, at))) => print_counterexample(minimized, at, &args.target),
+        return match shortest_of_files(&args.found, &scenario, target.goal) {
+            Ok(Some((minimized, at))) => {
+                let named = preferred.and_then(|goal| Some((goal, time_to_goal(&minimized, goal, 2 * MAX_RUN_TIME)?)));
+                let (goal, at) = named.unwrap_or((target.goal, at));
+                print_found(minimized, goal, at, &target.text)
+            }
             Ok(None) => report_not_found(search::no_search_succeeded(args.found.len())),
             Err(problems) => report_errors(&problems),
         };
     }
-    if let Some(reason) = why_unreachable(args.target.goal, &Words::for_algorithm(scenario.algorithm.id())) {
+    if let Some(reason) = why_unreachable(target.goal, &Words::for_algorithm(scenario.algorithm.id())) {
         return report_not_found(reason);
     }
     let base_entries = scenario.script.len();
-    let search = Search::new(scenario, args.target.goal, faults, args.seed);
+    let search = Search::new(scenario, target.goal, faults, args.seed).preferring(preferred);
     let start = Instant::now();
     let elapsed = || u64::try_from(start.elapsed().as_micros()).unwrap_or(u64::MAX);
     let (round, found) = match search_in_parallel(&search, args.budget, &elapsed) {
         Ok(found) => found,
-        Err(rounds) => return report_not_found(search::cli_not_found(rounds, elapsed())),
+        Err(rounds) => {
+            let advice = if example.is_ok() { format!(" {}", t!("counterexample-cli-advice")) } else { String::new() };
+            return report_not_found(search::cli_not_found(rounds, elapsed()) + &advice);
+        }
     };
     let entries = found.script.len() - base_entries;
+    let goal = search.goal_reached_by(&found);
     let (minimized, at) = search.minimize(found);
     print_stderr(search::cli_found(round, elapsed(), entries, minimized.script.len() - base_entries, at));
-    print_counterexample(minimized, at, &args.target)
+    print_found(minimized, goal, at, &target.text)
 }
 
 /// Explains why there is no counterexample, and returns exit code 1.
@@ -107,11 +130,17 @@ fn report_not_found(reason: String) -> ExitCode {
     ExitCode::from(1)
 }
 
+/// Prints a run that reaches `goal` at time `at`. `goal_text` is the goal as the user wrote it.
+fn print_found(scenario: Scenario, goal: Goal, at: Micros, goal_text: &str) -> ExitCode {
+    let likelihoods = estimate_likelihoods(&scenario, goal, at);
+    print_counterexample(&Counterexample::found(scenario, goal, at), goal_text, &likelihoods)
+}
+
 /// Prints the scenario file to standard output and its explanation to standard error.
-fn print_counterexample(minimized: Scenario, at: Micros, goal_arg: &GoalArg) -> ExitCode {
-    match CounterexampleReport::new(minimized.clone(), at, &goal_arg.text) {
+fn print_counterexample(counterexample: &Counterexample, goal_text: &str, likelihoods: &[Likelihood]) -> ExitCode {
+    match CounterexampleReport::new(counterexample, goal_text) {
         Ok(found) => {
-            print_steps(&found, &estimate_likelihoods(&minimized, goal_arg.goal, at));
+            print_steps(&found, likelihoods);
             print_text(format_scenario_json(&found.recording))
         }
         Err(error) => report_errors(&[describe_scenario_error(&error)]),
@@ -185,15 +214,30 @@ fn shortest_of_files(
     Ok(candidates.into_iter().min_by_key(|(found, at)| (found.script.len(), *at)))
 }
 
-/// Prints the counterexample's steps, its outcome, and the last time at which the outcome was still avoidable.
+/// Prints the counterexample's title, steps and outcome. With `likelihoods`, also prints the last time at which the
+/// outcome was still avoidable.
 fn print_steps(found: &CounterexampleReport, likelihoods: &[Likelihood]) {
-    let omitted = found.steps.len().saturating_sub(MAX_STEPS_SHOWN);
-    if omitted > 0 {
-        print_stderr(search::lines_omitted(omitted));
+    print_stderr(&found.title);
+    if let Some(property) = &found.property {
+        print_stderr(t!("counterexample-property", property));
     }
-    for line in &found.steps[omitted..] {
+    let first_recent = found.steps.len().saturating_sub(MAX_STEPS_SHOWN);
+    let mut omitted = 0;
+    for (index, line) in found.steps.iter().enumerate() {
+        let notes = found.rule_notes(line);
+        if index < first_recent && notes.is_empty() {
+            omitted += 1;
+            continue;
+        }
+        if omitted > 0 {
+            print_stderr(search::lines_omitted(std::mem::take(&mut omitted)));
+        }
         print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), line.text));
+        notes.iter().for_each(|note| print_stderr(format_args!("{:>13} {note}", ">>")));
     }
-    print_stderr(format_args!("{}. {}", found.outcome.title, found.outcome.details));
-    print_stderr(search::avoidable_until(turning_point(likelihoods)));
+    print_stderr(format_args!("{:>9} ms  {}", format_instant(found.end), found.outcome));
+    found.verdict().into_iter().for_each(print_stderr);
+    if !likelihoods.is_empty() {
+        print_stderr(search::avoidable_until(turning_point(likelihoods)));
+    }
 }

@@ -121,7 +121,9 @@ test("Compatibility: actions taken while the app was loading are restored", { re
 test("Compatibility: a counterexample keeps its steps", { calm: true }, async ({ page }) => {
   await reloadWith(page, SESSION.counterexample, LINKS.counterexample);
   await act(page, "NextOfTale").waitFor();
-  assert.equal(await page.locator(".tale .why-step").count(), 2);
+  const steps = await page.locator(".tale .why-step").allTextContents();
+  assert.equal(steps.filter((step) => step.includes("becomes the leader")).length, 2);
+  assert.match(steps.at(-1), /Election Safety violated/);
 });
 
 test("Compatibility: analyzed logs are restored", { at: "#/logs" }, async ({ page }) => {

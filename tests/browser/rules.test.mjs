@@ -57,22 +57,26 @@ test("every family has its rules, each with what it is for", { at: "#/play/ring"
 
 test("the lab's workers find a run that shows what a rule is for, and it is told step by step", { calm: true, seconds: 120 }, async ({ page }) => {
   await takeOut(page, "plurality");
-  await act(page, "FindWithout").click();
+  await page.keyboard.press("Escape");
+  await act(page, "Menu").click();
+  await act(page, "Find").click();
+  await act(page, "Search").click();
   const tale = page.locator(".tale");
   await tale.waitFor({ timeout: 100_000 });
-  assert.match(await tale.locator("h2").textContent(), /^(Election Safety|Leader Completeness) violated with one rule disabled\. A candidate wins if a majority of the replies received so far grant it a vote$/);
+  assert.equal(await tale.locator("h2").textContent(), "Two leaders elected in one term");
+  assert.match(await tale.locator(".tale-cause").textContent(), /Require votes from a majority of all servers/);
   assert.match(await tale.locator(".tale-turn").textContent(), /was (still avoidable until|unavoidable from the start)/);
   await expectAccessible(page, { within: ".tale" });
   const steps = await tale.locator(".why-step").count();
   for (let step = 0; step < steps; step += 1) await act(page, "NextOfTale").click();
   await page.locator(".headline", { hasText: "violated" }).waitFor();
-  assert.match(await tale.locator(".tale-end").textContent(), / violated\. /);
+  assert.match(await tale.locator(".tale-end").textContent(), /Election Safety violated/);
   // It is a run like any other: whoever opens its address has it.
   await page.waitForFunction(() => location.hash.includes("?s="));
   await page.reload();
   await page.locator(".headline", { hasText: "One rule is disabled" }).waitFor();
   // The story goes on, until it is closed.
-  await tale.locator("h2", { hasText: " violated with one rule disabled. A candidate wins" }).waitFor();
+  await tale.locator("h2", { hasText: "Two leaders elected in one term" }).waitFor();
   assert.equal(await tale.locator(".why-step").count(), steps);
   await act(page, "CloseTale").click();
   await tale.waitFor({ state: "detached" });

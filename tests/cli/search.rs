@@ -23,7 +23,7 @@ fn search_prints_a_scenario_and_merges_results_from_other_searches() {
     std::fs::write(&none, "").expect("a writable file");
     // The same run with an extra action that has no effect.
     let text = String::from_utf8(found.stdout.clone()).expect("UTF-8");
-    let longer = text.replacen("\"without\":", "\"script\": [{ \"at\": \"1ms\", \"heal\": true }], \"without\":", 1);
+    let longer = text.replacen("\"script\":[", "\"script\": [{ \"at\": \"0ms\", \"heal\": true }, ", 1);
     assert_ne!(longer, text);
     std::fs::write(&long, longer).expect("a writable file");
     let merged = cli(&[&arguments[..], &["--found", &none, &long, &short]].concat(), "");
@@ -37,6 +37,20 @@ fn search_prints_a_scenario_and_merges_results_from_other_searches() {
     assert_eq!(other.status.code(), Some(2));
     assert!(stderr(&other).contains("short.json: "), "{}", stderr(&other));
     std::fs::remove_dir_all(directory).expect("cleanup succeeds");
+}
+
+#[test]
+fn example_marks_the_step_at_which_the_rule_would_have_applied() {
+    let example = |rules: &str| cli(&["search", "-", "--example", "--without", rules], "algorithm: raft");
+    let found = example("no_log_check");
+    let text = stderr(&found);
+    assert_eq!(found.status.code(), Some(0), "{text}");
+    assert!(text.starts_with("Loss of a committed entry\nViolated property: Leader Completeness\n"), "{text}");
+    assert!(text.contains(">> The disabled rule would have applied here"), "{text}");
+    let replayed = cli(&["run", "-"], &String::from_utf8_lossy(&found.stdout));
+    assert!(String::from_utf8_lossy(&replayed.stdout).contains("committed_survive"));
+    assert_eq!(example("commit_to_own_end").status.code(), Some(1));
+    assert_eq!(example("no_log_check,plurality").status.code(), Some(2));
 }
 
 #[test]

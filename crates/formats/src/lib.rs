@@ -1,5 +1,6 @@
 //! Conclave's input and output formats: scenario and experiment files, share links, URLs and machine-readable reports.
 
+pub mod counterexample;
 pub mod document;
 pub mod embed;
 pub mod link;

@@ -1,17 +1,22 @@
 //! Loads a run from any supported input: a scenario file, a share link, a URL or the id of a built-in scenario.
 
+use crate::counterexample::preferred_goal;
 use crate::document::{DocumentError, validate_scenario};
 use crate::link::ShareLink;
 use crate::url::{AppRoute, Page, RouteError, RunSpec, Url, ViewOptions};
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::Trigger;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::search::{Goal, MAX_RUN_TIME, time_to_goal};
 use conclave_engine::sim::{Micros, SECOND};
 use conclave_render::export::{ReplayError, default_time, replay_until, safe_link};
 use conclave_text::t;
 
 /// How long to simulate if neither the caller nor the URL says when to stop. Scenario files don't specify a duration.
 const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
+/// How long after its last scripted fault a counterexample may take to violate a property.
+const VIOLATION_WAIT: Micros = 20 * SECOND;
 
 #[derive(Clone, Debug)]
 pub struct RunSource {
@@ -101,7 +106,7 @@ impl RunSource {
             (None, None, Some(position)) if position != SeekTarget::START => {
                 replay_until(recording, position).map_or(at(DEFAULT_RUN_DURATION), |player| player.moment())
             }
-            _ => at(DEFAULT_RUN_DURATION),
+            _ => at(late_violation(recording).unwrap_or(DEFAULT_RUN_DURATION)),
         }
     }
 
@@ -117,6 +122,19 @@ impl RunSource {
         };
         replay_until(recording, position)
     }
+}
+
+/// The time of the first violation in a scenario with disabled rules, if that is after the default duration. This lets
+/// a saved counterexample replay as far as its violation.
+fn late_violation(recording: &Recording) -> Option<Micros> {
+    let scenario = &recording.scenario;
+    if scenario.disabled_rule_mask() == 0 || !recording.actions.is_empty() {
+        return None;
+    }
+    let times = scenario.script.iter().map(|entry| if let Trigger::At(_, at) = entry.trigger { at } else { 0 });
+    let until = times.max().unwrap_or(0).min(MAX_RUN_TIME) + VIOLATION_WAIT;
+    let named = preferred_goal(scenario, Goal::Violation).and_then(|goal| time_to_goal(scenario, goal, until));
+    named.or_else(|| time_to_goal(scenario, Goal::Violation, until)).filter(|&at| at > DEFAULT_RUN_DURATION)
 }
 
 fn parse_url(text: &str) -> Result<RunSource, RunSourceError> {

@@ -67,7 +67,7 @@ macro_rules! catalogs {
     };
 }
 catalogs! {
-    "common" "controls" "errors" "glossary" "lab" "learn" "logs" "scenarios" "share" "stage" "why"
+    "common" "controls" "counterexamples" "errors" "glossary" "lab" "learn" "logs" "scenarios" "share" "stage" "why"
     "raft" "paxos" "zab" "bully" "zookeeper" "lease" "appointed" "ring"
 }
 

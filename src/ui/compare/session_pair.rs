@@ -1,5 +1,6 @@
 //! Two sessions on a shared clock: advancing or seeking one also moves the other.
 
+use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::reactive::SetIfChanged;
 use crate::ui::routing::{browser_url, navigation};
 use crate::ui::session::Session;
@@ -67,6 +68,9 @@ impl SessionPair {
         if let Some(stop) = request.view.stop {
             navigation::pause_at(left, stop);
         }
+        if request.view.autoplay && !prefers_reduced_motion() {
+            left.play();
+        }
         right.sync_to(left.now.get_untracked());
         left.subscribe(move |sim, _| right.sync_to(sim.now()));
         right.subscribe(move |sim, _| left.sync_to(sim.now()));
@@ -76,8 +80,19 @@ impl SessionPair {
         (pair, notices)
     }
 
-    /// A side's display name: the algorithm, plus the fencing setting if both sides run the same algorithm.
+    /// Says whether a side runs with a rule disabled or enabled, if the two runs differ in their rules.
+    pub fn rule_label(&self, side: usize) -> Option<&'static str> {
+        let mask = |side: usize| self.sides[side].setup.with(|setup| setup.scenario.disabled_rule_mask());
+        let (own, other) = (mask(side), mask(1 - side));
+        (own != other).then(|| if own & !other != 0 { t!("compare-rule-disabled") } else { t!("compare-rule-enabled") })
+    }
+
+    /// A side's display name: its `rule_label`, or else the algorithm, plus the fencing setting if both sides run the
+    /// same algorithm.
     pub fn side_name(&self, side: usize) -> String {
+        if let Some(label) = self.rule_label(side) {
+            return label.into();
+        }
         self.comparison.with(|comparison| {
             let (algorithm, fenced) = comparison.sides[side];
             let algorithm_name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());

@@ -62,7 +62,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                         class="pick"
                         data-act="Fenced"
                         aria-label=t!("compare-side-fencing", side = side_label)
-                        hidden=move || !has_tokens()
+                        hidden=move || !has_tokens() || pair.rule_label(side).is_some()
                         prop:value=move || pair.comparison.with(|comparison| if comparison.sides[side].1 { "on" } else { "off" })
                         on:change=on_fencing_change
                     >
@@ -70,6 +70,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                         <option value="off">{t!("compare-fencing-off")}</option>
                     </select>
                 </div>
+                {move || pair.rule_label(side).map(|label| view! { <b class="lane-rule">{label}</b> })}
             </header>
             <div class="lane-stage">
                 <HeadlineBox layout=signals.layout>

@@ -1,97 +1,209 @@
-//! A side panel that steps through a counterexample and marks the last moment at which it could have been avoided.
+//! The panel that explains a counterexample: what goes wrong, the state that shows it, and the steps that lead to it.
 
-use super::dialog_state::{Counterexample, CounterexampleStep, SearchDialogState};
+use super::dialog_state::{SearchDialogState, SearchResult};
+use super::harm_view::HarmTable;
 use super::saved_result::clear_result;
+use crate::ui::autosave;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_engine::playback::SeekTarget;
 use conclave_engine::search::turning_point::{Likelihood, ROLLOUTS, turning_point};
-use conclave_engine::sim::Micros;
+use conclave_engine::sim::{Micros, SECOND};
+use conclave_formats::report::CounterexampleReport;
 use conclave_render::stage::fmt_num;
+use conclave_text::headline::Severity;
 use conclave_text::messages::search;
 use conclave_text::{format_instant, t};
 use leptos::html;
 use leptos::prelude::*;
 use std::fmt::Write;
 
+/// Approximate wall-clock duration of a replay from the start to the outcome.
+const REPLAY_DURATION: Micros = 12 * SECOND;
+
 #[component]
 pub fn CounterexamplePanel(session: Session, dialog: SearchDialogState) -> impl IntoView {
-    // Close the panel when a different run is opened.
-    Effect::new(move |previous: Option<u32>| {
-        let run = session.generation.get();
-        if previous.is_some_and(|previous| previous != run) {
+    // Close the panel when a different scenario is opened.
+    Effect::new(move |previous: Option<()>| {
+        session.generation.track();
+        let is_open = |result: &SearchResult| session.setup.with_untracked(|setup| result.is_run_of(&setup.scenario));
+        if previous.is_some() && !dialog.counterexample.with_untracked(|result| result.as_ref().is_none_or(is_open)) {
             dialog.counterexample.set(None);
         }
-        run
     });
-    move || {
-        dialog.counterexample.get().map(|counterexample| view! { <CounterexampleView session dialog counterexample/> })
+    move || dialog.counterexample.get().map(|result| view! { <CounterexampleView session dialog result/> })
+}
+
+/// Moves playback through a counterexample. Step `report.steps.len()` is the outcome.
+#[derive(Clone, Copy)]
+struct Walkthrough {
+    session: Session,
+    report: StoredValue<CounterexampleReport>,
+    /// The step that the user last selected. It tells apart steps that happen at the same time.
+    selected: RwSignal<Option<usize>>,
+    is_replaying: StoredValue<bool>,
+}
+
+impl Walkthrough {
+    fn new(session: Session, report: CounterexampleReport) -> Walkthrough {
+        let end = report.end;
+        let is_replaying = StoredValue::new(false);
+        // Playback stops at the outcome.
+        Effect::new(move |previous: Option<Micros>| {
+            let now = session.now.get();
+            if previous.is_some_and(|previous| previous < end && end <= now) && session.playing.get_untracked() {
+                is_replaying.set_value(false);
+                session.pause();
+                session.seek(end);
+            }
+            now
+        });
+        // The session pauses at any violation, but a replay continues past those that precede the outcome.
+        let is_violated =
+            Memo::new(move |_| session.headline.with(|headline| headline.severity == Severity::Violation));
+        Effect::new(move |_| {
+            if is_violated.get() && is_replaying.get_value() {
+                is_replaying.set_value(false);
+                let is_early = session.now.get_untracked() < end;
+                if is_early { session.play() } else { session.seek(end) }
+            }
+        });
+        Walkthrough { session, report: StoredValue::new(report), selected: RwSignal::new(None), is_replaying }
+    }
+
+    fn outcome(self) -> usize {
+        self.report.with_value(|report| report.steps.len())
+    }
+
+    /// The step at the playback position, or `None` before the first step.
+    fn current(self) -> Option<usize> {
+        let now = self.session.now.get();
+        self.report.with_value(|report| {
+            let time = |index: usize| report.steps.get(index).map_or(report.end, |step| step.at);
+            let selected = self.selected.get().filter(|&index| time(index) == now);
+            selected.or_else(|| (0..=report.steps.len()).rfind(|&index| time(index) <= now))
+        })
+    }
+
+    /// Reopens the original run if the user has changed it, because the steps describe only that run.
+    fn restore_run(self) {
+        let session = self.session;
+        if session.action_count() > 0 {
+            let recording = self.report.with_value(|report| report.recording.clone());
+            let _ = autosave::with_history_entry(session, || session.open_recording(recording, SeekTarget::START));
+        }
+    }
+
+    fn go_to(self, index: usize) {
+        self.restore_run();
+        self.is_replaying.set_value(false);
+        self.selected.set(Some(index));
+        match self.report.with_value(|report| report.steps.get(index).map(|step| step.event).ok_or(report.end)) {
+            Ok(event) => self.session.go_to_event(event),
+            Err(end) => drop(self.session.seek_bounded(SeekTarget::At(end))),
+        }
+        reveal(".tale [aria-current]");
+    }
+
+    fn replay(self) {
+        self.restore_run();
+        self.selected.set(None);
+        self.session.seek_bounded(SeekTarget::START);
+        self.session.set_nearest_speed((self.report.with_value(|report| report.end.max(1)), REPLAY_DURATION));
+        self.is_replaying.set_value(true);
+        self.session.play();
+        // On a narrow screen, the cluster is above the panel.
+        window().scroll_to_with_x_and_y(0.0, 0.0);
     }
 }
 
+/// Scrolls the list of steps, and not the page, to the step that matches `selector` once it has been rendered.
+fn reveal(selector: &'static str) {
+    request_animation_frame(move || {
+        let (Some(list), Some(step)) = (dom::query(".tale .why-chain"), dom::query(selector)) else { return };
+        let (outer, inner) = (list.get_bounding_client_rect(), step.get_bounding_client_rect());
+        let offset = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+        list.set_scroll_top(list.scroll_top() + offset as i32);
+    });
+}
+
 #[component]
-fn CounterexampleView(session: Session, dialog: SearchDialogState, counterexample: Counterexample) -> impl IntoView {
+fn CounterexampleView(session: Session, dialog: SearchDialogState, result: SearchResult) -> impl IntoView {
+    let SearchResult { report, likelihoods } = result;
+    let walkthrough = Walkthrough::new(session, report.clone());
     let title: NodeRef<html::H2> = NodeRef::new();
     Effect::new(move |_| {
         if let Some(title) = title.get() {
             let _ = title.focus();
+            reveal(".tale-cause");
         }
     });
-    let current_step = RwSignal::new(None::<usize>);
-    let events: Vec<u64> = counterexample.steps.iter().map(|step| step.event).collect();
-    let last = events.len().saturating_sub(1);
-    let events = StoredValue::new(events);
-    let go_to_step = move |step: usize| {
-        current_step.set(Some(step));
-        if let Some(event) = events.with_value(|events| events.get(step).copied()) {
-            session.go_to_event(event);
-        }
-        // Wait until the step has been marked as current.
-        request_animation_frame(|| {
-            if let Some(element) = document().query_selector(".tale [aria-current]").ok().flatten() {
-                element.scroll_into_view_with_bool(false);
-            }
-        });
-    };
     let close = move |_| {
         clear_result();
         dialog.counterexample.set(None);
     };
-    let is_last_step = move || current_step.get() == Some(last);
-    let on_next = move |_| go_to_step(current_step.get().filter(|&step| step != last).map_or(0, |step| step + 1));
-    let turn = turning_point(&counterexample.likelihoods);
-    let turn_index = turn.map_or(0, |turn| counterexample.steps.iter().take_while(|step| step.at <= turn).count());
-    let turn_text = search::avoidable_until(turn);
-    let turn_marker = view! { <li class="tale-turn">{turn_text.clone()}</li> };
-    let render_step = move |(index, step): (usize, CounterexampleStep)| {
-        let current = move || (current_step.get() == Some(index)).then_some("step");
+    let current = Memo::new(move |_| walkthrough.current());
+    let is_at_end = move || current.get() == Some(walkthrough.outcome());
+    let on_next = move |_| walkthrough.go_to(current.get().filter(|_| !is_at_end()).map_or(0, |step| step + 1));
+    let render_step = move |index: usize, at: Micros, text: &str, notes: Vec<String>| {
+        let is_current = move || (current.get() == Some(index)).then_some("step");
         view! {
-            <li>
-                <button class="why-step" aria-current=current on:click=move |_| go_to_step(index)>
-                    <span class="ev-at">{format_instant(step.at)}</span>
-                    <span>{step.text}</span>
+            <li class:tale-cause=!notes.is_empty() class:tale-end=index == walkthrough.outcome()>
+                <button class="why-step" aria-current=is_current on:click=move |_| walkthrough.go_to(index)>
+                    <span class="ev-at">{format_instant(at)}</span>
+                    <span>{text.to_owned()}</span>
                 </button>
+                {notes.clone().into_iter().map(|note| view! { <p>{note}</p> }).collect_view()}
             </li>
         }
     };
-    let mut steps: Vec<AnyView> =
-        counterexample.steps.into_iter().enumerate().map(|step| render_step(step).into_any()).collect();
-    steps.insert(turn_index.min(steps.len()), turn_marker.into_any());
+    let steps = report.steps.iter().enumerate();
+    let mut steps: Vec<_> =
+        steps.map(|(index, step)| render_step(index, step.at, &step.text, report.rule_notes(step))).collect();
+    steps.push(render_step(steps.len(), report.end, &report.outcome, Vec::new()));
+    let words = session.words();
+    let disabled_rule = |id| view! { <p>{t!("counterexample-disabled", rule = words.name("switch", id))}</p> };
+    let footnote = match likelihoods.is_empty() {
+        true => view! { <li class="tale-note">{t!("counterexample-builtin")}</li> }.into_any(),
+        false => view! { <li class="tale-note"><TurningPoint likelihoods end=report.end/></li> }.into_any(),
+    };
     view! {
         <section class="why-panel tale" role="dialog" aria-labelledby="tale-title">
             <div class="why-head">
-                <h2 id="tale-title" node_ref=title tabindex="-1">{counterexample.title}</h2>
+                <h2 id="tale-title" node_ref=title tabindex="-1">{report.title.clone()}</h2>
                 <button class="btn icon quiet" data-act="CloseTale" aria-label=t!("search-close-result") on:click=close><Icon glyph=Glyph::Close/></button>
             </div>
-            {turn.map(|turn| view! {
-                <div class="tale-curve" role="img" aria-label=turn_text inner_html=render_likelihood_chart(&counterexample.likelihoods, turn, counterexample.end)></div>
-                <p class="why-foot">{t!("search-curve-legend")}</p>
-            })}
-            <ol class="why-chain" tabindex="0" aria-labelledby="tale-title">{steps}</ol>
-            <p class="tale-end" hidden=move || !is_last_step()>{counterexample.conclusion}</p>
-            <div class="dialog-foot">
-                <button class="btn primary" data-act="NextOfTale" on:click=on_next>{move || if is_last_step() { t!("search-replay") } else { t!("search-next-step") }}</button>
+            <div class="tale-facts">
+                {report.property.clone().map(|property| view! { <p class="tale-property">{t!("counterexample-property", property)}</p> })}
+                {report.recording.disabled_rules().into_iter().map(disabled_rule).collect_view()}
+            </div>
+            <HarmTable session kind=report.view/>
+            <ol class="why-chain" tabindex="0" aria-labelledby="tale-title">
+                {steps}
+                {report.verdict().map(|verdict| view! { <li class="tale-note">{verdict}</li> })}
+                {footnote}
+            </ol>
+            <div class="tale-actions">
+                <button class="btn" data-act="ReplayTale" on:click=move |_| walkthrough.replay()>{t!("search-replay")}</button>
+                <button class="btn" data-act="NextOfTale" on:click=on_next>{move || if is_at_end() { t!("counterexample-first-step") } else { t!("search-next-step") }}</button>
+                {report.comparison_url.clone().map(|url| view! { <a class="btn primary" data-act="CompareWithRule" href=url>{t!("counterexample-compare")}</a> })}
             </div>
         </section>
+    }
+}
+
+/// Says until when the outcome was avoidable, with a chart of its likelihood.
+#[component]
+fn TurningPoint(likelihoods: Vec<Likelihood>, end: Micros) -> impl IntoView {
+    let turn = turning_point(&likelihoods);
+    let text = search::avoidable_until(turn);
+    view! {
+        <p class="tale-turn">{text.clone()}</p>
+        {turn.map(|turn| view! {
+            <div class="tale-curve" role="img" aria-label=text inner_html=render_likelihood_chart(&likelihoods, turn, end)></div>
+            <p>{t!("search-curve-legend")}</p>
+        })}
     }
 }
 

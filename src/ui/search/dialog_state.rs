@@ -1,7 +1,10 @@
 //! Open/closed state of the search and rules dialogs, shared through context.
 
+use conclave_engine::playback::Recording;
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::turning_point::Likelihood;
-use conclave_engine::sim::Micros;
+use conclave_formats::link::ShareLink;
+use conclave_formats::report::CounterexampleReport;
 use leptos::prelude::*;
 
 /// Whether the dialog for disabling rules is open.
@@ -28,7 +31,7 @@ pub struct SearchDialogState {
     pub open: RwSignal<bool>,
     /// Whether the counterexample search starts as soon as the dialog opens.
     pub auto_start: RwSignal<bool>,
-    pub counterexample: RwSignal<Option<Counterexample>>,
+    pub counterexample: RwSignal<Option<SearchResult>>,
 }
 
 impl SearchDialogState {
@@ -43,20 +46,22 @@ impl SearchDialogState {
     }
 }
 
-/// A run that the search found, with a step-by-step explanation.
+/// A counterexample with a step-by-step explanation.
 #[derive(Clone, Debug)]
-pub struct Counterexample {
-    pub title: String,
-    pub steps: Vec<CounterexampleStep>,
-    /// The simulated time at which the run meets the searched-for condition, such as a safety violation.
-    pub end: Micros,
-    pub conclusion: String,
+pub struct SearchResult {
+    pub report: CounterexampleReport,
+    /// How likely the outcome is over the course of the run. Empty for a built-in example.
     pub likelihoods: Vec<Likelihood>,
 }
 
-#[derive(Clone, Debug)]
-pub struct CounterexampleStep {
-    pub event: u64,
-    pub at: Micros,
-    pub text: String,
+impl SearchResult {
+    /// Whether `scenario` is this counterexample's. Ignores the title and description, which are generated text that
+    /// depends on the language and the version.
+    pub fn is_run_of(&self, scenario: &Scenario) -> bool {
+        let encode = |scenario: &Scenario| {
+            let untitled = Scenario { title: String::new(), description: String::new(), ..scenario.clone() };
+            ShareLink::from_recording(Recording::new(untitled), 0).encode()
+        };
+        encode(scenario) == encode(&self.report.recording.scenario)
+    }
 }

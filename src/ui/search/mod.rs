@@ -4,6 +4,7 @@
 
 pub mod counterexample_panel;
 pub mod dialog_state;
+mod harm_view;
 pub mod rules_dialog;
 pub mod saved_result;
 pub mod search_dialog;

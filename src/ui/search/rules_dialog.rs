@@ -1,6 +1,7 @@
 //! A dialog that lists the algorithm's rules, each with a switch to disable it. Toggling one is an ordinary action.
 
 use super::dialog_state::{RulesDialogState, SearchDialogState};
+use super::saved_result::{EXAMPLE_GOAL, open_result};
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::rule_link::RuleLink;
@@ -27,11 +28,23 @@ fn RuleList(session: Session, dialog: RulesDialogState) -> impl IntoView {
     let algorithm = session.words().algorithm_name(session.setup.with_untracked(|setup| setup.algorithm().id()));
     let rules = session.with_sim(|sim| sim.switches());
     let rows = rules.iter().enumerate().map(|(index, rule)| view! { <RuleRow session disabled index rule/> });
+    // Why the disabled rule has no counterexample. It is cleared when the switches change.
+    let problem = RwSignal::new(None::<String>);
+    Effect::new(move |_| {
+        disabled.track();
+        problem.set(None);
+    });
     let search_button = move |search: SearchDialogState| {
+        // A single rule has a built-in example. A combination of rules needs a search.
         let start_search = move |_| {
+            let rules = disabled.get_untracked();
+            if rules.count_ones() > 1 {
+                search.auto_start.set(true);
+                search.open.set(true);
+            } else if let Err(error) = open_result(session, search, EXAMPLE_GOAL, &rules.to_string()) {
+                return problem.set(Some(error.to_string()));
+            }
             dialog.0.set(false);
-            search.auto_start.set(true);
-            search.open.set(true);
         };
         let none_disabled = move || disabled.get() == 0;
         view! { <button class="btn primary" data-act="FindWithout" hidden=none_disabled on:click=start_search>{t!("search-title")}</button> }
@@ -40,7 +53,7 @@ fn RuleList(session: Session, dialog: RulesDialogState) -> impl IntoView {
         <p>{t!("search-rules-intro", algorithm)}</p>
         <ul class="removable">{rows.collect_view()}</ul>
         <div class="removed">
-            <p role="status">{move || t!("search-disabled-count", count = disabled.get().count_ones())}</p>
+            <p role="status">{move || problem.get().unwrap_or_else(|| t!("search-disabled-count", count = disabled.get().count_ones()))}</p>
             {SearchDialogState::from_context().map(search_button)}
         </div>
     }
@@ -60,9 +73,10 @@ fn RuleRow(session: Session, disabled: Memo<u64>, index: usize, rule: &'static D
         <li class:out=is_disabled>
             <label>
                 <input type="checkbox" role="switch" data-rule=rule.id prop:checked=move || !is_disabled() on:change=on_toggle/>
-                {words.name("for", rule.id)}
+                {words.name("switch", rule.id)}
             </label>
             <RuleLink rule=rule_text/>
+            <p class="rule-purpose">{words.name("for", rule.id)}</p>
             <p hidden=move || !is_disabled()>{t!("search-rule-disabled", effect = words.name("without", rule.id))}</p>
         </li>
     }

@@ -1,20 +1,24 @@
-//! Parses a worker's search result and keeps it in session storage, so that it survives a reload.
+//! Opens a counterexample and keeps it in session storage, so that it survives a reload.
 
-use super::dialog_state::{Counterexample, CounterexampleStep, SearchDialogState};
+use super::dialog_state::{SearchDialogState, SearchResult};
+use crate::ui::autosave;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::session::Session;
-use conclave_engine::playback::Recording;
+use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::search::turning_point::Likelihood;
-use conclave_formats::document::{DocumentError, first_message, parse_scenario};
-use conclave_formats::link::ShareLink;
+use conclave_formats::counterexample::{Counterexample, ExampleError, builtin_example};
+use conclave_formats::document::{DocumentError, first_message, parse_scenario, parse_search_goal};
 use conclave_formats::report::CounterexampleReport;
 use conclave_text::messages::describe_scenario_error;
-use conclave_text::{EventLine, t};
+use conclave_text::t;
 use leptos::prelude::*;
 use web_sys::Storage;
 
 const STORAGE_KEY: &str = "conclave.tale";
+/// Takes the place of the search goal for a built-in example. The reply is then the bit mask of the example's rule.
+pub const EXAMPLE_GOAL: &str = "built-in example";
 
 /// The reason that a search worker's reply can't be opened as a counterexample run.
 #[derive(Debug, thiserror::Error)]
@@ -25,26 +29,40 @@ pub enum ReplyError {
     Document(Vec<DocumentError>),
     #[error("{}", describe_scenario_error(.0))]
     Scenario(ScenarioError),
+    #[error(transparent)]
+    Example(#[from] ExampleError),
 }
 
-/// Parses a reply from the worker's `run_round` into a counterexample and its recording.
-pub fn parse_result(goal: &str, reply: &str) -> Result<(Counterexample, Recording), ReplyError> {
+/// Replaces the current run with the counterexample in `reply`, paused at its outcome, and opens its panel.
+pub fn open_result(session: Session, dialog: SearchDialogState, goal: &str, reply: &str) -> Result<(), ReplyError> {
+    let result = parse_result(session.setup.with_untracked(|setup| setup.algorithm()), goal, reply)?;
+    let (recording, outcome) = (result.report.recording.clone(), SeekTarget::At(result.report.end));
+    autosave::with_history_entry(session, || session.open_recording(recording, outcome))
+        .map_err(ReplyError::Scenario)?;
+    save_result(goal, reply);
+    dialog.counterexample.set(Some(result));
+    Ok(())
+}
+
+fn parse_result(algorithm: Algorithm, goal: &str, reply: &str) -> Result<SearchResult, ReplyError> {
+    let (counterexample, likelihoods) = match goal {
+        EXAMPLE_GOAL => (builtin_example(algorithm, reply.parse().unwrap_or(0))?, Vec::new()),
+        _ => parse_worker_reply(goal, reply)?,
+    };
+    let report = CounterexampleReport::new(&counterexample, goal).map_err(ReplyError::Scenario)?;
+    Ok(SearchResult { report, likelihoods })
+}
+
+/// Parses a reply from the worker's `run_round`.
+fn parse_worker_reply(goal: &str, reply: &str) -> Result<(Counterexample, Vec<Likelihood>), ReplyError> {
+    let goal = parse_search_goal(goal).map_err(|_| ReplyError::Malformed)?;
     let (numbers, document) = reply.split_once('\n').unwrap_or_default();
     let numbers: Vec<u64> = numbers.split(' ').filter_map(|number| number.parse().ok()).collect();
     let (end, likelihoods) = numbers.split_first().ok_or(ReplyError::Malformed)?;
     let likelihoods =
         likelihoods.chunks_exact(2).map(|pair| Likelihood { at: pair[0], hits: pair[1] as u32 }).collect();
     let recording = parse_scenario(document).map_err(ReplyError::Document)?;
-    let report = CounterexampleReport::new(recording.scenario, *end, goal).map_err(ReplyError::Scenario)?;
-    let to_step = |line: EventLine| CounterexampleStep { event: line.event, at: line.at, text: line.text };
-    let counterexample = Counterexample {
-        title: report.recording.scenario.title.clone(),
-        steps: report.steps.into_iter().map(to_step).collect(),
-        end: *end,
-        conclusion: format!("{}. {}", report.outcome.title, report.outcome.details),
-        likelihoods,
-    };
-    Ok((counterexample, report.recording))
+    Ok((Counterexample::found(recording.scenario, goal, *end), likelihoods))
 }
 
 fn session_storage() -> Option<Storage> {
@@ -55,7 +73,7 @@ fn load_result() -> Option<String> {
     session_storage()?.get_item(STORAGE_KEY).ok().flatten()
 }
 
-pub fn save_result(goal: &str, reply: &str) {
+fn save_result(goal: &str, reply: &str) {
     if let Some(storage) = session_storage() {
         let _ = storage.set_item(STORAGE_KEY, &format!("{goal}\n{reply}"));
     }
@@ -77,16 +95,11 @@ chunk! { search:
     pub fn restore_result(session: Session, dialog: SearchDialogState) -> () {
         let saved = load_result().unwrap_or_default();
         let (goal, reply) = saved.split_once('\n').unwrap_or_default();
-        // The title and description are generated text, so they depend on the language and the version.
-        let to_comparable = |Recording { mut scenario, .. }: Recording| {
-            scenario.title.clear();
-            scenario.description.clear();
-            ShareLink::from_recording(Recording::new(scenario), 0).encode()
-        };
-        if let Ok((counterexample, recording)) = parse_result(goal, reply)
-            && to_comparable(recording) == to_comparable(session.recording())
+        let scenario = session.recording().scenario;
+        if let Ok(result) = parse_result(scenario.algorithm, goal, reply)
+            && result.is_run_of(&scenario)
         {
-            dialog.counterexample.set(Some(counterexample));
+            dialog.counterexample.set(Some(result));
         }
     }
 }

@@ -1,12 +1,11 @@
 //! Coordinates a search. Each worker runs rounds until one finds a counterexample, time runs out or the user stops it.
 
 use super::dialog_state::SearchDialogState;
-use super::saved_result::{ReplyError, parse_result, save_result};
+use super::saved_result::open_result;
 use super::worker::FOUND_SENTINEL;
-use crate::ui::autosave;
 use crate::ui::lab::worker_pool::{MAX_WORKERS, js_object, spawn_worker};
 use crate::ui::session::Session;
-use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::playback::Recording;
 use conclave_formats::document::{format_scenario_json, parse_search_goal, why_unreachable};
 use conclave_text::messages::search;
 use conclave_text::t;
@@ -167,17 +166,8 @@ impl SearchState {
     fn open_counterexample(&self, reply: &str) {
         self.finish(SearchPhase::Idle);
         let goal = self.task.with_value(|task| task.goal.clone());
-        let opened = parse_result(&goal, reply).and_then(|(counterexample, recording)| {
-            autosave::with_history_entry(self.session, || self.session.open_recording(recording, SeekTarget::START))
-                .map_err(ReplyError::Scenario)?;
-            Ok(counterexample)
-        });
-        match opened {
-            Ok(counterexample) => {
-                save_result(&goal, reply);
-                self.dialog.open.set(false);
-                self.dialog.counterexample.set(Some(counterexample));
-            }
+        match open_result(self.session, self.dialog, &goal, reply) {
+            Ok(()) => self.dialog.open.set(false),
             Err(error) => self.phase.set(SearchPhase::Failed(error.to_string())),
         }
     }

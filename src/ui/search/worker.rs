@@ -5,6 +5,7 @@ use crate::ui::loading::chunk_macro::chunk;
 use conclave_engine::playback::Recording;
 use conclave_engine::search::Search;
 use conclave_engine::search::turning_point::estimate_likelihoods;
+use conclave_formats::counterexample::preferred_goal;
 use conclave_formats::document::{format_scenario_json, parse_scenario, parse_search_faults, parse_search_goal};
 use js_sys::{Date, Function, Reflect};
 use std::cell::Cell;
@@ -48,9 +49,11 @@ fn run_round(task: &JsValue, on_progress: &Function) -> Result<JsValue, ErrorMes
         }
         true
     };
-    let search = Search::new(scenario, goal, faults, number("seed"));
+    let preferred = preferred_goal(&scenario, goal);
+    let search = Search::new(scenario, goal, faults, number("seed")).preferring(preferred);
     let Some(counterexample) = search.round(number("round"), &should_continue) else { return Ok("".into()) };
     report(FOUND_SENTINEL);
+    let goal = search.goal_reached_by(&counterexample);
     let (minimized, at) = search.minimize(counterexample);
     let mut reply = at.to_string();
     for likelihood in estimate_likelihoods(&minimized, goal, at) {

@@ -4,7 +4,7 @@
 use super::fault_generator::{FaultGenerator, random_duration};
 use super::fingerprint::{Fingerprint, fingerprint};
 use super::goal::Goal;
-use super::minimize::{LONG_SCRIPT, time_to_goal};
+use super::minimize::{LONG_SCRIPT, MAX_WAIT_FOR_GOAL, last_entry_time, time_to_goal};
 use super::monitored_run::MonitoredRun;
 use crate::scenarios::{Entry, Scenario};
 use crate::sim::faults::descriptions::ACTIONS;
@@ -27,12 +27,16 @@ const SMALL_CLUSTER: u8 = 3;
 const TOURNAMENT_SIZE: usize = 8;
 /// Probability, in parts per million, that the search keeps a state whose hash it has already seen.
 const KEEP_DUPLICATE_PPM: u32 = 30_000;
+/// Number of initial rounds that accept only the preferred goal, if the search has one.
+const PREFERRED_ROUNDS: u64 = 30;
 
 /// The configuration of a search for `goal`, starting from `scenario`.
 #[derive(Clone, Debug)]
 pub struct Search {
     scenario: Scenario,
     goal: Goal,
+    /// A special case of `goal` that makes a clearer counterexample.
+    preferred: Option<Goal>,
     allowed: Vec<&'static str>,
     seed: u64,
     /// Cluster sizes (in nodes) that successive search rounds cycle through.
@@ -68,7 +72,26 @@ impl Search {
         // Membership changes need spare nodes.
         let may_shrink = is_plain && scenario.nodes > SMALL_CLUSTER && !change_members;
         let sizes = if may_shrink { vec![SMALL_CLUSTER, scenario.nodes] } else { vec![scenario.nodes] };
-        Search { scenario, goal, allowed, seed, sizes, change_members, follower_reads, max_entries: MAX_ENTRIES }
+        let (preferred, max_entries) = (None, MAX_ENTRIES);
+        Search { scenario, goal, preferred, allowed, seed, sizes, change_members, follower_reads, max_entries }
+    }
+
+    /// Makes the search look for `preferred`, a special case of its goal, before it settles for any run that reaches
+    /// the goal.
+    #[must_use]
+    pub fn preferring(self, preferred: Option<Goal>) -> Search {
+        Search { preferred, ..self }
+    }
+
+    /// The preferred goal if `counterexample` reaches it, and otherwise the search's general goal.
+    pub fn goal_reached_by(&self, counterexample: &Scenario) -> Goal {
+        let until = last_entry_time(counterexample) + MAX_WAIT_FOR_GOAL;
+        self.preferred.filter(|&goal| time_to_goal(counterexample, goal, until).is_some()).unwrap_or(self.goal)
+    }
+
+    /// The same search for exactly this goal.
+    pub(super) fn with_goal(&self, goal: Goal) -> Search {
+        Search { goal, preferred: None, ..self.clone() }
     }
 
     /// A search for a run with fewer script entries than `counterexample`. Attempts alternate between using only its
@@ -103,7 +126,8 @@ impl Search {
     /// Runs one independent search round and returns a scenario whose script reaches the goal, if it finds one. Polls
     /// `should_continue` for cancellation.
     pub fn round(&self, number: u64, should_continue: &dyn Fn() -> bool) -> Option<Scenario> {
-        self.explore(number, BASE_EXPANSIONS * luby(number + 1), &mut 0, should_continue)
+        let goal = self.preferred.filter(|_| number < PREFERRED_ROUNDS).unwrap_or(self.goal);
+        self.with_goal(goal).explore(number, BASE_EXPANSIONS * luby(number + 1), &mut 0, should_continue)
     }
 
     /// Searches for a scenario that reaches the goal by injecting faults into saved states, up to `expansions` times.

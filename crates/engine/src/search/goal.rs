@@ -3,8 +3,8 @@
 use crate::scenarios::Condition;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::{
-    Changes, ClientRequest, Kernel, Micros, RequestOutcome, Simulation, Tenure, Verdict, WriteOutcome,
-    check_linearizability,
+    Changes, ClientRequest, InvariantStatus, Kernel, Micros, RequestOutcome, Simulation, Tenure, Verdict, Violation,
+    WriteOutcome, check_linearizability,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -13,6 +13,9 @@ pub enum Goal {
     Condition(Condition),
     /// The search looks for a run that violates an invariant while the invariant's assumptions hold.
     Violation,
+    /// The search looks for a run whose `reported_violation` is of the invariant `id`. If `partitioned` is set, a
+    /// network partition must separate the two processes involved.
+    Property { id: &'static str, partitioned: bool },
     /// The search looks for a run that loses a write that was already acknowledged to the client.
     LostWrite,
     /// The search looks for a run in which a client read returns a stale value, violating linearizability.
@@ -54,7 +57,14 @@ impl GoalMonitor {
     pub(crate) fn observe(&mut self, simulation: &dyn Simulation, changes: &Changes) -> bool {
         let kernel = simulation.kernel();
         match self.goal {
-            Goal::Violation => changes.verdicts && has_violation(simulation),
+            Goal::Violation => changes.verdicts && reported_violation(simulation).is_some(),
+            Goal::Property { id, partitioned } => {
+                let is_wanted = |(status, violation): (&InvariantStatus, Violation)| {
+                    let is_cut = || matches!(violation.processes, [Some(a), Some(b)] if kernel.network.is_cut(a, b));
+                    status.invariant.id == id && (!partitioned || is_cut())
+                };
+                changes.verdicts && reported_violation(simulation).is_some_and(is_wanted)
+            }
             Goal::LostWrite => changes.leadership && kernel.clients.write_counts().lost > 0,
             Goal::StaleRead => {
                 let is_answered = |request: &ClientRequest| matches!(request.outcome, RequestOutcome::Read { .. });
@@ -90,9 +100,13 @@ impl GoalMonitor {
     }
 }
 
-/// Whether any invariant has been violated, ignoring violations that occurred while its assumptions did not hold.
-fn has_violation(simulation: &dyn Simulation) -> bool {
-    simulation.invariants().iter().any(|status| matches!(status.verdict, Verdict::Violated(_)))
+/// The violation that the run's headline reports: the first violated invariant in the protocol's list. Ignores
+/// violations that occurred while an invariant's assumptions did not hold.
+pub fn reported_violation(simulation: &dyn Simulation) -> Option<(&InvariantStatus, Violation)> {
+    simulation.invariants().iter().find_map(|status| match status.verdict {
+        Verdict::Violated(violation) => Some((status, violation)),
+        _ => None,
+    })
 }
 
 fn could_elect(kernel: &Kernel) -> bool {

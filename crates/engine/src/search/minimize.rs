@@ -35,6 +35,8 @@ const MINIMAL_ENTRIES: usize = 1;
 const STEP_BUDGET: u64 = 25_000_000;
 /// How much longer than the best counterexample so far a smaller one may take to reach the goal after its last fault.
 const GRACE: Micros = SECOND;
+/// How long after its last script entry a counterexample may take to reach the goal.
+pub(super) const MAX_WAIT_FOR_GOAL: Micros = 20 * SECOND;
 /// Units, coarsest first, to which the minimizer tries to round the times in a counterexample's script.
 const ROUNDING_UNITS_MS: [Micros; 7] = [1_000, 500, 100, 50, 10, 5, 1];
 
@@ -49,6 +51,10 @@ impl Search {
     /// Shrinks `counterexample` and returns the shortest version found and the time at which it reaches the goal.
     /// Script entries that the search did not generate are kept.
     pub fn minimize(&self, counterexample: Scenario) -> (Scenario, Micros) {
+        self.with_goal(self.goal_reached_by(&counterexample)).shrink(counterexample)
+    }
+
+    fn shrink(&self, counterexample: Scenario) -> (Scenario, Micros) {
         let cost = |minimizer: &Minimizer| (minimizer.scenario.script.len(), minimizer.end);
         let mut best = Minimizer::new(counterexample, self.fixed_entries(), self.goal(), 0);
         best.finish();
@@ -93,7 +99,7 @@ struct Minimizer {
 impl Minimizer {
     /// Starts minimizing with the fast pass, which removes chunks of entries.
     fn new(counterexample: Scenario, fixed_entries: usize, goal: Goal, attempt: u64) -> Minimizer {
-        let end = last_entry_time(&counterexample) + 20 * SECOND;
+        let end = last_entry_time(&counterexample) + MAX_WAIT_FOR_GOAL;
         let rng = Pcg::new(counterexample.seed, 7 + attempt);
         let mut minimizer = Minimizer { goal, fixed_entries, rng, steps: 0, end, scenario: counterexample.clone() };
         minimizer.try_accept(counterexample);
@@ -259,7 +265,7 @@ fn entry_time(entry: &Entry) -> Micros {
     if let Trigger::At(at, _) = entry.trigger { at } else { 0 }
 }
 
-fn last_entry_time(scenario: &Scenario) -> Micros {
+pub(super) fn last_entry_time(scenario: &Scenario) -> Micros {
     scenario.script.iter().map(entry_time).max().unwrap_or(0)
 }
 

@@ -12,5 +12,5 @@ mod target_selection;
 pub mod turning_point;
 
 pub use explore::{MAX_RUN_TIME, Search};
-pub use goal::Goal;
+pub use goal::{Goal, reported_violation};
 pub use minimize::time_to_goal;

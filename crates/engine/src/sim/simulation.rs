@@ -36,6 +36,9 @@ pub trait Simulation {
     fn switches(&self) -> &'static [DisableableRule];
     /// The current value on one process of the protocol setting whose `Field::key` is `key`.
     fn setting(&self, process: ProcessId, key: u8) -> Value;
+    /// Replaces the set of disabled rules (bit `i` stands for `switches()[i]`) without logging an event or notifying
+    /// the processes. This is for what-if analysis. A recorded run uses `Fault::ChangeSetting` instead.
+    fn override_disabled_rules(&mut self, mask: u64);
     /// Starts a new event history that retains up to `capacity` events. Events aren't retained by default.
     fn enable_history(&mut self, capacity: usize);
     /// Turns invariant checking on or off. It is on by default.

@@ -5,6 +5,7 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::turning_point::{ROLLOUTS, estimate_likelihoods, turning_point};
 use conclave_engine::search::{Goal, Search, time_to_goal};
 use conclave_engine::sim::{MINUTE, SECOND};
+use conclave_formats::counterexample::Counterexample;
 use conclave_formats::document::{format_scenario_json, parse_scenario, parse_search_faults, parse_search_goal};
 use conclave_formats::report::CounterexampleReport;
 
@@ -103,12 +104,14 @@ fn counterexample_has_a_turning_point_and_an_explanation() {
     assert_eq!(is_uncertain, Some(true), "without faults the violation is not certain");
     assert_eq!(likelihoods.last().map(|likelihood| (likelihood.at, likelihood.hits)), Some((at, ROLLOUTS)));
     assert!(turning_point(&likelihoods).is_some_and(|turn| turn < at));
-    let counterexample = CounterexampleReport::new(minimized, at, "broken promise").expect("valid scenario");
+    let counterexample =
+        CounterexampleReport::new(&Counterexample::found(minimized, Goal::Violation, at), "broken promise")
+            .expect("valid scenario");
     assert_eq!(
         counterexample.recording.scenario.title,
-        "Leader Completeness violated with one rule disabled. Servers vote without checking the candidate's log"
+        "Loss of a committed entry with one rule disabled. Servers vote without checking the candidate's log"
     );
-    assert!(counterexample.outcome.title.ends_with(" violated"));
+    assert!(counterexample.outcome.starts_with("Leader Completeness violated"));
     assert!(counterexample.steps.iter().any(|step| step.text.contains("leader")));
 }
 

@@ -1,45 +1,141 @@
-//! A step-by-step report of a counterexample that the search found.
+//! A step-by-step report of a counterexample, for the web app and the command line.
 
-use super::event_log::replay_to;
+use super::event_log::replay_events;
+use crate::counterexample::{Counterexample, Harm, HarmView, RuleStep};
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::scenarios::{Scenario, ScenarioError};
-use conclave_engine::sim::{DEFAULT_CAPACITY, Micros, Verdict};
-use conclave_text::headline::{Headline, headline};
+use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::search::{Goal, reported_violation};
+use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::{Event, EventKind, Micros, Simulation};
+use conclave_text::headline::{describe_violation, headline};
 use conclave_text::messages::search;
-use conclave_text::{EventLine, Topic, Words, describe_event, t};
+use conclave_text::{EventLine, Topic, Words, describe_event, message_kind, t};
+use std::collections::BTreeSet;
 
+#[derive(Clone, Debug)]
 pub struct CounterexampleReport {
     pub recording: Recording,
-    /// The events that lead to the outcome: actions, leadership changes and responses to clients.
+    /// What goes wrong, such as "Two leaders in one term".
+    pub title: String,
+    /// The name of the violated property. `None` if the run only reaches some other search goal.
+    pub property: Option<String>,
+    /// The events that lead to the outcome, such as faults, votes and commits. Includes the trigger of `rule_step`.
     pub steps: Vec<EventLine>,
-    /// A headline that describes the cluster's state at the end of the counterexample.
-    pub outcome: Headline,
+    /// Where a disabled rule would have applied. `None` if the outcome doesn't depend on a disabled rule.
+    pub rule_step: Option<RuleStep>,
+    /// The simulated time of the outcome.
+    pub end: Micros,
+    /// A description of the cluster's state at `end`.
+    pub outcome: String,
+    pub view: HarmView,
+    /// The URL fragment of a side-by-side replay with the rules enabled, if any rule is disabled.
+    pub comparison_url: Option<String>,
 }
 
 impl CounterexampleReport {
-    /// Replays `scenario` up to `at`, when `goal` is reached. An untitled scenario gets a title and description.
+    /// Replays the counterexample up to its harm. `goal` is the search goal as the user wrote it, and becomes the title
+    /// if no property is violated. An untitled scenario gets a title and a description.
     ///
     /// # Errors
     /// Fails if the scenario is invalid.
-    pub fn new(scenario: Scenario, at: Micros, goal: &str) -> Result<CounterexampleReport, ScenarioError> {
-        let mut recording = Recording::new(scenario);
+    pub fn new(counterexample: &Counterexample, goal: &str) -> Result<CounterexampleReport, ScenarioError> {
+        let Counterexample { harm, end, .. } = *counterexample;
+        let mut recording = Recording::new(counterexample.scenario.clone());
         let words = Words::for_algorithm(recording.scenario.algorithm.id());
-        let simulation = replay_to(&recording, Moment { at, steps: u64::MAX }, DEFAULT_CAPACITY)?;
-        let lines = simulation.history().events().map(|event| describe_event(&words, simulation.as_ref(), event));
-        let is_relevant = |topic: Topic| matches!(topic, Topic::Actions | Topic::Leadership | Topic::Clients);
-        let relevant: Vec<EventLine> = lines.filter(|line| !line.routine && is_relevant(line.topic)).collect();
-        let steps = relevant.chunk_by(are_similar).map(merge_similar).collect();
-        let outcome = headline(&words, simulation.as_ref());
+        let rule_step = counterexample.rule_step(&words);
+        let (steps, simulation) = list_steps(&words, &recording, end, rule_step.as_ref())?;
+        let sim = simulation.as_ref();
+        let violated = reported_violation(sim).map(|(status, _)| status);
+        let violated_id = violated.map(|status| status.invariant.id);
+        let property = violated_id.map(|id| words.name("property", id));
+        let (title, property, outcome) = match (harm, violated) {
+            (Harm::Symptom(symptom), _) => {
+                let (title, property) = symptom.title_and_property();
+                (title.into(), Some(property.into()), symptom.describe(sim))
+            }
+            (Harm::Goal(Goal::Violation | Goal::Property { .. }), Some(status)) => {
+                (words.name("harm", status.invariant.id), property, describe_violation(&words, status))
+            }
+            _ => (search::goal_label(goal), property, None),
+        };
+        let outcome = outcome.unwrap_or_else(|| {
+            let headline = headline(&words, sim);
+            format!("{}. {}", headline.title, headline.details)
+        });
         if recording.scenario.title.is_empty() {
-            let violated = simulation.invariants().iter().find(|status| matches!(status.verdict, Verdict::Violated(_)));
-            let violated = violated.map(|status| status.invariant.id);
-            recording.scenario.title =
-                search::counterexample_title(&words, goal, violated, &recording.disabled_rules());
-            recording.scenario.description = format!("{}. {}", outcome.title, outcome.details);
+            recording.scenario.title = search::counterexample_title(&words, &title, &recording.disabled_rules());
+            recording.scenario.description.clone_from(&outcome);
         }
-        Ok(CounterexampleReport { recording, steps, outcome })
+        let rule_applies_at = rule_step.as_ref().map_or(0, |step| step.trigger.at);
+        let comparison_url = counterexample.comparison_url(rule_applies_at).filter(|_| counterexample.rules != 0);
+        let view = harm.view(violated_id);
+        Ok(CounterexampleReport { recording, title, property, steps, rule_step, end, outcome, view, comparison_url })
     }
+
+    /// The lines that explain `step` if it is the one at which a disabled rule would have applied, and otherwise none.
+    pub fn rule_notes(&self, step: &EventLine) -> Vec<String> {
+        let Some(found) = self.rule_step.as_ref().filter(|found| found.trigger.event == step.event) else {
+            return Vec::new();
+        };
+        let words = Words::for_algorithm(self.recording.scenario.algorithm.id());
+        let join = |group: &str, separator: &str| {
+            found.rules.iter().map(|id| words.name(group, id)).collect::<Vec<_>>().join(separator)
+        };
+        let without = [Some(join("without", " ")), found.without_rule.clone()];
+        let without = without.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        let mut notes = vec![
+            t!("counterexample-rule-applies", count = found.rules.len(), rules = join("switch", "; ")),
+            t!("counterexample-without-rule", events = without),
+        ];
+        notes.extend(found.with_rule.as_ref().map(|events| t!("counterexample-with-rule", events)));
+        notes
+    }
+
+    /// Says whether the same faults have this outcome with the rules enabled. `None` if no rule is disabled.
+    pub fn verdict(&self) -> Option<&'static str> {
+        let verdict =
+            if self.rule_step.is_some() { t!("counterexample-prevented") } else { t!("counterexample-not-prevented") };
+        self.comparison_url.is_some().then_some(verdict)
+    }
+}
+
+/// Replays `recording` up to `end` and describes the events that matter to the outcome.
+fn list_steps(
+    words: &Words,
+    recording: &Recording,
+    end: Micros,
+    rule_step: Option<&RuleStep>,
+) -> Result<(Vec<EventLine>, Box<dyn Simulation>), ScenarioError> {
+    let is_rule_step = |line: &EventLine| rule_step.is_some_and(|step| step.trigger.event == line.event);
+    let (mut lines, mut seen_notes) = (Vec::new(), BTreeSet::new());
+    let simulation = replay_events(recording, Moment { at: end, steps: u64::MAX }, &mut |event, sim| {
+        let line = describe_event(words, sim, event);
+        let is_relevant = match event.kind {
+            // The line for the action or the role change already says this.
+            EventKind::ClientRequest { .. } | EventKind::Started { .. } => false,
+            EventKind::Note(note) if note.id == "leads" => false,
+            // Each node reports a commit when it learns of it, so keep only the first report.
+            EventKind::Note(note) => seen_notes.insert((note.id, note.numbers)),
+            EventKind::Sent { .. } => is_binding_vote(sim, event),
+            _ => !line.routine && matches!(line.topic, Topic::Actions | Topic::Leadership | Topic::Clients),
+        };
+        if is_relevant || is_rule_step(&line) {
+            lines.push(line);
+        }
+        true
+    })?;
+    let can_merge = |a: &EventLine, b: &EventLine| are_similar(a, b) && !is_rule_step(a) && !is_rule_step(b);
+    Ok((lines.chunk_by(can_merge).map(merge_similar).collect(), simulation))
+}
+
+/// Whether `event` sends a vote or a promise that counts toward a candidate's quorum.
+fn is_binding_vote(sim: &dyn Simulation, event: &Event) -> bool {
+    let EventKind::Sent { message, .. } = event.kind else { return false };
+    message_kind(sim, message.kind).is_some_and(|kind| {
+        let is_denied = kind.fields.iter().zip(message.values).any(|(&field, value)| field == "granted" && value == 0);
+        kind.has_purpose(Purpose::DurableVote) && !is_denied
+    })
 }
 
 /// Whether two client events can share a report line: they are simultaneous and differ only in their numbers.

@@ -57,7 +57,7 @@ impl Comparison {
     }
 
     /// Recovers the comparison from a share link. `None` unless the link holds two runs.
-    pub(super) fn from_link(link: &ShareLink) -> Option<Comparison> {
+    pub(crate) fn from_link(link: &ShareLink) -> Option<Comparison> {
         let [left, right] = link.scenarios() else { return None };
         let side = |scenario: &Scenario| (scenario.algorithm, scenario.store.fencing != FencingMode::Off);
         let mut comparison = Comparison { sides: [side(left), side(right)], schedule: None, nodes: None, seed: None };

@@ -46,17 +46,16 @@ pub fn avoidable_until(until: Option<u64>) -> String {
     }
 }
 
-/// The title of a counterexample: the goal it reaches, then the effect of each disabled rule.
-/// `violated` is the id of the safety property that the run violates, if any.
-pub fn counterexample_title(words: &Words, goal: &str, violated: Option<&str>, disabled: &[&str]) -> String {
-    let syntax = if goal == "broken promise" { "violation" } else { goal };
-    let label = goals().into_iter().find(|(candidate, _)| *candidate == syntax);
-    let goal = match violated {
-        Some(id) if syntax == "violation" => t!("headline-violation", property = words.name("property", id)),
-        _ => label.map_or_else(|| sentence_case(goal), |(_, label)| label.into()),
-    };
+/// The display name of a search goal that is given in scenario file syntax.
+pub fn goal_label(goal: &str) -> String {
+    let label = goals().into_iter().find(|(syntax, _)| *syntax == goal);
+    label.map_or_else(|| sentence_case(goal), |(_, label)| label.into())
+}
+
+/// The title of a counterexample's scenario: what goes wrong (`goal`), then the effect of each disabled rule.
+pub fn counterexample_title(words: &Words, goal: &str, disabled: &[&str]) -> String {
     if disabled.is_empty() {
-        return goal;
+        return goal.into();
     }
     let effect = |id: &&str| sentence_case(words.name("without", id).trim_end_matches('.'));
     let effects: Vec<String> = disabled.iter().map(effect).collect();

@@ -5,8 +5,8 @@ use crate::sim::history::History;
 use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{Protocol, Timer};
 use crate::sim::{
-    Changes, DisableableRule, Fault, Field, Initiator, Inspection, InvariantStatus, Kernel, Micros, ProcessId,
-    Settings, Simulation, TimerProgress, Value,
+    Changes, DISABLED_RULES_KEY, DisableableRule, Fault, Field, Initiator, Inspection, InvariantStatus, Kernel, Micros,
+    ProcessId, Settings, Simulation, TimerProgress, Value,
 };
 
 impl<P: Protocol> Simulation for World<P> {
@@ -103,6 +103,12 @@ impl<P: Protocol> Simulation for World<P> {
     fn setting(&self, process: ProcessId, key: u8) -> Value {
         let slot = self.kernel.topology.slot(process).min(self.settings.len() - 1);
         self.settings[slot].value(key)
+    }
+
+    fn override_disabled_rules(&mut self, mask: u64) {
+        for settings in &mut self.settings {
+            settings.set(DISABLED_RULES_KEY, Value::Count(mask));
+        }
     }
 
     fn enable_history(&mut self, capacity: usize) {

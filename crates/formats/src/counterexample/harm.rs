@@ -1,0 +1,161 @@
+//! What goes wrong in a counterexample, and which view of the cluster shows it.
+
+use conclave_engine::search::Goal;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{EventKind, ProcessId, Simulation, Status, Target, WorkerStage};
+use conclave_text::{format_instant, format_nodes, t};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Harm {
+    /// The run reaches a search goal, such as an invariant violation.
+    Goal(Goal),
+    Symptom(Symptom),
+}
+
+/// Harm that no invariant covers, such as lost availability. A symptom counts only if the same run with the rule
+/// enabled doesn't show it at the same time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Symptom {
+    NoLeader,
+    TwoLeaders,
+    /// There is a leader, but a running node doesn't follow it.
+    NodeLeftOut,
+    /// A node follows another that is stopped or doesn't consider itself elected.
+    FollowsNonLeader,
+    /// The first leader lost its role.
+    LeaderDeposed,
+    /// Clients sent writes, and none has been acknowledged.
+    WriteStalled,
+    /// The store rejects the current leader's fencing token.
+    LeaderFenced,
+    /// Two nodes proposed the same epoch.
+    EpochReused,
+}
+
+/// The part of the cluster's state that shows a counterexample's harm.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum HarmView {
+    /// Each node's role, term and vote.
+    Votes,
+    Logs,
+    Store,
+}
+
+/// The invariants that are about leaders and votes. All others are about replicated data.
+const LEADERSHIP_INVARIANTS: [&str; 16] = [
+    "one_leader_per_term",
+    "one_vote_per_term",
+    "terms_never_fall",
+    "promises_survive_crashes",
+    "one_leader_per_epoch",
+    "epochs_never_fall",
+    "highest_live_wins",
+    "one_leader",
+    "highest_wins",
+    "leases_do_not_overlap",
+    "every_holder_has_its_number",
+    "turns_in_order",
+    "lowest_leads",
+    "leads_by_its_own_session",
+    "one_znode_per_session",
+    "watches_fire",
+];
+
+impl Harm {
+    /// The view that shows this harm. `violated` is the ID of the invariant that the run violates, if any.
+    pub fn view(self, violated: Option<&str>) -> HarmView {
+        match (self, violated) {
+            (Harm::Symptom(Symptom::LeaderFenced), _) | (_, Some("store_tokens_never_go_back")) => HarmView::Store,
+            (Harm::Goal(goal), _) if goal.needs_workload() => HarmView::Store,
+            (Harm::Symptom(Symptom::WriteStalled) | Harm::Goal(Goal::LostWrite | Goal::StaleRead), _) => HarmView::Logs,
+            (_, Some(id)) if !LEADERSHIP_INVARIANTS.contains(&id) => HarmView::Logs,
+            _ => HarmView::Votes,
+        }
+    }
+}
+
+impl Symptom {
+    const IDS: [(&str, Symptom); 8] = [
+        ("no_leader", Symptom::NoLeader),
+        ("two_leaders", Symptom::TwoLeaders),
+        ("node_left_out", Symptom::NodeLeftOut),
+        ("follows_non_leader", Symptom::FollowsNonLeader),
+        ("leader_deposed", Symptom::LeaderDeposed),
+        ("write_stalled", Symptom::WriteStalled),
+        ("leader_fenced", Symptom::LeaderFenced),
+        ("epoch_reused", Symptom::EpochReused),
+    ];
+
+    pub(super) fn by_id(id: &str) -> Option<Symptom> {
+        Symptom::IDS.iter().find(|(known, _)| *known == id).map(|&(_, symptom)| symptom)
+    }
+
+    /// A title for a run with this symptom, and the name of the property that such a run lacks.
+    pub(crate) fn title_and_property(self) -> (&'static str, &'static str) {
+        match self {
+            Symptom::NoLeader => (t!("symptom-no-leader"), t!("symptom-no-leader-property")),
+            Symptom::TwoLeaders => (t!("symptom-two-leaders"), t!("symptom-two-leaders-property")),
+            Symptom::NodeLeftOut => (t!("symptom-left-out"), t!("symptom-left-out-property")),
+            Symptom::FollowsNonLeader => (t!("symptom-wrong-leader"), t!("symptom-left-out-property")),
+            Symptom::LeaderDeposed => (t!("symptom-deposed"), t!("symptom-deposed-property")),
+            Symptom::WriteStalled => (t!("symptom-stalled"), t!("symptom-stalled-property")),
+            Symptom::LeaderFenced => (t!("symptom-fenced"), t!("symptom-fenced-property")),
+            Symptom::EpochReused => (t!("symptom-epoch-reused"), t!("symptom-epoch-reused-property")),
+        }
+    }
+
+    /// A sentence that describes the symptom in the simulation's current state, or `None` if the state doesn't show it.
+    pub fn describe(self, sim: &dyn Simulation) -> Option<String> {
+        let kernel = sim.kernel();
+        let state = |node: ProcessId| kernel.role_states[kernel.topology.slot(node)];
+        let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
+        let mut running = kernel.topology.nodes().filter(is_up);
+        let leaders: Vec<ProcessId> =
+            kernel.topology.nodes().filter(|node| is_up(node) && state(*node).role == Role::Leader).collect();
+        match self {
+            Symptom::NoLeader => leaders.is_empty().then(|| t!("symptom-no-leader-details").into()),
+            Symptom::TwoLeaders => {
+                (leaders.len() > 1).then(|| t!("symptom-two-leaders-details", nodes = format_nodes(&leaders)))
+            }
+            Symptom::NodeLeftOut => {
+                let leader = *leaders.first()?;
+                let node = running.find(|&node| node != leader && state(node).leader != Some(leader))?;
+                Some(t!("symptom-left-out-details", node, leader))
+            }
+            Symptom::FollowsNonLeader => running.find_map(|node| {
+                let other = state(node).leader.filter(|other| !is_up(other) || state(*other).leader != Some(*other))?;
+                Some(t!("symptom-wrong-leader-details", node, other))
+            }),
+            Symptom::LeaderDeposed => {
+                let tenure = kernel.metrics.tenures.first()?;
+                Some(t!("symptom-deposed-details", ms = format_instant(tenure.until?), leader = tenure.process))
+            }
+            Symptom::WriteStalled => {
+                let writes = kernel.clients.write_counts();
+                (writes.written == 0 && writes.unanswered > 0).then(|| t!("symptom-stalled-details").into())
+            }
+            Symptom::LeaderFenced => {
+                let leader = kernel.resolve(Target::Leader)?;
+                let is_fenced = kernel.workers[kernel.topology.slot(leader)].stage == WorkerStage::Fenced;
+                is_fenced.then(|| t!("symptom-fenced-details", leader))
+            }
+            Symptom::EpochReused => {
+                let (first, second, epoch) = reused_epoch(sim)?;
+                Some(t!("symptom-epoch-reused-details", first, second, epoch))
+            }
+        }
+    }
+}
+
+/// Two nodes that proposed the same epoch, and that epoch.
+fn reused_epoch(sim: &dyn Simulation) -> Option<(ProcessId, ProcessId, u64)> {
+    let proposals = sim.history().events().filter_map(|event| match event.kind {
+        EventKind::Note(note) if note.id == "epoch_proposed" => Some((event.process, note.numbers[0])),
+        _ => None,
+    });
+    let proposals: Vec<(ProcessId, u64)> = proposals.collect();
+    proposals.iter().find_map(|&(first, epoch)| {
+        let &(second, _) = proposals.iter().find(|&&(node, other)| other == epoch && node != first)?;
+        Some((first, second, epoch))
+    })
+}

@@ -1,0 +1,148 @@
+//! Every rule that can be disabled has a counterexample that shows its harm, its cause and the fix.
+
+use conclave_engine::playback::player::Moment;
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::search::{Goal, Search, reported_violation};
+use conclave_engine::sim::{DEFAULT_CAPACITY, SECOND, Simulation};
+use conclave_formats::RunSource;
+use conclave_formats::counterexample::{Counterexample, ExampleError, Harm, HarmView, builtin_example, preferred_goal};
+use conclave_formats::document::{find_rule_mask, format_scenario_json, parse_scenario};
+use conclave_formats::report::{CounterexampleReport, replay_to};
+use conclave_text::Words;
+
+fn scenario_from(document: &str) -> Scenario {
+    parse_scenario(document).expect("a scenario").scenario
+}
+
+fn example_report(algorithm: &str, rule: &str) -> CounterexampleReport {
+    let algorithm = Algorithm::by_id(algorithm).expect("an algorithm");
+    let example = builtin_example(algorithm, find_rule_mask(rule, algorithm).expect("a rule")).expect("an example");
+    CounterexampleReport::new(&example, "violation").expect("a valid scenario")
+}
+
+/// The report as the command line prints it, without times.
+fn to_text(report: &CounterexampleReport) -> String {
+    let steps = report.steps.iter().flat_map(|step| [vec![step.text.clone()], report.rule_notes(step)].concat());
+    let lines: Vec<String> = [report.title.clone()].into_iter().chain(steps).chain([report.outcome.clone()]).collect();
+    lines.join("\n")
+}
+
+fn shows(harm: Harm, sim: &dyn Simulation) -> bool {
+    match harm {
+        Harm::Goal(Goal::Property { id, .. }) => {
+            reported_violation(sim).is_some_and(|(status, _)| status.invariant.id == id)
+        }
+        Harm::Goal(goal) => panic!("{goal:?} names no property"),
+        Harm::Symptom(symptom) => symptom.describe(sim).is_some(),
+    }
+}
+
+/// Returns what is wrong with a rule's example.
+fn problems(example: &Counterexample, rule: &str) -> Vec<&'static str> {
+    let words = Words::for_algorithm(example.scenario.algorithm.id());
+    let report = CounterexampleReport::new(example, "violation").expect("a valid scenario");
+    let pair = RunSource::parse(report.comparison_url.as_ref().expect("a comparison")).expect("a valid URL");
+    let stop = Moment { at: pair.view.stop.expect("a stop time"), steps: u64::MAX };
+    let [disabled, enabled] =
+        [0, 1].map(|side| replay_to(&pair.recordings[side], stop, DEFAULT_CAPACITY).expect("a run"));
+    let saved = RunSource::parse(&format_scenario_json(&report.recording)).expect("a valid file");
+    let names_rule =
+        |step| report.rule_notes(step).first().is_some_and(|note| note.contains(&words.name("switch", rule)));
+    let checks = [
+        (words.find(&format!("switch.{rule}")).is_some(), "the switch has no title"),
+        (!report.title.contains("violated") && !to_text(&report).contains('_'), "the text leaks an ID"),
+        (report.property.is_some(), "no property is named"),
+        (report.steps.iter().filter(|step| names_rule(step)).count() == 1, "no step names the rule"),
+        (pair.recordings[0].scenario.script == pair.recordings[1].scenario.script, "the faults differ"),
+        (!pair.recordings[1].disabled_rules().contains(&rule), "the rule is disabled on the right"),
+        (shows(example.harm, disabled.as_ref()), "the left side doesn't show the harm"),
+        (!shows(example.harm, enabled.as_ref()), "the right side shows the harm"),
+        (reported_violation(enabled.as_ref()).is_none(), "the right side violates a property"),
+        (saved.end_moment(&saved.recordings[0]).at >= report.end, "the saved file stops early"),
+    ];
+    checks.into_iter().filter(|(passed, _)| !passed).map(|(_, problem)| problem).collect()
+}
+
+#[test]
+fn every_rule_has_a_counterexample_that_shows_its_cause() {
+    let (mut failures, mut harmless) = (Vec::new(), Vec::new());
+    for algorithm in Algorithm::all() {
+        for (index, rule) in algorithm.switches().iter().enumerate() {
+            match builtin_example(algorithm, 1 << index) {
+                Ok(example) => {
+                    failures.extend(problems(&example, rule.id).into_iter().map(|problem| (rule.id, problem)))
+                }
+                Err(_) => harmless.push(rule.id),
+            }
+        }
+    }
+    assert_eq!(failures, []);
+    // examples/raft.yaml explains this exception.
+    assert_eq!(harmless, ["commit_to_own_end"]);
+}
+
+#[test]
+fn every_guaranteed_property_has_a_plain_title() {
+    for algorithm in Algorithm::all() {
+        let words = Words::for_algorithm(algorithm.id());
+        let document = format!("{{ algorithm: {}, work: {{ job: database }} }}", algorithm.id());
+        let simulation = scenario_from(&document).open().expect("a valid scenario");
+        for status in simulation.invariants().iter().filter(|status| status.invariant.guaranteed) {
+            assert!(words.find(&format!("harm.{}", status.invariant.id)).is_some(), "{}", status.invariant.id);
+        }
+    }
+}
+
+#[test]
+fn reports_show_the_harm_that_the_switch_names() {
+    let double_vote = example_report("raft", "forget_vote");
+    assert_eq!((double_vote.outcome.contains("N2 voted for both"), double_vote.view), (true, HarmView::Votes));
+    let lost_entry = example_report("raft", "no_log_check");
+    assert_eq!((lost_entry.property.as_deref(), lost_entry.view), (Some("Leader Completeness"), HarmView::Logs));
+    assert!(to_text(&lost_entry).contains("N1 advances its commit index to 2"));
+    // The rule applies to N3's request. It would have changed nothing in N1's earlier election.
+    assert_eq!(lost_entry.rule_step.expect("a step").trigger.at, 510_000);
+    assert_eq!(example_report("zookeeper", "session_token").view, HarmView::Store);
+    let raft = Algorithm::by_id("raft").expect("an algorithm");
+    assert_eq!(builtin_example(raft, 0b11).err(), Some(ExampleError::NotOneRule));
+}
+
+#[test]
+fn search_prefers_the_harm_that_the_switch_names() {
+    let find = |rule: &str| {
+        let scenario = scenario_from(&format!("{{ algorithm: raft, without: [{rule}] }}"));
+        let preferred = preferred_goal(&scenario, Goal::Violation);
+        let search = Search::new(scenario, Goal::Violation, Vec::new(), 1).preferring(preferred);
+        let (minimized, end) = search.minimize((0..).find_map(|round| search.round(round, &|| true)).expect("a run"));
+        CounterexampleReport::new(&Counterexample::found(minimized, Goal::Violation, end), "violation")
+            .expect("a report")
+    };
+    let double_vote = find("forget_vote");
+    assert_eq!(double_vote.property.as_deref(), Some("One vote per term"));
+    assert!(double_vote.rule_step.is_some());
+    let two_sides = find("plurality").recording;
+    let actions: Vec<&str> = two_sides.scenario.script.iter().map(|entry| entry.action.id()).collect();
+    assert!(actions.iter().any(|action| ["partition", "isolate", "cut"].contains(action)), "{actions:?}");
+}
+
+#[test]
+fn outcome_that_the_rule_would_not_prevent_is_not_blamed_on_it() {
+    let document = "{ algorithm: raft, without: [no_log_check], script: [{ at: 1s, isolate: leader }] }";
+    let goal = conclave_formats::document::parse_search_goal("two leaders").expect("a goal");
+    let found = Counterexample::found(scenario_from(document), goal, 2 * SECOND);
+    let report = CounterexampleReport::new(&found, "two leaders").expect("a valid scenario");
+    assert!(report.rule_step.is_none());
+    assert!(report.verdict().is_some_and(|verdict| verdict.contains("also happens")));
+}
+
+#[test]
+fn saved_counterexample_runs_past_the_default_duration_to_its_violation() {
+    let end = |without: &str| {
+        let document = format!("{{ algorithm: kafka, without: [{without}], script: [{{ at: 12s, crash: 1 }}] }}");
+        let source = RunSource::parse(&document).expect("a scenario");
+        source.end_moment(&source.recordings[0]).at
+    };
+    assert!(end("same_epoch") > 12 * SECOND);
+    assert_eq!(end("no_truncation"), 10 * SECOND, "a run without a violation keeps the default duration");
+}

@@ -1,0 +1,85 @@
+//! The part of the cluster's state that shows a counterexample's harm. It follows playback.
+
+use crate::ui::panels::replicated_logs::LogComparison;
+use crate::ui::session::Session;
+use conclave_engine::sim::{ProcessId, Simulation, Status, WorkerStage};
+use conclave_formats::counterexample::HarmView;
+use conclave_render::stage::build_log_table;
+use conclave_text::{Words, role_title, sentence_case, t};
+use leptos::prelude::*;
+
+/// A table column: its heading and one cell per node.
+type Column = (String, Vec<String>);
+
+#[component]
+pub fn HarmTable(session: Session, kind: HarmView) -> impl IntoView {
+    let logs = Memo::new(move |_| session.with_sim_tracked(build_log_table).filter(|_| kind == HarmView::Logs));
+    let columns = Memo::new(move |_| session.with_sim_tracked(|sim| node_columns(&session.words(), sim, kind)));
+    // While the nodes have no logs to compare, the table shows their roles.
+    let heading = move || match kind {
+        HarmView::Store => t!("counterexample-view-store"),
+        _ if logs.with(Option::is_some) => t!("counterexample-view-logs"),
+        _ => t!("counterexample-view-votes"),
+    };
+    view! {
+        <div class="tale-view" class:logs-view=move || logs.with(Option::is_some) role="group" tabindex="0" aria-labelledby="tale-view-title">
+            <h3 id="tale-view-title">{heading}</h3>
+            {move || match logs.get() {
+                Some(table) => view! { <LogComparison table/> }.into_any(),
+                None => render_columns(columns.get()).into_any(),
+            }}
+        </div>
+    }
+}
+
+fn render_columns(columns: Vec<Column>) -> impl IntoView {
+    let headings = columns.iter().map(|(heading, _)| view! { <th scope="col">{heading.clone()}</th> }).collect_view();
+    let row = |index: usize| {
+        let cells = columns.iter().map(|(_, cells)| view! { <td>{cells[index].clone()}</td> }).collect_view();
+        view! { <tr>{cells}</tr> }
+    };
+    let rows = (0..columns.first().map_or(0, |(_, cells)| cells.len())).map(row).collect_view();
+    view! { <table><thead><tr>{headings}</tr></thead><tbody>{rows}</tbody></table> }
+}
+
+/// The nodes' roles, with their votes or their fencing tokens. Omits columns that are empty for every node.
+fn node_columns(words: &Words, sim: &dyn Simulation, kind: HarmView) -> Vec<Column> {
+    let kernel = sim.kernel();
+    let column = |heading: &str, cell: &dyn Fn(ProcessId, usize) -> Option<String>| {
+        let cells = kernel.topology.nodes().map(|node| cell(node, kernel.topology.slot(node)).unwrap_or_default());
+        (heading.to_owned(), cells.collect::<Vec<_>>())
+    };
+    let state = |_, slot: usize| {
+        let role = role_title(words, &kernel.role_states[slot]);
+        Some(match kernel.statuses[slot] {
+            Status::Down => t!("panel-crashed").into(),
+            Status::Paused => t!("panel-paused", role),
+            Status::Up => role,
+        })
+    };
+    let store_verdict = |_, slot: usize| match kernel.workers[slot].stage {
+        WorkerStage::Idle | WorkerStage::RaisingFence => None,
+        WorkerStage::Fenced => Some(t!("counterexample-token-rejected").into()),
+        _ => Some(t!("counterexample-token-accepted").into()),
+    };
+    let mut columns = vec![
+        column(t!("panel-column-node"), &|node, _| Some(node.to_string())),
+        column(t!("panel-column-state"), &state),
+    ];
+    if kind == HarmView::Store {
+        columns
+            .push(column(t!("counterexample-column-token"), &|_, slot| Some(kernel.workers[slot].token?.to_string())));
+        columns.push(column(t!("counterexample-column-store"), &store_verdict));
+    } else {
+        let vote = |node, _| Some(sim.inspect(node).vote.filter(|vote| vote.binding)?.candidate.to_string());
+        columns.push(column(&sentence_case(words.term_word()), &|_, slot| {
+            Some(kernel.role_states[slot].term?.to_string())
+        }));
+        columns.push(column(t!("counterexample-column-vote"), &vote));
+        let leader =
+            |node, slot: usize| Some(kernel.role_states[slot].leader.filter(|&leader| leader != node)?.to_string());
+        columns.push(column(t!("panel-column-follows"), &leader));
+    }
+    columns.retain(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()));
+    columns
+}
