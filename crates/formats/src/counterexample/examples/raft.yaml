@@ -1,6 +1,7 @@
 algorithm: raft
 
-# Most of these runs use long election timeouts, so that only the script starts elections.
+# Most of these runs use long election timeouts, so that only the script starts elections. They isolate a leader
+# rather than crash it where the log table needs its commit index, which a crash erases.
 forget_vote:
   harm: one_vote_per_term
   scenario:
@@ -74,8 +75,8 @@ count_old_terms:
       - { at: 50ms, isolate: 3 }
       - { at: 100ms, timeout_now: 1 }
       - { at: 155ms, cut: { from: 1, to: 2, one_way: true } }
-      - { at: 200ms, crash: 1 }
-      - { at: 250ms, heal: true }
+      - { at: 200ms, heal: true }
+      - { at: 200ms, isolate: 1 }
       - { at: 300ms, timeout_now: 3 }
       - { at: 400ms, timeout_now: 3 }
 plurality:
@@ -101,8 +102,8 @@ accept_stale_append:
       - { at: 205ms, delay: { kind: append, from: 1, by: 300ms } }
       - { at: 205ms, isolate: 1 }
       - { at: 300ms, timeout_now: 2 }
-      - { at: 400ms, crash: 2 }
-      - { at: 550ms, heal: true }
+      - { at: 400ms, isolate: 2 }
+      - { at: 550ms, heal: { from: 1, to: 3 } }
       - { at: 700ms, timeout_now: 3 }
 truncate_always:
   harm: committed_survive
@@ -116,8 +117,8 @@ truncate_always:
       - { at: 205ms, delay: { kind: append, to: 2, by: 300ms } }
       - { at: 230ms, isolate: 3 }
       - { at: 240ms, request: b }
-      - { at: 400ms, crash: 1 }
-      - { at: 550ms, heal: true }
+      - { at: 400ms, isolate: 1 }
+      - { at: 550ms, heal: { from: 2, to: 3 } }
       - { at: 600ms, timeout_now: 3 }
 # commit_to_own_end has no counterexample. This leader resends entries from the point at which the logs diverge, so a
 # follower that accepts an AppendEntries has no unmatched entries left.
