@@ -14,6 +14,7 @@ pub mod prediction;
 pub mod pseudocode;
 pub mod real_systems;
 pub mod scenes;
+pub mod stale_write;
 pub mod suggestion;
 mod text_links;
 mod trainer_progress;
