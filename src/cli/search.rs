@@ -1,7 +1,8 @@
 //! `conclave-cli search`: finds a counterexample and minimizes it.
 
 use crate::input::{FileError, read_text, report_errors};
-use crate::output::{print_stderr, print_text};
+use crate::output::{Output, print_stderr};
+use crate::progress::progress_bar;
 use crate::source::{SourceError, load_source, load_source_and_faults};
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::Scenario;
@@ -24,10 +25,13 @@ use std::time::Instant;
 /// The most steps of a counterexample to print. A longer one is cut to its last steps and the step at which the
 /// disabled rule would have applied.
 const MAX_STEPS_SHOWN: usize = 40;
-/// Wall-clock time between progress messages.
+/// Wall-clock time between progress messages, which replace the progress bar if standard error is not a terminal.
 const PROGRESS_INTERVAL: Micros = 2_000_000;
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:
+  conclave-cli search raft-clean-failover --for violation --without no_log_check -o found.json
+  conclave-cli search raft-clean-failover --without forget_vote --example")]
 pub struct SearchArgs {
     /// A scenario file (JSON or YAML), a link in quotes, or the name of a built-in scenario such as raft-split-vote.
     /// Use - for standard input. The file's "faults" field limits which faults the search injects.
@@ -53,6 +57,8 @@ pub struct SearchArgs {
     /// counts as a search that found nothing.
     #[arg(long, value_name = "FOUND.json", num_args = 1.., conflicts_with_all = ["budget", "seed"])]
     found: Vec<String>,
+    #[command(flatten)]
+    output: Output,
 }
 
 /// The outcome to search for, parsed from the `--for` argument, and the argument's original text.
@@ -86,7 +92,7 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     let example = builtin_example(scenario.algorithm, disabled);
     let Some(target) = &args.target else {
         return match example {
-            Ok(example) => print_counterexample(&example, "", &[]),
+            Ok(example) => print_counterexample(&example, "", &[], &args.output),
             Err(error @ ExampleError::NoHarm) => report_not_found(error.to_string()),
             Err(error) => report_errors(&[error]),
         };
@@ -97,7 +103,7 @@ pub fn search(args: &SearchArgs) -> ExitCode {
             Ok(Some((minimized, at))) => {
                 let named = preferred.and_then(|goal| Some((goal, time_to_goal(&minimized, goal, 2 * MAX_RUN_TIME)?)));
                 let (goal, at) = named.unwrap_or((target.goal, at));
-                print_found(minimized, goal, at, &target.text)
+                print_found(minimized, goal, at, &target.text, &args.output)
             }
             Ok(None) => report_not_found(search::no_search_succeeded(args.found.len())),
             Err(problems) => report_errors(&problems),
@@ -121,7 +127,7 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     let goal = search.goal_reached_by(&found);
     let (minimized, at) = search.minimize(found);
     print_stderr(search::cli_found(round, elapsed(), entries, minimized.script.len() - base_entries, at));
-    print_found(minimized, goal, at, &target.text)
+    print_found(minimized, goal, at, &target.text, &args.output)
 }
 
 /// Explains why there is no counterexample, and returns exit code 1.
@@ -131,17 +137,22 @@ fn report_not_found(reason: String) -> ExitCode {
 }
 
 /// Prints a run that reaches `goal` at time `at`. `goal_text` is the goal as the user wrote it.
-fn print_found(scenario: Scenario, goal: Goal, at: Micros, goal_text: &str) -> ExitCode {
+fn print_found(scenario: Scenario, goal: Goal, at: Micros, goal_text: &str, output: &Output) -> ExitCode {
     let likelihoods = estimate_likelihoods(&scenario, goal, at);
-    print_counterexample(&Counterexample::found(scenario, goal, at), goal_text, &likelihoods)
+    print_counterexample(&Counterexample::found(scenario, goal, at), goal_text, &likelihoods, output)
 }
 
 /// Prints the scenario file to standard output and its explanation to standard error.
-fn print_counterexample(counterexample: &Counterexample, goal_text: &str, likelihoods: &[Likelihood]) -> ExitCode {
+fn print_counterexample(
+    counterexample: &Counterexample,
+    goal_text: &str,
+    likelihoods: &[Likelihood],
+    output: &Output,
+) -> ExitCode {
     match CounterexampleReport::new(counterexample, goal_text) {
         Ok(found) => {
             print_steps(&found, likelihoods);
-            print_text(format_scenario_json(&found.recording))
+            output.print(format_scenario_json(&found.recording))
         }
         Err(error) => report_errors(&[describe_scenario_error(&error)]),
     }
@@ -156,6 +167,7 @@ fn search_in_parallel(
 ) -> Result<(u64, Scenario), u64> {
     let cores = rayon::current_num_threads() as u64;
     let (mut next, mut next_report) = (0, PROGRESS_INTERVAL);
+    let progress = progress_bar(budget, "{elapsed} of the time limit, {msg} rounds");
     while elapsed() < budget {
         let earliest = AtomicU64::new(u64::MAX);
         let run_round = |round: u64| {
@@ -169,7 +181,9 @@ fn search_in_parallel(
             return Ok(first);
         }
         next += cores;
-        if elapsed() > next_report {
+        progress.set_position(elapsed());
+        progress.set_message(next.to_string());
+        if progress.is_hidden() && elapsed() > next_report {
             print_stderr(search::cli_progress(next, elapsed()));
             next_report = elapsed() + PROGRESS_INTERVAL;
         }

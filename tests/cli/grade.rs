@@ -206,7 +206,7 @@ fn the_exercise_may_be_an_id_or_a_link_and_the_chosen_columns_are_reported() {
         assert_eq!(report, "-: header in row 1\n-: names from column B (Name)\n-: answers from column C (Link)\n");
     }
     let (code, _, report) = grade_with(&["two-leader", "-"], "");
-    assert!(code == Some(2) && report.contains("\n  two-leaders\n"), "{report}");
+    assert!(code == Some(2) && report.contains("Did you mean two-leaders?"), "{report}");
 }
 
 #[test]
