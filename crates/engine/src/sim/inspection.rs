@@ -88,15 +88,13 @@ pub struct QuorumCount {
     pub binding: bool,
 }
 
-/// An entry in the vote table of a Zab server in the LOOKING state.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ReceivedVote {
-    pub from: ProcessId,
-    /// The vote's epoch, zxid and server ID in comparison order (`e 4`, `z 12`, `s 3`), followed by the election round
-    /// (`r 2`).
-    pub parts: [(char, u64); 4],
-    /// Whether the vote counts toward the quorum that the server is collecting.
-    pub in_quorum: bool,
+/// What a Zab server is ranked by in an election. Ranks are compared field by field, and the highest wins.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct ServerRank {
+    pub epoch: u64,
+    /// The server's last zxid, as (epoch, counter).
+    pub zxid: (u64, u64),
+    pub server: ProcessId,
 }
 
 /// A running timer, drawn as a ring around its node.
@@ -115,6 +113,8 @@ pub struct Inspection {
     pub subtitle: Option<(&'static str, DisplayValue)>,
     /// The number of the timer to draw. If that timer is running, `World::inspect` fills in `timer_progress`.
     pub displayed_timer: Option<u8>,
+    /// A timer to draw instead of `displayed_timer` if it expires sooner, or if only this one is running.
+    pub alternative_timer: Option<u8>,
     pub timer_progress: Option<TimerProgress>,
     /// When this process last heard from the leader, and when the leader's lease or session expires. Filled in by
     /// `World`.
@@ -125,8 +125,11 @@ pub struct Inspection {
     pub log_start: u64,
     pub card: Vec<InspectorRow>,
     pub quorum: Option<QuorumCount>,
-    /// The votes that a Zab server holds during an election, including its own, in server order.
-    pub received_votes: Vec<ReceivedVote>,
+    /// The leader that a Zab server proposes, until the server starts serving clients. It is `binding` once the server
+    /// has seen a quorum for it.
+    pub proposed_leader: Option<CastVote>,
+    /// The values with which a running Zab server would compete in an election.
+    pub rank: Option<ServerRank>,
     /// The processes that this node is waiting for or watching, drawn as arrows.
     pub waits_for: Vec<ProcessId>,
     /// ZooKeeper watches on the znodes shown in `log`, as (watching client, znode sequence number).

@@ -54,7 +54,7 @@ pub use fencing::workload::{WorkerStage, WorkloadConfig};
 pub use history::{Action, DEFAULT_CAPACITY};
 pub use insertion_sort::insertion_sort_by_key;
 pub use inspection::{
-    CastVote, DisplayValue, Inspect, Inspection, InspectorRow, LogCell, QuorumCount, ReceivedVote, TimerProgress,
+    CastVote, DisplayValue, Inspect, Inspection, InspectorRow, LogCell, QuorumCount, ServerRank, TimerProgress,
     VoterStatus,
 };
 pub use kernel::Kernel;

@@ -70,7 +70,9 @@ impl Paxos {
                     None if self.promised == Ballot::default() => Some(("unpromised", DisplayValue::Empty)),
                     None => Some(("promised", format_ballot(self.promised))),
                 };
-                if self.lease_holder.is_some() { PaxosTimer::GrantedLease } else { PaxosTimer::LeaderTimeout }
+                // After a failed attempt, the backoff timer starts the next election.
+                inspection.alternative_timer = Some(PaxosTimer::Backoff.number());
+                PaxosTimer::LeaderTimeout
             }
             Phase::Waiting => {
                 inspection.subtitle = Some(("promised", format_ballot(self.promised)));

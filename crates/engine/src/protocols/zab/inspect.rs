@@ -2,15 +2,15 @@
 
 use super::disk::{Disk, Txn};
 use super::process::Zab;
-use super::role::{Looking, Progress, ServerRole, ZabPhase};
+use super::role::{Progress, ServerRole, ZabPhase};
 use super::synchronization::SyncMode;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, VoteField};
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
-    DisplayValue, Inspect, Inspection, LogCell, Members, NodeSet, ProcessId, QuorumCount, ReceivedVote, Topology,
-    VoterStatus,
+    CastVote, DisplayValue, Inspect, Inspection, LogCell, Members, NodeSet, ProcessId, QuorumCount, ServerRank,
+    Topology, VoterStatus,
 };
 
 /// Number of recent transactions drawn below a server.
@@ -18,7 +18,6 @@ const MAX_LOG_CELLS: usize = 8;
 
 impl Inspect for Zab {
     fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        let epoch = self.disk.current_epoch;
         inspection.add_row("phase", DisplayValue::CatalogId(phase_id(self)));
         inspection.add_row("round", DisplayValue::Number(self.round.into()));
         let candidate = (self.vote.leader != 0).then_some(ProcessId::Node(self.vote.leader));
@@ -37,24 +36,22 @@ impl Inspect for Zab {
             }
             inspection.add_row("learners", node_list(members.learners));
         }
+        add_election_state(self, inspection);
         match &self.role {
             ServerRole::Looking(looking) => {
                 inspection.quorum = Some(quorum_tally(self));
-                inspection.subtitle = Some(("state", DisplayValue::CatalogId("looking")));
-                inspection.caption.push(("round", DisplayValue::Number(self.round.into())));
-                if looking.finalizing {
-                    inspection.caption.push(("settling", DisplayValue::Empty));
-                }
+                inspection.caption.push(match looking.finalizing {
+                    true => ("settling", DisplayValue::Empty),
+                    false => ("round", DisplayValue::Number(self.round.into())),
+                });
                 let timer = if looking.finalizing { Timer::FinalizeWait } else { Timer::Resend };
                 inspection.displayed_timer = Some(timer.number());
                 inspection.log = vote_cells(self, looking.decided_by);
                 inspection.add_row("votes", format_ballots(&looking.received));
                 inspection.add_row("settling", DisplayValue::Bool(looking.finalizing));
                 inspection.add_row("settled_votes", format_ballots(&looking.out_of_election));
-                inspection.received_votes = vote_table(self, looking);
             }
             ServerRole::Following(following) => {
-                inspection.subtitle = Some(status_line("following", following.phase, epoch));
                 if following.phase != ZabPhase::Broadcast {
                     inspection.caption.push(match following.sync_mode {
                         None => ("asks", DisplayValue::Process(ProcessId::Node(following.leader))),
@@ -69,7 +66,6 @@ impl Inspect for Zab {
             }
             ServerRole::Leading(leading) => {
                 inspection.quorum = Some(quorum_tally(self));
-                inspection.subtitle = Some(status_line("leading", leading.phase, leading.epoch.max(epoch)));
                 if leading.phase != ZabPhase::Broadcast {
                     inspection.caption.push(match leading.epoch {
                         0 => ("wants_followers", DisplayValue::Empty),
@@ -154,12 +150,21 @@ fn phase_id(server: &Zab) -> &'static str {
     }
 }
 
-/// The label and value of a server's status line: its state until it starts serving clients, and its epoch afterward.
-fn status_line(state: &'static str, phase: ZabPhase, epoch: u32) -> (&'static str, DisplayValue) {
-    match phase {
-        ZabPhase::Discovery | ZabPhase::Synchronization => ("state", DisplayValue::CatalogId(state)),
-        ZabPhase::Broadcast => ("epoch", DisplayValue::Number(epoch.into())),
+/// Shows a server's vote and last zxid until it starts serving clients, and its epoch afterward.
+fn add_election_state(server: &Zab, inspection: &mut Inspection) {
+    let (epoch, zxid) = (server.disk.current_epoch.into(), server.disk.last_zxid());
+    let id = ProcessId::Node(server.me);
+    inspection.rank = Some(ServerRank { epoch, zxid: (zxid.epoch.into(), zxid.counter.into()), server: id });
+    if phase_id(server) == "broadcast" {
+        inspection.subtitle = Some(("epoch", DisplayValue::Number(epoch)));
+        return;
     }
+    inspection.subtitle = Some(("zxid", DisplayValue::Text(zxid.to_string())));
+    inspection.proposed_leader = (server.vote.leader != 0).then(|| CastVote {
+        candidate: ProcessId::Node(server.vote.leader),
+        term: Term::new(server.vote.epoch.into()),
+        binding: !matches!(&server.role, ServerRole::Looking(looking) if !looking.finalizing),
+    });
 }
 
 fn sync_mode_id(sync_mode: SyncMode) -> &'static str {
@@ -177,24 +182,6 @@ fn format_ballots(ballots: &Ballots) -> DisplayValue {
         format!("N{server}: N{} e{} z{} r{round}", vote.leader, vote.epoch, vote.zxid.counter)
     };
     DisplayValue::Text(ballots.iter().map(row).collect::<Vec<String>>().join(", "))
-}
-
-/// The vote table drawn next to a server: its own vote and the latest vote of each peer.
-fn vote_table(server: &Zab, looking: &Looking) -> Vec<ReceivedVote> {
-    let row = |other: u8| {
-        let (vote, round) = match looking.received.get(&other).or_else(|| looking.out_of_election.get(&other)) {
-            _ if other == server.me => (server.vote, server.round),
-            Some(ballot) => (ballot.vote, ballot.round),
-            None => return None,
-        };
-        let [epoch, zxid, server_id] = vote_parts(vote);
-        Some(ReceivedVote {
-            from: ProcessId::Node(other),
-            parts: [epoch, zxid, server_id, ('r', round.into())],
-            in_quorum: voter_status(server, other) == VoterStatus::Counted,
-        })
-    };
-    (1..=server.server_count).filter_map(row).collect()
 }
 
 /// Fills the row of cells drawn below a server: its vote until it starts serving, and its transactions afterward.

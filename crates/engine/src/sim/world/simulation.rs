@@ -64,10 +64,12 @@ impl<P: Protocol> Simulation for World<P> {
             None => P::inspect_disk(&self.disks[slot], &mut inspection),
             Some(instance) => {
                 instance.inspect(&self.disks[slot], &mut inspection);
-                let timer =
-                    inspection.displayed_timer.and_then(|timer| Some((timer, self.kernel.timers.state(slot, timer)?)));
+                let progress = |timer: Option<u8>| {
+                    let state = self.kernel.timers.state(slot, timer?)?;
+                    Some(TimerProgress { timer: timer?, set_at: state.set_at, due_at: state.due })
+                };
                 inspection.timer_progress =
-                    timer.map(|(timer, state)| TimerProgress { timer, set_at: state.set_at, due_at: state.due });
+                    earlier(progress(inspection.displayed_timer), progress(inspection.alternative_timer));
                 let expiry = instance.leader_expiry(&self.settings[slot.min(self.settings.len() - 1)]);
                 inspection.leader_expiry =
                     expiry.map(|(from, to)| (self.kernel.world_time(slot, from), self.kernel.world_time(slot, to)));
@@ -135,4 +137,9 @@ impl<P: Protocol> Simulation for World<P> {
         self.kernel.reset(seed);
         self.initialize();
     }
+}
+
+/// The running timer that expires first.
+fn earlier(one: Option<TimerProgress>, other: Option<TimerProgress>) -> Option<TimerProgress> {
+    one.filter(|one| other.is_none_or(|other| one.due_at <= other.due_at)).or(other)
 }

@@ -346,7 +346,7 @@ fn inspection_shows_lease_and_quorum() {
     cluster.request(leader, "v");
     assert_eq!(cluster.world.inspect(leader).quorum.map(|quorum| quorum.label_id), Some("accepts"));
     let follower = cluster.other_than(leader);
-    let progress = cluster.world.inspect(follower).timer_progress.expect("the grant timer is running");
-    assert_eq!(cluster.world.timer_names()[usize::from(progress.timer)], "grant");
+    let progress = cluster.world.inspect(follower).timer_progress.expect("the leader timeout is running");
+    assert_eq!(cluster.world.timer_names()[usize::from(progress.timer)], "window");
     assert!(matches!(cluster.process(leader).phase, Phase::Leading(_)));
 }
