@@ -33,6 +33,14 @@ bully-rule_on-running = B-1
 bully-algorithm-no_majority = Der Leader braucht keine Mehrheit der Knoten.
 bully-algorithm-assumes = Bully setzt voraus, dass Nachrichten nie verspätet ankommen oder verloren gehen und Knoten nie pausieren. Andernfalls garantiert der Algorithmus nichts.
 bully-headline-before = Der Knoten, dessen Timeout zuerst abläuft, sendet Election an alle Knoten mit höherer ID.
+bully-headline-during = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet.
+bully-won-highest = { $node } hat gewonnen, weil er die höchste ID im Cluster hat.
+bully-won-highest-running =
+    { $count ->
+        [one] { $node } hat die höchste ID unter den laufenden Knoten. { $higher } ist ausgefallen und hat nicht geantwortet.
+       *[other] { $node } hat die höchste ID unter den laufenden Knoten. { $higher } sind ausgefallen und haben nicht geantwortet.
+    }
+bully-won-unanswered = { $node } hat gewonnen, weil kein Knoten mit höherer ID ({ $higher }) rechtzeitig auf Election geantwortet hat.
 
 ## Messages
 

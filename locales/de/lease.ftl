@@ -43,6 +43,11 @@ lease-algorithm-assumes = Leases setzen voraus, dass die Uhren etwa gleich schne
 lease-headline-waits = { $node } prüft die Lease als Nächster, in { $span }.
 lease-headline-runs = { $node } prüft die Lease als Nächster, in { $span }.
 lease-headline-before = Jeder Kandidat liest den Lease-Eintrag und versucht, die Lease zu übernehmen, wenn sie frei ist.
+lease-won-free = Die Lease war frei, und das Compare-and-Set von { $node } war als erstes erfolgreich.
+lease-won-expired = Die Lease von { $previous } lief ab, und das Compare-and-Set von { $node } war als erstes erfolgreich.
+lease-won-again = { $node } war der letzte Inhaber und hat die Lease vor allen anderen Kandidaten erneut übernommen.
+lease-algorithm-send_token = Lease-Nummer als Token
+lease-algorithm-needs_token = Der Inhaber sendet seine Lease-Nummer nicht mit. Schalte zuerst „Lease-Nummer als Token“ ein.
 
 ## Messages
 

@@ -22,13 +22,24 @@ paxos-bench-answers = Antworten
 ## Headlines and actions
 
 # The timer is the lease that the node granted, if any, and otherwise its leader timeout.
-paxos-headline-runs = Der Timer von { $node } läuft als erster ab, in { $span }.
+paxos-algorithm-needs_writes = Phase 2 läuft nur, wenn ein Client einen Wert vorschlägt.
+paxos-headline-runs = Der Timeout von { $node } läuft als erster ab, in { $span }, falls sich kein Leader meldet.
 paxos-headline-before = Jeder Knoten wartet auf einen Leader. Der Knoten, dessen Timer zuerst abläuft, sendet Prepare.
+paxos-headline-during = Das ist Phase 1: Prepare und Promise.
+paxos-won =
+    { $start ->
+        [timeout] Der Timeout von { $node } lief zuerst ab. { $node } bekam { $count } von { $total } Promises (Phase 1).
+        [later] { $rival } sendete zuerst Prepare, aber { $node } bekam { $count } von { $total } Promises (Phase 1).
+       *[other] { $node } sendete zuerst Prepare und bekam { $count } von { $total } Promises (Phase 1).
+    }
+paxos-accepting = Sein Accept braucht { $needed } Acceptors und hat { $count } (Phase 2).
+paxos-accepted = Eine Mehrheit nahm dann seinen Vorschlag an (Phase 2).
 paxos-action-remove = { $who } zum Learner herabgestuft
 
 ## Rule numbers that explanations cite. Do not translate.
 
 paxos-rule_on-winning = P-8
+paxos-rule_on-voting = P-2
 paxos-rule_on-staying = P-11
 paxos-rule_on-yielding = P-11
 paxos-rule_on-committing = P-5

@@ -24,6 +24,16 @@ raft-rule_on-staying = R-21
 raft-rule_on-yielding = R-1
 raft-rule_on-committing = R-14
 raft-rule_on-running = R-4
+raft-rule_on-voting = R-5
+
+## Warum der Leader gewonnen hat
+
+raft-won =
+    { $start ->
+        [timeout] Der Timeout von { $node } lief zuerst ab. { $node } bekam die Mehrheit: { $count } von { $total } Stimmen.
+        [later] { $rival } startete zuerst eine Wahl, aber { $node } bekam die Mehrheit: { $count } von { $total } Stimmen.
+       *[other] { $node } war der erste Kandidat und bekam die Mehrheit: { $count } von { $total } Stimmen.
+    }
 
 ## Messages
 

@@ -76,10 +76,7 @@ headline-candidates =
         [one] { $nodes } ist Kandidat.
        *[other] { $nodes } sind Kandidaten.
     }
-headline-vote-count = { $node } hat { $count } von { $needed } nötigen { $unit }{ $for_leader }.
-headline-vote-count-for = {" "}für { $leader }
-headline-awaiting-better-vote = { $node } hat ein Quorum für { $leader } und wartet ab, ob noch eine bessere Stimme eintrifft.
-headline-sync-count = { $node } kann als Leader arbeiten, sobald mit ihm { $needed } Server synchron sind (bisher { $count }).
+headline-vote-count = { $node } hat { $count } von { $needed } nötigen { $unit }.
 headline-joint-vote-count = { $node } hat { $counts }.
 headline-reply-in-flight = Die Antwort von { $node } ist unterwegs.
 headline-split-vote = Split Vote{ $in_term }
@@ -330,7 +327,6 @@ stage-line-waits_for = wartet auf { $value }
 stage-line-holder = Inhaber { $value }
 stage-line-no_holder = kein Inhaber
 stage-line-checking = prüft
-stage-line-state = { $value }
 stage-line-session_state = { $value }
 stage-line-takes_part = nimmt teil
 stage-line-czxid = Token { $value }
@@ -338,9 +334,6 @@ stage-line-zxid = zxid { $value }
 stage-value-diff = DIFF
 stage-value-trunc = TRUNC
 stage-value-snap = SNAP
-stage-value-looking = looking
-stage-value-following = following
-stage-value-leading = leading
 stage-value-waits = wartet
 stage-value-no_session = keine Session
 stage-value-connected = verbunden
@@ -352,7 +345,8 @@ stage-no = nein
 
 stage-row-promised = Promise
 stage-row-accepted = Accepted
-stage-caption-round = Runde { $value }
+stage-vote-for = für { $node }
+stage-caption-round = LOOKING, Runde { $value }
 stage-caption-settling = wartet auf bessere Stimmen
 stage-caption-wants_followers = wartet auf Follower
 stage-caption-asks = verbindet mit { $value }
@@ -390,8 +384,6 @@ stage-tally-joint = { $configuration }: { $count } von { $needed } { $unit }
 stage-tally-joint-short = { $configuration }: { $count } von { $needed }
 stage-tally-no-quorum = kein Quorum
 stage-tally-quorum = Quorum
-stage-votes-received = von { $node } empfangene Stimmen
-stage-votes-key = Epoche, zxid, Server, Runde
 
 ## Partitions and links
 
@@ -409,7 +401,6 @@ stage-spoken-paused = pausiert
 stage-spoken-voted-for-itself = hat für sich selbst gestimmt
 stage-spoken-voted-for = hat für { $node } gestimmt
 stage-spoken-votes = { $count } von { $needed } Stimmen
-stage-spoken-zab-vote = stimmt für N{ $server } mit Epoche { $epoch } und zxid { $zxid }
 stage-spoken-log =
     { $count ->
         [one] { $count } Eintrag, { $committed } committet
@@ -425,6 +416,7 @@ stage-ensemble-status =
        *[false] { $up } von { $total } aktiv, nicht verfügbar
     }
 stage-znodes-none = Kein Client hat einen Znode angelegt.
+stage-znode-number = Znode { $number }
 stage-znodes-empty = Die Warteschlange ist leer.
 stage-znodes-list = Warteschlange: { $znodes }.
 stage-znode-owner = { $node } besitzt Znode { $number }{ $watch }

@@ -8,8 +8,6 @@ zab-title-following = FOLLOWING
 zab-title-leading = LEADING
 zab-title-observing = OBSERVING
 zab-value-looking = LOOKING
-zab-value-following = FOLLOWING
-zab-value-leading = LEADING
 zab-value-discovery = Discovery
 zab-value-synchronization = Synchronisation
 zab-value-broadcast = Broadcast
@@ -27,13 +25,32 @@ zab-bench-synced = synchronen Servern
 
 zab-algorithm-only_a_pause = Pausiere den Leader, bis ein neuer gewählt ist. Eine Partition reicht nicht, weil ein isolierter Leader rechtzeitig zurücktritt.
 zab-algorithm-assumes = Zab setzt FIFO-Verbindungen voraus und dass eine Mehrheit der Server ihre Daten auf der Disk behält.
-zab-headline-runs = { $node } wechselt in { $span } zurück zu LOOKING, falls sich der Leader bis dahin nicht meldet.
+zab-headline-runs = { $node } wechselt zu LOOKING, wenn die Verbindung zum Leader abbricht oder er noch { $span } schweigt.
 zab-headline-before = Die Server tauschen Stimmen aus, bis sich ein Quorum auf einen Leader einigt.
 zab-action-remove = { $who } zum Observer herabgestuft
+zab-phase-election = Wahlphase
+zab-phase-discovery = Discovery-Phase
+zab-phase-synchronization = Sync-Phase
+zab-voting = Die Server übernehmen die höchste Stimme nach Epoche, zxid und Server-ID.
+zab-settling = Ein Quorum ist für { $node } und wartet, ob eine bessere Stimme eintrifft.
+zab-discovering = { $node } hat die Wahl gewonnen. Mit ihm müssen { $needed } Server eine neue Epoche annehmen (bisher { $count }).
+zab-syncing = { $node } hat die Wahl gewonnen. Mit ihm müssen { $needed } Server seine Historie haben (bisher { $count }).
+zab-won = { $node } hatte die höchste Stimme nach Epoche, zxid und Server-ID.
+zab-won-without-best = { $best } lag vorn, bekam aber kein Quorum. Deshalb gewann { $node }.
+zab-beats-by-epoch = Die Epoche entscheidet: { $epoch } bei { $node } schlägt { $rival_epoch } bei { $rival }.
+zab-beats-by-zxid = Epoche { $epoch } ist gleich, also entscheidet die zxid: { $zxid } bei { $node } schlägt { $rival_zxid } bei { $rival }.
+zab-beats-by-id = Epoche { $epoch } und zxid { $zxid } sind gleich, also entscheidet die ID: { $node } schlägt { $rival }.
+zab-ranking-title = Höchste Stimme gewinnt
+zab-ranking-epoch = Epoche
+zab-ranking-zxid = zxid
+zab-ranking-id = ID
+stage-bubble-looking_vote-for = Stimme für { $node }
+stage-bubble-following_vote-for = FOLLOWING { $node }
 
 ## Rule numbers that explanations cite. Do not translate.
 
 zab-rule_on-winning = Z-19
+zab-rule_on-ranking = Z-1
 zab-rule_on-staying = Z-23
 zab-rule_on-committing = Z-22
 zab-rule_on-running = Z-2

@@ -39,6 +39,8 @@ zookeeper-algorithm-assumes = Das ZooKeeper-Ensemble aus drei Servern wird mitsi
 zookeeper-headline-waits = Der Client mit dem niedrigsten Znode wird Leader.
 zookeeper-headline-runs = Der nächste Client in der Warteschlange übernimmt, sobald die Session des alten Leaders abläuft.
 zookeeper-headline-before = Jeder Client legt einen ephemeren sequenziellen Znode an. Der Client mit der niedrigsten Nummer wird Leader.
+zookeeper-won = Der Znode von { $node } hat die niedrigste Sequenznummer ({ $sequence }).
+zookeeper-won-after-watch = { $node } beobachtete Znode { $deleted }, der gelöscht wurde. Sein eigener Znode hat jetzt die niedrigste Sequenznummer ({ $sequence }).
 
 ## Client requests
 

@@ -43,6 +43,11 @@ lease-algorithm-assumes = Leases assume that clocks run at about the same rate a
 lease-headline-waits = { $node } will be the next to check the lease, in { $span }.
 lease-headline-runs = { $node } will be the next to check the lease, in { $span }.
 lease-headline-before = Each candidate reads the lease record and tries to acquire the lease if it is free.
+lease-won-free = The lease was free, and { $node }'s compare-and-set was the first to succeed.
+lease-won-expired = { $previous }'s lease expired, and { $node }'s compare-and-set was the first to succeed.
+lease-won-again = { $node } was the last holder and reacquired the lease before any other candidate.
+lease-algorithm-send_token = Use lease number as token
+lease-algorithm-needs_token = The holder isn't sending its lease number with its writes. Turn on “Use lease number as token” first.
 
 ## Messages
 

@@ -22,13 +22,24 @@ paxos-bench-answers = replies
 ## Headlines and actions
 
 # The timer is the lease that the node granted, if any, and otherwise its leader timeout.
-paxos-headline-runs = { $node }'s timer will expire first, in { $span }.
+paxos-algorithm-needs_writes = Phase 2 runs only when a client has a value to propose.
+paxos-headline-runs = { $node } will time out first, in { $span }, unless it hears from a leader.
 paxos-headline-before = Every node waits to hear from a leader. The first node to time out sends Prepare.
+paxos-headline-during = This is phase 1: Prepare and Promise.
+paxos-won =
+    { $start ->
+        [timeout] { $node } timed out first and got { $count } of { $total } promises, a majority (phase 1).
+        [later] { $rival } sent Prepare first, but { $node } got the majority: { $count } of { $total } promises (phase 1).
+       *[other] { $node } sent Prepare first and got { $count } of { $total } promises, a majority (phase 1).
+    }
+paxos-accepting = Its Accept needs { $needed } acceptors and has { $count } (phase 2).
+paxos-accepted = A majority then accepted its proposal (phase 2).
 paxos-action-remove = demoted { $who } to a learner
 
 ## Rule numbers that explanations cite. Do not translate.
 
 paxos-rule_on-winning = P-8
+paxos-rule_on-voting = P-2
 paxos-rule_on-staying = P-11
 paxos-rule_on-yielding = P-11
 paxos-rule_on-committing = P-5

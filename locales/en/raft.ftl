@@ -24,6 +24,16 @@ raft-rule_on-staying = R-21
 raft-rule_on-yielding = R-1
 raft-rule_on-committing = R-14
 raft-rule_on-running = R-4
+raft-rule_on-voting = R-5
+
+## Why the leader won
+
+raft-won =
+    { $start ->
+        [timeout] { $node } timed out first and got { $count } of { $total } votes, a majority.
+        [later] { $rival } started an election first, but { $node } got the majority: { $count } of { $total } votes.
+       *[other] { $node } was the first candidate and got { $count } of { $total } votes, a majority.
+    }
 
 ## Messages
 

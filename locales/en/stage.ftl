@@ -81,10 +81,7 @@ headline-candidates =
        *[other] { $nodes } are candidates.
     }
 # $unit is what the candidate counts: "votes", "promises". $for_leader is empty or the next message.
-headline-vote-count = { $node } has { $count } of the { $needed } { $unit } needed{ $for_leader }.
-headline-vote-count-for = {" "}to elect { $leader }
-headline-awaiting-better-vote = { $node } has a quorum for { $leader } and is waiting in case a better vote arrives.
-headline-sync-count = { $node } can lead once { $needed } servers (counting itself) are in sync ({ $count } so far).
+headline-vote-count = { $node } has { $count } of the { $needed } { $unit } needed.
 headline-joint-vote-count = { $node } has { $counts }.
 headline-reply-in-flight = { $node }'s reply is in flight.
 headline-split-vote = Split vote{ $in_term }
@@ -344,7 +341,6 @@ stage-line-waits_for = awaits { $value }
 stage-line-holder = holder { $value }
 stage-line-no_holder = no holder
 stage-line-checking = checking
-stage-line-state = { $value }
 stage-line-session_state = { $value }
 stage-line-takes_part = participant
 stage-line-czxid = token { $value }
@@ -352,9 +348,6 @@ stage-line-zxid = zxid { $value }
 stage-value-diff = DIFF
 stage-value-trunc = TRUNC
 stage-value-snap = SNAP
-stage-value-looking = looking
-stage-value-following = following
-stage-value-leading = leading
 stage-value-waits = waiting
 stage-value-no_session = no session
 stage-value-connected = connected
@@ -366,7 +359,8 @@ stage-no = no
 
 stage-row-promised = promised
 stage-row-accepted = accepted
-stage-caption-round = round { $value }
+stage-vote-for = for { $node }
+stage-caption-round = LOOKING, round { $value }
 stage-caption-settling = awaiting better votes
 stage-caption-wants_followers = awaiting followers
 stage-caption-asks = joining { $value }
@@ -405,9 +399,6 @@ stage-tally-joint = { $configuration }: { $count } of { $needed } { $unit }
 stage-tally-joint-short = { $configuration }: { $count } of { $needed }
 stage-tally-no-quorum = no quorum
 stage-tally-quorum = quorum
-stage-votes-received = votes received by { $node }
-# Spells out the letters e, z, s and r in the table of votes. There is room for about 27 characters.
-stage-votes-key = epoch, zxid, server, round
 
 ## Partitions and links
 
@@ -425,7 +416,6 @@ stage-spoken-paused = paused
 stage-spoken-voted-for-itself = voted for itself
 stage-spoken-voted-for = voted for { $node }
 stage-spoken-votes = { $count } of { $needed } votes
-stage-spoken-zab-vote = votes for N{ $server } with epoch { $epoch } and zxid { $zxid }
 stage-spoken-log =
     { $count ->
         [one] { $count } entry, { $committed } committed
@@ -441,6 +431,7 @@ stage-ensemble-status =
        *[false] { $up } of { $total } up, unavailable
     }
 stage-znodes-none = No client has created a znode.
+stage-znode-number = znode { $number }
 stage-znodes-empty = The queue is empty.
 stage-znodes-list = Queue: { $znodes }.
 # $watch is empty or the next message.

@@ -54,6 +54,8 @@ why-no-known-leader = { $node } doesn't know of a leader and isn't currently a c
 why-timer-expires = Its { $timer } expires in { $duration } unless it is reset first.
 # $unit is what the candidate counts: "votes", "promises".
 why-vote-count = { $node } has { $count } of the { $needed } { $unit } it needs.
+why-phase = { $phase }: { $details }
+why-votes-for = { $node } is voting for { $candidate }.
 why-election-in-progress = { $node }'s election is still in progress.
 why-own-vote-not-persisted = Its own vote hasn't been written to disk yet.
 why-no-reply = { $node } either hasn't been asked or hasn't replied.

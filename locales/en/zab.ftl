@@ -8,8 +8,6 @@ zab-title-following = FOLLOWING
 zab-title-leading = LEADING
 zab-title-observing = OBSERVING
 zab-value-looking = LOOKING
-zab-value-following = FOLLOWING
-zab-value-leading = LEADING
 zab-value-discovery = discovery
 zab-value-synchronization = synchronization
 zab-value-broadcast = broadcast
@@ -27,13 +25,32 @@ zab-bench-synced = synced servers
 
 zab-algorithm-only_a_pause = Try pausing the leader until a new one is elected. A partition won't work, because an isolated leader would step down first.
 zab-algorithm-assumes = Zab assumes that connections are FIFO and that a majority of servers keep their data on disk.
-zab-headline-runs = { $node } will return to LOOKING in { $span } unless it hears from the leader.
+zab-headline-runs = { $node } returns to LOOKING when its connection to the leader breaks, or after another { $span } of silence.
 zab-headline-before = The servers exchange votes until a quorum agrees on a leader.
 zab-action-remove = demoted { $who } to an observer
+zab-phase-election = Election phase
+zab-phase-discovery = Discovery phase
+zab-phase-synchronization = Synchronization phase
+zab-voting = Servers adopt the highest vote by epoch, zxid, then server ID.
+zab-settling = A quorum backs { $node } and waits in case a better vote arrives.
+zab-discovering = { $node } won the vote. It needs { $needed } servers, counting itself, to accept a new epoch ({ $count } so far).
+zab-syncing = { $node } won the vote. It can lead once { $needed } servers, counting itself, have its history ({ $count } so far).
+zab-won = { $node } won with the highest vote by epoch, zxid, then server ID.
+zab-won-without-best = { $best } ranked higher but didn't gather a quorum, so { $node } won.
+zab-beats-by-epoch = Epoch decides: { $node }'s { $epoch } beats { $rival }'s { $rival_epoch }.
+zab-beats-by-zxid = Epoch { $epoch } is tied, so zxid decides: { $node }'s { $zxid } beats { $rival }'s { $rival_zxid }.
+zab-beats-by-id = Epoch { $epoch } and zxid { $zxid } are tied, so ID decides: { $node } beats { $rival }.
+zab-ranking-title = Highest vote wins
+zab-ranking-epoch = epoch
+zab-ranking-zxid = zxid
+zab-ranking-id = ID
+stage-bubble-looking_vote-for = Vote for { $node }
+stage-bubble-following_vote-for = FOLLOWING { $node }
 
 ## Rule numbers that explanations cite. Do not translate.
 
 zab-rule_on-winning = Z-19
+zab-rule_on-ranking = Z-1
 zab-rule_on-staying = Z-23
 zab-rule_on-committing = Z-22
 zab-rule_on-running = Z-2

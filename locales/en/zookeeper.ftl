@@ -39,6 +39,8 @@ zookeeper-algorithm-assumes = The three-server ZooKeeper ensemble is also simula
 zookeeper-headline-waits = The client with the lowest-numbered znode becomes leader.
 zookeeper-headline-runs = The next client in the queue will take over when the old leader's session expires.
 zookeeper-headline-before = Each client creates an ephemeral sequential znode. The client with the lowest sequence number becomes leader.
+zookeeper-won = { $node }'s znode has the lowest sequence number ({ $sequence }).
+zookeeper-won-after-watch = { $node } was watching znode { $deleted }, which was deleted. Its own znode now has the lowest sequence number ({ $sequence }).
 
 ## Client requests
 

@@ -150,6 +150,7 @@ const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "crates/logs/src/parse/simulation_profiles.rs",
     "crates/text/src/catalog.rs",
     "crates/text/src/messages",
+    "crates/text/src/narrators",
 ];
 
 fn string_literals(line: &str) -> impl Iterator<Item = &str> {

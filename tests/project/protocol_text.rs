@@ -103,12 +103,7 @@ fn zab_has_text_for_every_id() {
     assert_has_text::<Zab>("zab", COMMON_MARKERS);
     assert_has_text::<Zab>(
         "zab",
-        &[
-            ("title", "label_id: \""),
-            ("value", "return \""),
-            ("value", "CatalogId(\""),
-            ("line", ".subtitle = Some((\""),
-        ],
+        &[("title", "label_id: \""), ("value", "return \""), ("line", ".subtitle = Some((\"")],
     );
 }
 

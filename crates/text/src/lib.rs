@@ -16,6 +16,7 @@ pub mod headline;
 pub mod inspector;
 mod lookup;
 pub mod messages;
+pub mod narrators;
 mod rule_text;
 mod screen_reader;
 mod store_writes;

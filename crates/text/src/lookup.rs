@@ -4,6 +4,7 @@
 //! Fluent message `raft-message-vote_request-sent`, or else `common-message-vote_request-sent`.
 
 use crate::catalog::{self, Message};
+use crate::narrators::{self, Narrator};
 use crate::rule_text::RuleText;
 use crate::{messages, t};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -20,6 +21,11 @@ impl Words {
     /// The vocabulary of the algorithm with this id. An unknown id gets only the common vocabulary.
     pub fn for_algorithm(algorithm: &str) -> Words {
         Words { algorithm: Algorithm::all().map(Algorithm::id).find(|id| *id == algorithm) }
+    }
+
+    /// The parts of the headline that are specific to this algorithm. `None` until its code is loaded.
+    pub(crate) fn narrator(&self) -> Option<Narrator> {
+        narrators::find(self.algorithm?)
     }
 
     pub fn message(&self, id: &str) -> Option<Message> {

@@ -56,6 +56,7 @@ struct Sprite {
     track: Track,
     x: f64,
     is_over: bool,
+    is_quiet: bool,
     is_selected: bool,
     /// How far along its path the message may travel, from 0 to 1. A lost message stops early, so that it stays
     /// visible.
@@ -150,7 +151,8 @@ impl FramePainter {
     fn assign_sprites(&mut self) {
         let Some(layout) = &self.layout else { return };
         let is_same = |a: &VisibleMessage, b: &VisibleMessage| {
-            a.id == b.id && a.copy == b.copy && a.delivery == b.delivery && a.arrives_at == b.arrives_at
+            (a.id, a.copy, a.delivery, a.arrives_at, a.is_superseded)
+                == (b.id, b.copy, b.delivery, b.arrives_at, b.is_superseded)
         };
         for sprite in &mut self.sprites {
             let is_gone = |current| !self.messages.iter().any(|message| is_same(current, message));
@@ -206,6 +208,7 @@ impl Sprite {
             track: Track::default(),
             x: -1.0,
             is_over: false,
+            is_quiet: false,
             is_selected: false,
             max_fraction: 1.0,
             bubble_range: (0.0, 1.0),
@@ -242,6 +245,7 @@ impl Sprite {
         self.track = appearance.track;
         self.x = -1.0;
         self.is_over = false;
+        self.is_quiet = appearance.is_quiet;
         self.is_selected = false;
         self.current = Some(message);
         self.set_class();
@@ -250,9 +254,10 @@ impl Sprite {
     fn set_class(&self) {
         let Some(message) = &self.current else { return };
         let class = format!(
-            "msg {}{}{}{}{}",
+            "msg {}{}{}{}{}{}",
             term_class(message.term),
             if self.is_over { " over" } else { "" },
+            if self.is_quiet { " faint" } else { "" },
             if self.is_selected { " chosen" } else { "" },
             if self.label.is_some() { "" } else { " cramped" },
             if matches!(message.delivery, Delivery::Stalled) { " stuck" } else { "" },

@@ -8,7 +8,7 @@ use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::selection::Selection;
 use conclave_render::stage::{
-    Tallies, active_terms, render_tallies, render_term_regions, render_vote_table, select_tallies, tally_rects,
+    Tallies, active_terms, render_ranking, render_tallies, render_term_regions, select_tallies, tally_rects,
 };
 use leptos::prelude::*;
 
@@ -61,9 +61,9 @@ fn TallyLayer(ctx: StageContext) -> impl IntoView {
         };
         let obstacles = signals.partition_obstacles.get();
         let to_markup = |model: &Tallies| {
-            signals
-                .layout
-                .with(|layout| render_tallies(model, layout, &obstacles) + &render_vote_table(model, layout, selected))
+            signals.layout.with(|layout| {
+                render_tallies(model, layout, &obstacles) + &render_ranking(model, layout, &obstacles, selected)
+            })
         };
         tally_model.with(|model| model.as_ref().map_or_else(String::new, to_markup))
     };

@@ -7,7 +7,7 @@ use crate::stage::motion::{Delivery, VisibleMessage};
 use crate::stage::scene::Scene;
 use crate::stage::{
     MessageSprite, NodeModel, Rect, StageFeatures, fmt_num, layout_partition, render_details, render_links,
-    render_node_body, render_regions_for_nodes, render_service, render_tallies, render_vote_table, render_wait_arrows,
+    render_node_body, render_ranking, render_regions_for_nodes, render_service, render_tallies, render_wait_arrows,
     term_class,
 };
 use conclave_engine::sim::{Micros, ProcessId, Simulation};
@@ -89,11 +89,12 @@ pub fn render_background(scene: &Scene, layout: &Layout) -> String {
     strip_interactive(&svg)
 }
 
-/// Draws the votes that candidates and leaders have collected and, for Zab, one server's table of votes.
+/// Draws the votes that candidates and leaders have collected and, for Zab, the ranking of the servers.
 pub fn render_vote_counts(scene: &Scene, layout: &Layout) -> String {
     let obstacles = layout_partition(&scene.partition, layout).obstacles();
     let layout = &Layout { tally_rects: Vec::new(), ..layout.clone() };
-    let render = |tallies| render_tallies(tallies, layout, &obstacles) + &render_vote_table(tallies, layout, None);
+    let render =
+        |tallies| render_tallies(tallies, layout, &obstacles) + &render_ranking(tallies, layout, &obstacles, None);
     scene.tallies.as_ref().map_or_else(String::new, render)
 }
 
@@ -128,9 +129,10 @@ pub fn render_message(message: &VisibleMessage, sprite: &MessageSprite, now: Mic
     let label = if has_label { sprite.render_label("lost-words") } else { String::new() };
     let glyph = if is_lost { sprite.lost_glyph } else { sprite.glyph.as_str() };
     format!(
-        "<g class=\"msg {}{}\" transform=\"{}\">{}<path class=\"trail\" d=\"{}\"/><g transform=\"{}\">{}</g></g>",
+        "<g class=\"msg {}{}{}\" transform=\"{}\">{}<path class=\"trail\" d=\"{}\"/><g transform=\"{}\">{}</g></g>",
         term_class(message.term),
         if is_lost { " over" } else { "" },
+        if sprite.is_quiet { " faint" } else { "" },
         sprite.transform,
         sprite.remaining_path,
         sprite.track.svg_path(progress),

@@ -28,6 +28,15 @@ pub fn render_glyph(shape: Shape, term: Option<Term>, from: ProcessId, to: Proce
     }
 }
 
+/// The dot that stands for a vote whose label would crowd the stage.
+pub const MINOR_VOTE_GLYPH: &str = "<circle class=\"beat\" r=\"3.5\"/>";
+
+/// Draws a message that names a candidate, as a slip with that node's name.
+pub fn render_nominee(node: ProcessId, shape: Shape, term: Option<Term>) -> String {
+    let class = if shape == Shape::Grant { "full" } else { "outlined" };
+    render_slip(Rect::from_center(Point::default(), 30.0, 19.0), &node.to_string(), term, class)
+}
+
 fn render_fenced_write() -> String {
     "<rect class=\"page fenced\" x=\"-12\" y=\"-12\" width=\"24\" height=\"24\" rx=\"3\"/><path class=\"fenced-x\" d=\"M-5-5l10 10M5-5l-10 10\"/>"
         .to_owned()

@@ -185,7 +185,7 @@ pub fn describe_node(node: &NodeModel, remaining: Option<Micros>) -> String {
     if !subtitle.is_empty() {
         parts.push(subtitle);
     }
-    if let Some(slip) = node.slip.filter(|slip| slip.binding) {
+    if let Some(slip) = node.slip.filter(|slip| slip.binding).or(node.proposed_leader) {
         parts.push(if slip.candidate == process {
             t!("stage-spoken-voted-for-itself").to_owned()
         } else {
@@ -201,12 +201,7 @@ pub fn describe_node(node: &NodeModel, remaining: Option<Micros>) -> String {
         parts.push(t!("stage-node-isolated").to_owned());
     }
     parts.extend(node.caption.iter().map(|(id, value)| label_with_value("caption", id, &format_value(value))));
-    if let [epoch, zxid, server] = node.strip.as_slice()
-        && epoch.prefix == 'e'
-    {
-        let (epoch, zxid, server) = (epoch.number, zxid.number, server.number);
-        parts.push(t!("stage-spoken-zab-vote", server, epoch, zxid));
-    } else if !node.strip.is_empty() && process.is_node() {
+    if !node.strip.is_empty() && process.is_node() {
         let entries = node.strip_hidden + node.strip.len() as u64;
         let committed = node.strip_hidden + node.strip.iter().filter(|cell| cell.settled).count() as u64;
         parts.push(t!("stage-spoken-log", count = entries, committed));

@@ -1,7 +1,7 @@
 //! Draws one in-flight message: its track, its glyph or speech bubble, and its label.
 
 use super::geometry::{Point, Rect, Track, atan2_degrees, clamp, fmt_num};
-use super::glyphs::{loss_marker, render_glyph};
+use super::glyphs::{MINOR_VOTE_GLYPH, loss_marker, render_glyph, render_nominee};
 use super::labels::{escape_xml, loss_label, stage_label};
 use super::layout::Layout;
 use super::links::{BARRIER_FRACTION, render_arrowhead};
@@ -9,7 +9,7 @@ use super::message_routing::route_message;
 use super::motion::{Delivery, VisibleMessage};
 use super::speech_bubble::{bubble_range, bubble_text, kind_id, render_bubble};
 use conclave_engine::sim::LossReason;
-use conclave_engine::sim::network::message::MessageKind;
+use conclave_engine::sim::network::message::{MessageKind, Shape};
 use conclave_text::t;
 
 /// The SVG fragments of one message. In their coordinate system, the track starts at the origin and points right.
@@ -21,6 +21,8 @@ pub struct MessageSprite {
     pub remaining_path: String,
     /// SVG markup for the message's icon or speech bubble, centered on the origin.
     pub glyph: String,
+    /// Whether the message is one of many, so that its trail is drawn faintly.
+    pub is_quiet: bool,
     /// The marker left where the message is lost. Empty if it arrives.
     pub lost_glyph: &'static str,
     /// Bounds of the label, if there is space for it.
@@ -55,11 +57,14 @@ impl MessageSprite {
         let arrives = matches!(message.delivery, Delivery::Arrives);
         let occupied = [occupied, &loss_marker_rects(message, in_flight, layout)].concat();
         let bubble = bubble_text(message, in_flight, layout, kinds);
-        let bubble_range = bubble.and_then(|text| bubble_range(&track, text, message.id, layout));
+        let bubble_range = bubble.as_ref().and_then(|text| bubble_range(&track, text, message.id, layout));
         let label_width = 8.0 + 6.6 * label_text.chars().count() as f64;
         let placement = place_label(layout, &occupied, track.point_at(stop), label_width);
-        // With many nodes, the remaining path only adds clutter.
-        let remaining_path = if arrives && !layout.config.is_dense() {
+        let (is_vote, is_minor) = (message.is_broadcast_vote(kinds), message.is_minor_vote(kinds, &layout.config));
+        let is_quiet = is_vote && bubble.is_none();
+        let is_announcement = message.shape == Shape::Command;
+        // With many nodes or messages, the remaining path only adds clutter.
+        let remaining_path = if arrives && !layout.config.is_dense() && !is_quiet {
             let degrees = atan2_degrees(track.length, -4.0 * track.bend);
             let arrow = render_arrowhead(Point::new(track.length, 0.0).on_ellipse(4.0, 4.0, degrees), degrees, "ah");
             format!("<path class=\"togo\" d=\"{}\"/>{arrow}", track.svg_path(1.0))
@@ -70,13 +75,16 @@ impl MessageSprite {
             transform: format!("translate({}) rotate({})", track.start, fmt_num(track.degrees)),
             track,
             remaining_path,
-            glyph: bubble.map_or_else(
-                || render_glyph(message.shape, message.term, message.id.from, message.id.to),
-                |text| render_bubble(text, message, layout),
-            ),
+            glyph: match (bubble, message.nominee(kinds).filter(|_| !is_announcement)) {
+                (Some(text), _) => render_bubble(&text, message, layout),
+                _ if is_minor => MINOR_VOTE_GLYPH.to_owned(),
+                (None, Some(node)) => render_nominee(node, message.shape, message.term),
+                (None, None) => render_glyph(message.shape, message.term, message.id.from, message.id.to),
+            },
+            is_quiet,
             bubble_range,
-            lost_glyph: if arrives { "" } else { loss_marker() },
-            label: placement.map(|(rect, ..)| rect),
+            lost_glyph: if arrives || is_minor { "" } else { loss_marker() },
+            label: placement.map(|(rect, ..)| rect).filter(|_| !is_vote && !repeats_a_loss(message, in_flight)),
             max_progress: if arrives { 1.0 } else { stop },
             label_offset: placement.map_or((0.0, -15.0, "middle"), |(_, dx, dy, anchor)| (dx, dy, anchor)),
             label_text,
@@ -114,6 +122,14 @@ impl MessageSprite {
 /// Whether the partition line already shows why the message stopped, so that it needs no label.
 pub fn is_blocked_by_partition(message: &VisibleMessage, is_partitioned: bool) -> bool {
     is_partitioned && matches!(message.delivery, Delivery::Lost(LossReason::LinkCut, _) | Delivery::Stalled)
+}
+
+/// Whether an earlier visible message was lost because the same receiver is down. One label is enough for all of them.
+fn repeats_a_loss(message: &VisibleMessage, in_flight: &[VisibleMessage]) -> bool {
+    let is_lost = |message: &VisibleMessage| matches!(message.delivery, Delivery::Lost(LossReason::ReceiverDown, _));
+    let is_earlier = |other: &VisibleMessage| (other.arrives_at, other.id) < (message.arrives_at, message.id);
+    is_lost(message)
+        && in_flight.iter().any(|other| other.id.to == message.id.to && is_lost(other) && is_earlier(other))
 }
 
 /// The message's path and the fraction of it at which its label goes: halfway, or the last visible point before it
@@ -179,7 +195,6 @@ fn place_label(layout: &Layout, occupied: &[Rect], at: Point, width: f64) -> Opt
 mod tests {
     use super::*;
     use crate::stage::layout::StageConfig;
-    use conclave_engine::sim::network::message::Shape;
     use conclave_engine::sim::{MessageId, ProcessId};
 
     #[test]
@@ -190,6 +205,8 @@ mod tests {
             id: MessageId { from: ProcessId::Node(from), to: ProcessId::Node(1), nth: 0 },
             copy: 0,
             kind: 0,
+            first_field: 0,
+            is_superseded: false,
             shape: Shape::Request,
             term: None,
             sent_at: 0,

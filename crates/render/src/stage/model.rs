@@ -38,6 +38,8 @@ pub struct NodeModel {
     /// Protocol-specific parts of the caption next to the node, as (id of a translated label, value) pairs.
     pub caption: Vec<(&'static str, DisplayValue)>,
     pub slip: Option<CastVote>,
+    /// The leader that a Zab server currently votes for, drawn on top of the node.
+    pub proposed_leader: Option<CastVote>,
     /// The most recent log entries, oldest first, which are drawn in a row next to the node.
     pub strip: Vec<LogCell>,
     /// The number of older log entries omitted from the row of recent entries drawn next to the node.

@@ -1,9 +1,10 @@
 //! Which messages are on the stage at a given time, and how far each has traveled.
 
+use super::layout::StageConfig;
 use super::links::BARRIER_FRACTION;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, Micros};
+use conclave_engine::sim::network::message::{MessageKind, Purpose, Shape};
+use conclave_engine::sim::{Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, Micros, ProcessId};
 
 /// The most messages drawn at once.
 const MAX_MESSAGES: usize = 120;
@@ -15,6 +16,10 @@ pub struct VisibleMessage {
     /// Numbers the copies of a message that the network duplicated, starting at 0.
     pub copy: u8,
     pub kind: u8,
+    /// The value of the message's first field, which in some kinds names a candidate.
+    pub first_field: u64,
+    /// Whether the sender has since sent the same receiver a request with another first field, such as a better vote.
+    pub is_superseded: bool,
     pub shape: Shape,
     pub term: Option<Term>,
     pub sent_at: Micros,
@@ -47,6 +52,28 @@ impl VisibleMessage {
     /// Whether the message has reached the point where it is lost.
     pub fn has_been_lost(&self, now: Micros) -> bool {
         matches!(self.delivery, Delivery::Lost(_, at) if now.saturating_sub(self.sent_at) as f64 >= self.duration() as f64 * f64::from(at) / 1_000.0)
+    }
+
+    /// The node that the message proposes or announces as leader, such as the subject of a Zab vote.
+    pub fn nominee(&self, kinds: &[MessageKind]) -> Option<ProcessId> {
+        let kind = kinds.get(usize::from(self.kind))?;
+        let names_a_node = matches!(kind.fields.first(), Some(&("leader" | "candidate")));
+        let is_named = names_a_node && kind.has_purpose(Purpose::Election) && self.first_field > 0;
+        is_named.then_some(ProcessId::Node(self.first_field as u8))
+    }
+
+    /// Whether the message is a vote that its sender announces to all nodes, as in Zab.
+    pub(super) fn is_broadcast_vote(&self, kinds: &[MessageKind]) -> bool {
+        let is_vote = kinds.get(usize::from(self.kind)).is_some_and(|kind| kind.has_purpose(Purpose::Vote));
+        is_vote && self.shape == Shape::Request && self.nominee(kinds).is_some()
+    }
+
+    /// Whether the message is a vote that is drawn as a plain dot, so that the others stay readable. That applies to an
+    /// outdated vote and, with more than three nodes, to all but one copy of each broadcast.
+    pub(super) fn is_minor_vote(&self, kinds: &[MessageKind], config: &StageConfig) -> bool {
+        let is_crowded = config.nodes > 3;
+        let is_labeled_copy = || self.id.to.number() == (self.id.from.number() + 1) % config.nodes + 1;
+        self.is_broadcast_vote(kinds) && (self.is_superseded || is_crowded && !is_labeled_copy())
     }
 
     fn duration(&self) -> Micros {
@@ -87,7 +114,21 @@ pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<Visi
             continue;
         }
         message.copy = out.iter().filter(is_duplicate).count() as u8;
+        if message.shape == Shape::Request {
+            mark_superseded(&mut message, out);
+        }
         out.push(message);
+    }
+}
+
+/// Marks the older of two requests of one kind on one link, if they differ in their first field.
+fn mark_superseded(message: &mut VisibleMessage, others: &mut [VisibleMessage]) {
+    for other in others {
+        let is_same_route = (other.id.from, other.id.to, other.kind) == (message.id.from, message.id.to, message.kind);
+        if is_same_route && other.first_field != message.first_field {
+            let older = if other.id.nth < message.id.nth { other } else { &mut *message };
+            older.is_superseded = true;
+        }
     }
 }
 
@@ -103,6 +144,8 @@ fn visible_message(flight: &Flight) -> Option<VisibleMessage> {
         id: MessageId { from: message.from, to: message.to, nth: message.nth },
         copy: 0,
         kind: message.kind,
+        first_field: message.values[0],
+        is_superseded: false,
         shape: flight.shape,
         term: flight.term,
         sent_at: flight.sent_at,
@@ -134,7 +177,18 @@ mod tests {
     fn message_with(delivery: Delivery) -> VisibleMessage {
         let id = MessageId { from: ProcessId::Node(1), to: ProcessId::Node(2), nth: 1 };
         let (sent_at, arrives_at) = (1_000, 3_000);
-        VisibleMessage { id, copy: 0, kind: 0, shape: Shape::Request, term: None, sent_at, arrives_at, delivery }
+        VisibleMessage {
+            id,
+            copy: 0,
+            kind: 0,
+            first_field: 0,
+            is_superseded: false,
+            shape: Shape::Request,
+            term: None,
+            sent_at,
+            arrives_at,
+            delivery,
+        }
     }
 
     #[test]

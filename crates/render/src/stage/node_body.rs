@@ -6,6 +6,7 @@ use super::labels::{escape_xml, node_subtitle, term_class, truncate_start};
 use super::layout::NodeSpot;
 use super::model::{Membership, NodeModel};
 use super::node_badge::{render_badge, render_fault_marks};
+use super::vote_slip::render_proposed_leader;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{ProcessId, Status};
@@ -63,11 +64,14 @@ pub fn render_node_body(node: &NodeModel, spot: &NodeSpot) -> String {
         write_line("sub", subtitle_y(radius), subtitle_size, &subtitle);
     }
     svg.push_str("</g>");
+    // The vote takes the place of the role badge.
+    let vote = node.proposed_leader.filter(|_| node.status == Status::Up);
+    svg.extend(vote.map(|vote| render_proposed_leader(vote, radius)));
     if radius >= 18.0 {
         let at = Point::new(spot.badge.x - spot.center.x, spot.badge.y - spot.center.y);
         // A running server has no role among the client nodes, so it gets no badge.
         let has_role = node.observed.as_ref().is_none_or(|member| member.has_role);
-        if process.is_node() && has_role || node.status != Status::Up {
+        if process.is_node() && has_role && vote.is_none() || node.status != Status::Up {
             svg.push_str(&render_badge(node, at));
         }
         svg.push_str(&render_fault_marks(node, radius));

@@ -1,20 +1,24 @@
 //! Draws the details next to a node: its vote slip, its caption, and its log strip or state card.
 
-use super::geometry::{Point, Rect, fmt_num};
-use super::labels::{escape_xml, format_value, node_caption, stage_label, term_class};
+use super::geometry::{Point, Rect, clamp, fmt_num};
+use super::labels::{escape_xml, format_value, node_caption, stage_label, term_class, wrap_text};
 use super::layout::{NodeSpot, Side};
 use super::model::{NodeModel, ObservedMember};
-use super::placement::{CAPTION_HEIGHT_PX, CARD_HEIGHT_PX, STRIP_HEIGHT_PX};
+use super::placement::{CAPTION_HEIGHT_PX, CARD_HEIGHT_PX, STRIP_HEIGHT_PX, TWO_LINE_CAPTION_HEIGHT_PX};
 use super::vote_slip::render_slip;
 use conclave_engine::sim::{DisplayValue, LogCell};
 use std::fmt::Write;
 
 const CELL_WIDTH_PX: f64 = 17.0;
+/// A caption that does not fit at this font size is wrapped or shortened instead of shrunk further.
+const MIN_CAPTION_FONT_PX: f64 = 12.0;
+/// The average width of a character, as a fraction of the font size.
+const CHAR_WIDTH: f64 = 0.51;
 
 /// Draws what is shown next to a node (its vote, caption, and log entries or state box), relative to the node's center.
 pub fn render_details(node: &NodeModel, spot: &NodeSpot) -> String {
     let mut svg = String::new();
-    let is_caption_only = spot.block.is_some_and(|(rect, _)| rect.h <= CAPTION_HEIGHT_PX);
+    let is_caption_only = spot.block.is_some_and(|(rect, _)| rect.h <= TWO_LINE_CAPTION_HEIGHT_PX);
     if let (Some(slip), true) = (node.slip, spot.radius >= 18.0 && spot.slip.w > 0.0) {
         let class = if slip.binding { "full" } else { "outlined" };
         let rect = relative_to(spot.slip, spot.center);
@@ -43,14 +47,17 @@ pub fn render_details(node: &NodeModel, spot: &NodeSpot) -> String {
             Side::Left => (rect.right(), "end"),
             _ => (rect.center().x, "middle"),
         };
-        // Shrink the font to fit a long caption.
-        let size = (rect.w / (0.51 * text.chars().count() as f64)).min(13.0);
-        let [x, y, size] = [x, rect.y + 12.0, size].map(fmt_num);
-        let _ = write!(
-            svg,
-            "<text class=\"cap\" x=\"{x}\" y=\"{y}\" text-anchor=\"{anchor}\" style=\"font-size:{size}px\">{}</text>",
-            escape_xml(text)
-        );
+        let size = clamp(rect.w / (CHAR_WIDTH * text.chars().count() as f64), MIN_CAPTION_FONT_PX, 13.0);
+        let has_second_line = rect.h > CAPTION_HEIGHT_PX && !is_card && (is_caption_only || node.strip.is_empty());
+        let max_chars = (rect.w / (CHAR_WIDTH * MIN_CAPTION_FONT_PX)) as usize;
+        for (index, line) in wrap_text(text, max_chars, 1 + usize::from(has_second_line)).iter().enumerate() {
+            let [x, y, size] = [x, rect.y + 12.0 + 14.0 * index as f64, size].map(fmt_num);
+            let _ = write!(
+                svg,
+                "<text class=\"cap\" x=\"{x}\" y=\"{y}\" text-anchor=\"{anchor}\" style=\"font-size:{size}px\">{}</text>",
+                escape_xml(line)
+            );
+        }
     }
     let top = rect.y + top_offset;
     if is_caption_only {
@@ -69,8 +76,7 @@ fn relative_to(rect: Rect, origin: Point) -> Rect {
 }
 
 fn render_log_strip(node: &NodeModel, rect: Rect, top: f64, side: Side) -> String {
-    let has_letters = node.strip.iter().any(|cell| cell.prefix != ' ');
-    let width = if has_letters { 37.0 } else { CELL_WIDTH_PX };
+    let width = CELL_WIDTH_PX;
     let max_cells = (((rect.w - 26.0) / width).floor() as usize).max(1);
     let skipped = node.strip.len().saturating_sub(max_cells);
     let cells = &node.strip[skipped..];
@@ -78,7 +84,7 @@ fn render_log_strip(node: &NodeModel, rect: Rect, top: f64, side: Side) -> Strin
     if cells.is_empty() && hidden == 0 {
         return String::new();
     }
-    let overflow = if hidden > 0 && !has_letters { format!("+{hidden}") } else { String::new() };
+    let overflow = if hidden > 0 { format!("+{hidden}") } else { String::new() };
     let overflow_width = if overflow.is_empty() { 0.0 } else { 8.0 + 7.0 * overflow.len() as f64 };
     let total = width * cells.len() as f64 + overflow_width;
     let start = match side {
@@ -100,7 +106,7 @@ fn render_log_strip(node: &NodeModel, rect: Rect, top: f64, side: Side) -> Strin
 
 fn render_cell(cell: &LogCell, rect: Rect) -> String {
     let class = if cell.settled { "cell" } else { "cell un" };
-    let text = if cell.prefix == ' ' { cell.number.to_string() } else { format!("{} {}", cell.prefix, cell.number) };
+    let text = cell.number.to_string();
     let fit_attrs = if text.chars().count() as f64 * 6.0 > rect.w - 1.0 {
         format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", fmt_num(rect.w - 3.0))
     } else {
@@ -169,6 +175,15 @@ mod tests {
         assert!(svg.contains("class=\"cap\""), "a caption: {svg}");
         let rect = relative_to(spot.block.expect("a details block").0, spot.center);
         assert!(card_attr("y") + card_attr("height") <= rect.bottom(), "{svg}");
+    }
+
+    #[test]
+    fn long_caption_wraps_instead_of_shrinking() {
+        let followers = Some([1, 3, 4].map(ProcessId::Node).to_vec());
+        let node = NodeModel { followers, drift_ppm: 200_000, ..node_model(Status::Up) };
+        let svg = render_details(&node, &Layout::new(default_config()).spots[1]);
+        assert_eq!(svg.matches("font-size:12px").count(), 2, "{svg}");
+        assert!(svg.contains(">followed by N1, N3, N4,<") && svg.contains(">clock +20%<"), "{svg}");
     }
 
     #[test]

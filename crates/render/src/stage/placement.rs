@@ -4,6 +4,7 @@ use super::geometry::{Point, Rect};
 use super::layout::{Layout, NodeSpot, Side, StageConfig};
 
 pub const CAPTION_HEIGHT_PX: f64 = 16.0;
+pub const TWO_LINE_CAPTION_HEIGHT_PX: f64 = 30.0;
 pub const STRIP_HEIGHT_PX: f64 = 15.0;
 pub const CARD_HEIGHT_PX: f64 = 32.0;
 
@@ -62,6 +63,16 @@ pub fn place_blocks(layout: &mut Layout) {
     }
     for (spot, block) in layout.spots.iter_mut().zip(blocks) {
         spot.block = block;
+    }
+    // Give a caption a second line where there is room for one.
+    for index in 0..nodes {
+        let Some((rect, side)) = layout.spots[index].block.filter(|(rect, _)| rect.h <= CAPTION_HEIGHT_PX) else {
+            continue;
+        };
+        let taller = Rect { h: TWO_LINE_CAPTION_HEIGHT_PX, ..rect };
+        if layout.is_free(taller, Some(index)) {
+            layout.spots[index].block = Some((taller, side));
+        }
     }
 }
 

@@ -61,7 +61,9 @@ pub fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspect
         subtitle: inspection.subtitle.clone(),
         caption: if is_down { Vec::new() } else { inspection.caption.clone() },
         slip: inspection.vote,
-        strip: inspection.log[hidden..].to_vec(),
+        proposed_leader: inspection.proposed_leader,
+        // Lettered cells hold a Zab vote, which is drawn on top of the node instead.
+        strip: inspection.log[hidden..].iter().filter(|cell| cell.prefix == ' ').copied().collect(),
         strip_hidden: inspection.log_start.saturating_sub(1) + hidden as u64,
         card: inspection.card.clone(),
         waits_for: if is_down { Vec::new() } else { inspection.waits_for.clone() },

@@ -7,6 +7,7 @@ use super::message_routing::{find_spot, route_message};
 use super::motion::{Delivery, VisibleMessage};
 use conclave_engine::sim::network::message::{MessageKind, Shape};
 use conclave_engine::sim::{FIRST_STORE_KIND, MessageId, ProcessId, STORE_KINDS};
+use std::borrow::Cow;
 
 /// The text of a message's speech bubble, if any. Per kind, only the earliest visible message with room gets one.
 pub fn bubble_text(
@@ -14,17 +15,40 @@ pub fn bubble_text(
     in_flight: &[VisibleMessage],
     layout: &Layout,
     kinds: &'static [MessageKind],
-) -> Option<&'static str> {
+) -> Option<Cow<'static, str>> {
     // A stalled message needs no bubble, because the cut link explains it.
-    if layout.config.is_dense() || message.shape == Shape::Reply || message.delivery == Delivery::Stalled {
+    if layout.config.is_dense() || message.delivery == Delivery::Stalled {
+        return None;
+    }
+    // On a small or full stage, a bubble would cover the many other votes.
+    let is_crowded = layout.config.nodes > 5 || layout.config.is_compact();
+    if message.is_broadcast_vote(kinds) && is_crowded {
         return None;
     }
     let id = kind_id(kinds, message.kind);
-    let negative = (message.shape == Shape::Reject).then(|| stage_message("bubble", &format!("{id}-no"))).flatten();
-    let text = negative.or_else(|| stage_message("bubble", id))?.text();
+    // Replies are routine, except for the one that completes phase 2 of Paxos.
+    if message.shape == Shape::Reply && id != "accepted" {
+        return None;
+    }
+    // A heartbeat's bubble would cover that of the entries sent along with it.
+    let is_companion = |other: &VisibleMessage| {
+        other.shape == Shape::Entries && (other.id.from, other.sent_at) == (message.id.from, message.sent_at)
+    };
+    if message.shape == Shape::Heartbeat && in_flight.iter().any(is_companion) {
+        return None;
+    }
+    let variant = |suffix: &str| stage_message("bubble", &[id, suffix].concat());
+    let named = message.nominee(kinds).and_then(|node| Some(variant("-for")?.format(|_| Some(node.to_string()))));
+    let negative = (message.shape == Shape::Reject).then(|| variant("-no")).flatten();
+    let text = match named {
+        Some(text) => Cow::Owned(text),
+        None => Cow::Borrowed(negative.or_else(|| stage_message("bubble", id))?.text()),
+    };
     let has_room = |message: &VisibleMessage| {
         let track = route_message(message.id, message.copy, layout);
-        track.length > 60.0 && bubble_range(&track, text, message.id, layout).is_some()
+        !message.is_minor_vote(kinds, &layout.config)
+            && track.length > 60.0
+            && bubble_range(&track, &text, message.id, layout).is_some()
     };
     let order = |message: &VisibleMessage| (message.sent_at, message.id.from, message.id.to);
     let is_before = |other: &VisibleMessage| {

@@ -1,9 +1,10 @@
 //! Builds vote tallies and selects which ones the stage shows. `tally_view` draws them.
 
+use super::ranking_table;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{
-    FlightState, Inspection, ProcessId, QuorumCount, ReceivedVote, Simulation, Status, VoterStatus,
+    CastVote, FlightState, Inspection, ProcessId, QuorumCount, ServerRank, Simulation, Status, VoterStatus,
     insertion_sort_by_key,
 };
 use conclave_text::headline::is_isolated_candidate;
@@ -66,8 +67,8 @@ pub(super) fn count_granted(seats: &[(ProcessId, SeatState)]) -> usize {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Tallies {
     pub items: Vec<Tally>,
-    /// The votes received by each Zab server in the LOOKING state.
-    pub vote_tables: Vec<(ProcessId, Vec<ReceivedVote>)>,
+    /// The servers that can win a Zab election in progress, best first.
+    pub ranking: Vec<ServerRank>,
 }
 
 pub fn granted_votes(votes: &QuorumCount) -> u8 {
@@ -83,6 +84,11 @@ pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Optio
             continue;
         };
         let owner = kernel.topology.process_at(slot);
+        // Every Zab server counts votes for its own choice. Only a server that others vote for has a tally worth showing.
+        let is_bystander = |vote: CastVote| vote.candidate != owner || !vote.binding && granted_votes(votes) < 2;
+        if inspection.proposed_leader.is_some_and(is_bystander) {
+            continue;
+        }
         if inspection.role_state.role != Role::Candidate || !is_isolated_candidate(sim, owner) {
             tallies.push(build_tally(sim, owner, inspection, votes));
         }
@@ -97,7 +103,12 @@ pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Optio
         // Ignore candidates whose term is not newer than the leader's.
         tallies.retain(|tally| tally.is_leader || tally.term > newest || newest.is_none());
     }
-    let first = tallies.first()?.clone();
+    let is_ranked = inspections.iter().any(|inspection| inspection.proposed_leader.is_some());
+    let ranking =
+        ranking_table::registered().filter(|_| is_ranked).map_or(Vec::new(), |table| (table.rank)(sim, inspections));
+    let Some(first) = tallies.first().cloned() else {
+        return (!ranking.is_empty()).then_some(Tallies { items: Vec::new(), ranking });
+    };
     let rivals = tallies.into_iter().skip(1).filter(|other| match first.is_leader {
         true => other.is_leader,
         // In joint consensus each side may hold one of the two majorities, so show both.
@@ -109,10 +120,7 @@ pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Optio
     if !first.is_leader && shown.iter().any(Tally::has_quorum) {
         shown.truncate(1);
     }
-    let has_table =
-        |slot: &usize| kernel.statuses[*slot] != Status::Down && !inspections[*slot].received_votes.is_empty();
-    let table = |slot: usize| (kernel.topology.process_at(slot), inspections[slot].received_votes.clone());
-    Some(Tallies { items: shown, vote_tables: (0..inspections.len()).filter(has_table).map(table).collect() })
+    Some(Tallies { items: shown, ranking })
 }
 
 fn build_tally(sim: &dyn Simulation, owner: ProcessId, inspection: &Inspection, votes: &QuorumCount) -> Tally {
@@ -120,6 +128,8 @@ fn build_tally(sim: &dyn Simulation, owner: ProcessId, inspection: &Inspection, 
     let status = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)];
     let seat = |&(process, vote): &(ProcessId, VoterStatus)| match vote {
         VoterStatus::Counted => (process, SeatState::Granted),
+        // A Zab server that voted for another candidate may still switch.
+        VoterStatus::Rejected if inspection.proposed_leader.is_some() => (process, SeatState::Pending),
         VoterStatus::Rejected => (process, SeatState::Rejected),
         VoterStatus::Pending if is_grant_in_flight(sim, process, owner) => (process, SeatState::InFlight),
         VoterStatus::Pending if status(process) == Status::Down => (process, SeatState::Down),

@@ -3,6 +3,7 @@
 use super::geometry::{Point, Rect, fmt_num};
 use super::labels::{escape_xml, stage_label, term_class};
 use super::layout::{Layout, NodeSpot, left_margin};
+use super::ranking_table;
 use super::tally::{SeatState, Tallies, Tally, count_granted};
 use conclave_engine::sim::ProcessId;
 use conclave_text::messages::stage;
@@ -62,6 +63,18 @@ pub type Obstacles = (Option<Rect>, Vec<Rect>);
 /// Draws each tally near its node, avoiding everything else on the stage.
 pub fn render_tallies(tallies: &Tallies, layout: &Layout, obstacles: &Obstacles) -> String {
     place_tallies(tallies, layout, obstacles).iter().map(render_tally).collect()
+}
+
+/// Draws the ranking of a Zab election, clear of the tallies and of the toolbar of the `selected` node.
+pub fn render_ranking(
+    tallies: &Tallies,
+    layout: &Layout,
+    obstacles: &Obstacles,
+    selected: Option<ProcessId>,
+) -> String {
+    let Some(table) = ranking_table::registered().filter(|_| !tallies.ranking.is_empty()) else { return String::new() };
+    let layout = Layout { tally_rects: tally_rects(tallies, layout, obstacles), ..layout.clone() };
+    (table.render)(&tallies.ranking, &layout, selected)
 }
 
 pub fn tally_rects(tallies: &Tallies, layout: &Layout, obstacles: &Obstacles) -> Vec<Rect> {
@@ -276,7 +289,7 @@ mod tests {
     fn tally_omits_seats_when_space_is_tight() {
         let placement = |width, height, nodes| {
             let layout = Layout::new(StageConfig { width, height, nodes, ..StageConfig::default() });
-            let tallies = Tallies { items: vec![empty_tally(2, nodes)], vote_tables: Vec::new() };
+            let tallies = Tallies { items: vec![empty_tally(2, nodes)], ranking: Vec::new() };
             place_tallies(&tallies, &layout, &Obstacles::default())
                 .first()
                 .map(|placed| (placed.has_seats, !placed.labels.is_empty()))
@@ -291,7 +304,7 @@ mod tests {
         let render = |lacks_quorum| {
             let leader_tally = |owner, lacks_quorum| Tally { is_leader: true, lacks_quorum, ..empty_tally(owner, 5) };
             let items = vec![leader_tally(3, false), leader_tally(1, lacks_quorum)];
-            render_tallies(&Tallies { items, vote_tables: Vec::new() }, &layout, &Obstacles::default())
+            render_tallies(&Tallies { items, ranking: Vec::new() }, &layout, &Obstacles::default())
         };
         assert_eq!(render(false), "");
         let svg = render(true);
@@ -308,8 +321,7 @@ mod tests {
             *state = if process.number() > 2 { SeatState::Granted } else { SeatState::Pending };
         }
         assert!(!joint.has_quorum(), "all new voters, and one of the old");
-        let svg =
-            render_tallies(&Tallies { items: vec![joint], vote_tables: Vec::new() }, &layout, &Obstacles::default());
+        let svg = render_tallies(&Tallies { items: vec![joint], ranking: Vec::new() }, &layout, &Obstacles::default());
         assert!(svg.contains("old: 1 of 2") && svg.contains("new: 2 of 2"), "{svg}");
         assert_eq!((svg.matches(">3</text>").count(), svg.matches("\"bracket\"").count()), (2, 2), "{svg}");
     }

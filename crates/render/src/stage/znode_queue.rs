@@ -156,8 +156,8 @@ pub fn render_service(service: &ServiceModel, layout: &Layout) -> String {
     }
     let (top, height, font_size) = znode_metrics(layout, rect);
     let (centers, half_width) = znode_positions(service.znodes.len(), layout, rect);
-    // Show the token below the name only if both are legible.
-    let has_token = height > 40.0 && half_width > 36.0;
+    // Show the sequence number below the name only if both are legible.
+    let has_number = height > 40.0 && half_width > 36.0;
     let mut svg = String::new();
     for (index, (znode, &x)) in service.znodes.iter().zip(&centers).enumerate() {
         let line = |class: &str, y_fraction: f64, font_size: f64, text: &str| {
@@ -165,18 +165,18 @@ pub fn render_service(service: &ServiceModel, layout: &Layout) -> String {
             let text = escape_xml(text);
             format!("<text class=\"{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{font_size}px\">{text}</text>")
         };
-        let token = if has_token {
-            line("zn-of", 0.83, 0.68 * font_size, &t!("stage-node-token", token = znode.term.number))
+        let number = if has_number {
+            line("zn-of", 0.83, 0.68 * font_size, &t!("stage-znode-number", number = znode.number))
         } else {
             String::new()
         };
         let [left, y, w, h] = [x - half_width, top, 2.0 * half_width, height].map(fmt_num);
         let _ = write!(
             svg,
-            "<g class=\"zn {} {}\"><rect x=\"{left}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"4\"/>{}{token}</g>",
+            "<g class=\"zn {} {}\"><rect x=\"{left}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"4\"/>{}{number}</g>",
             term_class(Some(znode.term)),
             if index == 0 { "first" } else { "" },
-            line("zn-name", if has_token { 0.47 } else { 0.7 }, font_size, &znode.owner.to_string())
+            line("zn-name", if has_number { 0.47 } else { 0.7 }, font_size, &znode.owner.to_string())
         );
     }
     for (from, to) in service.watch_arrows() {
@@ -270,7 +270,7 @@ mod tests {
         let layout = Layout::new(StageConfig { store: true, ..stage_config(936.0, 488.0) });
         let svg = render_service(&service, &layout);
         assert_eq!(svg.matches("class=\"watch\"").count(), arrows.len());
-        assert!(svg.contains(">token "));
+        assert!(svg.contains(">znode 0<"));
     }
 
     #[test]

@@ -3,3 +3,4 @@
 mod headline_consistency;
 mod stage_overlap;
 mod timeline;
+mod zab_stage;

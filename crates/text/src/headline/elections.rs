@@ -6,7 +6,7 @@ use crate::inspector::granted_votes;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{DisplayValue, FlightState, InspectorRow, ProcessId, Status, VoterStatus};
+use conclave_engine::sim::{FlightState, ProcessId, Status, VoterStatus};
 
 impl ClusterView<'_> {
     pub(super) fn election(&self) -> Option<Headline> {
@@ -78,27 +78,20 @@ impl ClusterView<'_> {
             }
             _ => t!("headline-election-in-term", in_term = self.in_term(term)),
         };
+        let how_it_works = self.words.find("headline.during").unwrap_or_default();
         let Some(tally) = &inspection.quorum else {
-            let details = t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len());
+            let mut details = t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len());
+            append_sentence(&mut details, how_it_works);
             return Some(normal_headline(&title, &details));
         };
         let (count, needed, unit) = (granted_votes(tally), tally.needed, self.words.name("bench", tally.label_id));
-        // A Zab server counts votes for its preferred leader, which may be another server.
-        let choice = match inspection.rows.iter().find(|row| row.id == "vote" && tally.label_id == "same_votes") {
-            Some(InspectorRow { value: DisplayValue::Process(leader), .. }) => Some(*leader),
-            _ => None,
+        let mut details = match notes::joint_tally(inspection) {
+            Some(joint) => t!("headline-joint-vote-count", node = front_runner, counts = joint),
+            None => t!("headline-vote-count", node = front_runner, count, needed, unit),
         };
-        let for_leader = choice.map_or_else(String::new, |leader| t!("headline-vote-count-for", leader));
-        let settling = inspection.caption.iter().any(|(id, _)| *id == "settling");
-        let joint = notes::joint_tally(inspection);
-        let mut details = match (joint, choice) {
-            (Some(joint), _) => t!("headline-joint-vote-count", node = front_runner, counts = joint),
-            (None, Some(leader)) if settling => t!("headline-awaiting-better-vote", node = front_runner, leader),
-            _ if tally.label_id == "synced" => {
-                t!("headline-sync-count", node = front_runner, count, needed)
-            }
-            _ => t!("headline-vote-count", node = front_runner, count, needed, unit, for_leader),
-        };
+        if !self.is_single_decree() {
+            append_sentence(&mut details, how_it_works);
+        }
         if let Some(voter) = self.grant_in_flight(front_runner) {
             append_sentence(&mut details, &t!("headline-reply-in-flight", node = voter));
         }

@@ -7,6 +7,7 @@ mod store;
 use crate::event_text::numbered_argument;
 use crate::formatting::{format_duration, format_nodes, spell_count};
 use crate::lookup::Words;
+use crate::narrators::win_reason;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::{
@@ -49,6 +50,7 @@ pub fn headline_with(words: &Words, sim: &dyn Simulation, read_note: ReadNote) -
         .or_else(|| cluster.corrupted_store())
         .or_else(|| cluster.all_nodes_down())
         .or_else(|| cluster.multiple_leaders())
+        .or_else(|| (words.narrator()?.election)(sim))
         .or_else(|| cluster.election())
         .or_else(|| cluster.single_leader())
         .or_else(|| cluster.no_quorum())
@@ -72,7 +74,7 @@ pub fn headline_with(words: &Words, sim: &dyn Simulation, read_note: ReadNote) -
 }
 
 /// Adds a sentence to a text, with a space between them. Either may be empty.
-pub(super) fn append_sentence(text: &mut String, sentence: &str) {
+pub(crate) fn append_sentence(text: &mut String, sentence: &str) {
     if !text.is_empty() && !sentence.is_empty() {
         text.push(' ');
     }
@@ -198,15 +200,6 @@ impl<'a> ClusterView<'a> {
             let details = t!("headline-leader-paused", next = self.next_timeout());
             return Some(normal_headline(&default_title, details.trim_end()));
         }
-        let follows = |&node: &ProcessId| {
-            let kernel = self.sim.kernel();
-            let is_reachable = self.status(node) == Status::Up && !kernel.network.is_cut(leader, node);
-            // Learners get a note of their own.
-            let is_voter = kernel.members.may_vote(node);
-            node != leader && is_reachable && is_voter && self.inspection(node).role_state.leader == Some(leader)
-        };
-        let followers =
-            self.queued_behind(leader).unwrap_or_else(|| self.nodes.iter().copied().filter(follows).collect());
         let reachable = reachable_voters(self.sim, leader);
         // During joint consensus, a separate note explains both quorums.
         let has_single_config = self.sim.kernel().members.outgoing_voters.is_empty();
@@ -223,13 +216,7 @@ impl<'a> ClusterView<'a> {
             };
             return Some(normal_headline(&title, &details));
         }
-        let mut details = match followers.as_slice() {
-            [] => self.words.find("algorithm.no_followers").unwrap_or(t!("headline-no-followers")).into(),
-            followers => match self.words.message("algorithm.followers") {
-                Some(message) => message.format(|_| Some(format_nodes(followers))),
-                None => t!("headline-followers", nodes = format_nodes(followers), count = followers.len()),
-            },
-        };
+        let mut details = win_reason(self.words, self.sim, leader).unwrap_or_else(|| self.describe_followers(leader));
         // An isolated candidate with a higher term will depose the leader once it reconnects.
         let is_disruptive = |&node: &ProcessId| {
             let is_isolated = self.status(node) == Status::Up && is_isolated_candidate(self.sim, node);
@@ -242,22 +229,27 @@ impl<'a> ClusterView<'a> {
         Some(normal_headline(&default_title, &details))
     }
 
-    /// The clients queued behind the leader in a coordination service, according to its most up-to-date live server.
-    fn queued_behind(&self, leader: ProcessId) -> Option<Vec<ProcessId>> {
-        let kernel = self.sim.kernel();
-        let servers = self.nodes.len()..kernel.topology.process_count();
-        let up = servers.filter(|&slot| kernel.statuses[slot] != Status::Down);
-        let read_queue = |slot| {
-            let inspection = self.sim.inspect(kernel.topology.process_at(slot));
-            let row_value = |id| inspection.rows.iter().find(|row| row.id == id).map(|row| row.value.clone());
-            match (row_value("zxid")?, row_value("queue")?) {
-                (DisplayValue::Number(zxid), DisplayValue::Processes(queue)) => Some((zxid, queue)),
-                _ => None,
-            }
+    /// Lists the nodes that follow `leader` or are queued behind it.
+    fn describe_followers(&self, leader: ProcessId) -> String {
+        let follows = |&node: &ProcessId| {
+            let kernel = self.sim.kernel();
+            let is_reachable = self.status(node) == Status::Up && !kernel.network.is_cut(leader, node);
+            // Learners get a note of their own.
+            let is_voter = kernel.members.may_vote(node);
+            node != leader && is_reachable && is_voter && self.inspection(node).role_state.leader == Some(leader)
         };
-        let (_, queue) = up.filter_map(read_queue).max_by_key(|(zxid, _)| *zxid)?;
-        let position = queue.iter().position(|&client| client == leader).unwrap_or(queue.len());
-        Some(queue.into_iter().skip(position + 1).collect())
+        let queue = self.words.narrator().and_then(|narrator| (narrator.queue)(self.sim, leader));
+        let followers = queue.unwrap_or_else(|| self.nodes.iter().copied().filter(follows).collect());
+        if followers.is_empty() {
+            // A new leader has no followers until its first messages arrive, which is not worth reporting.
+            let is_alone = count_connected(self.sim, leader, [true, false]) <= 1;
+            let common = if is_alone { t!("headline-no-followers") } else { "" };
+            return self.words.find("algorithm.no_followers").unwrap_or(common).into();
+        }
+        match self.words.message("algorithm.followers") {
+            Some(message) => message.format(|_| Some(format_nodes(&followers))),
+            None => t!("headline-followers", nodes = format_nodes(&followers), count = followers.len()),
+        }
     }
 
     fn no_quorum(&self) -> Option<Headline> {
@@ -389,6 +381,6 @@ fn violation_details(words: &Words, invariant: &InvariantStatus, violation: Viol
     }))
 }
 
-fn normal_headline(title: &str, details: &str) -> Headline {
+pub(crate) fn normal_headline(title: &str, details: &str) -> Headline {
     Headline { severity: Severity::Normal, title: title.into(), details: details.into() }
 }

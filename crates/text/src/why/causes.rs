@@ -5,6 +5,7 @@ use super::explainer::{Explainer, MAX_STEPS, is_timer, message_of};
 use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, spell_count};
 use crate::messages::store_writes;
+use crate::narrators::win_reason;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::{Action, Event, EventId, EventKind, Fault, LossReason, ProcessId, Response};
@@ -58,6 +59,9 @@ impl<'a> Explainer<'a> {
             match event.kind {
                 EventKind::Action { .. } => return,
                 EventKind::TimerFired { .. } => return self.explain_timeout(event),
+                EventKind::LinkChanged { peer, up: false } => {
+                    return self.add_disconnect_cause(event.process, peer, id);
+                }
                 _ => next = event.cause,
             }
         }
@@ -146,7 +150,8 @@ impl<'a> Explainer<'a> {
         let (Some(message), Some(loss)) = (message_of(lost), loss_of(lost)) else { return };
         let (from, to) = (message.from, message.to);
         let action = match loss {
-            LossReason::LinkCut | LossReason::ConnectionReset => self.last_partition(from, to, lost.id),
+            LossReason::LinkCut => self.last_partition(from, to, lost.id),
+            LossReason::ConnectionReset => return self.add_disconnect_cause(from, to, lost.id),
             LossReason::Dropped => self.find_last_action(lost.id, |action| matches!(action.fault, Fault::Drop(_))),
             LossReason::ReceiverDown => return self.add_earlier_outage(to, lost.id),
             LossReason::Random => None,
@@ -154,14 +159,12 @@ impl<'a> Explainer<'a> {
         self.add_if_found(action);
     }
 
-    /// The latest action before `end` that isolated either process, partitioned the network or cut any link.
-    pub(super) fn last_partition(&self, one: ProcessId, other: ProcessId, end: EventId) -> Option<&'a Event> {
-        let separates = |action: &Action| match &action.fault {
-            Fault::Isolate(_) => action.target.is_some_and(|target| target == one || target == other),
-            Fault::Partition(_) | Fault::CutLink { .. } => true,
-            _ => false,
-        };
-        self.find_last_action(end, separates)
+    /// Adds the partition or outage because of which `process` had lost its connection to `peer` at event `end`.
+    fn add_disconnect_cause(&mut self, process: ProcessId, peer: ProcessId, end: EventId) {
+        match self.last_partition(process, peer, end).or_else(|| self.last_partition(peer, process, end)) {
+            Some(cut) => self.add_event(cut.id),
+            None => self.add_earlier_outage(peer, end),
+        }
     }
 
     pub(super) fn find_last_action(&self, end: EventId, predicate: impl Fn(&Action) -> bool) -> Option<&'a Event> {
@@ -171,6 +174,11 @@ impl<'a> Explainer<'a> {
     /// Explains how a node became leader: the deciding event, the other votes and the cause of its candidacy.
     pub(super) fn explain_election_win(&mut self, win: &'a Event, role_state: &RoleState) {
         self.add_election_win(win);
+        if self.leadership_start(win.process).is_some_and(|current| current.id == win.id)
+            && let Some(reason) = win_reason(self.words, self.sim, win.process)
+        {
+            self.add_note_citing(RuleTopic::Ranking, reason);
+        }
         let candidacy = self.candidacy_start(win.process, win.id);
         let trigger = self.trigger_of(win);
         if let Some(trigger) = trigger.filter(|trigger| !matches!(trigger.kind, EventKind::RoleChanged(_))) {
@@ -184,6 +192,32 @@ impl<'a> Explainer<'a> {
         match candidacy {
             Some(candidacy) => self.explain_candidacy(candidacy),
             None => self.trace_causes(trigger.and_then(|trigger| trigger.cause)),
+        }
+        self.add_predecessor_failure(win);
+    }
+
+    /// Ends the explanation of a win with the crash, pause or partition that removed the previous leader. The chain of
+    /// causes misses it if a periodic check noticed the failure, as with leases and Kafka sessions.
+    fn add_predecessor_failure(&mut self, win: &Event) {
+        let tenures = &self.sim.kernel().metrics.tenures;
+        let own = tenures.iter().rposition(|tenure| tenure.process == win.process && tenure.from == win.at);
+        let Some(previous) = own.and_then(|own| tenures[..own].last()) else { return };
+        let last_change = self.find_last_before(win.id, |event| {
+            let ended_tenure = event.kind == EventKind::Crashed && Some(event.at) == previous.until;
+            let is_pause_change = matches!(event.kind, EventKind::Paused { .. } | EventKind::Resumed { .. });
+            event.process == previous.process && event.at >= previous.from && (ended_tenure || is_pause_change)
+        });
+        let outage = last_change.filter(|event| is_outage(event));
+        let failure = outage.map(|outage| self.causing_action(outage).unwrap_or(outage));
+        let failure = failure.or_else(|| {
+            // With a coordination service, only the link to the service keeps a leader in place.
+            let peer = if self.sim.kernel().topology.servers > 0 { ProcessId::Server(1) } else { win.process };
+            let cut = self.last_partition(previous.process, peer, win.id);
+            cut.or_else(|| self.last_partition(peer, previous.process, win.id)).filter(|_| peer != previous.process)
+        });
+        if let Some(failure) = failure.filter(|failure| !self.has_event(failure.id)) {
+            self.steps.truncate(MAX_STEPS - 1);
+            self.add_event(failure.id);
         }
     }
 

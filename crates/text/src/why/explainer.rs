@@ -89,6 +89,7 @@ impl<'a> Explainer<'a> {
         }
         let deciding_rule = rule
             .or_else(|| self.step_down_rule(event))
+            .or_else(|| self.deciding_vote_rule(event))
             .or(event.rule)
             .or_else(|| self.trigger_of(event).and_then(|trigger| trigger.rule));
         // Without fencing the store accepts every write, so no fencing rule applies.
@@ -104,6 +105,15 @@ impl<'a> Explainer<'a> {
         let ended = self.sim.kernel().metrics.tenure_ended_at(event.process, event.at)?;
         self.rule_for(RuleTopic::SteppingDown)
             .filter(|_| role_state.role != Role::Leader && role_state.term > ended.term)
+    }
+
+    /// The rule to cite if `event` delivers the vote that won an election. The event records a different rule, because
+    /// the new leader starts working in the same step.
+    fn deciding_vote_rule(&self, event: &Event) -> Option<Rule> {
+        let EventKind::Delivered { message } = event.kind else { return None };
+        let mut step = self.events_between(event.id, EventId::MAX).take_while(|later| !later.starts_step);
+        let wins = step.any(|later| matches!(later.kind, EventKind::RoleChanged(state) if state.role == Role::Leader));
+        self.rule_for(RuleTopic::Voting).filter(|_| wins && self.has_purpose(&message, Purpose::DurableVote))
     }
 
     pub fn has_event(&self, id: EventId) -> bool {

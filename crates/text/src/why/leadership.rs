@@ -9,7 +9,7 @@ use crate::inspector::granted_votes;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
-    Event, EventId, EventKind, Fault, FlightState, ProcessId, QuorumCount, Status, VoterStatus, insertion_sort_by_key,
+    Event, EventId, EventKind, FlightState, ProcessId, QuorumCount, Status, VoterStatus, insertion_sort_by_key,
 };
 
 impl<'a> Explainer<'a> {
@@ -83,6 +83,16 @@ impl<'a> Explainer<'a> {
         let Some(candidacy) = self.candidacy_start(node, EventId::MAX) else { return self.note_truncated_history() };
         // The vote requests were sent in the same step, before the role change was recorded.
         let since = self.trigger_of(candidacy).map_or(candidacy.id, |trigger| trigger.id);
+        if let Some(election) = self.words.narrator().and_then(|narrator| (narrator.election)(self.sim)) {
+            self.add_note_citing(
+                RuleTopic::Ranking,
+                t!("why-phase", phase = election.title, details = election.details),
+            );
+            if let Some(vote) = inspection.proposed_leader.filter(|vote| vote.candidate != node) {
+                self.add_note(t!("why-votes-for", node, candidate = vote.candidate));
+            }
+            return self.explain_candidacy(candidacy);
+        }
         match &inspection.quorum {
             Some(tally) => {
                 let (count, needed, unit) =
@@ -194,7 +204,7 @@ impl<'a> Explainer<'a> {
             None => {}
         }
         if !self.can_send(new_leader, node) {
-            self.add_if_found(self.last_partition(node, new_leader, EventId::MAX));
+            self.add_if_found(self.last_partition(new_leader, node, EventId::MAX));
         }
     }
 
@@ -247,9 +257,8 @@ impl<'a> Explainer<'a> {
         }
         if needs_majority && let Some(best) = best.filter(|&best| best < quorum) {
             self.add_note_citing(RuleTopic::Winning, t!("why-too-few-connected", count = best, total, quorum));
-            let cut = self.find_last_action(EventId::MAX, |action| {
-                matches!(action.fault, Fault::Isolate(_) | Fault::Partition(_) | Fault::CutLink { .. })
-            });
+            let cuts = self.nodes().filter_map(|node| self.last_partition_around(node, EventId::MAX));
+            let cut = cuts.max_by_key(|cut| cut.id);
             return self.add_if_found(cut);
         }
         self.nodes().for_each(|node| self.explain_ineligibility(node));
@@ -261,12 +270,13 @@ impl<'a> Explainer<'a> {
         self.explain_last_tenure_end();
     }
 
-    /// The running candidate with the highest term and the most votes.
+    /// The running candidate with the highest term, and then the highest rank (Zab) or the most votes.
     fn front_runner(&self) -> Option<ProcessId> {
         let running = self.nodes().filter(|&node| self.status(node) == Status::Up);
         running.filter(|&node| self.role_state(node).role == Role::Candidate).max_by_key(|&node| {
-            let granted = self.sim.inspect(node).quorum.as_ref().map_or(0, granted_votes);
-            (self.role_state(node).term, granted, std::cmp::Reverse(node))
+            let inspection = self.sim.inspect(node);
+            let granted = inspection.quorum.as_ref().map_or(0, granted_votes);
+            (self.role_state(node).term, inspection.rank, granted, std::cmp::Reverse(node))
         })
     }
 

@@ -8,6 +8,7 @@ mod eligibility;
 mod explainer;
 mod invariants;
 mod leadership;
+mod partitions;
 mod question;
 mod rejections;
 mod stale_reads;

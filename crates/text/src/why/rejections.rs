@@ -7,9 +7,7 @@ use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{
-    Event, EventId, EventKind, FIRST_STORE_KIND, Fault, MessageRef, ProcessId, is_store_rejection,
-};
+use conclave_engine::sim::{Event, EventId, EventKind, FIRST_STORE_KIND, MessageRef, ProcessId, is_store_rejection};
 
 impl<'a> Explainer<'a> {
     /// Whether a message is a negative reply from a node or the store.
@@ -150,12 +148,7 @@ impl<'a> Explainer<'a> {
                 self.add_if_found(own_events.into_iter().rfind(|event| matches!(event.kind, EventKind::Paused { .. })));
             }
         }
-        let cut = self.last_partition(writer, writer, write.id);
-        self.add_if_found(cut.filter(|cut| self.is_still_cut(cut.id, write.id)));
-    }
-
-    fn is_still_cut(&self, cut: EventId, until: EventId) -> bool {
-        self.events_between(cut, until).filter_map(|event| self.action(event)).all(|action| action.fault != Fault::Heal)
+        self.add_if_found(self.last_partition_around(writer, write.id));
     }
 
     fn add_tenure_start(&mut self, process: ProcessId, end: EventId) {

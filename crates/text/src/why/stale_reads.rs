@@ -16,7 +16,7 @@ impl<'a> Explainer<'a> {
         if let Some((_, event)) = contradicted {
             self.add_event(event);
         }
-        self.add_if_found(self.last_partition(response.process, response.process, response.id));
+        self.add_if_found(self.last_partition_around(response.process, response.id));
         self.add_if_found(self.last_role_change(response.process, response.id, Role::Leader));
     }
 }

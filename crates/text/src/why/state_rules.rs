@@ -8,6 +8,10 @@ use conclave_engine::sim::Rule;
 pub(super) enum RuleTopic {
     /// Selects the protocol rule that says how a node becomes leader.
     Winning,
+    /// Selects the protocol rule that says when a node grants its vote or promise.
+    Voting,
+    /// Selects the protocol rule that says how candidates are compared.
+    Ranking,
     /// Selects the protocol rule that says when a leader keeps or gives up leadership.
     StayingLeader,
     /// Selects the protocol rule that makes a leader step down when it sees a higher term.
@@ -22,6 +26,8 @@ impl RuleTopic {
     fn id(self) -> &'static str {
         match self {
             RuleTopic::Winning => "rule_on.winning",
+            RuleTopic::Voting => "rule_on.voting",
+            RuleTopic::Ranking => "rule_on.ranking",
             RuleTopic::StayingLeader => "rule_on.staying",
             RuleTopic::SteppingDown => "rule_on.yielding",
             RuleTopic::Committing => "rule_on.committing",

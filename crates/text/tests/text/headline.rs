@@ -316,12 +316,12 @@ fn zookeeper_headline_names_the_next_client_in_the_queue() {
 fn zab_election_names_the_vote_target_and_not_the_previous_epoch() {
     let mut sim = open_sim("zab");
     let zab_headline = |sim: &dyn Simulation| headline(&Words::for_algorithm("zab"), sim);
-    while !zab_headline(sim.as_ref()).details.contains("has a quorum for") {
+    while !zab_headline(sim.as_ref()).details.contains("A quorum backs") {
         assert!(sim.now() < 10_000_000, "no server reaches a quorum");
         sim.step();
     }
     let why = zab_headline(sim.as_ref()).details;
-    assert!(why.contains(" for N5 and is waiting in case a better vote arrives."), "{why}");
+    assert!(why.starts_with("A quorum backs N5 and waits in case a better vote arrives."), "{why}");
     let old = wait_for_leader(sim.as_mut());
     sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
     while leader(sim.as_ref()).is_none_or(|new| new == old) {
@@ -342,7 +342,8 @@ fn play_builtin(id: &str, at_ms: u64) -> Player {
 #[test]
 fn learners_and_non_members_are_listed_separately_from_followers() {
     let detail_at = |at| raft_headline(play_builtin("raft-members-join", at).sim()).details;
-    assert_eq!(detail_at(1_400), "The followers are N2 and N3. N4 and N5 are not cluster members.");
+    let first_win = "N1 timed out first and got 2 of 3 votes, a majority.";
+    assert_eq!(detail_at(1_400), format!("{first_win} N4 and N5 are not cluster members."));
     assert_eq!(detail_at(1_900), "The followers are N2 and N3. N4 is a non-voting member. N5 is not a cluster member.");
     assert_eq!(detail_at(4_500), "The followers are N2, N3, N4 and N5.");
 }

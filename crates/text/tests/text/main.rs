@@ -7,4 +7,5 @@ mod why {
     mod helpers;
     mod leadership;
     mod violations;
+    mod win_reason;
 }

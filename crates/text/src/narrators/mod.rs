@@ -1,0 +1,75 @@
+//! The parts of the headline that differ between algorithms, above all the sentence that says why the leader won.
+//!
+//! There is one module per protocol. With the `split` feature, only Raft's is linked from here, and the chunk of every
+//! other protocol calls `register`.
+
+pub mod bully;
+pub mod kafka;
+pub mod lease;
+pub mod paxos;
+pub mod raft;
+pub mod ring;
+mod vote_count;
+mod win;
+pub mod zab;
+pub mod zookeeper;
+
+use crate::headline::Headline;
+use crate::lookup::Words;
+use conclave_engine::sim::{ProcessId, Simulation};
+use std::sync::OnceLock;
+use win::Win;
+
+/// The functions that describe one algorithm's elections.
+#[derive(Clone, Copy)]
+pub struct Narrator {
+    /// Says why a node won. `None` if the retained history does not show it.
+    win_reason: fn(&Win<'_>) -> Option<String>,
+    /// Describes an election in progress, if the common vote count would not explain it.
+    pub(crate) election: fn(&dyn Simulation) -> Option<Headline>,
+    /// The nodes behind the given leader, if they wait in a queue instead of following it.
+    pub(crate) queue: fn(&dyn Simulation, ProcessId) -> Option<Vec<ProcessId>>,
+}
+
+impl Narrator {
+    fn new(win_reason: fn(&Win<'_>) -> Option<String>) -> Narrator {
+        Narrator { win_reason, election: |_| None, queue: |_, _| None }
+    }
+}
+
+macro_rules! define_lookup {
+    ($first:ident $first_key:literal $first_module:ident::$first_process:ident;
+     $($id:ident $key:literal $module:ident::$process:ident;)*) => {
+        const LAZY_ALGORITHMS: [&str; [$($key),*].len()] = [$(stringify!($id)),*];
+
+        /// The narrator of the algorithm with this id. `None` until its chunk has registered it.
+        pub(crate) fn find(algorithm: &str) -> Option<Narrator> {
+            match algorithm {
+                stringify!($first) => Some($first_module::narrator()),
+                $(#[cfg(not(feature = "split"))] stringify!($id) => Some($module::narrator()),)*
+                _ => slot(algorithm)?.get().copied(),
+            }
+        }
+    };
+}
+conclave_engine::for_all_protocols!(define_lookup);
+
+fn slot(algorithm: &str) -> Option<&'static OnceLock<Narrator>> {
+    static REGISTERED: [OnceLock<Narrator>; LAZY_ALGORITHMS.len()] = [const { OnceLock::new() }; LAZY_ALGORITHMS.len()];
+    REGISTERED.get(LAZY_ALGORITHMS.iter().position(|id| *id == algorithm)?)
+}
+
+/// Registers the narrator of a lazily loaded algorithm. Its code is linked into the calling wasm chunk.
+pub fn register(algorithm: &str, narrator: Narrator) {
+    if let Some(slot) = slot(algorithm) {
+        slot.get_or_init(|| narrator);
+    }
+}
+
+/// Says why `leader` won the latest election, with the deciding values from the run.
+///
+/// `None` if a fault or command has been injected since, if the election is no longer in the retained history, or if a
+/// rule has been disabled, because the usual reason may then be false.
+pub fn win_reason(words: &Words, sim: &dyn Simulation, leader: ProcessId) -> Option<String> {
+    (words.narrator()?.win_reason)(&Win::latest(sim).filter(|win| win.node == leader)?)
+}

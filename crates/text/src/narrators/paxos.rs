@@ -1,0 +1,29 @@
+//! Says why a Multi-Paxos proposer became leader (phase 1), and how far its proposals have come (phase 2).
+
+use super::vote_count::VoteCount;
+use super::{Narrator, Win};
+use crate::headline::append_sentence;
+use crate::inspector::granted_votes;
+use crate::t;
+use conclave_engine::sim::DisplayValue;
+
+pub fn narrator() -> Narrator {
+    Narrator::new(win_reason)
+}
+
+fn win_reason(win: &Win<'_>) -> Option<String> {
+    let ballot = win.term?;
+    let VoteCount { first_candidate, start, count, total } =
+        VoteCount::of(win, "promise", [ballot.number, ballot.node.into()], "window")?;
+    let mut text = t!("paxos-won", start, node = win.node, rival = first_candidate, count, total);
+    let leader = win.sim.inspect(win.node);
+    let has_proposed = leader.card.iter().any(|row| row.id == "accepted" && row.value == DisplayValue::Term(ballot));
+    match leader.quorum.filter(|tally| tally.label_id == "accepts") {
+        Some(tally) => {
+            append_sentence(&mut text, &t!("paxos-accepting", count = granted_votes(&tally), needed = tally.needed))
+        }
+        None if has_proposed => append_sentence(&mut text, t!("paxos-accepted")),
+        None => {}
+    }
+    Some(text)
+}

@@ -1,0 +1,15 @@
+//! Says why a Raft server won its term.
+
+use super::vote_count::VoteCount;
+use super::{Narrator, Win};
+use crate::t;
+
+pub fn narrator() -> Narrator {
+    Narrator::new(win_reason)
+}
+
+fn win_reason(win: &Win<'_>) -> Option<String> {
+    let granted_in_term = [win.term?.number, 1];
+    let VoteCount { first_candidate, start, count, total } = VoteCount::of(win, "vote", granted_in_term, "election")?;
+    Some(t!("raft-won", start, node = win.node, rival = first_candidate, count, total))
+}

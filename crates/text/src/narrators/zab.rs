@@ -1,0 +1,135 @@
+//! Describes a Zab election: its phase, and the comparison of (epoch, zxid, server ID) that decides it.
+
+use super::{Narrator, Win};
+use crate::headline::{Headline, append_sentence, normal_headline, reachable_voters};
+use crate::inspector::granted_votes;
+use crate::t;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{Inspection, ProcessId, ServerRank, Simulation, Status, Value};
+use std::collections::BTreeMap;
+
+pub fn narrator() -> Narrator {
+    Narrator { election, ..Narrator::new(win_reason) }
+}
+
+/// The field that decides between two votes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DecidingField {
+    Epoch,
+    Zxid,
+    ServerId,
+}
+
+impl DecidingField {
+    /// The first field in which two servers differ.
+    pub fn between(one: &ServerRank, other: &ServerRank) -> DecidingField {
+        if one.epoch != other.epoch {
+            DecidingField::Epoch
+        } else if one.zxid != other.zxid {
+            DecidingField::Zxid
+        } else {
+            DecidingField::ServerId
+        }
+    }
+}
+
+/// Formats a server's last zxid as `(epoch,counter)`.
+pub fn format_zxid(rank: &ServerRank) -> String {
+    format!("({},{})", rank.zxid.0, rank.zxid.1)
+}
+
+/// The servers that can win the vote in progress, best first. `inspections` has one entry per server.
+///
+/// Empty outside the election phase, and if a rule has been disabled, because votes may then be compared differently.
+pub fn ranking(sim: &dyn Simulation, inspections: &[Inspection]) -> Vec<ServerRank> {
+    let kernel = sim.kernel();
+    if kernel.metrics.has_quorum_leader() || kernel.disabled_rules != 0 {
+        return Vec::new();
+    }
+    let is_in_state = |state| connected(sim, inspections).any(|(_, server)| server.role_state.label_id == state);
+    if !is_in_state("looking") || is_in_state("leading") {
+        return Vec::new();
+    }
+    let eligible = connected(sim, inspections).filter(|&(node, _)| has_weight(sim, node));
+    let mut ranks: Vec<ServerRank> = eligible.filter_map(|(_, server)| server.rank).collect();
+    conclave_engine::sim::insertion_sort_by_key(&mut ranks, |rank| std::cmp::Reverse(*rank));
+    ranks
+}
+
+/// The running voters that can reach a quorum.
+fn connected<'a>(
+    sim: &'a dyn Simulation,
+    inspections: &'a [Inspection],
+) -> impl Iterator<Item = (ProcessId, &'a Inspection)> {
+    let kernel = sim.kernel();
+    kernel.topology.nodes().zip(inspections).filter(move |&(node, _)| {
+        kernel.statuses[kernel.topology.slot(node)] == Status::Up
+            && kernel.members.may_vote(node)
+            && reachable_voters(sim, node) >= kernel.members.quorum()
+    })
+}
+
+/// Whether the server has voting weight, without which it cannot be elected.
+fn has_weight(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let field = sim.setting_fields().iter().find(|field| field.id == "weighted");
+    match field.map(|field| sim.setting(node, field.key)) {
+        Some(Value::Count(weighted)) if weighted > 0 => u64::from(node.number()) <= weighted,
+        _ => true,
+    }
+}
+
+fn election(sim: &dyn Simulation) -> Option<Headline> {
+    let inspections: Vec<Inspection> = sim.kernel().topology.nodes().map(|node| sim.inspect(node)).collect();
+    let is_elected =
+        |server: &Inspection| server.role_state.label_id == "leading" && server.role_state.role == Role::Candidate;
+    if let Some((node, elected)) = connected(sim, &inspections).find(|(_, server)| is_elected(server)) {
+        let tally = elected.quorum.as_ref()?;
+        let (count, needed) = (granted_votes(tally), tally.needed);
+        return Some(match tally.label_id {
+            "synced" => normal_headline(t!("zab-phase-synchronization"), &t!("zab-syncing", node, count, needed)),
+            _ => normal_headline(t!("zab-phase-discovery"), &t!("zab-discovering", node, count, needed)),
+        });
+    }
+    let ranks = ranking(sim, &inspections);
+    let best = ranks.first()?;
+    let has_quorum = |(_, server): (ProcessId, &Inspection)| {
+        server.proposed_leader.is_some_and(|vote| vote.binding && vote.candidate == best.server)
+    };
+    let mut details = match connected(sim, &inspections).any(has_quorum) {
+        true => t!("zab-settling", node = best.server),
+        false => t!("zab-voting").into(),
+    };
+    if let Some(runner_up) = ranks.get(1) {
+        append_sentence(&mut details, &compare(best, runner_up));
+    }
+    Some(normal_headline(t!("zab-phase-election"), &details))
+}
+
+fn win_reason(win: &Win<'_>) -> Option<String> {
+    // Every server opens an election by voting for itself, so its last such vote holds the rank that it ran with.
+    let mut ranks: BTreeMap<ProcessId, ServerRank> = BTreeMap::new();
+    for vote in win.earlier_events().filter_map(|event| win.sent(event, "looking_vote")) {
+        let [leader, epoch, zxid_epoch, zxid_counter, _] = vote.values;
+        if leader == u64::from(vote.from.number()) && has_weight(win.sim, vote.from) {
+            ranks.entry(vote.from).or_insert(ServerRank { epoch, zxid: (zxid_epoch, zxid_counter), server: vote.from });
+        }
+    }
+    let winner = ranks.get(&win.node)?;
+    let runner_up = ranks.values().filter(|rank| *rank < winner).max()?;
+    let mut text = match ranks.values().max().filter(|best| *best > winner) {
+        Some(best) => t!("zab-won-without-best", node = win.node, best = best.server),
+        None => t!("zab-won", node = win.node),
+    };
+    append_sentence(&mut text, &compare(winner, runner_up));
+    Some(text)
+}
+
+/// Says by which field the vote `better` beats `worse`.
+fn compare(better: &ServerRank, worse: &ServerRank) -> String {
+    let (node, rival, epoch, zxid) = (better.server, worse.server, better.epoch, format_zxid(better));
+    match DecidingField::between(better, worse) {
+        DecidingField::Epoch => t!("zab-beats-by-epoch", node, rival, epoch, rival_epoch = worse.epoch),
+        DecidingField::Zxid => t!("zab-beats-by-zxid", node, rival, epoch, zxid, rival_zxid = format_zxid(worse)),
+        DecidingField::ServerId => t!("zab-beats-by-id", node, rival, epoch, zxid),
+    }
+}
