@@ -7,11 +7,22 @@ use crate::ui::session::Session;
 use crate::ui::widgets::dom;
 use conclave_engine::scenarios::algorithm_registry::{self, Algorithm};
 use conclave_render::stage::layout::row;
-use conclave_text::t;
+use conclave_render::stage::ranking_table;
+use conclave_text::{narrators, t};
 use js_sys::{Promise, Reflect};
 use leptos::task::spawn_local;
 use std::pin::Pin;
 use wasm_bindgen_futures::JsFuture;
+
+/// Registers the drawing code that a protocol needs beyond Raft's.
+macro_rules! register_drawing {
+    (zab) => {
+        ranking_table::register()
+    };
+    ($id:ident) => {
+        row::register()
+    };
+}
 
 macro_rules! protocol_chunks {
     ($first:ident $first_key:literal $first_module:ident::$first_process:ident;
@@ -19,7 +30,8 @@ macro_rules! protocol_chunks {
         $(chunk! { $id:
             fn $id() -> () {
                 algorithm_registry::register::<conclave_engine::protocols::$module::$process>(stringify!($id));
-                row::register();
+                narrators::register(stringify!($id), narrators::$module::narrator());
+                register_drawing!($id);
             }
         })*
 
