@@ -4,10 +4,10 @@ use conclave_engine::playback::headless::run;
 use conclave_engine::playback::{Recording, Scheduler};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::{Entry, Scenario, Trigger};
-use conclave_engine::sim::{Job, MILLISECOND, Micros, SECOND, Simulation};
-use conclave_text::localized_scenario;
+use conclave_engine::scenarios::{Condition, Entry, Scenario, Trigger};
+use conclave_engine::sim::{Fault, Job, MILLISECOND, Micros, SECOND, ShortText, Simulation, Target};
 use conclave_text::messages::run_status;
+use conclave_text::{Words, localized_scenario};
 
 /// The playback speeds: ratios of simulated time to real time, as fractions.
 pub const SPEEDS: [(u32, u32); 14] = [
@@ -37,6 +37,9 @@ const ELECTION_WAIT_LIMIT: Micros = 10 * SECOND;
 const PREVIEW_DELAY: Micros = 400 * MILLISECOND;
 /// The wait for the first leader ends after this many simulation steps, in case a scenario has very many events.
 const MAX_STEPS: u64 = 50_000;
+
+/// The values that `with_leader_writes` sends, one to each successive leader.
+const LEADER_WRITES: [&str; 9] = ["x=1", "x=2", "x=3", "x=4", "x=5", "x=6", "x=7", "x=8", "x=9"];
 
 /// The cluster sizes that the setup bar offers.
 pub const CLUSTER_SIZES: [u8; 6] = [3, 4, 5, 6, 7, 9];
@@ -138,6 +141,32 @@ impl Setup {
         self.without_script()
     }
 
+    /// Replaces the script with one that sends a client write to each of the first nine leaders once it is elected.
+    pub fn with_leader_writes(self) -> Setup {
+        let mut setup = self.without_script();
+        let write = |text| Some(Entry::when(Condition::Elected, Fault::Write(ShortText::new(text)?, Target::Leader)));
+        setup.scenario.script = LEADER_WRITES.into_iter().filter_map(write).collect();
+        setup
+    }
+
+    /// Whether the script is like the one from `with_leader_writes`, which suits any cluster size and preset.
+    pub fn has_leader_writes(&self) -> bool {
+        let is_write = |entry: &Entry| {
+            matches!(
+                entry,
+                Entry { trigger: Trigger::When(Condition::Elected), action: Fault::Write(_, Target::Leader) }
+            )
+        };
+        self.scenario.script.len() == LEADER_WRITES.len() && self.scenario.script.iter().all(is_write)
+    }
+
+    /// Prepares a run that the user starts from scratch on the Play page. Paxos gets client writes, because without a
+    /// value to propose it never sends Accept.
+    pub fn for_fresh_play(self) -> Setup {
+        let needs_writes = Words::for_algorithm(self.algorithm().id()).find("algorithm.needs_writes").is_some();
+        if needs_writes && self.scenario.script.is_empty() { self.with_leader_writes() } else { self }
+    }
+
     pub fn from_builtin(builtin: &'static BuiltinScenario) -> Setup {
         Setup { scenario: localized_scenario(builtin), builtin: Some(builtin.id) }
     }
@@ -149,12 +178,15 @@ impl Setup {
         Setup { scenario, builtin: builtin.map(|builtin| builtin.id) }
     }
 
-    /// Detaches the setup from its built-in scenario by clearing the texts, script and initial state.
+    /// Detaches the setup from its built-in scenario by clearing the texts, script and initial state. Keeps the
+    /// writes from `with_leader_writes`.
     fn without_script(mut self) -> Setup {
         self.builtin = None;
         self.scenario.title.clear();
         self.scenario.description.clear();
-        self.scenario.script.clear();
+        if !self.has_leader_writes() {
+            self.scenario.script.clear();
+        }
         self.scenario.initial.clear();
         self
     }

@@ -87,7 +87,7 @@ pub fn AlgorithmPicker(session: Session) -> impl IntoView {
         let on_click = move |_| {
             if session.setup.with_untracked(|setup| setup.algorithm() != algorithm) {
                 with_protocol(session, algorithm, move || {
-                    start_run(session, move |setup| setup.with_algorithm(algorithm))
+                    start_run(session, move |setup| setup.with_algorithm(algorithm).for_fresh_play())
                 });
             }
         };
@@ -212,7 +212,9 @@ pub fn ScenarioSelect(session: Session) -> impl IntoView {
             start_run(session, move |_| Setup::from_builtin(builtin));
             session.announcer.announce(&localized_scenario(builtin).description);
         }
-        None => start_run(session, move |setup| Setup::default_for(setup.algorithm()).with_nodes(setup.scenario.nodes)),
+        None => start_run(session, move |setup| {
+            Setup::default_for(setup.algorithm()).with_nodes(setup.scenario.nodes).for_fresh_play()
+        }),
     };
     let options = move || {
         session.setup.with(|setup| {
@@ -253,8 +255,9 @@ pub fn ScenarioSelect(session: Session) -> impl IntoView {
 }
 
 /// Whether the scenario came from a file or link, and so needs its own option in the list.
-fn is_imported(Setup { scenario, builtin }: &Setup) -> bool {
-    builtin.is_none() && !(scenario.script.is_empty() && scenario.initial.is_empty() && scenario.title.is_empty())
+fn is_imported(setup @ Setup { scenario, builtin }: &Setup) -> bool {
+    let has_own_script = !scenario.script.is_empty() && !setup.has_leader_writes();
+    builtin.is_none() && (has_own_script || !scenario.initial.is_empty() || !scenario.title.is_empty())
 }
 
 #[component]

@@ -3,7 +3,7 @@
 use crate::ui::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::loading::lazy_chunks;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::url::{AppRoute, Page, RouteError};
+use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec};
 use leptos::prelude::*;
 use std::cell::RefCell;
 use web_sys::Storage;
@@ -12,6 +12,14 @@ use web_sys::Storage;
 pub fn current_route() -> AppRoute {
     let search = window().location().search().unwrap_or_default();
     let mut route = AppRoute::parse(&format!("{search}{}", hash()));
+    // A URL with parameters is a link to a specific run, which must not change.
+    if let Page::Play(RunSpec::New(setup)) = &mut route.page
+        && search.is_empty()
+        && !hash().contains('?')
+        && setup.builtin.is_none()
+    {
+        *setup = setup.clone().for_fresh_play();
+    }
     if let Some(code) = route.view.language.take_if(|code| !crate::ui::loading::languages::is_available(code)) {
         route.errors.push(RouteError::invalid_parameter("lang", &code, "en"));
     }

@@ -22,7 +22,7 @@ const ENCODE_SET: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~').remove(b'/').remove(b',').remove(b':');
 
 /// Text such as `n=3&seed=4` counts as a URL if it uses one of these keys. Other keys suggest a config file.
-const RUN_PARAMETERS: [&str; 9] = ["s", "n", "seed", "scene", "scenario", "alg", "timing", "job", "fencing"];
+const RUN_PARAMETERS: [&str; 10] = ["s", "n", "seed", "scene", "scenario", "alg", "timing", "job", "writes", "fencing"];
 
 /// Maximum number of times to percent-decode a URL. Legitimate links are never encoded more often than this.
 const MAX_DECODE_PASSES: usize = 3;

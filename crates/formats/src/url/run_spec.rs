@@ -88,7 +88,7 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
         found
     });
     let mut setup = builtin.map_or_else(|| Setup::default_for(algorithm), Setup::from_builtin);
-    for key in ["n", "timing", "seed", "job", "fencing"] {
+    for key in ["n", "timing", "seed", "job", "writes", "fencing"] {
         let Some(parameter) = url.parameter(key) else { continue };
         let value = parameter.trimmed_value();
         let default = match key {
@@ -96,6 +96,7 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
             "timing" => setup.scenario.preset.to_owned(),
             "seed" => setup.scenario.seed.to_string(),
             "job" => t!("url-fallback-none").to_owned(),
+            "writes" => "off".to_owned(),
             _ => "on".to_owned(),
         };
         setup = with_parameter(setup.clone(), key, &value).unwrap_or_else(|| {
@@ -120,6 +121,11 @@ fn with_parameter(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
         }
         "seed" => setup.with_seed(value.parse().ok()?),
         "job" => setup.with_job(Job::ALL[JOB_IDS.iter().position(|job| *job == value)?]),
+        "writes" => match value {
+            "on" => setup.with_leader_writes(),
+            "off" => setup,
+            _ => return None,
+        },
         _ => {
             let fencing = FENCING_MODE_IDS.iter().position(|known| *known == value)?;
             match value {
@@ -140,6 +146,7 @@ pub fn fits_short_url(setup: &Setup) -> bool {
             .with_preset(setup.scenario.preset)
             .with_nodes(setup.scenario.nodes),
     };
+    let rebuilt = if setup.has_leader_writes() { rebuilt.with_leader_writes() } else { rebuilt };
     rebuilt.with_seed(seed) == *setup
 }
 
@@ -155,7 +162,8 @@ fn short_query(setup: &Setup) -> String {
         let fencing = fencing_parameter(setup, store.unwrap_or_default());
         return format!("scene={builtin}&seed={}{fencing}", scenario.seed);
     }
-    let query = format!("n={}&seed={}&timing={}", scenario.nodes, scenario.seed, scenario.preset);
+    let writes = if setup.has_leader_writes() { "&writes=on" } else { "" };
+    let query = format!("n={}&seed={}&timing={}{writes}", scenario.nodes, scenario.seed, scenario.preset);
     match scenario.workload.job {
         Job::None => query,
         job => format!("{query}&job={}{}", JOB_IDS[job as usize], fencing_parameter(setup, StoreConfig::default())),

@@ -3,6 +3,7 @@
 
 mod disabled_rules;
 mod handwritten_files;
+mod leader_writes;
 mod scenario_errors;
 mod scenario_files;
 mod share_links;

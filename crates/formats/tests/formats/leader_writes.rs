@@ -1,0 +1,44 @@
+//! A fresh Paxos run on the Play page shows phase 2 after every election, and no existing URL changes its run.
+
+use conclave_engine::playback::player::Player;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::{Fault, SECOND, Target};
+use conclave_formats::Setup;
+use conclave_formats::url::{AppRoute, Page, fits_short_url, short_url};
+use conclave_text::Words;
+use conclave_text::headline::headline;
+
+fn fresh(id: &str) -> Setup {
+    Setup::default_for(Algorithm::by_id(id).expect("a known algorithm")).for_fresh_play()
+}
+
+fn open(url: &str) -> Setup {
+    let Page::Play(run) = AppRoute::parse(url).page else { panic!("{url} is not a Play URL") };
+    run.setup()
+}
+
+#[test]
+fn each_new_paxos_leader_completes_phase_two() {
+    let mut player = Player::new(fresh("paxos").recording()).expect("a valid scenario");
+    for _ in 0..3 {
+        player.advance(3 * SECOND);
+        let details = headline(&Words::for_algorithm("paxos"), player.sim()).details;
+        assert!(details.ends_with("(phase 1). A majority then accepted its proposal (phase 2)."), "{details}");
+        player.apply_action(Fault::Crash(Target::Leader));
+    }
+}
+
+#[test]
+fn writes_survive_a_resize_and_a_short_url() {
+    let setup = fresh("paxos").with_nodes(7);
+    assert!(setup.has_leader_writes() && fits_short_url(&setup));
+    assert!(short_url(&setup).ends_with("&writes=on"));
+    assert_eq!(open(&short_url(&setup)), setup);
+}
+
+#[test]
+fn other_runs_get_no_writes() {
+    assert!(open("#/play/paxos?n=5&seed=3&timing=lan").scenario.script.is_empty());
+    assert!(fresh("raft").scenario.script.is_empty());
+    assert!(fresh("paxos").with_algorithm(Algorithm::first()).scenario.script.is_empty());
+}
