@@ -24,7 +24,7 @@ pub fn toggle_fencing(session: Session) {
     if workload == Job::None {
         session.show_notice(t!("store-needs-workload").into());
     } else if !can_fence {
-        session.show_notice(t!("store-needs-tokens").into());
+        session.show_notice(session.words().find("algorithm.needs_token").unwrap_or(t!("store-needs-tokens")).into());
     } else {
         let next = if config.fencing == FencingMode::Off { FencingMode::On } else { FencingMode::Off };
         session.apply_action(Fault::ChangeSetting(SettingScope::Store, FENCING_KEY, Value::Choice(next as u8)));

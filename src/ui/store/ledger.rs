@@ -106,6 +106,7 @@ pub fn Ledger(
                 <FencingSwitch session model locked/>
             </header>
             {move || is_notable().then(|| view! { <p class="ledger-guard">{text(|model| model.fencing_summary.into())}</p> })}
+            <super::sequencer::SequencerSwitch session locked/>
             <IssueTokensSwitch session model locked/>
             <p class="ledger-high">
                 <svg class="ledger-sign" viewBox="0 0 20 20" aria-hidden="true" inner_html=text(|model| job_icon(model.workload).into())></svg>

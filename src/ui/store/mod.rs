@@ -5,4 +5,5 @@ mod hints;
 pub mod ledger;
 mod ledger_model;
 pub mod ledger_strip;
+mod sequencer;
 pub mod workload_picker;
