@@ -1,9 +1,9 @@
 // A first visit: the picture, what can be done where it acts, one next thing to try; the rest when it is asked for.
 import assert from "node:assert/strict";
 import { expectAccessible, passes, started, test, testLooks } from "./harness.mjs";
+import { leads } from "./leader.mjs";
 
 const act = (page, name) => page.locator(`[data-act="${name}"]:visible`).first();
-const leads = (page) => page.waitForFunction(() => / is the leader in term \d+The (followers are|only follower is) /.test(document.querySelector(".headline")?.textContent ?? ""));
 const toTry = (page) => page.locator(".primary:visible").evaluateAll((all) => all.map((button) => button.dataset.act));
 const tries = (page, wanted) =>
   page.waitForFunction((wanted) => [...document.querySelectorAll(".primary")].some((button) => button.dataset.act === wanted), wanted);

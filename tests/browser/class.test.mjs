@@ -32,7 +32,7 @@ test("Class: every exercise opens, with its task, its goal and a run", { at: "#/
 });
 
 test("Class: an exercise is solved by hand", { at: "#/learn/exercises/two-leaders", seconds: 90 }, async ({ page }) => {
-  await page.locator(".learn-line", { hasText: "The followers are" }).waitFor({ timeout: 40_000 });
+  await page.locator(".learn-line", { hasText: / of \d votes/ }).waitFor({ timeout: 40_000 });
   await page.keyboard.press("c");
   await reached(page);
   await page.locator(".feedback", { hasText: "Solved. Copy your answer" }).waitFor();
@@ -49,7 +49,7 @@ test("Class: a teacher makes an exercise of the run in Play", { at: "#/play/raft
 
 test("Class: a fault that is not allowed is told at once", { at: "#/learn/exercises/two-leaders", seconds: 60 }, async ({ page }) => {
   await page.locator(".goal li").waitFor();
-  await page.locator(".learn-line", { hasText: "The followers are" }).waitFor({ timeout: 40_000 });
+  await page.locator(".learn-line", { hasText: / of \d votes/ }).waitFor({ timeout: 40_000 });
   await page.keyboard.press("k");
   await page.locator(".feedback", { hasText: `the action “crash nodes”, which isn't allowed` }).waitFor();
 });

@@ -1,8 +1,8 @@
 // The focus is never lost: when what had it goes, something near has it.
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
+import { leads } from "./leader.mjs";
 
-const leads = (page) => page.waitForFunction(() => / is the leader in term \d+The (followers are|only follower is) /.test(document.querySelector(".headline")?.textContent ?? ""));
 
 /** Presses it by keyboard, and waits until something else has the focus. */
 async function press(page, selector) {

@@ -1,10 +1,10 @@
 // What hands do on the stage: a line drawn by mouse, fingers on a phone; and the run that rests when nobody sees it.
 import assert from "node:assert/strict";
 import { becomes, expectAccessible, passes, test, testLooks } from "./harness.mjs";
+import { leads } from "./leader.mjs";
 
 const act = (page, name) => page.locator(`[data-act="${name}"]:visible`).first();
 const clock = async (page) => Number((await page.locator(".clock b").textContent()).replace(/\D/g, ""));
-const leads = (page) => page.waitForFunction(() => / is the leader in term \d+The (followers are|only follower is) /.test(document.querySelector(".headline")?.textContent ?? ""));
 const undone = (page) => page.locator('[data-act="Undo"]').first().getAttribute("aria-label");
 
 async function settled(page) {

@@ -1,10 +1,10 @@
 // Play for Raft: every control by mouse and by keyboard, and what the page says of it.
 import assert from "node:assert/strict";
 import { becomes, expectAccessible, passes, test, testLooks } from "./harness.mjs";
+import { leads } from "./leader.mjs";
 
 const act = (page, name) => page.locator(`[data-act="${name}"]:visible`).first();
 const title = (page) => page.locator(".headline h1").textContent();
-const leads = (page) => page.waitForFunction(() => / is the leader in term \d+The (followers are|only follower is) /.test(document.querySelector(".headline")?.textContent ?? ""));
 const clock = async (page) => Number((await page.locator(".clock b").textContent()).replace(/\D/g, ""));
 /** The clock has left the start, which it does a moment after the click. */
 const begun = (page) => page.waitForFunction(() => Number(document.querySelector(".clock b").textContent.replace(/\D/g, "")) > 0);

@@ -1,10 +1,10 @@
 // The space-time diagram as the timeline: mouse, wheel, keyboard, touch; and walking by meaning.
 import assert from "node:assert/strict";
 import { becomes, expectAccessible, passes, test } from "./harness.mjs";
+import { leads } from "./leader.mjs";
 
 const act = (page, name) => page.locator(`[data-act="${name}"]:visible`).first();
 const clock = async (page) => Number((await page.locator(".clock b").textContent()).replace(/\D/g, ""));
-const leads = (page) => page.waitForFunction(() => / is the leader in term \d+The (followers are|only follower is) /.test(document.querySelector(".headline")?.textContent ?? ""));
 
 /** Led, some time in, and standing still. */
 async function settled(page, until = 900) {

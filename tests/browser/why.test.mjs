@@ -1,10 +1,10 @@
 // Why, and why not: the chain of causes on the page.
 import assert from "node:assert/strict";
 import { expectAccessible, test, testLooks } from "./harness.mjs";
+import { leads } from "./leader.mjs";
 
 const act = (page, name) => page.locator(`[data-act="${name}"]:visible`).first();
 const clock = async (page) => Number((await page.locator(".clock b").textContent()).replace(/\D/g, ""));
-const leads = (page) => page.waitForFunction(() => / is the leader in term \d+The (followers are|only follower is) /.test(document.querySelector(".headline")?.textContent ?? ""));
 const question = (page) => page.locator(".why-panel h2").textContent();
 
 async function settled(page) {
@@ -42,7 +42,7 @@ test("why an election began leads back to the crash, by keyboard", async ({ page
 
 test("a node, a promise, an event and the log can be asked", async ({ page }) => {
   await settled(page);
-  const follower = (await page.locator(".headline-why").textContent()).match(/N(\d)/)[1];
+  const follower = (await page.locator(".headline h1").textContent()).startsWith("N1") ? "2" : "1";
   await page.keyboard.press(follower);
   await act(page, "WhyPlace").click();
   await page.locator(".why-panel").waitFor();

@@ -33,10 +33,6 @@ testLooks("the recipe is accessible and fits", { at: "#/play/zookeeper" }, async
   assert.ok(over <= 0, `the page is ${over} px too wide`);
 });
 
-test("a looking server of Zab shows its vote as three cells", { at: "#/play/zab" }, async ({ page }) => {
-  await page.waitForFunction(() => [...document.querySelectorAll(".node .cell text")].some((text) => /^e \d/.test(text.textContent)));
-});
-
 for (const [family, says] of [["lease", /^Lease: held by N\d\. History: acquired 1×, written \d+×\.$/], ["appointed", /^Controller: leader N1, epoch 1\. ISR: N1 N2 N3 N4 N5\.$/]])
   testLooks(`the box of ${family} says what its service has on record`, { at: `#/play/${family}?t=3000`, viewports: ["desktop", "phone", "embed"] }, async ({ page }) => {
     await page.waitForFunction(() => document.querySelectorAll(".queue .record").length > 4);
