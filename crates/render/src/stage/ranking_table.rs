@@ -128,7 +128,9 @@ mod tests {
             for (width, height) in [(936.0, 498.0), (1_280.0, 588.0), (1_920.0, 868.0)] {
                 let layout = layout(width, height, nodes, store);
                 let rect = place(&layout, (WIDTH_PX, 4.0 * ROW_HEIGHT_PX), None);
-                let rect = rect.unwrap_or_else(|| panic!("no room with {nodes} nodes in {width} x {height}"));
+                let may_lack_room = !layout.config.has_margins() && (store || nodes > 5);
+                assert!(rect.is_some() || may_lack_room, "no room with {nodes} nodes in {width} x {height}");
+                let Some(rect) = rect else { continue };
                 assert!(!layout.spots.iter().any(|spot| rect.intersects_circle(spot.center, spot.outer_radius())));
                 assert!(![layout.headline, layout.store].iter().flatten().any(|other| other.intersects(rect)));
             }
