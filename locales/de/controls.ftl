@@ -5,7 +5,6 @@
 
 menu-import-export = Import und Export
 menu-edit-as-text = Als Text bearbeiten
-menu-analyze-logs = Cluster-Logs analysieren
 menu-presentation-mode = Präsentationsmodus
 menu-keyboard-shortcuts = Tastenkürzel
 menu-theme =
@@ -30,9 +29,26 @@ menu-compare-logs = Knoten-Logs vergleichen
 menu-links-and-messages = Verbindungen und Nachrichten
 menu-event-log = Ereignisprotokoll
 
+## The tools above the stage
+
+tools-label = Cluster-Werkzeuge
+tools-add-node = Knoten hinzufügen
+tools-add-node-tooltip = Einen Voter per Mitgliedschaftsänderung hinzufügen
+tools-add-node-restart-tooltip = Einen neuen Lauf mit einem weiteren Knoten starten
+tools-store = Store und Fencing
+tools-disable-rules = Regeln deaktivieren
+tools-replicated-logs = Replizierte Logs
+add-node-limit = Du kannst Knoten hinzufügen, bis der Cluster { $count } hat.
+add-node-needs-leader = Nur der Leader kann einen Knoten hinzufügen. Warte, bis einer gewählt ist.
+add-node-invalid-scenario = Dieses Szenario funktioniert nicht mit einem weiteren Knoten.
+add-node-joining = Der Leader nimmt { $node } als Voter auf.
+add-node-restarted = Dieser Algorithmus kennt in Conclave keine Mitgliedschaftsänderungen. Deshalb hat ein neuer Lauf mit { $count } Knoten begonnen.
+store-dialog-about = Lass den Leader in einen externen Store schreiben und isoliere oder pausiere ihn dann. Ein veralteter Leader kann den Store beschädigen. Mit Fencing lehnt der Store Schreibzugriffe mit einem alten Token ab.
+store-dialog-choose = Wähle einen Workload. Das startet einen neuen Lauf ohne Fencing.
+store-dialog-remove = Store entfernen
+
 ## Common buttons
 
-controls-close = Schließen
 controls-more = Mehr
 controls-undo = Rückgängig
 controls-redo = Wiederholen
@@ -71,6 +87,9 @@ playback-ms-suffix = {" "}ms
 playback-seek = Zu einem Zeitpunkt springen
 playback-seek-input = Zielzeitpunkt in Millisekunden
 playback-fast-forward = Leerlauf im Zeitraffer ({ $factor }×)
+playback-slowed = Zeitlupe während der Wahl
+playback-speed-auto = Auto
+playback-speed-auto-tooltip = „Auto“ bremst während einer Wahl ab. Alle anderen Werte sind ein festes Tempo im Verhältnis zur Echtzeit.
 
 ## Milestone filter
 
@@ -239,6 +258,8 @@ panel-why-label = Warum? { $subject }
 panel-why-leader = Warum ist er Leader?
 panel-why-not-leader = Warum ist er nicht Leader?
 panel-why-sent = Warum wurde diese Nachricht gesendet?
+panel-explain-event = Erklären
+panel-explain-message = Warum gesendet?
 panel-why-close = Erklärung schließen
 panel-why-related = Verwandte Fragen
 panel-why-replay-all-rules = Mit allen Regeln erneut abspielen
@@ -308,7 +329,13 @@ faults-select-node-first = Im Moment gibt es keinen Leader. Wähle zuerst einen 
 # $verb is a button label, such as Crash or Pause.
 faults-on-leader = Leader: { $verb }
 faults-menu = Aktionen für { $target }
-faults-more = Mehr …
+faults-more = Weitere Aktionen …
+faults-pause-node = Pausieren
+faults-resume-old-leader = Alten Leader fortsetzen
+faults-toolbar-add = Aufnehmen
+faults-toolbar-promote = Hochstufen
+faults-toolbar-remove = Entfernen
+faults-toolbar-demote = Herabstufen
 faults-links = Verbindungen …
 faults-wipe-warning = Alle Algorithmen hier setzen stabilen Speicher voraus. Das Löschen einer Festplatte verletzt diese Annahme.
 faults-transfer-leadership = Leadership an { $node } übergeben

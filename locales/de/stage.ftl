@@ -34,6 +34,11 @@ headline-both-writing = Beide schreiben in den Store.
 headline-several-writing = Mehrere schreiben in den Store.
 headline-store-corrupted = Der Store ist beschädigt
 headline-store-rejected = Der Store hat den Schreibvorgang von { $node } abgelehnt: Token { $comparison }.
+headline-store-rejected-earlier =
+    { $count ->
+        [one] Der Store hat einen veralteten Schreibzugriff abgelehnt.
+       *[other] Der Store hat { $count } veraltete Schreibzugriffe abgelehnt.
+    }
 headline-leader-paused = Der Leader pausiert, ohne es zu merken. { $next }
 headline-no-followers = Der Leader hat keine Follower.
 headline-followers =
@@ -539,7 +544,6 @@ store-workload = Workload
 store-workload-hint = Wähle, was der Leader in den Store schreibt (startet einen neuen Lauf)
 store-workload-label = Workload des Leaders
 store-add-workload = Workload hinzufügen
-store-add-workload-teaser = Was passiert, wenn zwei Leader schreiben?
 store-add-workload-about = Der Leader schreibt in einen externen Store. So siehst du, welchen Schaden zwei Leader anrichten. Das startet einen neuen Lauf.
 
 ## Workloads
@@ -726,6 +730,8 @@ nav-play = Spielen
 nav-compare = Vergleichen
 nav-learn = Lernen
 nav-lab = Labor
+nav-logs = Cluster-Logs
+nav-logs-short = Logs
 nav-share = Teilen
 nav-share-tooltip = Teilen oder einbetten
 nav-settings-and-more = Einstellungen und mehr

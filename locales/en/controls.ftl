@@ -5,7 +5,6 @@
 
 menu-import-export = Import or export
 menu-edit-as-text = Edit as text
-menu-analyze-logs = Analyze cluster logs
 menu-presentation-mode = Presentation mode
 menu-keyboard-shortcuts = Keyboard shortcuts
 menu-theme =
@@ -30,9 +29,26 @@ menu-compare-logs = Compare node logs
 menu-links-and-messages = Links and messages
 menu-event-log = Event log
 
+## The tools above the stage
+
+tools-label = Cluster tools
+tools-add-node = Add node
+tools-add-node-tooltip = Add a voter with a membership change
+tools-add-node-restart-tooltip = Start a new run with one more node
+tools-store = Store and fencing
+tools-disable-rules = Disable rules
+tools-replicated-logs = Replicated logs
+add-node-limit = You can add nodes until the cluster has { $count }.
+add-node-needs-leader = Only the leader can add a node. Wait until one is elected.
+add-node-invalid-scenario = This scenario doesn't work with one more node.
+add-node-joining = The leader is adding { $node } as a voter.
+add-node-restarted = This algorithm has no membership changes in Conclave, so a new run started with { $count } nodes.
+store-dialog-about = Give the leader work to do in an external store, then partition or pause it. A stale leader can corrupt the store unless fencing is on, which makes the store reject writes that carry an old token.
+store-dialog-choose = Choose a workload. This starts a new run with fencing off.
+store-dialog-remove = Remove the store
+
 ## Common buttons
 
-controls-close = Close
 controls-more = More
 controls-undo = Undo
 controls-redo = Redo
@@ -71,6 +87,9 @@ playback-ms-suffix = {" "}ms
 playback-seek = Jump to a specific time
 playback-seek-input = Time to jump to, in milliseconds
 playback-fast-forward = Fast-forwarding { $factor }× while idle
+playback-slowed = Slowed for the election
+playback-speed-auto = Auto
+playback-speed-auto-tooltip = Auto slows down during elections. Any other setting is a fixed speed relative to real time.
 
 ## Milestone filter
 
@@ -243,6 +262,8 @@ panel-why-label = Why? { $subject }
 panel-why-leader = Why is it the leader?
 panel-why-not-leader = Why isn't it the leader?
 panel-why-sent = Why was this message sent?
+panel-explain-event = Explain
+panel-explain-message = Why sent?
 panel-why-close = Close the explanation
 panel-why-related = Related questions
 panel-why-replay-all-rules = Replay with all rules enabled
@@ -312,7 +333,13 @@ faults-select-node-first = There is no leader right now. Select a node first.
 # $verb is a button label, such as Crash or Pause.
 faults-on-leader = { $verb } leader
 faults-menu = Actions for { $target }
-faults-more = More…
+faults-more = Other actions…
+faults-pause-node = Pause node
+faults-resume-old-leader = Resume old leader
+faults-toolbar-add = Add as voter
+faults-toolbar-promote = Promote
+faults-toolbar-remove = Remove
+faults-toolbar-demote = Demote
 faults-links = Links…
 faults-wipe-warning = All of these algorithms assume stable storage. Wiping a disk violates that assumption.
 faults-transfer-leadership = Transfer leadership to { $node }

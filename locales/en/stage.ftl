@@ -37,6 +37,11 @@ headline-both-writing = Both are writing to the store.
 headline-several-writing = Several leaders are writing to the store.
 headline-store-corrupted = The store is corrupted
 headline-store-rejected = The store rejected { $node }'s write: token { $comparison }.
+headline-store-rejected-earlier =
+    { $count ->
+        [one] The store rejected one stale write.
+       *[other] The store rejected { $count } stale writes.
+    }
 headline-leader-paused = The leader is paused and doesn't know it. { $next }
 headline-no-followers = The leader has no followers.
 headline-followers =
@@ -567,7 +572,6 @@ store-workload = Workload
 store-workload-hint = Choose what the leader writes to the store (starts a new run)
 store-workload-label = Leader workload
 store-add-workload = Add a workload
-store-add-workload-teaser = What if two leaders write to one store?
 store-add-workload-about = The leader writes to an external store, so you can see the damage that two leaders cause. Adding a workload starts a new run.
 
 ## Workloads
@@ -762,6 +766,8 @@ nav-play = Play
 nav-compare = Compare
 nav-learn = Learn
 nav-lab = Lab
+nav-logs = Cluster logs
+nav-logs-short = Logs
 nav-share = Share
 nav-share-tooltip = Share or embed
 nav-settings-and-more = Settings and more

@@ -240,7 +240,7 @@ test("a node is dragged on the picture only, and put back", async ({ page }) => 
   assert.ok(near(await at(), [x, y]));
   assert.equal(await page.getByRole("button", { name: "Reset layout" }).count(), 0);
   await page.mouse.click(x, y);
-  await page.locator(".menu").waitFor();
+  await page.locator(".stage .node.chosen").waitFor();
 });
 
 test("in a frame a node stays where it is", { at: "#/embed/raft", viewport: "embed" }, async ({ page }) => {
@@ -271,7 +271,8 @@ test("who has no vote looks and is called otherwise, and a member is replaced fr
   await becomes(async () => [(await spoken(page, 4)).slice(0, 11), (await spoken(page, 5)).slice(0, 14)], ["N4, learner", "N5, non-member"]);
   await page.locator(".headline", { hasText: "The followers are N2 and N3. N4 is a non-voting member. N5 is not a cluster member." }).waitFor();
   await page.locator(".stage .node .hit[role=button]").nth(4).click();
-  await page.locator(".menu").getByText("More…").click();
+  await act(page, "More").click();
+  await page.locator(".menu").getByText("Other actions…").click();
   await page.locator(".menu").getByText("Replace N3 with this node").click();
   const undo = page.locator('[data-act="Undo"]:visible').first();
   await becomes(() => undo.getAttribute("aria-label"), "Undo: changed the voting members to N1, N2 and N5");

@@ -21,7 +21,7 @@ async function more(page, name) {
   await act(page, "More").click();
   const found = page.locator(`.menu [data-act="${name}"]`);
   await page.locator(".menu").waitFor();
-  if (!(await found.isVisible())) await page.locator(".menu").getByText("More…").click();
+  if (!(await found.isVisible())) await page.locator(".menu").getByText("Other actions…").click();
   return found;
 }
 
@@ -42,6 +42,9 @@ test("the first leader stands within four seconds of wall time at the default sp
   await act(page, "Milestone").click();
   await begun(page);
   const began = await clock(page);
+  // "Auto" doesn't name the speed, but one step faster and one step slower does.
+  await page.keyboard.press("]");
+  await page.keyboard.press("[");
   const [over, under = 1] = (await act(page, "Speed").evaluate((select) => select.selectedOptions[0].textContent)).split("/").map(Number);
   assert.ok((began * under) / over <= 4000, `at ${began} ms, at a speed of ${over}/${under}`);
 });
@@ -184,7 +187,8 @@ test("a paused leader is resumed by the same key, whoever leads by then", { seco
   await page.waitForFunction(() => /^Two leaders/.test(document.querySelector(".headline h1").textContent), null, { timeout: 15000 });
   await act(page, "Play").click();
   await paused(page);
-  assert.equal(await act(page, "PauseOrResume").locator(".act-text").textContent(), `Resume ${old}`);
+  assert.equal(await act(page, "PauseOrResume").locator(".act-text").textContent(), "Resume old leader");
+  assert.equal(await act(page, "PauseOrResume").getAttribute("aria-label"), `Resume old leader ${old}`);
   await page.keyboard.press("p");
   await undoes(page, new RegExp(`resumed ${old}`));
 });
@@ -200,7 +204,7 @@ test("writing is switched off where a family only elects", { at: "#/play/bully" 
 
 test("the menu of a node closes when another is chosen", async ({ page }) => {
   await settled(page);
-  await page.locator(".stage .node").nth(2).click();
+  await page.locator(".stage .node").nth(2).click({ button: "right" });
   await page.locator(".menu").waitFor();
   await page.keyboard.press("5");
   await page.locator(".menu").waitFor({ state: "detached" });
@@ -212,7 +216,8 @@ test("a node's disk is slowed and mended in its menu, and undone", async ({ page
   await settled(page);
   const press = async (label) => {
     await page.locator(".stage .node").nth(1).click();
-    await page.locator(".menu").getByText("More…").click();
+    await act(page, "More").click();
+    await page.locator(".menu").getByText("Other actions…").click();
     await page.locator(".menu").getByText(label).click();
   };
   await press("Slow disk (100 ms)");
@@ -225,7 +230,7 @@ test("a node's disk is slowed and mended in its menu, and undone", async ({ page
 
 test("a node's menu, by mouse and by keyboard", async ({ page }) => {
   await settled(page);
-  await page.locator(".stage .node").nth(1).click();
+  await page.locator(".stage .node").nth(1).click({ button: "right" });
   await page.locator(".menu").getByText("Pause").click();
   await undoes(page, /paused N2/);
   await page.locator(".stage [data-slot]").first().focus();
@@ -236,7 +241,7 @@ test("a node's menu, by mouse and by keyboard", async ({ page }) => {
   assert.equal(await page.locator(".menu").count(), 0);
   assert.ok(await page.evaluate(() => document.activeElement.hasAttribute("data-slot")), "the focus went back");
   await page.keyboard.press("Enter");
-  await page.locator(".menu").getByText("More").click();
+  await page.locator(".menu").getByText("Other actions…").click();
   await page.locator(".menu").getByText("Wipe disk").click();
   await undoes(page, /wiped the disk on N1/);
   assert.ok((await page.locator(".prom .no").count()) > 0, "promises are withdrawn");

@@ -1,5 +1,6 @@
 //! Conclave's input and output formats: scenario and experiment files, share links, URLs and machine-readable reports.
 
+mod cluster_growth;
 pub mod document;
 pub mod embed;
 pub mod link;
@@ -10,6 +11,7 @@ mod setup;
 pub mod syntax;
 pub mod url;
 
+pub use cluster_growth::{ClusterGrowth, GrowthError, grow_cluster};
 pub use run_source::{RunSource, RunSourceError};
 pub use setting_input::parse_setting_input;
 pub use setup::{CLUSTER_SIZES, SPEEDS, Setup};

@@ -9,6 +9,7 @@ mod facts;
 mod incidents;
 pub mod interview;
 pub mod lesson;
+pub mod pacing;
 pub mod prediction;
 pub mod real_systems;
 pub mod scenes;

@@ -1,6 +1,6 @@
 //! Classifies writes to the store by outcome.
 
-use conclave_engine::sim::{Job, Kernel, LedgerEntry, SECOND, WriteOutcome};
+use conclave_engine::sim::{Action, Initiator, Job, Kernel, LedgerEntry, SECOND, WriteOutcome};
 
 /// The outcome of a write as the store panel displays it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -50,7 +50,20 @@ pub fn display_number(workload: Job, row_number: u64) -> u64 {
     if workload == Job::Database { row_number + 1 } else { row_number }
 }
 
-/// The last corrupting write, if it happened within the past second.
+/// The last corrupting write, until the user's next action. In a scripted run, the next scripted fault also ends it, so
+/// that the headline can follow the script, but never within a second of the write.
 pub fn recent_corruption(kernel: &Kernel) -> Option<LedgerEntry> {
-    kernel.store.last_corruption.filter(|worst| worst.at + SECOND >= kernel.now)
+    let write = kernel.store.last_corruption?;
+    let is_old = write.at + SECOND < kernel.now;
+    let moves_on = |action: &Action| action.initiator == Initiator::User || is_old && !action.fault.is_client_request();
+    (!actions_since(kernel, &write).any(moves_on)).then_some(write)
+}
+
+/// Whether the user has injected an action at or after the time of `write`.
+pub(crate) fn has_user_acted_since(kernel: &Kernel, write: &LedgerEntry) -> bool {
+    actions_since(kernel, write).any(|action| action.initiator == Initiator::User)
+}
+
+fn actions_since<'a>(kernel: &'a Kernel, write: &'a LedgerEntry) -> impl Iterator<Item = &'a Action> {
+    kernel.history.actions.iter().rev().take_while(|action| action.at >= write.at)
 }

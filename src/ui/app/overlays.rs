@@ -39,7 +39,8 @@ impl MobileTab {
     }
 }
 
-/// The subject of a context menu, and the menu's position in viewport pixels.
+/// The subject of a context menu, and the menu's position in viewport pixels. Without a position, the menu continues
+/// the node toolbar and opens next to it.
 pub type ContextMenuState = (Selection, Option<(i32, i32)>);
 
 /// A copyable handle to the overlay state, which lives as long as the page.
@@ -65,6 +66,8 @@ pub struct OverlayState {
     pub drawing_partition: RwSignal<bool>,
     pub rules: RwSignal<bool>,
     pub share: RwSignal<bool>,
+    /// Whether the dialog that adds the store and controls fencing is open.
+    pub store: RwSignal<bool>,
     /// Whether the dialog with the run's settings is open. It is used on narrow screens.
     pub setup: RwSignal<bool>,
     pub node_table: RwSignal<bool>,
@@ -97,6 +100,7 @@ impl Overlays {
             drawing_partition: closed(),
             rules: closed(),
             share: closed(),
+            store: closed(),
             setup: closed(),
             node_table: closed(),
             node_logs: closed(),
@@ -122,10 +126,15 @@ impl Overlays {
         self.context_menu.set(Some((selection, at)));
     }
 
+    /// Whether a panel or an explanation is open beside the stage.
+    pub fn has_side_panel(&self) -> bool {
+        self.panels.any_side_panel() || self.question.with(Option::is_some)
+    }
+
     /// Whether a dialog is open, which suspends the global shortcuts.
     pub fn is_dialog_open(&self) -> bool {
         let OverlayState { shortcuts, event_log, network, partition, rules, setup, files, editor, share, .. } = *self.0;
-        let dialogs = [shortcuts, event_log, network, partition, rules, setup, files, editor, share];
+        let dialogs = [self.store, shortcuts, event_log, network, partition, rules, setup, files, editor, share];
         dialogs.iter().any(|dialog| dialog.get_untracked()) || dom::query("dialog[open]").is_some()
     }
 }

@@ -223,7 +223,8 @@ pub fn save_to_storage(session: Session) {
 /// and the redo stack.
 fn serialize(session: Session, fragment: &str) -> String {
     let playing = if session.playing.get_untracked() { " playing" } else { "" };
-    let mut text = format!("{fragment}\n{}{playing}", session.speed.get_untracked());
+    let speed = session.fixed_speed().map_or_else(|| "auto".into(), |index| index.to_string());
+    let mut text = format!("{fragment}\n{speed}{playing}");
     let saved = session.save();
     for run in saved.runs {
         text += &format!("\n{}\t{}\t{}", run.number, run.link.encode(), run.name);

@@ -101,9 +101,6 @@ pub fn MainMenu(session: Session) -> impl IntoView {
         menu.set(false);
         storage::add_current_moment(session);
     };
-    let open_logs = |_| {
-        let _ = window().location().set_hash("/logs");
-    };
     let toggle_presentation = move |_| {
         menu.set(false);
         preferences.presentation.update(|on| *on = !*on);
@@ -141,9 +138,6 @@ pub fn MainMenu(session: Session) -> impl IntoView {
                         {t!("search-title")}
                     </DialogItem>
                 })}
-                <button class="btn" data-act="Logs" on:click=open_logs>
-                    <Icon glyph=Glyph::Read/>{t!("menu-analyze-logs")}
-                </button>
                 <button
                     class="btn"
                     data-act="Projector"

@@ -2,6 +2,7 @@
 
 pub mod advanced_settings;
 pub mod clock;
+pub mod cluster_tools;
 pub mod fast_forward;
 pub mod header;
 pub mod header_menus;
@@ -11,4 +12,5 @@ pub mod playback;
 pub mod setup_dialog;
 pub mod setup_panel;
 pub mod shortcuts_dialog;
+pub mod slow_motion;
 mod timing_check;

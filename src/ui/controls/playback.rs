@@ -4,9 +4,11 @@ use super::clock::Clock;
 use super::milestone_filter::MilestoneFilterSelect;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
+use crate::ui::routing::router;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_formats::SPEEDS;
+use conclave_formats::url::PageKind;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -41,16 +43,22 @@ pub fn SpeedSelect(session: Session) -> impl IntoView {
         };
         view! { <option value=index.to_string()>{text}</option> }
     };
-    let on_change = move |event| {
-        if let Ok(index) = event_target_value(&event).parse() {
-            session.set_speed(index);
-        }
+    let on_change = move |event| match event_target_value(&event).parse() {
+        Ok(index) => session.set_speed(index),
+        Err(_) => session.use_default_speed(&session.setup.get_untracked()),
     };
-    let speed = move || session.speed.get().to_string();
+    // Only the Play page has both this control and slow motion.
+    let has_auto = router::current_page() == PageKind::Play;
+    let speed = move || match session.speed.get() {
+        _ if has_auto && !session.is_speed_fixed.get() => "auto".into(),
+        index => index.to_string(),
+    };
+    let tooltip = if has_auto { t!("playback-speed-auto-tooltip") } else { t!("playback-speed-tooltip") };
     view! {
-        <label class="field speed" title=t!("playback-speed-tooltip")>
+        <label class="field speed" title=tooltip>
             <span class="field-name">{t!("playback-speed")}</span>
             <select class="pick" data-act="Speed" prop:value=speed on:change=on_change>
+                {has_auto.then(|| view! { <option value="auto">{t!("playback-speed-auto")}</option> })}
                 {SPEEDS.into_iter().enumerate().map(option).collect_view()}
             </select>
         </label>

@@ -2,7 +2,7 @@
 
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::app::preferences::is_narrow;
+use crate::ui::app::preferences::{Preferences, is_narrow};
 use crate::ui::autosave;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_chunks::with_protocol;
@@ -38,13 +38,18 @@ chunk! { keeping:
     }
 }
 
-/// A button above the status headline that summarizes the cluster's setup and opens the setup panel.
+/// A button above the status headline that summarizes the cluster's setup and opens the setup panel. `children`
+/// follow it in the same row.
 #[component]
-pub fn SetupSummary(session: Session) -> impl IntoView {
+pub fn SetupSummary(session: Session, children: Children) -> impl IntoView {
     let overlays = Overlays::from_context();
     let panels = overlays.panels;
-    // Narrow screens have no space for the panel, so they use a dialog.
-    let open = move |_| if is_narrow() { overlays.setup.set(true) } else { panels.toggle(Panel::Settings) };
+    // Narrow screens and presentation mode have no side panels, so they use a dialog.
+    let presentation = Preferences::from_context().presentation;
+    let open = move |_| match is_narrow() || presentation.get_untracked() {
+        true => overlays.setup.set(true),
+        false => panels.toggle(Panel::Settings),
+    };
     let summary = move || {
         let words = session.words();
         let (algorithm, nodes) = session.setup.with(|setup| (setup.algorithm(), setup.scenario.nodes));
@@ -62,6 +67,7 @@ pub fn SetupSummary(session: Session) -> impl IntoView {
                 <span>{summary}</span>
                 <Icon glyph=Glyph::ChevronDown/>
             </button>
+            {children()}
         </div>
     }
 }

@@ -39,6 +39,8 @@ pub enum LabelStyle {
     Icon,
     /// Labels an action button with the verb only: `Crash`.
     Verb,
+    /// Labels an action button with the verb and the node's name: `Restart N2`.
+    Named,
     /// Labels an action button with the verb and its target: `Crash leader`.
     Full,
 }
@@ -70,25 +72,34 @@ pub fn ActionButton(
         // With several leaders, "leader" is ambiguous, so the label names the node.
         let has_single_leader = || !session.with_sim_tracked(|sim| sim.kernel().metrics.has_multiple_leaders());
         no_node_selected
-            && label_style != LabelStyle::Verb
+            && matches!(label_style, LabelStyle::Full | LabelStyle::Icon)
             && matches!(action, ButtonAction::CrashOrRestart | ButtonAction::PauseOrResume)
             && has_single_leader()
     };
-    let text = move || {
-        let ButtonLabel { verb, full, .. } = label();
+    // The visible text if it describes the target instead of naming it.
+    let descriptive_text = move || {
+        let ButtonLabel { verb, icon, .. } = label();
         match action {
-            _ if names_leader() => t!("faults-on-leader", verb),
-            ButtonAction::Write | ButtonAction::Heal => verb,
-            // Name the target if it differs from the node that the button is next to.
-            _ if label_style == LabelStyle::Verb && target.is_implied(session, action) => verb,
-            _ => full,
+            _ if names_leader() => Some(t!("faults-on-leader", verb)),
+            ButtonAction::PauseOrResume if label_style == LabelStyle::Verb => match icon {
+                // A bare "Pause" would have the same label as the playback button.
+                Glyph::Pause => Some(t!("faults-pause-node").into()),
+                _ => (!target.is_implied(session, action)).then(|| t!("faults-resume-old-leader").into()),
+            },
+            _ => None,
         }
     };
+    let text = move || {
+        let ButtonLabel { verb, full, .. } = label();
+        let is_verb_enough =
+            label_style == LabelStyle::Verb || matches!(action, ButtonAction::Write | ButtonAction::Heal);
+        descriptive_text().unwrap_or(if is_verb_enough { verb } else { full })
+    };
     // The accessible name must start with the visible text.
-    let accessible_name = move || match target.resolve(session, action) {
-        _ if !names_leader() => label().full,
-        Some(process) => format!("{} {process}", text()),
-        None => text(),
+    let accessible_name = move || match (descriptive_text(), target.resolve(session, action)) {
+        (Some(text), Some(process)) => format!("{text} {process}"),
+        (Some(text), None) => text,
+        (None, _) => label().full,
     };
     let has_text = label_style != LabelStyle::Icon;
     view! {

@@ -7,7 +7,7 @@ use super::node_actions::ButtonAction;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::dom::focus;
+use crate::ui::widgets::dom::{self, focus};
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
 use conclave_engine::sim::cluster::term_and_role::Role;
@@ -20,7 +20,9 @@ use web_sys::HtmlElement;
 
 /// Actions that only a leader can perform.
 const LEADER_ONLY_ACTIONS: [ButtonAction; 2] = [ButtonAction("HandOver"), ButtonAction("Resign")];
-const PRIMARY_ACTIONS: [ButtonAction; 5] = [
+/// The number of leading `PRIMARY_ACTIONS` that also have a button in the node toolbar.
+const TOOLBAR_ACTIONS: usize = 2;
+static PRIMARY_ACTIONS: [ButtonAction; 5] = [
     ButtonAction::CrashOrRestart,
     ButtonAction::PauseOrResume,
     ButtonAction::IsolateOrRejoin,
@@ -33,12 +35,13 @@ pub fn ContextMenu(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
     move || {
         let open = overlays.context_menu.get();
-        open.map(|(selection, position)| view! { <MenuPopup session selection position=position.unwrap_or((40, 80))/> })
+        open.map(|(selection, position)| view! { <MenuPopup session selection position/> })
     }
 }
 
+/// The open menu. Without a `position`, it opens next to the node toolbar and omits that toolbar's actions.
 #[component]
-fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> impl IntoView {
+fn MenuPopup(session: Session, selection: Selection, position: Option<(i32, i32)>) -> impl IntoView {
     let overlays = Overlays::from_context();
     let menu_ref: NodeRef<html::Div> = NodeRef::new();
     let opener = StoredValue::new_local(document().active_element());
@@ -51,7 +54,7 @@ fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> im
     Effect::new(move |_| {
         let (is_expanded, Some(menu)) = (expanded.get(), menu_ref.get()) else { return };
         let position_and_focus = move || {
-            position_menu(&menu, position);
+            position_menu(&menu, position.or_else(|| fit_beside_toolbar(&menu)).unwrap_or_default());
             focus(menu.query_selector("button").ok().flatten());
         };
         // The expanded list renders after this effect, so wait one frame.
@@ -80,7 +83,10 @@ fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> im
         _ => move_roving_focus(&event, "button", false),
     };
     let (name, items) = match selection {
-        Selection::Process(process) => (process.to_string(), node_items(session, process, expanded, close).into_any()),
+        Selection::Process(process) => {
+            let skipped = if position.is_none() { TOOLBAR_ACTIONS } else { 0 };
+            (process.to_string(), node_items(session, process, &PRIMARY_ACTIONS[skipped..], expanded, close).into_any())
+        }
         Selection::Link(a, b) => {
             (t!("faults-link-name", from = a, to = b), link_items(session, a, b, close).into_any())
         }
@@ -95,10 +101,11 @@ fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> im
     .into_any()
 }
 
-/// The menu items for a node. `close` closes the menu and restores focus.
+/// The menu items for a node: `first_actions`, or the rest once `expanded`. `close` closes the menu and restores focus.
 fn node_items(
     session: Session,
     process: ProcessId,
+    first_actions: &'static [ButtonAction],
     expanded: RwSignal<bool>,
     close: impl Fn() + Copy + Send + Sync + 'static,
 ) -> impl IntoView {
@@ -128,7 +135,7 @@ fn node_items(
             .into_any()
         } else {
             view! {
-                {PRIMARY_ACTIONS.map(item).collect_view()}
+                {first_actions.iter().copied().map(item).collect_view()}
                 <div class="menu-item">
                     <button class="btn" on:click=move |_| expanded.set(true)>{t!("faults-more")}</button>
                 </div>
@@ -191,6 +198,23 @@ fn link_items(
         }
     };
     LinkAction::ALL.map(item).collect_view()
+}
+
+/// Finds a position below or above the node toolbar, and limits the menu's height so that it covers neither that toolbar
+/// nor the rows of buttons above and below the stage.
+fn fit_beside_toolbar(menu: &HtmlElement) -> Option<(i32, i32)> {
+    const GAP_PX: f64 = 4.0;
+    let bounds = |selector| dom::query(selector).map(|element| element.get_bounding_client_rect());
+    let (first, more) = (bounds(".hand .btn")?, bounds(".hand [data-act=More]")?);
+    let space_below = bounds(".network")?.top() - more.bottom() - GAP_PX;
+    let space_above = first.top() - bounds(".setup")?.bottom() - GAP_PX;
+    let wanted = f64::from(menu.scroll_height());
+    let opens_below = space_below >= wanted || space_below >= space_above;
+    let space = if opens_below { space_below } else { space_above };
+    let _ = HtmlElement::style(menu).set_property("max-height", &format!("{space:.0}px"));
+    let size = menu.get_bounding_client_rect();
+    let top = if opens_below { more.bottom() + GAP_PX } else { first.top() - GAP_PX - size.height() };
+    Some(((more.right() - size.width()) as i32, top as i32))
 }
 
 /// Moves the menu to `position`, clamped to the viewport.

@@ -7,7 +7,6 @@ use super::suggestion::next_suggestion;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use crate::ui::store::workload_picker::LazyWorkloadPrompt;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::key_cap::KeyCap;
 use conclave_engine::sim::cluster::term_and_role::Role;
@@ -27,7 +26,6 @@ pub fn NetworkToolbar(session: Session, signals: StageSignals) -> impl IntoView 
     };
     view! {
         <div class="network">
-            <LazyWorkloadPrompt session signals/>
             <NodeToolbar session signals/>
             <div class="network-row" role="group" aria-label=t!("controls-network")>
                 <button

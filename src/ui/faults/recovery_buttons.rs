@@ -41,7 +41,7 @@ fn NodeRecoveryButtons(session: Session, signals: StageSignals, node_slot: usize
         });
         let hidden = Signal::derive(move || status() != shown_for);
         let target = ButtonTarget::Process(node);
-        view! { <ActionButton session action target label_style=LabelStyle::Verb action_id="Mend" suggested hidden/> }
+        view! { <ActionButton session action target label_style=LabelStyle::Named action_id="Mend" suggested hidden/> }
     };
     // The button disappears when clicked, so move focus to the node.
     let focus_node = move |_| dom::focus(dom::query(&format!("#stage [data-slot=\"{node_slot}\"]")));

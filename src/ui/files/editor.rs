@@ -245,9 +245,11 @@ fn apply_run(session: Session, run: &Recording) -> Result<String, ScenarioError>
     renamed.scenario.description.clone_from(&before.scenario.description);
     // A step count identifies the same moment only in the same run. Otherwise, seek by time.
     let at = if renamed == before { SeekTarget::Moment(moment) } else { SeekTarget::At(moment.at) };
-    let speed = session.speed.get_untracked();
+    let speed = session.fixed_speed();
     let arrived = autosave::with_history_entry(session, || session.open_recording(run.clone(), at))?;
-    session.set_speed(speed);
+    if let Some(speed) = speed {
+        session.set_speed(speed);
+    }
     Ok(if arrived {
         scenario_editor::changes_applied(session.now.get_untracked())
     } else {

@@ -112,13 +112,15 @@ fn redo(session: Session) {
 /// Restores a saved run and its redo stack, keeping the current speed and play state.
 fn restore(session: Session, saved: SavedSession, announcement: &str) {
     let Some(run) = saved.runs.first() else { return };
-    let (speed, is_playing) = (session.speed.get_untracked(), session.playing.get_untracked());
+    let (speed, is_playing) = (session.fixed_speed(), session.playing.get_untracked());
     match autosave::with_history_entry(session, || session.open_link(&run.link, None)) {
         Ok(warnings) if warnings.is_empty() => session.announcer.announce(announcement),
         Ok(warnings) => session.show_notice(warnings.join(" ")),
         Err(error) => return session.show_notice(describe_scenario_error(&error)),
     }
-    session.set_speed(speed);
+    if let Some(speed) = speed {
+        session.set_speed(speed);
+    }
     session.restore(saved);
     session.playing.set(is_playing);
 }

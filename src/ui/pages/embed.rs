@@ -7,6 +7,7 @@ use crate::ui::autosave;
 use crate::ui::controls::clock::Clock;
 use crate::ui::controls::fast_forward::FastForwardIndicator;
 use crate::ui::controls::playback::PlayButton;
+use crate::ui::controls::slow_motion::SlowMotionIndicator;
 use crate::ui::embed::controls::{self, FullScreenButton, RecentEvents};
 use crate::ui::embed::post_message;
 use crate::ui::embed::suggestion_button::SuggestionButton;
@@ -122,6 +123,7 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
                 })}
                 <SessionStage session signals mode=StageMode::from_locked(locked)/>
                 <Toast session/>
+                <SlowMotionIndicator session/>
             </main>
             {show_log.then(|| view! { <RecentEvents session/> })}
             {(controls != Controls::None).then(|| view! {

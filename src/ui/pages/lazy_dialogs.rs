@@ -24,6 +24,7 @@ use crate::ui::search::saved_result::{has_saved_result, restore_result};
 use crate::ui::search::search_dialog::SearchDialog;
 use crate::ui::session::Session;
 use crate::ui::share::dialog::ShareDialog;
+use crate::ui::store::dialog::StoreDialog;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
@@ -67,6 +68,9 @@ chunk! { dialogs:
 }
 chunk! { dialogs:
     fn load_explanation(session: Session) -> ViewFn { ViewFn::from(move || view! { <WhyPanel session/> }) }
+}
+chunk! { store:
+    fn load_store_dialog(session: Session) -> ViewFn { ViewFn::from(move || view! { <StoreDialog session/> }) }
 }
 chunk! { share:
     fn load_share(session: Session) -> ViewFn { ViewFn::from(move || view! { <ShareDialog session/> }) }
@@ -113,6 +117,7 @@ pub fn LazyDialogs(session: Session) -> impl IntoView {
             <LazyOverlay session open=overlays.rules load=move || load_advanced_settings(session)/>
             <LazyOverlay session open=overlays.setup load=move || load_setup(session)/>
             <LazyOverlay session open=overlays.partition load=move || load_partition(session)/>
+            <LazyOverlay session open=overlays.store load=move || load_store_dialog(session)/>
             <LazyOverlay session open=overlays.network load=move || load_network(session)/>
             <LazyOverlay session open=overlays.files load=move || load_files(session)/>
             <LazyOverlay session open=overlays.editor sheet="text" load=move || load_editor(session)/>

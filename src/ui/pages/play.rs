@@ -10,10 +10,12 @@ use crate::ui::app::overlays::Overlays;
 use crate::ui::app::preferences::Preferences;
 use crate::ui::app::{crash_screen, frame_loop, keyboard_shortcuts};
 use crate::ui::autosave::{self, early_actions};
+use crate::ui::controls::cluster_tools::ClusterTools;
 use crate::ui::controls::fast_forward::FastForwardIndicator;
 use crate::ui::controls::header::PageHeader;
 use crate::ui::controls::playback::PlaybackControls;
 use crate::ui::controls::setup_panel::SetupSummary;
+use crate::ui::controls::slow_motion::SlowMotionIndicator;
 use crate::ui::faults::network_toolbar::NetworkToolbar;
 use crate::ui::faults::recovery_buttons::RecoveryButtons;
 use crate::ui::files::{AlertBar, DropOverlay};
@@ -30,6 +32,8 @@ use crate::ui::routing::navigation::{self, Alerts};
 use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
+use crate::ui::store::ledger::has_workload;
+use crate::ui::store::workload_picker::LazyWorkloadCard;
 use crate::ui::timeline::{Scrubber, Timeline, lane_count};
 use crate::ui::widgets::dom::add_window_listener;
 use conclave_text::headline::Severity;
@@ -80,7 +84,9 @@ pub fn PlayPage(
             class="play"
             class:projecting=move || preferences.presentation.get()
             class:with-lanes=move || overlays.panels.is_open(Panel::Messages)
-            class:with-store=move || signals.layout.with(|layout| layout.store.is_some())
+            class:with-store=move || has_workload(session)
+            class:with-side-panel=move || overlays.panels.any_side_panel() && !preferences.presentation.get()
+            class:with-why=move || overlays.question.with(Option::is_some)
             class:with-panels=move || overlays.panels.any_open()
             style=move || format!("--lanes:{}", session.setup.with(lane_count))
             data-tab=move || overlays.tab.get().id()
@@ -93,11 +99,12 @@ pub fn PlayPage(
             >
                 {region(Region::Setup)}
                 <SessionHeadline session signals/>
-                <SessionStage session signals mode=StageMode::Draggable overlay=region(Region::Recovery).into_any()>
+                <SessionStage session signals mode=StageMode::Draggable overlay=region(Region::StageControls).into_any()>
                     <Toast session/>
+                    {region(Region::NodeViews)}
                 </SessionStage>
                 {region(Region::Network)}
-                {region(Region::StageOverlays)}
+                {region(Region::Subtitle)}
             </main>
             {region(Region::Sidebar)}
             {region(Region::SidePanels)}
@@ -115,9 +122,10 @@ pub fn PlayPage(
 enum Region {
     Alerts,
     Setup,
-    Recovery,
+    StageControls,
     Network,
-    StageOverlays,
+    NodeViews,
+    Subtitle,
     Sidebar,
     SidePanels,
     Playback,
@@ -139,7 +147,9 @@ impl Region {
             Region::Playback => section("trans"),
             Region::Scrubber => section("scrub"),
             Region::Timeline => section("time"),
-            Region::Recovery | Region::StageOverlays | Region::SidePanels | Region::Dialogs => div("held"),
+            Region::StageControls | Region::NodeViews | Region::Subtitle | Region::SidePanels | Region::Dialogs => {
+                div("held")
+            }
         }
     }
 }
@@ -184,18 +194,20 @@ chunk! { controls:
         let search = SearchDialogState::provide();
         Callback::new(move |region| match region {
             Region::Alerts => view! { <AlertBar/> }.into_any(),
-            Region::Setup => view! { <SetupSummary session/> }.into_any(),
-            Region::Recovery => view! { <RecoveryButtons session signals/> }.into_any(),
-            Region::Network => view! { <NetworkToolbar session signals/> }.into_any(),
-            Region::StageOverlays => view! {
-                <div class="held"><LazySubtitle session/><LazyNodeViews session/></div>
+            Region::Setup => view! { <SetupSummary session><ClusterTools session signals/></SetupSummary> }.into_any(),
+            Region::StageControls => view! {
+                <div class="held"><LazyWorkloadCard session signals/><RecoveryButtons session signals/></div>
             }
             .into_any(),
+            Region::Network => view! { <NetworkToolbar session signals/> }.into_any(),
+            Region::NodeViews => view! { <LazyNodeViews session/> }.into_any(),
+            Region::Subtitle => view! { <div class="held"><LazySubtitle session/></div> }.into_any(),
             Region::Sidebar => view! { <LazySidebar session/> }.into_any(),
             Region::SidePanels => view! {
                 <div class="held">
                     <LazyExplanation session/>
                     <LazyCounterexample session search/>
+                    <SlowMotionIndicator session/>
                     <FastForwardIndicator sessions=vec![session]/>
                 </div>
             }

@@ -156,7 +156,7 @@ fn NodeCard(session: Session, process: ProcessId) -> impl IntoView {
             {process.is_node().then(|| view! { <WhyLeaderButton session process/> })}
             <DeselectButton session/>
         </header>
-        <div class="acts">
+        <div class="acts node-acts">
             <ActionButton session action=ButtonAction::CrashOrRestart target label_style=LabelStyle::Verb/>
             <ActionButton session action=ButtonAction::PauseOrResume target label_style=LabelStyle::Verb/>
             <ActionButton session action=ButtonAction::IsolateOrRejoin target label_style=LabelStyle::Verb/>
@@ -249,7 +249,7 @@ fn MessageCard(session: Session, id: MessageId) -> impl IntoView {
         <header>
             <h2>{kind}</h2>
             <span class="chip rn">{t!("panel-message-route", from = id.from, to = id.to)}</span>
-            <WhyEventButton event=Signal::derive(sent_event) label=t!("panel-why-sent")/>
+            <WhyEventButton event=Signal::derive(sent_event) text=t!("panel-explain-message") label=t!("panel-why-sent")/>
             <DeselectButton session/>
         </header>
         <MessageButtons session id hidden=Signal::derive(is_over)/>

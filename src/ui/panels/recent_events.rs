@@ -59,7 +59,7 @@ pub fn RecentEventsPanel(session: Session) -> impl IntoView {
         <header>
             <h2 id="events-title">{t!("menu-events")}</h2>
             <span class="aside">{move || panels::event_number(session.with_sim_tracked(|sim| sim.event_count()))}</span>
-            <WhyEventButton event=Signal::derive(newest) label=Signal::derive(why_label)/>
+            <WhyEventButton event=Signal::derive(newest) text=t!("panel-explain-event") label=Signal::derive(why_label)/>
             <button class="linkish" data-act="Log" aria-keyshortcuts="E" on:click=move |_| overlays.event_log.set(true)>
                 {t!("panel-event-log")}
             </button>

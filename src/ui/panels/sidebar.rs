@@ -9,6 +9,7 @@ use crate::ui::controls::setup_panel::SetupPanel;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
+use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -75,14 +76,14 @@ fn SidePanel(
         >
             {children()}
             <button
-                class="linkish put-away"
+                class="btn icon quiet put-away"
                 data-act="PutAway"
                 aria-label=close_label.clone()
                 title=close_label
                 hidden=move || hide_close.get()
                 on:click=move |_| panels.set_open(panel, false)
             >
-                {t!("controls-close")}
+                <Icon glyph=Glyph::Close/>
             </button>
         </section>
     }

@@ -20,17 +20,23 @@ pub fn WhyHeadlineButton() -> impl IntoView {
 
 /// A button that explains an event. Hidden while `event` is `None`.
 #[component]
-pub fn WhyEventButton(event: Signal<Option<u64>>, #[prop(into)] label: Signal<String>) -> impl IntoView {
+pub fn WhyEventButton(
+    event: Signal<Option<u64>>,
+    text: &'static str,
+    /// Says which event the button explains.
+    #[prop(into)]
+    label: Signal<String>,
+) -> impl IntoView {
     let question = Overlays::from_context().question;
     view! {
         <button
             class="linkish why-ask"
             data-act="WhyEvent"
-            aria-label=move || label.get()
+            aria-label=move || format!("{text} ({})", label.get())
             hidden=move || event.get().is_none()
             on:click=move |_| question.set(event.get().map(Question::Event))
         >
-            {t!("panel-why")}
+            {text}
         </button>
     }
 }

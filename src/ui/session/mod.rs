@@ -2,6 +2,7 @@
 //!
 //! Components copy the `Session` handle, read its signals and call its methods.
 
+mod add_node;
 mod playback;
 mod runs;
 pub mod selection;
@@ -32,6 +33,9 @@ type UndoHook = fn(Session);
 /// Called after every update with the simulation and what changed.
 type Subscriber = Box<dyn Fn(&dyn Simulation, Changes)>;
 
+/// Plays one frame in place of the constant speed, given the frame's real duration and that speed.
+type Pacer = Box<dyn FnMut(&mut Player, Micros, (u32, u32)) -> Changes>;
+
 /// A handle to the current run, which lives as long as the page. It is pointer-sized because so many closures capture
 /// it.
 #[derive(Clone, Copy)]
@@ -56,6 +60,8 @@ pub struct SessionState {
     /// Screen readers have already been told about the elections and new leaders before this event.
     announced_until: StoredValue<EventId>,
     throttle: StoredValue<FrameThrottle, LocalStorage>,
+    /// Slows playback during elections. `None` on pages that play at a constant speed.
+    pacer: StoredValue<Option<Pacer>, LocalStorage>,
     pub announcer: Announcer,
     pub setup: RwSignal<Setup>,
     pub playing: RwSignal<bool>,
@@ -71,6 +77,8 @@ pub struct SessionState {
     pub latest_time: RwSignal<Micros>,
     /// The playback speed, as an index into the `SPEEDS` table of simulated-to-real-time ratios.
     pub speed: RwSignal<usize>,
+    /// Whether the speed was chosen explicitly, by the user, a link or an embedding page. Elections are not slowed then.
+    pub is_speed_fixed: RwSignal<bool>,
     /// A multiplier on the playback speed, raised to skip the idle time after an action.
     pub fast_forward: RwSignal<u32>,
     pub selected: RwSignal<Option<Selection>>,
@@ -98,8 +106,10 @@ impl Session {
             read_note: StoredValue::new(None),
             announced_until: StoredValue::new(0),
             throttle: StoredValue::new_local(FrameThrottle::default()),
+            pacer: StoredValue::new_local(None),
             announcer: Announcer::new(),
             speed: RwSignal::new(setup.default_speed()),
+            is_speed_fixed: RwSignal::new(false),
             setup: RwSignal::new(setup),
             playing: RwSignal::new(playing),
             now: RwSignal::new(0),
@@ -264,7 +274,7 @@ impl Session {
             .setup
             .with_untracked(|old| old.algorithm() != setup.algorithm() || old.scenario.preset != setup.scenario.preset);
         if reset_speed {
-            self.speed.set(setup.default_speed());
+            self.use_default_speed(&setup);
         }
         self.replace_run(new_player(&setup), setup);
     }

@@ -1,9 +1,13 @@
 //! Playback: playing, pausing, stepping and seeking.
 
 use super::Session;
+use crate::ui::app::frame_clock::FrameThrottle;
 use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::reactive::SetIfChanged;
+use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{Changes, EventId, MILLISECOND, Micros};
 use conclave_formats::{SPEEDS, Setup};
+use conclave_learn::pacing::ElectionPacer;
 use conclave_text::messages::run_status;
 use conclave_text::{describe_event, t};
 use leptos::prelude::*;
@@ -33,10 +37,18 @@ impl Session {
     /// Advances the run by this much wall-clock time at the current speed. Only the frame loop calls this.
     pub fn advance(&self, wall_time: Micros) {
         let (numerator, denominator) = SPEEDS[self.speed.get_untracked()];
-        let wall_time = wall_time * u64::from(self.fast_forward.get_untracked());
-        let delta =
-            self.throttle.try_update_value(|throttle| throttle.scale(wall_time, numerator, denominator)).unwrap_or(0);
-        let changes = self.player.try_update_value(|player| player.advance(delta)).unwrap_or_default();
+        let factor = self.fast_forward.get_untracked();
+        let play = |player: &mut Player| {
+            let paced = self.pacer.try_update_value(|pacer| {
+                let pacer = pacer.as_mut().filter(|_| !self.is_speed_fixed.get_untracked())?;
+                Some(pacer(player, wall_time, (numerator * factor, denominator)))
+            });
+            paced.flatten().unwrap_or_else(|| {
+                let scale = |throttle: &mut FrameThrottle| throttle.scale(wall_time, numerator * factor, denominator);
+                player.advance(self.throttle.try_update_value(scale).unwrap_or(0))
+            })
+        };
+        let changes = self.player.try_update_value(play).unwrap_or_default();
         self.publish(changes);
     }
 
@@ -102,8 +114,31 @@ impl Session {
         }
     }
 
+    /// Plays at the constant speed `SPEEDS[index]`, during elections too.
     pub fn set_speed(&self, index: usize) {
         self.speed.set(index.min(SPEEDS.len() - 1));
+        self.is_speed_fixed.set(true);
+    }
+
+    /// Plays at the speed that suits `setup`, and lets elections slow down.
+    pub fn use_default_speed(&self, setup: &Setup) {
+        self.speed.set(setup.default_speed());
+        self.is_speed_fixed.set(false);
+    }
+
+    /// The index in `SPEEDS` of the explicitly chosen speed, if there is one.
+    pub fn fixed_speed(&self) -> Option<usize> {
+        self.is_speed_fixed.get_untracked().then(|| self.speed.get_untracked())
+    }
+
+    /// Slows the current run during elections, unless the speed is fixed. `is_slowed` follows the result.
+    pub fn pace_elections(&self, is_slowed: RwSignal<bool>) {
+        let mut pacer = self.setup.with_untracked(|setup| ElectionPacer::new(&setup.scenario));
+        self.pacer.set_value(Some(Box::new(move |player, wall_time, speed| {
+            let changes = pacer.advance(player, wall_time, speed);
+            is_slowed.set_if_changed(pacer.is_slowed());
+            changes
+        })));
     }
 
     /// Seeks to the moment shown when a run opens paused: shortly after the first election, or just before the first

@@ -87,7 +87,7 @@ impl Session {
             arrived = player.seek_bounded(stop);
         }
         self.playing.set(false);
-        self.speed.set(setup.default_speed());
+        self.use_default_speed(&setup);
         self.replace_run(player, setup);
         Ok(arrived)
     }

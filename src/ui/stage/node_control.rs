@@ -4,7 +4,7 @@ use super::pointer_input::{StageContext, pointer_position};
 use crate::ui::app::font_size::root_font_size;
 use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::dom::target_element;
+use crate::ui::widgets::dom::{query, target_element};
 use conclave_engine::sim::{ProcessId, Status};
 use conclave_render::stage::layout::{MINI_SERVER_RADIUS_PX, NodeSpot};
 use conclave_render::stage::{NodeModel, Point, describe_node, fmt_num, render_details, render_node_body};
@@ -79,8 +79,15 @@ pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId, model: R
     };
     let on_click = move |event: MouseEvent| {
         event.stop_propagation();
-        if !dragged.get_value() {
-            activate(&event);
+        // A toolbar that offers all actions moves to the selected node, so a menu would only repeat it.
+        let has_toolbar = query(".hand [data-act=More]").is_some_and(|button| button.client_width() > 0);
+        match dragged.get_value() {
+            true => {}
+            false if has_toolbar => {
+                ctx.tab_stop_slot.set(slot);
+                ctx.select(Some(selection));
+            }
+            false => activate(&event),
         }
         dragged.set_value(false);
     };

@@ -82,11 +82,7 @@ pub fn Stage(
 
     let panels = ctx.overlays.panels;
     let legend_rect = move || {
-        layout.with(|layout| {
-            // When there is a ledger, side panels open in the legend's corner.
-            let has_space = layout.store.is_none() || !panels.any_side_panel();
-            layout.legend.filter(|_| signals.force_legend.get() || panels.is_open(Panel::Legend) && has_space)
-        })
+        layout.with(|layout| layout.legend.filter(|_| signals.force_legend.get() || panels.is_open(Panel::Legend)))
     };
     let shows_legend = Signal::derive(move || legend_rect().is_some());
     let node_count = move || signals.topology.get().0;

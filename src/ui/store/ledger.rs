@@ -162,7 +162,7 @@ fn format_summary(model: &LedgerModel) -> String {
 }
 
 #[component]
-fn FencingSwitch(session: Session, model: Memo<Option<LedgerModel>>, locked: bool) -> impl IntoView {
+pub(super) fn FencingSwitch(session: Session, model: Memo<Option<LedgerModel>>, locked: bool) -> impl IntoView {
     let flag = move |flag: fn(&LedgerModel) -> bool| move || model.with(|model| model.as_ref().is_some_and(flag));
     let is_on = flag(|model| model.can_fence() && model.config.fencing != FencingMode::Off);
     let is_unavailable = flag(|model| !model.can_fence());
@@ -185,7 +185,7 @@ fn FencingSwitch(session: Session, model: Memo<Option<LedgerModel>>, locked: boo
 
 /// A switch that makes the store issue fencing tokens. Shown only if the protocol has none.
 #[component]
-fn IssueTokensSwitch(session: Session, model: Memo<Option<LedgerModel>>, locked: bool) -> impl IntoView {
+pub(super) fn IssueTokensSwitch(session: Session, model: Memo<Option<LedgerModel>>, locked: bool) -> impl IntoView {
     let is_visible = Memo::new(move |_| model.with(|model| model.as_ref().is_some_and(|model| !model.has_tokens)));
     let is_on = move || model.with(|model| model.as_ref().is_some_and(|model| model.config.grants_tokens));
     move || {

@@ -1,5 +1,6 @@
 //! UI for the external store that leaders write to: the ledger of writes, the workload picker and the fencing controls.
 
+pub mod dialog;
 pub mod fencing;
 mod hints;
 pub mod ledger;

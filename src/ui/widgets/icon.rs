@@ -62,6 +62,13 @@ impl Glyph {
     );
     pub const Slow: Glyph =
         Glyph("<path d='M3 14a7 7 0 0 1 14 0M10 14l-3.6-3.6'/><circle class='solid' cx='10' cy='14' r='1.3'/>");
+    pub const Plus: Glyph = Glyph("<path d='M10 4v12M4 10h12'/>");
+    pub const Store: Glyph = Glyph(
+        "<ellipse cx='10' cy='5.2' rx='6' ry='2.4'/><path d='M4 5.2v9c0 3.2 12 3.2 12 0v-9M4 9.7c0 3.2 12 3.2 12 0'/>",
+    );
+    pub const SwitchOff: Glyph =
+        Glyph("<rect x='2' y='5.5' width='16' height='9' rx='4.5'/><circle class='solid' cx='6.6' cy='10' r='2.2'/>");
+    pub const Log: Glyph = Glyph("<path d='M2.5 4h15v4.5h-15zM7.5 4v4.5M12.5 4v4.5M2.5 11.5h10V16h-10zM7.5 11.5V16'/>");
     pub const Search: Glyph = Glyph("<circle cx='8.8' cy='8.8' r='5.4'/><path d='M12.8 12.8l4.2 4.2'/>");
     pub const Menu: Glyph = Glyph("<path d='M3 5.5h14M3 10h14M3 14.5h14'/>");
 }

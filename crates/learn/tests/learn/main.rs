@@ -5,6 +5,7 @@ mod exercises;
 mod fencing_suggestions;
 mod incidents;
 mod interview;
+mod pacing;
 mod practice;
 mod prediction_questions;
 mod real_systems;

@@ -3,14 +3,10 @@
 use super::{ClusterView, Headline, Severity, append_sentence};
 use crate::messages::store_writes::{compare_tokens, describe_corruption, describe_fencing};
 use crate::{store_writes, t};
-use conclave_engine::sim::{Job, Micros, ProcessId, SECOND, Status, WorkerStage, WriteOutcome};
-
-/// How long a rejected write stays in the headline.
-const RECENT_REJECTION_WINDOW: Micros = SECOND;
+use conclave_engine::sim::{Job, ProcessId, Status, WorkerStage, WriteOutcome};
 
 impl ClusterView<'_> {
-    /// The headline for a write that corrupted the store within the past second. Later headlines mention it only in a
-    /// note.
+    /// The headline for a write that corrupted the store. After the next action, headlines mention it only in a note.
     pub(super) fn corrupted_store(&self) -> Option<Headline> {
         let kernel = self.sim.kernel();
         let worst = store_writes::recent_corruption(kernel)?;
@@ -18,13 +14,19 @@ impl ClusterView<'_> {
         Some(Headline { severity: Severity::Corruption, title: t!("headline-store-corrupted").into(), details })
     }
 
-    /// Describes a recently rejected write: `The store rejected N1's write: token 7 is lower than 8.`
+    /// Describes a write that was rejected since the user's last action: `The store rejected N1's write: token 7 is
+    /// lower than 8.`
     pub(super) fn recent_rejection(&self) -> Option<String> {
         let kernel = self.sim.kernel();
-        let row = kernel.store.ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected)?;
-        let (Some(token), Some(newer)) = (row.token, row.newer_token) else { return None };
-        let is_recent = row.at + RECENT_REJECTION_WINDOW >= kernel.now;
-        is_recent.then(|| t!("headline-store-rejected", node = row.writer, comparison = compare_tokens(token, newer)))
+        let (ledger, count) = (&kernel.store.ledger, kernel.store.stats.rejected);
+        let rejected = ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected);
+        if count == 0 || store_writes::has_user_acted_since(kernel, rejected.or(ledger.front())?) {
+            return None;
+        }
+        // The ledger keeps only recent writes. After that, only the number of rejections is known.
+        let Some(row) = rejected else { return Some(t!("headline-store-rejected-earlier", count)) };
+        let comparison = compare_tokens(row.token?, row.newer_token?);
+        Some(t!("headline-store-rejected", node = row.writer, comparison))
     }
 
     /// Says whether several leaders are writing and how the store is fenced. Empty if there is no workload.

@@ -197,6 +197,8 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
     assert_eq!(raft_headline(player.sim()).severity, Severity::Corruption);
     player.advance(3 * SECOND);
     assert!(damaged_at(&player).is_some_and(|at| at + SECOND < player.now()), "there was no further damage");
+    assert_eq!(raft_headline(player.sim()).severity, Severity::Corruption, "the user has not acted since");
+    player.apply_action(Fault::Heal);
     let later = raft_headline(player.sim());
     assert_eq!(later.severity, Severity::Normal, "{}", later.title);
     assert!(later.details.ends_with(" The store is still corrupted."), "{}", later.details);
@@ -209,6 +211,22 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
     let again = raft_headline(player.sim());
     assert_eq!(again.severity, Severity::SplitBrain, "{}", again.title);
     assert!(again.details.ends_with(" The store is still corrupted."), "{}", again.details);
+}
+
+#[test]
+fn a_rejected_write_stays_in_the_headline_until_the_next_action() {
+    let mut scenario = Scenario::new(Algorithm::by_id("raft").expect("Raft is built in")).with_correct_fencing();
+    scenario.workload.job = Job::Database;
+    let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
+    player.advance(5 * SECOND);
+    player.apply_action(Fault::Partition(vec![Vec::new(), vec![Target::Leader]]));
+    let details = |player: &Player| raft_headline(player.sim()).details;
+    player.advance(10 * SECOND);
+    assert!(details(&player).starts_with("The store rejected N"), "{}", details(&player));
+    player.advance(60 * SECOND);
+    assert!(details(&player).starts_with("The store rejected one stale write."), "{}", details(&player));
+    player.apply_action(Fault::Heal);
+    assert!(!details(&player).contains("rejected"), "{}", details(&player));
 }
 
 #[test]

@@ -1,0 +1,161 @@
+//! Slows playback during elections, so that each round of messages is on screen long enough to read.
+//!
+//! Pacing only decides how much simulated time passes per unit of real time. It never changes a run's history.
+
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::to_sim_time;
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::{Changes, Flight, FlightState, MILLISECOND, Micros, ProcessId, SECOND, Simulation, Status};
+use conclave_text::Words;
+use conclave_text::headline::reachable_voters;
+
+/// Real time that an election message of average latency takes to arrive.
+pub const ROUND_DURATION: Micros = 1_200 * MILLISECOND;
+/// Most real time spent in slow motion per fault, so that endless elections return to the normal speed.
+pub const MAX_SLOW_TIME: Micros = 30 * SECOND;
+/// Most real time per fault spent on elections that cannot reach a quorum: enough to watch one attempt fail.
+pub const MAX_SLOW_TIME_WITHOUT_QUORUM: Micros = 4 * SECOND;
+/// Real time for which a new leader must last before the next election is slowed again without another fault.
+const STABLE_TENURE: Micros = 5 * SECOND;
+/// Limits the work per frame when the network's latency is tiny compared with the simulated time in a frame.
+const MAX_SLICES_PER_FRAME: u64 = 256;
+
+/// Whether the nodes that are holding an election can win it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Election {
+    WithoutQuorum,
+    Winnable,
+}
+
+/// Plays one run in real time, in slow motion while election messages are in flight.
+#[derive(Clone, Debug)]
+pub struct ElectionPacer {
+    needs_quorum: bool,
+    /// Real time of slow motion that remains, indexed by `Election`.
+    allowance: [Micros; 2],
+    /// The numbers of faults and of leader tenures when the allowance was last renewed.
+    renewed_at: (usize, usize),
+    /// Simulated time at the end of the previous frame. An earlier time means that the user rewound.
+    played_until: Micros,
+    is_slowed: bool,
+}
+
+impl ElectionPacer {
+    /// Creates the pacer for a new run. A plain cluster elects its first leader at the normal speed, because the user
+    /// has nothing to do until then. That election is slowed too if the user rewinds to it.
+    pub fn new(scenario: &Scenario) -> ElectionPacer {
+        let is_plain = scenario.title.is_empty() && scenario.script.is_empty() && scenario.initial.is_empty();
+        ElectionPacer {
+            needs_quorum: Words::for_algorithm(scenario.algorithm.id()).requires_majority(),
+            allowance: if is_plain { [0; 2] } else { [MAX_SLOW_TIME_WITHOUT_QUORUM, MAX_SLOW_TIME] },
+            renewed_at: (0, 0),
+            played_until: 0,
+            is_slowed: false,
+        }
+    }
+
+    /// Whether the latest frame ended in slow motion.
+    pub fn is_slowed(&self) -> bool {
+        self.is_slowed
+    }
+
+    /// Plays one frame that lasts `real_time`. Outside elections, the ratio of simulated to real time is `speed`.
+    pub fn advance(&mut self, player: &mut Player, real_time: Micros, speed: (u32, u32)) -> Changes {
+        self.renew_allowance(player.sim(), speed);
+        // A rate is (simulated time, real time).
+        let normal_rate = (u64::from(speed.0), u64::from(speed.1));
+        let (fastest, slowest) = player.sim().kernel().network.config.latency;
+        let latency = fastest.midpoint(slowest);
+        let can_slow = latency > 0 && latency < to_sim_time(ROUND_DURATION, speed);
+        // A whole election can fit into one frame, so look for its start several times per message.
+        let max_slice = (latency / 16).max(to_sim_time(real_time, speed) / MAX_SLICES_PER_FRAME).max(1);
+        let (mut changes, mut remaining) = (Changes::default(), real_time);
+        while remaining > 0 {
+            let election = can_slow.then(|| self.election_to_slow(player.sim())).flatten();
+            let (simulated, real) = if election.is_some() { (latency, ROUND_DURATION) } else { normal_rate };
+            let wanted = (remaining * simulated / real).max(1);
+            let slice = wanted.min(max_slice);
+            let spent = if slice == wanted { remaining } else { (slice * real / simulated).clamp(1, remaining) };
+            if let Some(election) = election {
+                let allowance = &mut self.allowance[election as usize];
+                *allowance = allowance.saturating_sub(spent);
+            }
+            self.is_slowed = election.is_some();
+            changes = combine(changes, player.advance(slice));
+            remaining -= spent;
+        }
+        self.played_until = player.now();
+        changes
+    }
+
+    /// Allows slow motion again after a fault, a rewind, or an election that produced a lasting leader.
+    fn renew_allowance(&mut self, sim: &dyn Simulation, speed: (u32, u32)) {
+        let tenures = &sim.kernel().metrics.tenures;
+        let faults = sim.history().actions.iter().filter(|action| !action.fault.is_client_request()).count();
+        let has_lasting_leader = tenures.last().is_some_and(|tenure| {
+            tenure.until.is_none() && sim.now() >= tenure.from + to_sim_time(STABLE_TENURE, speed)
+        });
+        let (known_faults, known_tenures) = self.renewed_at;
+        let has_settled = has_lasting_leader && tenures.len() != known_tenures;
+        if faults != known_faults || sim.now() < self.played_until || has_settled {
+            self.allowance = [MAX_SLOW_TIME_WITHOUT_QUORUM, MAX_SLOW_TIME];
+            self.renewed_at = (faults, tenures.len());
+        }
+    }
+
+    /// The election in progress, if it still has an allowance of slow motion.
+    fn election_to_slow(&self, sim: &dyn Simulation) -> Option<Election> {
+        let kernel = sim.kernel();
+        let classify = |flight: &Flight| {
+            let lacks_quorum =
+                self.needs_quorum && reachable_voters(sim, flight.message.from) < kernel.members.quorum();
+            if lacks_quorum { Election::WithoutQuorum } else { Election::Winnable }
+        };
+        let elections = kernel.flights.iter().filter(|flight| is_election_step(sim, flight)).map(classify);
+        elections.filter(|&election| self.allowance[election as usize] > 0).max()
+    }
+}
+
+fn combine(first: Changes, second: Changes) -> Changes {
+    Changes {
+        slots: first.slots | second.slots,
+        network: first.network || second.network,
+        role_states: first.role_states || second.role_states,
+        leadership: first.leadership || second.leadership,
+        verdicts: first.verdicts || second.verdicts,
+        steps: first.steps + second.steps,
+    }
+}
+
+/// Whether a message in flight helps to choose a leader or announces the winner.
+fn is_election_step(sim: &dyn Simulation, flight: &Flight) -> bool {
+    let kernel = sim.kernel();
+    // A message that is held up on a slow link is readable at the normal speed.
+    if flight.state != FlightState::InFlight || kernel.now > flight.sent_at + kernel.network.config.latency.1 {
+        return false;
+    }
+    // Writes to the store have kinds that the protocol doesn't list.
+    let Some(kind) = sim.message_kinds().get(usize::from(flight.message.kind)) else { return false };
+    let (from, to) = (flight.message.from, flight.message.to);
+    if [from, to].iter().any(|&process| kernel.statuses[kernel.topology.slot(process)] != Status::Up) {
+        return false;
+    }
+    let state = |process: ProcessId| kernel.role_states[kernel.topology.slot(process)];
+    let is_leader = |node: ProcessId| node.is_node() && state(node).role == Role::Leader;
+    let latest_tenure = kernel.metrics.tenures.last();
+    if latest_tenure.is_some_and(|tenure| tenure.process == from && tenure.from == flight.sent_at) {
+        return true;
+    }
+    if kind.has_purpose(Purpose::Routine) || kind.has_purpose(Purpose::Heartbeat) {
+        // Kafka's controller announces its choice in a routine message with a new epoch.
+        return kind.has_purpose(Purpose::Election) && flight.term > state(to).term;
+    }
+    // A leader renews its lease with the same messages that acquired it.
+    if is_leader(from) || is_leader(to) {
+        return false;
+    }
+    let is_candidate = |node: ProcessId| node.is_node() && state(node).role == Role::Candidate;
+    kind.has_purpose(Purpose::Election) || is_candidate(from) || is_candidate(to)
+}

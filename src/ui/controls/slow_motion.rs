@@ -1,0 +1,19 @@
+//! Slows playback during elections, and says so next to the timeline.
+
+use crate::ui::reactive::render_effect;
+use crate::ui::session::Session;
+use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// Slows every run of `session` while an election is in progress, and shows an indicator meanwhile.
+#[component]
+pub fn SlowMotionIndicator(session: Session) -> impl IntoView {
+    let is_slowed = RwSignal::new(false);
+    render_effect(move || {
+        session.generation.track();
+        session.pace_elections(is_slowed);
+    });
+    let is_shown = move || is_slowed.get() && session.playing.get() && !session.is_speed_fixed.get();
+    view! { <p class="slow-motion" class:on=is_shown><Icon glyph=Glyph::Slow/>{t!("playback-slowed")}</p> }
+}
