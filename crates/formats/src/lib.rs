@@ -1,6 +1,7 @@
 //! Conclave's input and output formats: scenario and experiment files, share links, URLs and machine-readable reports.
 
 pub mod counterexample;
+mod cluster_growth;
 pub mod document;
 pub mod embed;
 pub mod link;
@@ -11,6 +12,7 @@ mod setup;
 pub mod syntax;
 pub mod url;
 
+pub use cluster_growth::{ClusterGrowth, GrowthError, grow_cluster};
 pub use run_source::{RunSource, RunSourceError};
 pub use setting_input::parse_setting_input;
 pub use setup::{CLUSTER_SIZES, SPEEDS, Setup};

@@ -10,6 +10,7 @@ pub mod gradebook;
 mod incidents;
 pub mod interview;
 pub mod lesson;
+pub mod pacing;
 pub mod prediction;
 pub mod pseudocode;
 pub mod real_systems;

@@ -2,6 +2,7 @@
 //! the memory use of its process.
 
 mod counterexamples;
+mod cluster_growth;
 mod disabled_rules;
 mod handwritten_files;
 mod leader_writes;

@@ -6,6 +6,7 @@ mod fencing_suggestions;
 mod gradebook;
 mod incidents;
 mod interview;
+mod pacing;
 mod practice;
 mod prediction_questions;
 mod pseudocode;
