@@ -305,6 +305,7 @@ grade-file-mixed-operators = darf "and" und "or" nicht mischen; schreibe eine Li
 grade-file-bad-comparison = muss ein Feld der Zusammenfassung mit einem Wert vergleichen, zum Beispiel "lost_writes >= 1"
 grade-file-unknown-goal = { $error }; in Aufgaben sind außerdem diese Ziele möglich: { $goals }
 grade-file-unknown-field = "{ $field }" bezieht sich auf kein Feld der Zusammenfassung des Laufs
+grade-file-until-too-long = darf höchstens eine Stunde betragen
 grade-file-trivial-goal = Warnung: { $file }: Das Ziel wird ohne jeden Fehler erreicht, also erreicht es jede Antwort
 scenes-file-newer = wurde mit einer neueren Version von Conclave gespeichert; lade die Seite neu oder aktualisiere die CLI und versuche es erneut
 scenes-file-missing-scenes = braucht eine Liste "scenes"

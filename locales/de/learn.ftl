@@ -255,15 +255,47 @@ exercise-status-missed = nicht mehr erreichbar
 exercise-status-open = noch offen
 exercise-status-holds = bisher erfüllt
 exercise-status-met = erfüllt
-exercise-keep-running = Bisher passt alles. Lass die Simulation bis { $seconds } s weiterlaufen.
 exercise-fault-count = { $count } Fehler
-# Par is the number of faults in the reference solution, as in golf.
-exercise-fault-count-with-par = { $faults } (Par { $par })
-exercise-solved = Gelöst. Kopiere deine Antwort und gib den Link ab. Er spielt deinen Lauf ab.
+exercise-solved = Gelöst
+# Par is the target number of faults, as in golf. $faults is exercise-fault-count.
+exercise-at-par = Du hast { $faults } gebraucht. Das entspricht Par, der angestrebten Zahl an Fehlern.
+exercise-under-par = Du hast { $faults } gebraucht und Par unterboten. Die angestrebte Zahl an Fehlern ist { $par }.
+exercise-over-par = Du hast { $faults } gebraucht. Das zählt, aber schaffst du es auch mit { $par }?
+exercise-without-par = Du hast { $faults } gebraucht.
+exercise-will-fail = Das bleibt nicht bis zum Ende des Laufs so.
+exercise-missed = Ein Ziel ist nicht mehr erreichbar. Mach die letzte Aktion rückgängig oder starte neu.
+exercise-undo-hint = Mach diese Aktion rückgängig oder starte neu.
+exercise-fault-rules = Ein Fehler zählt nur, wenn er einen funktionierenden Teil des Clusters trifft und nicht sofort behoben wird.
+exercise-starts-paused = Dieser Lauf enthält geplante Ereignisse und beginnt deshalb angehalten. Starte ihn, wenn du bereit bist.
 exercise-showing-solution = Das ist die Musterlösung. Starte neu, um eine eigene zu finden.
-exercise-copy-answer = Antwort kopieren
 exercise-start-over = Neu starten
 exercise-show-solution = Lösung zeigen
+exercise-next = Nächste Aufgabe
+exercise-more = Weitere Aufgaben
+exercise-after-last = Weiter zur Interview-Vorbereitung
+exercise-settings = Einstellungen ändern
+exercise-hand-in = Antwort abgeben
+exercise-hand-in-unsolved = Unfertige Antwort abgeben
+exercise-hand-in-how = Wenn du die Aufgabe für einen Kurs löst, schicke diesen Link an deine Lehrkraft. Er spielt deinen Lauf ab und zeigt das Ergebnis.
+exercise-answer-link = Antwortlink
+exercise-for-teachers = Für Lehrende
+exercise-hand-out-how = Gib diesen Link an deinen Kurs weiter. Alle Teilnehmenden geben einen Antwortlink ab. Sie können die Hinweise und die Lösung sehen.
+exercise-hand-out-seed = Seed (optional). Ein anderer Seed ergibt einen anderen Lauf.
+exercise-hand-out-bad-seed = Der Seed muss eine ganze Zahl sein, zum Beispiel 17.
+
+## A student's answer, opened from an answer link
+
+exercise-answer-heading = Abgegebene Antwort
+exercise-answer-not-solved = Nicht gelöst
+exercise-answer-not-met = nicht erfüllt
+exercise-answer-summary = Die Antwort verwendet { $faults } und Seed { $seed }.
+exercise-answer-other-seed = Zugewiesen war Seed { $seed }.
+exercise-answer-actions = Aktionen
+exercise-answer-more-actions = Die Wiedergabe enthält noch { $count } weitere.
+exercise-answer-replay = Erneut abspielen
+exercise-answer-try = Aufgabe selbst lösen
+exercise-answer-damaged = Diese Antwort lässt sich nicht öffnen
+exercise-answer-damaged-help = Bitte darum, den vollständigen Antwortlink noch einmal zu kopieren und zu schicken.
 
 ## Exercises: allowed actions. The label is followed by a list of the phrases below.
 
@@ -322,8 +354,11 @@ exercise-new-instructions = Aufgabenstellung
 exercise-new-goals = Ziele
 exercise-share = Mit dem Kurs teilen
 exercise-share-link = Link für die Teilnehmenden
+exercise-share-how = Alle Teilnehmenden lösen die Aufgabe und geben einen Antwortlink ab. Der folgende Link enthält deine Lösung nicht.
 exercise-grade = Antworten bewerten
-exercise-grade-how = Sammle Namen und Antwortlinks in einer CSV-Datei. Exportiere die Aufgabe und übergib beide Dateien an „conclave-cli grade“.
+exercise-grade-how = Sammle die Antwortlinks in einem Formular oder einer Tabelle und bewerte dann alle auf einmal im Browser. Bewahre diesen Link auf, denn die Aufgabe wird sonst nirgends gespeichert.
+exercise-grade-link = Link zum Bewerten
+exercise-grade-open = Bewertung in neuem Tab öffnen
 exercise-export = Aufgabe exportieren
 
 ## Worksheets
@@ -370,6 +405,27 @@ goal-recovers =
         [one] nach einem Fehler hat wieder ein Leader die Mehrheit
        *[other] nach jedem von { $faults } Fehlern hat wieder ein Leader die Mehrheit
     }
+goal-failovers =
+    { $count ->
+        [one] ein Leader fällt aus und ein anderer Knoten übernimmt
+        [2] zweimal fällt ein Leader aus und ein anderer Knoten übernimmt
+       *[other] { $count }-mal fällt ein Leader aus und ein anderer Knoten übernimmt
+    }
+goal-crashed-nodes =
+    { $count ->
+        [one] ein Knoten stürzt ab
+       *[other] { $count } verschiedene Knoten stürzen ab
+    }
+goal-one-leader = am Ende des Laufs gibt es genau einen Leader, dem eine Mehrheit folgt
+goal-at-most-faults =
+    { $count ->
+        [0] der Lauf kommt ohne Fehler aus
+        [one] der Lauf kommt mit einem Fehler aus
+       *[other] der Lauf kommt mit höchstens { $count } Fehlern aus
+    }
+goal-no-faults-after = nach { $time } wird keine Einstellung geändert und kein Fehler ausgelöst
+goal-store-corrupted = ein Schreibzugriff eines veralteten Leaders beschädigt die Daten im Speicher
+goal-leaderless-under = die Zeit ohne Leader beträgt insgesamt weniger als { $limit }
 goal-failover = der Failover dauert weniger als { $limit }
 goal-deposed = ein intakter Leader wird zum Rücktritt gezwungen
 goal-never-deposed = kein intakter Leader wird zum Rücktritt gezwungen

@@ -305,6 +305,7 @@ grade-file-mixed-operators = can't mix "and" with "or"; write a list of goals an
 grade-file-bad-comparison = must compare a summary field with a value, such as "lost_writes >= 1"
 grade-file-unknown-goal = { $error }; exercises also accept these goals: { $goals }
 grade-file-unknown-field = "{ $field }" is not a field in the run summary
+grade-file-until-too-long = can be at most one hour
 grade-file-trivial-goal = warning: { $file }: the goal is met without any faults, so every answer will pass
 scenes-file-newer = was saved by a newer version of Conclave; reload the page or update the CLI, then try again
 scenes-file-missing-scenes = needs a "scenes" list

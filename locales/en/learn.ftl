@@ -255,19 +255,51 @@ exercise-status-missed = no longer possible
 exercise-status-open = not met yet
 exercise-status-holds = holds so far
 exercise-status-met = met
-exercise-keep-running = You're on track. Let the simulation run until { $seconds } s.
 exercise-fault-count =
     { $count ->
         [one] 1 fault
        *[other] { $count } faults
     }
-# Par is the number of faults in the reference solution, as in golf.
-exercise-fault-count-with-par = { $faults } (par { $par })
-exercise-solved = Solved. Copy your answer and submit it. The answer is a link that replays your run.
+exercise-solved = Solved
+# Par is the target number of faults, as in golf. $faults is exercise-fault-count.
+exercise-at-par = You used { $faults }, which matches par (the target number of faults).
+exercise-under-par = You used { $faults } and beat par (the target number of faults), which is { $par }.
+exercise-over-par = You used { $faults }. That counts, but can you do it with { $par }?
+exercise-without-par = You used { $faults }.
+exercise-will-fail = This won't last until the end of the run.
+exercise-missed = A goal can no longer be met. Undo your last action or start over.
+exercise-undo-hint = Undo that action or start over.
+exercise-fault-rules = A fault counts only if it affects a working part of the cluster and isn't repaired right away.
+exercise-starts-paused = This run has scripted events, so it starts paused. Press Play when you're ready.
 exercise-showing-solution = This is the reference solution. Start over to find your own.
-exercise-copy-answer = Copy my answer
 exercise-start-over = Start over
 exercise-show-solution = Show solution
+exercise-next = Next exercise
+exercise-more = More exercises
+exercise-after-last = Next: interview prep
+exercise-settings = Change settings
+exercise-hand-in = Hand in your answer
+exercise-hand-in-unsolved = Hand in an unfinished answer
+exercise-hand-in-how = If this is for a class, send this link to your teacher. It replays your run and shows the result.
+exercise-answer-link = Answer link
+exercise-for-teachers = For teachers
+exercise-hand-out-how = Give your students this link. Each student hands in an answer link. Students can see the hints and the solution.
+exercise-hand-out-seed = Seed (optional). A different seed gives a student a different run.
+exercise-hand-out-bad-seed = The seed must be a whole number, such as 17.
+
+## A student's answer, opened from an answer link
+
+exercise-answer-heading = Submitted answer
+exercise-answer-not-solved = Not solved
+exercise-answer-not-met = not met
+exercise-answer-summary = The answer uses { $faults } and seed { $seed }.
+exercise-answer-other-seed = The assigned seed was { $seed }.
+exercise-answer-actions = Actions
+exercise-answer-more-actions = The replay also includes { $count } more.
+exercise-answer-replay = Replay
+exercise-answer-try = Try this exercise
+exercise-answer-damaged = This answer can't be opened
+exercise-answer-damaged-help = Ask the student to copy the whole answer link and send it again.
 
 ## Exercises: allowed actions. The label is followed by a list of the phrases below.
 
@@ -326,8 +358,11 @@ exercise-new-instructions = Instructions
 exercise-new-goals = Goals
 exercise-share = Share with your class
 exercise-share-link = Link for students
+exercise-share-how = Each student solves the exercise and hands in an answer link. The link below doesn't include your solution.
 exercise-grade = Grade the answers
-exercise-grade-how = Collect your students' names and answer links in a CSV file. Export the exercise, then pass both files to “conclave-cli grade”.
+exercise-grade-how = Collect the answer links in a form or a spreadsheet, then grade them all at once in your browser. Save this link for later, because the exercise isn't stored anywhere else.
+exercise-grade-link = Link for grading
+exercise-grade-open = Open the grading page in a new tab
 exercise-export = Export exercise
 
 ## Worksheets
@@ -374,6 +409,27 @@ goal-recovers =
         [one] a majority follows a leader again after a fault
        *[other] a majority follows a leader again after each of { $faults } faults
     }
+goal-failovers =
+    { $count ->
+        [one] a leader fails and another node takes over
+        [2] a leader fails and another node takes over, twice
+       *[other] a leader fails and another node takes over, { $count } times
+    }
+goal-crashed-nodes =
+    { $count ->
+        [one] a node crashes
+       *[other] { $count } different nodes crash
+    }
+goal-one-leader = the run ends with a single leader, and a majority follows it
+goal-at-most-faults =
+    { $count ->
+        [0] the run uses no faults
+        [one] the run uses only one fault
+       *[other] the run uses at most { $count } faults
+    }
+goal-no-faults-after = no setting is changed and no fault is injected after { $time }
+goal-store-corrupted = a stale leader's write corrupts the store
+goal-leaderless-under = the total time without a leader is less than { $limit }
 goal-failover = failover takes less than { $limit }
 goal-deposed = a healthy leader is forced to step down
 goal-never-deposed = no healthy leader is forced to step down

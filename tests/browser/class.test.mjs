@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expectAccessible, test } from "./harness.mjs";
 
 const act = (page, name) => page.locator(`[data-act="${name}"]:visible`).first();
-const reached = (page) => page.locator('.goal li[data-state="Reached"]').waitFor({ timeout: 40_000 });
+const reached = (page) => page.locator('.goal li[data-state="Reached"]').first().waitFor({ timeout: 40_000 });
 
 test("Class: an exercise is solved by its solution, and the answer is a link", { at: "#/learn/exercises/two-leaders", seconds: 90 }, async ({ page }) => {
   await page.locator('.goal li[data-state="Open"]').waitFor();
@@ -12,7 +12,7 @@ test("Class: an exercise is solved by its solution, and the answer is a link", {
   await act(page, "Solution").click();
   await reached(page);
   assert.match(await page.locator(".feedback").textContent(), /This is the reference solution/);
-  assert.match(await page.locator(".pager-count").textContent(), /1 fault \(par 1\)/);
+  assert.match(await page.locator(".pager-count").textContent(), /^1 fault$/);
   await act(page, "Begin").click();
   await page.locator('.goal li[data-state="Open"]').waitFor();
 });
@@ -35,8 +35,8 @@ test("Class: an exercise is solved by hand", { at: "#/learn/exercises/two-leader
   await page.locator(".learn-line", { hasText: "The followers are" }).waitFor({ timeout: 40_000 });
   await page.keyboard.press("c");
   await reached(page);
-  await page.locator(".feedback", { hasText: "Solved. Copy your answer" }).waitFor();
-  assert.match(await page.locator(".pager-count").textContent(), /^1 fault \(par 1\)/);
+  await page.locator(".feedback", { hasText: "You used 1 fault, which matches par" }).waitFor();
+  assert.match(await page.locator(".pager-count").textContent(), /^1 fault$/);
 });
 
 test("Class: a teacher makes an exercise of the run in Play", { at: "#/play/raft?n=5&seed=3&t=2s", seconds: 90 }, async ({ page }) => {
@@ -48,7 +48,7 @@ test("Class: a teacher makes an exercise of the run in Play", { at: "#/play/raft
 });
 
 test("Class: a fault that is not allowed is told at once", { at: "#/learn/exercises/two-leaders", seconds: 60 }, async ({ page }) => {
-  await page.locator(".goal li").waitFor();
+  await page.locator(".goal li").first().waitFor();
   await page.locator(".learn-line", { hasText: "The followers are" }).waitFor({ timeout: 40_000 });
   await page.keyboard.press("k");
   await page.locator(".feedback", { hasText: `the action “crash nodes”, which isn't allowed` }).waitFor();
@@ -60,7 +60,7 @@ test("Class: a teacher makes an exercise from a run and hands it out", { at: "#/
   await act(page, "Make").click();
   await page.locator(".made .point", { hasText: "Two nodes act as leader" }).waitFor();
   await page.locator('.made input[type="text"]').fill("For class 4b");
-  const address = await page.locator(".made .copied textarea").inputValue();
+  const address = await page.locator(".made .copied textarea").first().inputValue();
   await page.evaluate((hash) => (location.hash = hash), address.slice(address.indexOf("#")));
   await page.locator("h1", { hasText: "For class 4b" }).waitFor();
   assert.equal(await page.locator('[data-act="Solution"]').count(), 0, "the solution was handed out too");

@@ -104,7 +104,7 @@ test("Learn: a lesson opens from the index and grades a prediction", { at: "#/le
 test("Learn: the solution of an exercise reaches its goal", { at: "#/learn/exercises/two-leaders" }, async ({ page }) => {
   await page.locator('.goal li[data-state="Open"]').waitFor();
   await action(page, "Solution").click();
-  await page.locator('.goal li[data-state="Reached"]').waitFor();
+  await page.locator('.goal li[data-state="Reached"]').first().waitFor();
 });
 
 test("Learn: an interview question reveals its answer", { at: "#/learn/interview/fencing-token" }, async ({ page }) => {

@@ -73,6 +73,11 @@ fn answers_get_the_same_verdicts() {
 }
 
 #[test]
+fn answer_links_replay_and_get_the_same_verdicts() {
+    replay_all("answer-links");
+}
+
+#[test]
 fn traces_produce_the_same_analysis() {
     replay_all("traces");
 }

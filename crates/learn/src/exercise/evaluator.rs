@@ -1,6 +1,8 @@
 //! Evaluates a goal incrementally as a run is simulated.
 
-use super::goal::{Criterion, Goal, Timing};
+use super::deadline::Deadline;
+use super::goal::{Criterion, Timing};
+use super::grading::Exercise;
 use super::run_stats::RunStats;
 use conclave_engine::playback::{Recording, Scheduler, headless, is_overloaded, step_budget};
 use conclave_engine::scenarios::ScenarioError;
@@ -23,7 +25,10 @@ pub struct GoalEvaluator {
     recording: Recording,
     simulation: Box<dyn Simulation>,
     scheduler: Scheduler,
+    deadline: Deadline,
     tracker: Tracker,
+    /// Number of faults that the student added to the exercise's starting scenario.
+    faults: u32,
 }
 
 struct Tracker {
@@ -39,18 +44,25 @@ struct TrackedCriterion {
 }
 
 impl GoalEvaluator {
-    /// Creates an evaluator that checks `goal` against `recording`, starting at time 0.
+    /// Creates an evaluator that checks the exercise's goal against `recording`, starting at time 0.
     ///
     /// # Errors
     /// The scenario is invalid.
-    pub fn new(goal: &Goal, recording: Recording) -> Result<GoalEvaluator, ScenarioError> {
+    pub fn new(exercise: &Exercise, recording: &Recording) -> Result<GoalEvaluator, ScenarioError> {
         let simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
         let track = |criterion| TrackedCriterion { criterion, true_since: None, was_true: false };
-        let goal = goal.0.iter().map(|alternatives| alternatives.iter().cloned().map(track).collect()).collect();
+        let goal =
+            exercise.goal.0.iter().map(|alternatives| alternatives.iter().cloned().map(track).collect()).collect();
         let mut tracker = Tracker { goal, stats: RunStats::default() };
         tracker.update(simulation.as_ref());
-        let scheduler = Scheduler::new(&recording);
-        Ok(GoalEvaluator { recording, simulation, scheduler, tracker })
+        Ok(GoalEvaluator {
+            recording: recording.clone(),
+            simulation,
+            scheduler: Scheduler::new(recording),
+            deadline: Deadline::new(exercise.until, recording),
+            tracker,
+            faults: exercise.check_rules(recording).0,
+        })
     }
 
     pub(crate) fn recording(&self) -> &Recording {
@@ -61,19 +73,31 @@ impl GoalEvaluator {
         self.simulation.now()
     }
 
-    /// Simulates up to `until`. Returns false if the run exceeds the step or load limits first.
+    /// Simulates up to `until` or the end of the graded run, whichever comes first. Returns false if the run exceeds
+    /// the time, step or load limits.
     pub(crate) fn play_to(&mut self, until: Micros) -> bool {
-        let GoalEvaluator { recording, simulation, scheduler, tracker } = self;
+        let GoalEvaluator { recording, simulation, scheduler, deadline, tracker, .. } = self;
         let limit = scheduler.steps.saturating_add(step_budget(recording));
-        let (mut done, mut within_limits) = (scheduler.steps, true);
-        headless::run(simulation.as_mut(), scheduler, &recording.actions, until, |simulation| {
-            tracker.update(simulation);
-            done += 1;
-            within_limits = done < limit && !is_overloaded(simulation.kernel());
-            within_limits
-        });
+        let (mut done, mut within_limits, mut has_new_deadline) = (scheduler.steps, true, true);
+        // An action can move the deadline, so stop after each one.
+        while has_new_deadline && within_limits && !deadline.is_too_late() {
+            has_new_deadline = false;
+            headless::run(
+                simulation.as_mut(),
+                scheduler,
+                &recording.actions,
+                until.min(deadline.time()),
+                |simulation| {
+                    tracker.update(simulation);
+                    has_new_deadline = deadline.update(simulation);
+                    done += 1;
+                    within_limits = done < limit && !is_overloaded(simulation.kernel());
+                    within_limits && !has_new_deadline
+                },
+            );
+        }
         tracker.update(simulation.as_ref());
-        within_limits
+        within_limits && !deadline.is_too_late()
     }
 
     /// The state of each clause of the goal.
@@ -96,7 +120,14 @@ impl GoalEvaluator {
             Criterion::StaleRead => {
                 permanent(!check_linearizability(&self.simulation.kernel().clients).stale_reads.is_empty())
             }
-            Criterion::SurvivesFaults(count) => provisional(stats.has_leader() && stats.faults_survived(now) >= *count),
+            Criterion::SurvivesFaults(count) => provisional(stats.is_available && stats.faults_survived(now) >= *count),
+            Criterion::Failovers(count) => permanent(stats.leaders_replaced >= *count),
+            Criterion::CrashedNodes(count) => provisional(stats.disruptions.crashed_nodes() >= *count),
+            Criterion::OneLeaderAtEnd => {
+                provisional(stats.is_available && !self.simulation.kernel().metrics.has_multiple_leaders())
+            }
+            Criterion::AtMostFaults(limit) => holds_unless(u64::from(self.faults) > *limit),
+            Criterion::NoFaultsAfter(limit) => holds_unless(stats.last_fault_at > *limit),
             Criterion::FailoverUnder(limit) if stats.longest_failover(now) >= *limit => ClauseState::Missed,
             Criterion::FailoverUnder(_) => provisional(stats.failed_over()),
             Criterion::UnnecessaryLeaderChange => permanent(stats.unnecessary_changes > 0),

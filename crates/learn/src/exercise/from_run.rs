@@ -1,6 +1,7 @@
 //! Creates an exercise from a run. The run's faults become the solution, and their effects become the possible goals.
 
 use super::allowance::{Allowance, allowance_name, is_fault};
+use super::deadline::{MAX_DURATION, SETTLE_TIME};
 use super::goal::Goal;
 use super::grading::Exercise;
 use conclave_engine::playback::player::Player;
@@ -11,7 +12,7 @@ use conclave_engine::sim::{Initiator, Micros, SECOND};
 const SCRIPT_GRACE_PERIOD: Micros = 30 * SECOND;
 
 /// Goals to suggest when a user creates an exercise from a run, most interesting first.
-const CANDIDATE_GOALS: [&str; 12] = [
+const CANDIDATE_GOALS: [&str; 13] = [
     "lost write",
     "stale read",
     "store.corrupted >= 1",
@@ -20,6 +21,7 @@ const CANDIDATE_GOALS: [&str; 12] = [
     "broken promise",
     "deposed for nothing",
     "leaderless at the end",
+    "2 failovers",
     "available through 3 faults",
     "available through 2 faults",
     "available through 1 fault",
@@ -64,7 +66,7 @@ impl Exercise {
             allow: Some(allow),
             goal: Goal::default(),
             par: Some(par),
-            until: (last_action_time(run) + 10 * SECOND).div_ceil(SECOND) * SECOND,
+            until: ((last_action_time(run) + SETTLE_TIME).div_ceil(SECOND) * SECOND).min(MAX_DURATION),
             hints: Vec::new(),
             solution: Some(run.actions.clone()),
             base,

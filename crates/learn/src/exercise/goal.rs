@@ -18,8 +18,18 @@ pub enum Criterion {
     LostWrites(u64),
     /// A read returned a value that had already been overwritten.
     StaleRead,
-    /// The cluster regained a leader with majority support after each of this many faults.
+    /// The cluster regained a leader with majority support after each of this many faults that affected it.
     SurvivesFaults(u64),
+    /// At least this many times, the leader failed and a majority then followed a different node.
+    Failovers(u64),
+    /// At least this many different nodes crashed.
+    CrashedNodes(u64),
+    /// At the end of the run, exactly one node acts as leader, and a majority follows it.
+    OneLeaderAtEnd,
+    /// The answer uses no more than this many faults in total.
+    AtMostFaults(u64),
+    /// No fault is injected and no setting is changed after this time.
+    NoFaultsAfter(Micros),
     /// At least one failover happened, and every failover took less than this.
     FailoverUnder(Micros),
     /// A leader was replaced although it was running and could reach a majority.
@@ -43,10 +53,15 @@ pub enum Timing {
 pub struct Goal(pub Vec<Vec<Criterion>>);
 
 /// Examples of goals that are not script conditions, listed in error messages.
-const PHRASES: [&str; 6] = [
+const PHRASES: [&str; 11] = [
     "lost write",
     "stale read",
     "available through 3 faults",
+    "2 failovers",
+    "2 crashed nodes",
+    "one leader at the end",
+    "at most 1 fault",
+    "no faults after 40s",
     "failover under 5s",
     "no unnecessary leader change",
     "unnecessary leader change",
@@ -118,7 +133,20 @@ fn parse_phrase(name: &str) -> Option<Criterion> {
         | "never deposed for nothing" => return Some(Criterion::NoUnnecessaryLeaderChange),
         "lost write" | "lost writes" | "a lost write" => return Some(Criterion::LostWrites(1)),
         "stale read" | "stale reads" | "a stale read" => return Some(Criterion::StaleRead),
+        "one leader at the end" => return Some(Criterion::OneLeaderAtEnd),
         _ => {}
+    }
+    if let Some(count) = parse_counted(&name, "fail over").filter(|&count| count > 0) {
+        return Some(Criterion::Failovers(count));
+    }
+    if let Some(count) = parse_counted(&name, "crashed node").filter(|&count| count > 0) {
+        return Some(Criterion::CrashedNodes(count));
+    }
+    if let Some(rest) = name.strip_prefix("at most ") {
+        return parse_counted(rest, "fault").map(Criterion::AtMostFaults);
+    }
+    if let Some(time) = name.strip_prefix("no faults after ") {
+        return parse_spelled_duration(time).ok().map(Criterion::NoFaultsAfter);
     }
     if let Some(count) = name.strip_suffix(" lost writes").and_then(parse_count).filter(|&count| count > 0) {
         return Some(Criterion::LostWrites(count));
@@ -130,6 +158,11 @@ fn parse_phrase(name: &str) -> Option<Criterion> {
     let rest = name.strip_prefix("fail over ")?;
     let limit = ["under ", "in under ", "within ", "below ", "< "].iter().find_map(|word| rest.strip_prefix(word))?;
     parse_spelled_duration(limit).ok().map(Criterion::FailoverUnder)
+}
+
+/// Parses a count followed by `noun` in the singular or the plural, such as `2 faults`.
+fn parse_counted(text: &str, noun: &str) -> Option<u64> {
+    parse_count(text.strip_suffix('s').unwrap_or(text).strip_suffix(noun)?.trim_end())
 }
 
 fn parse_count(text: &str) -> Option<u64> {
@@ -180,10 +213,15 @@ impl Criterion {
             Criterion::LostWrites(count) => t!("goal-lost-writes", count = *count),
             Criterion::StaleRead => t!("goal-stale-read").into(),
             Criterion::SurvivesFaults(count) => t!("goal-recovers", faults = *count),
+            Criterion::Failovers(count) => t!("goal-failovers", count = *count),
+            Criterion::CrashedNodes(count) => t!("goal-crashed-nodes", count = *count),
+            Criterion::OneLeaderAtEnd => t!("goal-one-leader").into(),
+            Criterion::AtMostFaults(count) => t!("goal-at-most-faults", count = *count),
+            Criterion::NoFaultsAfter(time) => exercise_goals::no_faults_after(*time),
             Criterion::FailoverUnder(limit) => exercise_goals::failover_within(*limit),
             Criterion::UnnecessaryLeaderChange => t!("goal-deposed").into(),
             Criterion::NoUnnecessaryLeaderChange => t!("goal-never-deposed").into(),
-            Criterion::Metric(metric) => metric.to_string(),
+            Criterion::Metric(metric) => metric.describe(),
         }
     }
 
@@ -210,6 +248,14 @@ impl fmt::Display for Criterion {
             Criterion::StaleRead => f.write_str("stale read"),
             Criterion::SurvivesFaults(1) => f.write_str("available through 1 fault"),
             Criterion::SurvivesFaults(count) => write!(f, "available through {count} faults"),
+            Criterion::Failovers(1) => f.write_str("1 failover"),
+            Criterion::Failovers(count) => write!(f, "{count} failovers"),
+            Criterion::CrashedNodes(1) => f.write_str("1 crashed node"),
+            Criterion::CrashedNodes(count) => write!(f, "{count} crashed nodes"),
+            Criterion::OneLeaderAtEnd => f.write_str("one leader at the end"),
+            Criterion::AtMostFaults(1) => f.write_str("at most 1 fault"),
+            Criterion::AtMostFaults(count) => write!(f, "at most {count} faults"),
+            Criterion::NoFaultsAfter(time) => write!(f, "no faults after {}", duration_to_string(*time)),
             Criterion::FailoverUnder(limit) => write!(f, "fail-over under {}", duration_to_string(*limit)),
             Criterion::UnnecessaryLeaderChange => f.write_str("deposed for nothing"),
             Criterion::NoUnnecessaryLeaderChange => f.write_str("nobody deposed for nothing"),
@@ -234,6 +280,13 @@ mod tests {
             "2 lost writes",
             "stale read",
             "available through 3 faults",
+            "1 failover",
+            "2 failovers",
+            "2 crashed nodes",
+            "one leader at the end",
+            "at most 1 fault",
+            "at most 3 faults",
+            "no faults after 40s",
             "fail-over under 5s",
             "nobody deposed for nothing",
             "deposed for nothing",

@@ -1,21 +1,17 @@
 //! The `Exercise` type and the grading of submissions.
 
 use super::allowance::{Allowance, allowance_name, is_fault};
+use super::deadline::{Deadline, MAX_DURATION, SETTLE_TIME};
 use super::evaluator::{ClauseState, GoalEvaluator};
 use super::goal::{Criterion, Goal};
 use super::setup_diff::{SetupDiff, diff_setup};
-use conclave_engine::playback::{Recording, UserAction, last_action_time};
+use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::{Entry, Scenario, ScenarioError};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::{Fault, HOUR, Micros, SECOND};
+use conclave_engine::sim::{Fault, Micros};
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::messages::exercise_page::{not_allowed, over_limit};
 use conclave_text::{Words, t};
-
-/// How long a run continues after its last action before it is graded.
-const SETTLE_TIME: Micros = 10 * SECOND;
-/// Upper limit on the simulated duration of a graded run.
-const MAX_DURATION: Micros = HOUR;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Exercise {
@@ -66,15 +62,21 @@ impl Exercise {
         Some(Recording { scenario: self.base.clone(), actions: self.solution.clone()? })
     }
 
-    /// The simulated time at which a submission is graded.
+    /// The simulated time at which a submission is graded. Script entries with `after` or `when` can extend the run.
     pub fn end_time(&self, submission: &Recording) -> Micros {
-        self.until.max(last_action_time(submission).saturating_add(SETTLE_TIME)).min(MAX_DURATION)
+        Deadline::new(self.until, submission).time().min(MAX_DURATION + SETTLE_TIME)
     }
 
-    /// Whether all clauses of the goal are met at `now`. A clause that could still fail counts only from `end_time` on.
-    pub(crate) fn is_achieved(&self, states: &[ClauseState], now: Micros, submission: &Recording) -> bool {
-        let required = if now >= self.end_time(submission) { ClauseState::Holds } else { ClauseState::Reached };
-        states.iter().all(|&state| state >= required)
+    /// Simulates a submission to its end and returns whether each clause of the goal is met, in the goal's order.
+    ///
+    /// # Errors
+    /// The run cannot be simulated.
+    pub fn met_clauses(&self, submission: &Recording) -> Result<Vec<bool>, EvaluationError> {
+        let mut evaluator = GoalEvaluator::new(self, submission).map_err(EvaluationError::InvalidScenario)?;
+        if !evaluator.play_to(Micros::MAX) {
+            return Err(EvaluationError::RunTooLong);
+        }
+        Ok(evaluator.states().into_iter().map(|state| state >= ClauseState::Holds).collect())
     }
 
     /// Simulates a submission and checks the goal.
@@ -82,12 +84,7 @@ impl Exercise {
     /// # Errors
     /// A clause is not met, or the run cannot be simulated.
     pub fn evaluate(&self, submission: &Recording) -> Result<(), EvaluationError> {
-        let mut evaluator =
-            GoalEvaluator::new(&self.goal, submission.clone()).map_err(EvaluationError::InvalidScenario)?;
-        if last_action_time(submission) > MAX_DURATION || !evaluator.play_to(self.end_time(submission)) {
-            return Err(EvaluationError::RunTooLong);
-        }
-        match evaluator.states().iter().position(|&state| state < ClauseState::Holds) {
+        match self.met_clauses(submission)?.iter().position(|is_met| !is_met) {
             Some(unmet) => Err(EvaluationError::UnmetClause(self.goal.0[unmet].clone())),
             None => Ok(()),
         }
@@ -119,7 +116,6 @@ impl Exercise {
             .filter(|&action| is_fault(action) || self.is_listed(&allowance_name(action, algorithm)));
         let names: Vec<String> =
             actions.map(|action| allowance_name(action, algorithm)).chain(diff.settings.iter().cloned()).collect();
-        let is_setting = |name: &String| !ACTIONS.iter().any(|action| action.fault.id() == name);
         let words = Words::for_algorithm(algorithm.id());
         names.iter().find_map(|name| {
             let entry = self.allow.as_ref().map(|allow| allow.iter().find(|allowance| allowance.name == *name));
@@ -136,6 +132,28 @@ impl Exercise {
         })
     }
 
+    /// Whether students may inject this fault at least once.
+    pub fn allows(&self, fault: &Fault) -> bool {
+        let name = allowance_name(fault, self.base.algorithm);
+        let is_allowed = |allowance: &Allowance| allowance.name == name && allowance.max != Some(0);
+        is_fault(fault) && self.allow.as_ref().is_none_or(|allow| allow.iter().any(is_allowed))
+    }
+
+    /// Whether students may change any setting.
+    pub fn allows_settings(&self) -> bool {
+        self.allow.iter().flatten().any(|allowance| is_setting(&allowance.name))
+    }
+
+    /// Whether students have a use for this action: it is an allowed fault, or a client request that the goal is about.
+    pub fn calls_for(&self, action: &Fault) -> bool {
+        let needs_request = |criterion: &Criterion| match criterion {
+            Criterion::StaleRead => action.is_client_request(),
+            Criterion::LostWrites(_) => action.is_write(),
+            _ => false,
+        };
+        self.allows(action) || self.goal.0.iter().flatten().any(needs_request)
+    }
+
     fn is_listed(&self, name: &str) -> bool {
         self.allow.iter().flatten().any(|allowance| allowance.name == name)
     }
@@ -147,6 +165,11 @@ impl Exercise {
         (seed != self.base.seed && passes_without_faults(seed) && !passes_without_faults(self.base.seed))
             .then(|| t!("grade-trivial-seed", seed))
     }
+}
+
+/// Whether a name in an exercise's `allow` list refers to a setting rather than an action.
+fn is_setting(name: &str) -> bool {
+    !ACTIONS.iter().any(|action| action.fault.id() == name)
 }
 
 /// A submission's user actions, followed by the actions of the script entries that it adds.

@@ -8,6 +8,8 @@ use conclave_formats::document::{field_path, parse_duration};
 use conclave_formats::report::run_summary::RunSummary;
 use conclave_formats::syntax::parser::{self, Value};
 use conclave_formats::syntax::to_json_line;
+use conclave_text::messages::exercise_goals;
+use conclave_text::t;
 use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -39,6 +41,15 @@ impl MetricCheck {
             parse_duration(&expected)?;
         }
         Ok(Some(MetricCheck { path, operator, expected }))
+    }
+
+    /// A localized description of a common comparison, or else the comparison as it is written in the exercise file.
+    pub(crate) fn describe(&self) -> String {
+        match (self.path.as_str(), self.operator, parse_duration(&self.expected)) {
+            ("store.corrupted", ">=", _) if self.expected == "1" => t!("goal-store-corrupted").into(),
+            ("leaderless_us", "<", Ok(limit)) => exercise_goals::leaderless_under(limit),
+            _ => self.to_string(),
+        }
     }
 
     /// Whether the run's summary has a comparable field at this check's path.

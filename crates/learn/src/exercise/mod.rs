@@ -2,6 +2,9 @@
 //! `docs/teaching.md` describes the file format.
 
 mod allowance;
+mod answer;
+mod deadline;
+mod disruptions;
 mod evaluator;
 mod from_run;
 mod goal;
@@ -16,10 +19,11 @@ mod setup_diff;
 pub mod submission;
 
 pub use allowance::Allowance;
-pub use evaluator::{ClauseState, GoalEvaluator};
+pub use answer::decode_answer;
+pub use evaluator::ClauseState;
 pub use goal::{Criterion, Goal};
 pub use grading::Exercise;
-pub use index::{ExerciseSummary, parse_index};
+pub use index::{ExerciseSummary, next_exercise, parse_index};
 pub(crate) use parse::exercise_from_json;
 pub use parse::parse_exercise;
-pub use progress::Progress;
+pub use progress::{Outcome, Progress, ProgressTracker};

@@ -1,6 +1,7 @@
 //! Parses exercise files (see `docs/teaching.md`).
 
 use super::allowance::{Allowance, allowance_names, is_fault, resolve_allowance_name};
+use super::deadline::MAX_DURATION;
 use super::goal::{Criterion, Goal};
 use super::grading::Exercise;
 use conclave_engine::playback::{Recording, UserAction};
@@ -71,6 +72,10 @@ fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Exercise
     let count_faults =
         |actions: &Vec<UserAction>| actions.iter().filter(|action| is_fault(&action.fault)).count() as u32;
     let par = fields.par.map(|BoundedInt(par)| par as u32).or_else(|| solution.as_ref().map(count_faults));
+    let until = fields.until.map_or(DEFAULT_DURATION, |DurationValue(until)| until);
+    if until > MAX_DURATION {
+        return errors.report(&document.child_or_self("until"), t!("grade-file-until-too-long"));
+    }
     Some(Exercise {
         title: fields.title,
         about: fields.about,
@@ -79,7 +84,7 @@ fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Exercise
         allow,
         goal,
         par,
-        until: fields.until.map_or(DEFAULT_DURATION, |DurationValue(until)| until),
+        until,
         hints: hints.unwrap_or_default(),
         solution,
     })

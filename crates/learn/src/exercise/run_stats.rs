@@ -1,11 +1,9 @@
 //! Whole-run statistics that goals depend on: faults survived, failover times, leader changes and lost writes.
 
 use super::allowance::is_fault;
+use super::disruptions::Disruptions;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{EventId, EventKind, Fault, Micros, ProcessId, SECOND, Simulation, Status, Target};
-
-/// Faults that are closer together than this count as one when counting the faults that a cluster survived.
-const MIN_FAULT_GAP: Micros = 2 * SECOND;
+use conclave_engine::sim::{EventId, EventKind, Fault, Micros, ProcessId, Simulation, Status, Target};
 
 #[derive(Clone, Debug, Default)]
 pub struct RunStats {
@@ -16,11 +14,15 @@ pub struct RunStats {
     /// Peak number of writes that had been lost and not yet recovered at any one time.
     pub max_lost_writes: u64,
     pub tenures_at_last_fault: usize,
-    /// Time of the latest fault, which is not yet counted in `survived`, the number of faults the cluster recovered
-    /// from.
-    last_fault_at: Option<Micros>,
-    survived: u64,
-    has_leader: bool,
+    /// Time of the latest fault or setting change, or 0 if there has been none.
+    pub last_fault_at: Micros,
+    pub disruptions: Disruptions,
+    /// Whether a majority follows a leader that is running and can reach a majority.
+    pub is_available: bool,
+    /// The latest healthy leader that a majority followed, and whether it has failed since then.
+    established_leader: Option<(ProcessId, bool)>,
+    /// Number of times that an established leader failed and a majority then followed a different node.
+    pub leaders_replaced: u64,
     incumbent: Option<Incumbent>,
     /// Start of the current period without a healthy leader that a majority follows. The first election does not count.
     outage_since: Option<Micros>,
@@ -46,11 +48,13 @@ impl RunStats {
     /// action.
     pub(crate) fn update(&mut self, simulation: &dyn Simulation) {
         let now = simulation.now();
+        let caused_events = simulation.history().end() > self.next_event + 1;
         let was_rejected = self.process_events(simulation);
-        self.process_actions(simulation, now, was_rejected);
+        self.process_actions(simulation, was_rejected, caused_events);
+        self.disruptions.observe_step(simulation.kernel());
+        self.update_established_leader(simulation);
         self.update_incumbent(simulation, now);
-        self.has_leader = simulation.kernel().metrics.has_quorum_leader();
-        if self.has_leader
+        if simulation.kernel().metrics.has_quorum_leader()
             && self.incumbent.is_some_and(|incumbent| incumbent.unhealthy_since.is_none())
             && let Some(since) = self.outage_since.take()
         {
@@ -76,13 +80,15 @@ impl RunStats {
         was_rejected
     }
 
-    fn process_actions(&mut self, simulation: &dyn Simulation, now: Micros, was_rejected: bool) {
+    fn process_actions(&mut self, simulation: &dyn Simulation, was_rejected: bool, caused_events: bool) {
         let actions = &simulation.history().actions;
         let new_actions = actions.get(self.next_action..).unwrap_or_default();
-        for action in new_actions.iter().filter(|action| !was_rejected && is_fault(&action.fault)) {
-            let is_new = self.last_fault_at.is_none_or(|last_fault_at| now - last_fault_at >= MIN_FAULT_GAP);
-            self.survived += u64::from(is_new && self.last_fault_at.is_some() && self.has_leader);
-            self.last_fault_at = Some(now);
+        for action in new_actions.iter().filter(|_| !was_rejected) {
+            self.disruptions.observe_action(simulation.kernel(), action, caused_events, self.is_available);
+            if !is_fault(&action.fault) {
+                continue;
+            }
+            self.last_fault_at = action.at;
             self.tenures_at_last_fault = simulation.kernel().metrics.tenures.len();
             let is_slowdown =
                 matches!(action.fault, Fault::Drift(..) | Fault::SlowDisk(..) | Fault::ConfigureLink { .. });
@@ -92,6 +98,25 @@ impl RunStats {
             }
         }
         self.next_action = actions.len();
+    }
+
+    fn update_established_leader(&mut self, simulation: &dyn Simulation) {
+        let kernel = simulation.kernel();
+        let state = |process| kernel.role_states[kernel.topology.slot(process)];
+        let leaders = kernel.topology.nodes().filter(|&node| state(node).role == Role::Leader);
+        let healthy = leaders.filter(|&node| is_healthy(simulation, node)).max_by_key(|&node| state(node).term);
+        // Paused and isolated nodes still believe in their leader, so their support alone isn't enough. With a
+        // coordination service, a leader needs no majority and can keep working while the service is down.
+        self.is_available = kernel.metrics.has_quorum_leader() && (healthy.is_some() || kernel.topology.servers > 0);
+        if let Some(leader) = healthy.filter(|_| self.is_available) {
+            let is_successor = self
+                .established_leader
+                .is_some_and(|(old, has_failed)| old != leader && (has_failed || !is_healthy(simulation, old)));
+            self.leaders_replaced += u64::from(is_successor);
+            self.established_leader = Some((leader, false));
+        } else if let Some((leader, has_failed)) = &mut self.established_leader {
+            *has_failed |= !is_healthy(simulation, *leader);
+        }
     }
 
     fn update_incumbent(&mut self, simulation: &dyn Simulation, now: Micros) {
@@ -120,15 +145,9 @@ impl RunStats {
         }
     }
 
-    /// Number of faults that the cluster recovered from. The latest one counts once `MIN_FAULT_GAP` has passed and a
-    /// majority follows a leader.
+    /// Number of faults that affected the cluster and that it recovered from.
     pub(crate) fn faults_survived(&self, now: Micros) -> u64 {
-        let has_settled = |fault_at: Micros| now - fault_at >= MIN_FAULT_GAP;
-        self.survived + u64::from(self.has_leader && self.last_fault_at.is_some_and(has_settled))
-    }
-
-    pub fn has_leader(&self) -> bool {
-        self.has_leader
+        self.disruptions.survived(now, self.is_available)
     }
 
     /// Duration of the longest failover, including one still in progress.
@@ -143,7 +162,7 @@ impl RunStats {
     }
 }
 
-/// Whether a process is up and has two-way links to a majority of the nodes, or of the coordination servers if any.
+/// Whether a process is up and has two-way links to a majority of the voters, or of the coordination servers if any.
 fn is_healthy(simulation: &dyn Simulation, process: ProcessId) -> bool {
     let kernel = simulation.kernel();
     let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
@@ -153,10 +172,9 @@ fn is_healthy(simulation: &dyn Simulation, process: ProcessId) -> bool {
     let network = &kernel.network;
     let is_cut =
         |peer: ProcessId| network.cut_count > 0 && (network.is_cut(process, peer) || network.is_cut(peer, process));
-    let peers: Vec<ProcessId> = match kernel.topology.servers {
-        0 => kernel.topology.nodes().collect(),
-        servers => (1..=servers).map(ProcessId::Server).collect(),
-    };
-    let reachable = peers.iter().filter(|&&peer| peer == process || is_up(peer) && !is_cut(peer)).count();
-    reachable > peers.len() / 2
+    let is_reachable = |&peer: &ProcessId| peer == process || is_up(peer) && !is_cut(peer);
+    match kernel.topology.servers {
+        0 => kernel.members.is_majority(kernel.topology.nodes().filter(is_reachable).collect()),
+        servers => (1..=servers).map(ProcessId::Server).filter(is_reachable).count() > usize::from(servers / 2),
+    }
 }

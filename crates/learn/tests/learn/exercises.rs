@@ -4,14 +4,16 @@
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Target, Value};
 use conclave_formats::document::parse_scenario;
-use conclave_learn::exercise::{ClauseState, Exercise, ExerciseSummary, parse_exercise, parse_index};
+use conclave_learn::exercise::{
+    ClauseState, Exercise, ExerciseSummary, Outcome, ProgressTracker, next_exercise, parse_exercise, parse_index,
+};
 use conclave_test_support::repo;
 
-fn load_index() -> Vec<ExerciseSummary> {
+pub fn load_index() -> Vec<ExerciseSummary> {
     parse_index(&repo::read("assets/exercises/index.en.json")).expect("valid index")
 }
 
-fn load_exercise(id: &str) -> Exercise {
+pub fn load_exercise(id: &str) -> Exercise {
     let text = repo::read(&format!("assets/exercises/{id}.en.json"));
     parse_exercise(&text).unwrap_or_else(|problems| panic!("{id}: {problems:?}"))
 }
@@ -114,16 +116,39 @@ fn exercise_can_be_created_from_a_fully_scripted_run() {
 #[test]
 fn progress_is_tracked_during_playback() {
     let exercise = load_exercise("two-leaders");
-    let (mut evaluator, initial) = (None, exercise.baseline_run(exercise.base.seed));
-    let before = exercise.progress(&mut evaluator, initial, 2 * SECOND);
-    assert_eq!((before.solved, before.faults, before.states.as_slice()), (false, 0, [ClauseState::Open].as_slice()));
-    let run = exercise.solution_run().expect("a solution");
-    assert!(!exercise.progress(&mut evaluator, run.clone(), 3 * SECOND).solved);
-    let after = exercise.progress(&mut evaluator, run, 9 * SECOND);
-    assert!(after.solved && after.is_reference_solution && after.states == [ClauseState::Reached]);
-    let mut other = exercise.solution_run().expect("a solution");
-    other.actions[0].fault = Fault::Crash(Target::Leader);
-    assert!(
-        exercise.progress(&mut evaluator, other, 9 * SECOND).rejection.is_some_and(|reason| reason.contains("crash"))
-    );
+    let mut tracker = ProgressTracker::default();
+    let before = tracker.update(&exercise, &exercise.baseline_run(exercise.base.seed), 2 * SECOND);
+    assert_eq!((before.outcome, before.faults, before.states[0]), (Outcome::InProgress, 0, ClauseState::Open));
+    let mut run = exercise.solution_run().expect("a solution");
+    assert_eq!(tracker.update(&exercise, &run, 3 * SECOND).outcome, Outcome::InProgress);
+    let after = tracker.update(&exercise, &run, 9 * SECOND);
+    assert!(after.outcome == Outcome::Solved && after.is_reference_solution);
+    assert_eq!(after.states, [ClauseState::Reached; 2]);
+    run.actions[0].fault = Fault::Crash(Target::Leader);
+    let outcome = tracker.update(&exercise, &run, 9 * SECOND).outcome;
+    assert!(matches!(outcome, Outcome::Rejected(reason) if reason.contains("crash")));
+}
+
+#[test]
+fn progress_gives_the_graders_verdict_without_waiting_for_the_end_of_the_run() {
+    let exercise = load_exercise("no-majority");
+    let mut tracker = ProgressTracker::default();
+    let mut run = exercise.solution_run().expect("a solution");
+    let (first_crash, last_crash) = (run.actions[0].at, run.actions[2].at);
+    assert_eq!(tracker.update(&exercise, &run, first_crash).outcome, Outcome::InProgress);
+    assert_eq!(tracker.update(&exercise, &run, last_crash).outcome, Outcome::Solved);
+    // After one crash, the cluster is leaderless only until the next election.
+    run.actions.truncate(1);
+    let reason = exercise.grade(&run).failure.expect("a failure");
+    assert_eq!(tracker.update(&exercise, &run, first_crash).outcome, Outcome::WillFail(reason));
+    assert_eq!(tracker.update(&exercise, &run, last_crash).outcome, Outcome::InProgress);
+}
+
+#[test]
+fn the_last_exercise_leads_to_the_first_unsolved_one() {
+    let index = load_index();
+    let (first, second, last) = (&index[0], &index[1], &index[index.len() - 1]);
+    assert_eq!(next_exercise(&index, &first.id, |_| true), Some(second));
+    assert_eq!(next_exercise(&index, &last.id, |id| id == first.id), Some(second));
+    assert_eq!(next_exercise(&index, &last.id, |id| id != last.id), None);
 }

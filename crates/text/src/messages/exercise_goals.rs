@@ -50,6 +50,14 @@ pub fn failover_within(limit: Micros) -> String {
     t!("goal-failover", limit = format_goal_duration(limit))
 }
 
+pub fn no_faults_after(time: Micros) -> String {
+    t!("goal-no-faults-after", time = format_goal_duration(time))
+}
+
+pub fn leaderless_under(limit: Micros) -> String {
+    t!("goal-leaderless-under", limit = format_goal_duration(limit))
+}
+
 pub fn any_of(conditions: &[String]) -> String {
     conditions.iter().cloned().reduce(|first, second| t!("goal-either", first, second)).unwrap_or_default()
 }

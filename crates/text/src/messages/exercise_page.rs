@@ -2,7 +2,6 @@
 
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::{Micros, SECOND};
 
 /// The download name of an exported exercise.
 pub const FILE_NAME: &str = "conclave-exercise.json";
@@ -11,15 +10,14 @@ pub fn difficulty_levels() -> [&'static str; 3] {
     [t!("exercise-level-beginner"), t!("exercise-level-intermediate"), t!("exercise-level-advanced")]
 }
 
-pub fn keep_running_until(end: Micros) -> String {
-    t!("exercise-keep-running", seconds = end.div_ceil(SECOND))
-}
-
-pub fn fault_count(count: u32, par: Option<u32>) -> String {
+/// Tells a student who solved an exercise how the answer compares with par, the target number of faults.
+pub fn compare_with_par(count: u32, par: Option<u32>) -> String {
     let faults = t!("exercise-fault-count", count);
     match par {
-        Some(par) => t!("exercise-fault-count-with-par", faults, par),
-        None => faults,
+        Some(par) if count > par => t!("exercise-over-par", faults, par),
+        Some(par) if count < par => t!("exercise-under-par", faults, par),
+        Some(_) => t!("exercise-at-par", faults),
+        None => t!("exercise-without-par", faults),
     }
 }
 

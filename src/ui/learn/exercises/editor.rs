@@ -6,6 +6,7 @@ use crate::ui::learn::content_loader::{load_local, render_loaded};
 use crate::ui::learn::guide::Guide;
 use crate::ui::share::common::{CopyField, app_base_url};
 use conclave_engine::playback::Recording;
+use conclave_formats::url::LearnPage;
 use conclave_learn::exercise::submission::parse_submission;
 use conclave_learn::exercise::{Criterion, Exercise, Goal};
 use conclave_text::messages::exercise_goals::to_sentence;
@@ -49,8 +50,10 @@ fn ExerciseEditor(run: Recording, guide: Guide) -> impl IntoView {
         let is_selected = move || selected.with(|selected| selected.contains(&goal));
         view! { <li><label class="point"><input type="checkbox" prop:checked=is_selected on:change=toggle/><span>{text}</span></label></li> }
     };
-    let link =
-        Signal::derive(move || format!("{}#/learn/exercises/own?e={}", app_base_url(), exercise().to_url_payload()));
+    let payload = Memo::new(move |_| exercise().to_url_payload());
+    let link = Signal::derive(move || app_base_url() + &LearnPage::SharedExercise(payload.get(), None).to_fragment());
+    let grading_fragment = move || format!("#/learn/grade?e={}", payload.get());
+    let grading_link = Signal::derive(move || app_base_url() + &grading_fragment());
     let on_export = move |_| save_file(session, exercise_page::FILE_NAME, &exercise().to_json(), "application/json");
     let has_selection = move || selected.with(|selected| !selected.is_empty());
     view! {
@@ -69,10 +72,15 @@ fn ExerciseEditor(run: Recording, guide: Guide) -> impl IntoView {
                 <ul class="points">{goals.into_iter().map(render_goal).collect_view()}</ul>
                 <div class:away=move || !has_selection()>
                     <h2>{t!("exercise-share")}</h2>
-                    <CopyField text=link label=t!("exercise-share-link")/>
+                    <p>{t!("exercise-share-how")}</p>
+                    <CopyField text=link label=t!("exercise-share-link") rows=1/>
                     <h2>{t!("exercise-grade")}</h2>
                     <p>{t!("exercise-grade-how")}</p>
-                    <p class="go"><button class="btn" data-act="Save" on:click=on_export>{t!("exercise-export")}</button></p>
+                    <CopyField text=grading_link label=t!("exercise-grade-link") rows=1/>
+                    <p class="go">
+                        <a class="btn" data-act="Grade" href=grading_fragment target="_blank">{t!("exercise-grade-open")}</a>
+                        <button class="btn quiet" data-act="Save" on:click=on_export>{t!("exercise-export")}</button>
+                    </p>
                 </div>
             </div>
         </article>

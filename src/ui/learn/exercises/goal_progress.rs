@@ -1,7 +1,7 @@
 //! Evaluates an exercise's goal during playback and shows it as a checklist.
 
 use crate::ui::session::Session;
-use conclave_learn::exercise::{ClauseState, Criterion, Exercise, GoalEvaluator, Progress};
+use conclave_learn::exercise::{ClauseState, Criterion, Exercise, Outcome, Progress, ProgressTracker};
 use conclave_text::messages::exercise_goals::to_sentence;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -9,15 +9,16 @@ use leptos::prelude::*;
 /// Returns a signal that tracks the current run's progress toward the exercise's goal.
 pub fn track_progress(session: Session, exercise: StoredValue<Exercise>) -> RwSignal<Progress> {
     let progress = RwSignal::new(Progress::default());
-    let evaluator = StoredValue::new_local(None::<GoalEvaluator>);
+    let tracker = StoredValue::new_local(ProgressTracker::default());
     Effect::new(move |_| {
         session.panel_tick.track();
         session.generation.track();
         let (run, furthest) = (session.recording(), session.latest_time.get_untracked());
         let next = exercise
-            .with_value(|exercise| evaluator.try_update_value(|evaluator| exercise.progress(evaluator, run, furthest)));
+            .with_value(|exercise| tracker.try_update_value(|tracker| tracker.update(exercise, &run, furthest)));
         if let Some(next) = next.filter(|next| progress.with_untracked(|current| current != next)) {
-            if next.solved && !progress.with_untracked(|current| current.solved) {
+            if next.outcome == Outcome::Solved && progress.with_untracked(|current| current.outcome != Outcome::Solved)
+            {
                 session.announcer.announce(t!("exercise-solved"));
             }
             progress.set(next);
@@ -27,20 +28,27 @@ pub fn track_progress(session: Session, exercise: StoredValue<Exercise>) -> RwSi
 }
 
 #[component]
-pub fn GoalList(exercise: StoredValue<Exercise>, progress: RwSignal<Progress>) -> impl IntoView {
+pub fn GoalList(
+    exercise: StoredValue<Exercise>,
+    states: Signal<Vec<ClauseState>>,
+    /// The run is over, so a clause that was missed is simply not met.
+    #[prop(optional)]
+    is_final: bool,
+) -> impl IntoView {
     let clauses: Vec<String> = exercise.with_value(|exercise| {
         exercise.goal.0.iter().map(|clause| to_sentence(&Criterion::describe_alternatives(clause))).collect()
     });
     let render_clause = move |(index, text): (usize, String)| {
-        let state = move || progress.with(|progress| progress.states.get(index).copied().unwrap_or(ClauseState::Open));
-        let (label, mark) = (move || label_and_mark(state()).0, move || label_and_mark(state()).1);
+        let state = move || states.with(|states| states.get(index).copied().unwrap_or(ClauseState::Open));
+        let (label, mark) = (move || label_and_mark(state(), is_final).0, move || label_and_mark(state(), is_final).1);
         view! { <li data-state=move || format!("{:?}", state())><span class="goal-mark" aria-hidden="true">{mark}</span><span>{text}</span><small>{label}</small></li> }
     };
     view! { <ul class="goal">{clauses.into_iter().enumerate().map(render_clause).collect_view()}</ul> }
 }
 
-fn label_and_mark(state: ClauseState) -> (&'static str, &'static str) {
+fn label_and_mark(state: ClauseState, is_final: bool) -> (&'static str, &'static str) {
     match state {
+        ClauseState::Missed | ClauseState::Open if is_final => (t!("exercise-answer-not-met"), "\u{2717}"),
         ClauseState::Missed => (t!("exercise-status-missed"), "\u{2717}"),
         ClauseState::Open => (t!("exercise-status-open"), ""),
         ClauseState::Holds => (t!("exercise-status-holds"), "\u{2026}"),

@@ -1,5 +1,6 @@
 //! The list of built-in exercises by difficulty, and the form that starts a custom one.
 
+use super::links::was_solved;
 use crate::ui::learn::content_loader::{fetch, render_loaded};
 use crate::ui::learn::trainer::storage;
 use conclave_formats::link::ShareLink;
@@ -15,7 +16,7 @@ pub fn ExerciseListPage() -> impl IntoView {
         let progress = storage::load();
         let card = |card: &ExerciseSummary| {
             let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
-            let is_solved = progress.get(&format!("exercise/{}", card.id)).is_some_and(|entry| entry.correct > 0);
+            let is_solved = was_solved(&progress, &card.id);
             view! {
                 <li><a class="way-in" href=format!("#/learn/exercises/{}", card.id)>
                     <b>{card.title.clone()}</b>

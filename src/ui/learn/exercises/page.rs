@@ -1,15 +1,20 @@
 //! The page for one exercise: task, goal checklist, allowed actions, hints and the answer link.
 
+use super::answer::AnswerView;
+use super::feedback::Feedback;
 use super::goal_progress::{GoalList, track_progress};
+use super::links::{ForTeachers, HandIn, NextStep};
+use super::toolbar::ActiveExercise;
 use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::error_message::ErrorMessage;
 use crate::ui::learn::content_loader::{fetch, load_local, render_loaded};
 use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::trainer::storage;
-use crate::ui::share::common::{CopyButton, app_base_url};
+use crate::ui::share::common::app_base_url;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::{Micros, SECOND};
-use conclave_learn::exercise::{Allowance, ClauseState, Exercise, Progress, parse_exercise};
+use conclave_formats::url::LearnPage;
+use conclave_learn::exercise::{Allowance, Criterion, Exercise, Outcome, parse_exercise};
 use conclave_text::messages::exercise_page;
 use conclave_text::{Words, t};
 use leptos::prelude::*;
@@ -17,27 +22,38 @@ use leptos::prelude::*;
 /// Approximate wall-clock time that an exercise takes to play to its end.
 const TARGET_PLAYBACK_TIME: Micros = 20 * SECOND;
 
-/// Shows a built-in exercise.
+/// Shows a built-in exercise, a custom exercise that is encoded in the URL, or an answer to either.
 #[component]
-pub fn ExercisePage(id: String, seed: Option<u64>, guide: Guide) -> impl IntoView {
-    let exercise = fetch(format!("exercises/{id}.json"), parse);
+pub fn ExercisePage(page: LearnPage, guide: Guide) -> impl IntoView {
+    let (page, answer) = match page {
+        LearnPage::Answer { exercise, run } => (*exercise, Some(run)),
+        page => (page, None),
+    };
+    let (exercise, seed) = match page.clone() {
+        LearnPage::Exercise(id, seed) => (fetch(format!("exercises/{id}.json"), parse), seed),
+        LearnPage::SharedExercise(payload, seed) => (load_local(move || decode(&payload)), seed),
+        _ => return ().into_any(),
+    };
     render_loaded(exercise, move |exercise| {
-        view! { <ExerciseView id=format!("exercise/{id}") exercise seed guide/> }.into_any()
-    })
-}
-
-/// Shows a custom exercise that is encoded in the URL.
-#[component]
-pub fn SharedExercisePage(exercise: String, guide: Guide) -> impl IntoView {
-    let decode =
-        move || parse(&Exercise::decode_url_payload(&exercise).map_err(|error| ErrorMessage(error.to_string()))?);
-    render_loaded(load_local(decode), move |exercise| {
-        view! { <ExerciseView id=String::new() exercise seed=None guide/> }.into_any()
+        let page = page.clone();
+        match answer.clone() {
+            Some(answer) => view! { <AnswerView page exercise seed answer guide/> }.into_any(),
+            None => view! { <ExerciseView page exercise seed guide/> }.into_any(),
+        }
     })
 }
 
 fn parse(text: &str) -> Result<Exercise, ErrorMessage> {
     Ok(parse_exercise(text)?)
+}
+
+fn decode(payload: &str) -> Result<Exercise, ErrorMessage> {
+    parse(&Exercise::decode_url_payload(payload).map_err(|error| ErrorMessage(error.to_string()))?)
+}
+
+/// The key under which a built-in exercise's result is saved on this device.
+pub fn progress_key(id: &str) -> String {
+    format!("exercise/{id}")
 }
 
 /// Opens `run` with the controls unlocked, at a speed that reaches `end` in about `TARGET_PLAYBACK_TIME`.
@@ -50,34 +66,46 @@ pub fn start_free_play(guide: Guide, run: Recording, end: Micros) {
     }
 }
 
+/// The exercise's title and task description.
+pub fn render_task(exercise: &Exercise) -> impl IntoView + use<> {
+    let title = if exercise.title.is_empty() { t!("exercise-untitled").to_owned() } else { exercise.title.clone() };
+    view! {
+        <h1>{title}</h1>
+        <p class="question">{exercise.about.clone()}</p>
+    }
+}
+
 #[component]
-fn ExerciseView(
-    /// The key under which the interview trainer saves the result. Empty if it isn't saved.
-    id: String,
-    exercise: Exercise,
-    seed: Option<u64>,
-    guide: Guide,
-) -> impl IntoView {
+fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, guide: Guide) -> impl IntoView {
     let session = guide.session;
     let seed = seed.unwrap_or(exercise.base.seed);
-    let (title, description, par, algorithm) =
-        (exercise.title.clone(), exercise.about.clone(), exercise.par, exercise.base.algorithm.id());
-    let hints = exercise.hints.clone();
-    let has_solution = exercise.solution.is_some();
-    let allowed = describe_allowed(&exercise);
+    let id = if let LearnPage::Exercise(id, _) = &page { Some(id.clone()) } else { None };
+    let (task, allowed) = (render_task(&exercise), render_allowed(&exercise));
+    let (par, hints, has_solution) = (exercise.par, exercise.hints.clone(), exercise.solution.is_some());
+    // A scripted event would otherwise pass while the student is still reading the task.
+    let starts_paused = !exercise.base.script.is_empty();
     let exercise = StoredValue::new(exercise);
+    ActiveExercise::activate(exercise);
     let play = move |run: Recording| {
         let end = exercise.with_value(|exercise| exercise.end_time(&run));
         start_free_play(guide, run, end);
     };
-    let restart = move || play(exercise.with_value(|exercise| exercise.baseline_run(seed)));
+    let restart = move || {
+        play(exercise.with_value(|exercise| exercise.baseline_run(seed)));
+        if starts_paused {
+            session.playing.set(false);
+        }
+    };
     // Start in an effect, because navigating to a page resets the guide.
     Effect::new(move |_| restart());
     let progress = track_progress(session, exercise);
-    let is_solved = Memo::new(move |_| progress.with(|progress| progress.solved && !progress.is_reference_solution));
+    let is_reference = Memo::new(move |_| progress.with(|progress| progress.is_reference_solution));
+    let is_solved =
+        Memo::new(move |_| progress.with(|progress| progress.outcome == Outcome::Solved) && !is_reference.get());
+    let key = id.as_deref().map(progress_key);
     Effect::new(move |_| {
-        if is_solved.get() && !id.is_empty() {
-            storage::record_answer(&id, true);
+        if let Some(key) = key.as_ref().filter(|_| is_solved.get()) {
+            storage::record_answer(key, true);
         }
     });
     let show_solution = move |_| {
@@ -85,49 +113,43 @@ fn ExerciseView(
             play(run);
         }
     };
-    let answer_url =
-        Signal::derive(move || format!("{}#/play/{algorithm}?s={}", app_base_url(), session.link().encode()));
+    let answer_url: Signal<String> = Memo::new(move |_| {
+        session.panel_tick.track();
+        session.generation.track();
+        app_base_url() + &exercise.with_value(|exercise| exercise.answer_link(&page, &session.recording()))
+    })
+    .into();
+    let is_waiting = Memo::new(move |_| starts_paused && !session.playing.get() && session.coarse_now.get() == 0);
     let hint = |(index, hint): (usize, String)| view! { <details class="hint-box"><summary>{t!("learn-hint")}{index + 1}</summary><p>{hint}</p></details> };
-    let fault_count = move || progress.with(|progress| exercise_page::fault_count(progress.faults, par));
+    let states = Signal::derive(move || progress.with(|progress| progress.states.clone()));
     view! {
         <article class="learn-column exercise">
             <p class="crumb"><a href="#/learn/exercises">{t!("exercise-all")}</a></p>
-            <h1>{if title.is_empty() { t!("exercise-untitled").to_owned() } else { title }}</h1>
-            <p class="question">{description}</p>
-            <GoalList exercise progress/>
-            <p class="allowed"><b>{t!("exercise-allowed-label")}</b>{allowed}</p>
-            {move || render_feedback(&progress.get())}
+            {task}
+            <GoalList exercise states/>
+            {allowed}
+            <Show when=move || is_waiting.get()><p class="feedback">{t!("exercise-starts-paused")}</p></Show>
+            <Feedback progress par answer_url/>
             {hints.into_iter().enumerate().map(hint).collect_view()}
+            <div class="exercise-extras">
+                <Show when=move || !is_solved.get() && !is_reference.get()>
+                    <details><summary>{t!("exercise-hand-in-unsolved")}</summary><HandIn answer_url/></details>
+                </Show>
+                {id.clone().map(|id| view! { <ForTeachers id/> })}
+            </div>
         </article>
         <nav class="pager" aria-label=t!("exercise-list-title")>
-            <CopyButton text=answer_url label=t!("exercise-copy-answer") primary=true/>
             <button class="btn" data-act="Begin" on:click=move |_| restart()>{t!("exercise-start-over")}</button>
             {has_solution.then(|| view! { <button class="btn quiet" data-act="Solution" on:click=show_solution>{t!("exercise-show-solution")}</button> })}
-            <span class="pager-count" role="status">{fault_count}</span>
+            <span class="pager-count" role="status">{move || t!("exercise-fault-count", count = progress.with(|progress| progress.faults))}</span>
+            <NextStep id is_solved/>
         </nav>
     }
 }
 
-/// Renders feedback on the run so far: rejected, solved, or still to be played to the end.
-fn render_feedback(progress: &Progress) -> AnyView {
-    if let Some(rejection) = &progress.rejection {
-        return view! { <p class="feedback" data-right="false" role="status">{rejection.clone()}</p> }.into_any();
-    }
-    let message = match (progress.solved, progress.is_reference_solution) {
-        (true, true) => t!("exercise-showing-solution").to_owned(),
-        (true, false) => t!("exercise-solved").to_owned(),
-        _ if progress.states.iter().all(|&state| state >= ClauseState::Holds) => {
-            exercise_page::keep_running_until(progress.end)
-        }
-        _ => return ().into_any(),
-    };
-    view! { <p class="feedback" data-right=progress.solved.to_string() role="status"><b>{message}</b></p> }.into_any()
-}
-
-/// Describes the allowed faults and settings in one line.
-fn describe_allowed(exercise: &Exercise) -> String {
+/// Lists the allowed faults and settings, and explains which faults count if the goal is to survive some.
+fn render_allowed(exercise: &Exercise) -> impl IntoView + use<> {
     let words = Words::for_algorithm(exercise.base.algorithm.id());
-    let Some(allowances) = &exercise.allow else { return t!("exercise-allowed-all").into() };
     let describe = |Allowance { name, max }: &Allowance| {
         let label = exercise_page::action_name(name).map_or_else(
             || t!("exercise-action-setting", setting = exercise_page::setting_label(&words, name)),
@@ -135,5 +157,14 @@ fn describe_allowed(exercise: &Exercise) -> String {
         );
         exercise_page::with_limit(&label, *max)
     };
-    exercise_page::allowed_actions(&allowances.iter().map(describe).collect::<Vec<_>>())
+    let allowed = match &exercise.allow {
+        Some(allowances) => exercise_page::allowed_actions(&allowances.iter().map(describe).collect::<Vec<_>>()),
+        None => t!("exercise-allowed-all").into(),
+    };
+    let counts_faults = exercise.goal.0.iter().flatten().any(|goal| matches!(goal, Criterion::SurvivesFaults(_)));
+    view! {
+        <p class="allowed">
+            <b>{t!("exercise-allowed-label")}</b>{allowed}" "{counts_faults.then_some(t!("exercise-fault-rules"))}
+        </p>
+    }
 }

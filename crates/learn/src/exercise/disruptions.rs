@@ -1,0 +1,160 @@
+//! Tracks the faults that affected the cluster. A fault that changes nothing, such as crashing the store or isolating
+//! a node twice, must not count toward a goal like `available through 3 faults`.
+
+use super::allowance::is_fault;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{
+    Action, DiskConfig, Fault, Kernel, LinkConfig, MILLISECOND, MessageSelector, Micros, ProcessId, SECOND,
+    SettingScope, Status,
+};
+use std::collections::BTreeSet;
+
+/// Faults that are closer together than this count as one when counting the faults that a cluster survived.
+const MIN_FAULT_GAP: Micros = 2 * SECOND;
+/// A fault that is repaired sooner than this doesn't count, unless it crashed a leader.
+const MIN_FAULT_DURATION: Micros = 100 * MILLISECOND;
+
+/// One way in which the cluster works worse than it should. The store is not part of the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Impairment {
+    /// The first process can't talk to the second, because the link is cut or either process isn't running.
+    Unreachable(ProcessId, ProcessId),
+    DegradedLink(ProcessId, ProcessId, LinkConfig),
+    ClockDrift(ProcessId, i32),
+    SlowDisk(ProcessId, DiskConfig),
+}
+
+/// A fault that affected the cluster.
+#[derive(Clone, Debug)]
+struct Disruption {
+    at: Micros,
+    /// Whether the cluster was available just before this fault, and so had recovered from the previous one.
+    was_available: bool,
+    crashed_node: Option<ProcessId>,
+    /// The impairments that the fault added. Empty if a repair can't undo the fault's effect.
+    added: Vec<Impairment>,
+}
+
+/// The faults that have affected the cluster so far in a run.
+#[derive(Clone, Debug, Default)]
+pub struct Disruptions {
+    faults: Vec<Disruption>,
+    impairments: BTreeSet<Impairment>,
+    /// The process statuses that `impairments` reflects.
+    statuses: Vec<Status>,
+    /// The setting changes and message filters that are in force, so that repeating one doesn't count.
+    standing_faults: Vec<Fault>,
+}
+
+impl Disruptions {
+    /// Accounts for a simulation step that wasn't an action. A random pause can stop a process at any step.
+    pub fn observe_step(&mut self, kernel: &Kernel) {
+        if self.statuses != kernel.statuses {
+            self.refresh(kernel);
+        }
+    }
+
+    /// Accounts for an action that the simulation just applied. `caused_events` says whether any process reacted to it,
+    /// and `was_available` whether a majority followed a working leader just before.
+    pub fn observe_action(&mut self, kernel: &Kernel, action: &Action, caused_events: bool, was_available: bool) {
+        let before = self.refresh(kernel);
+        self.forget_brief_faults(action.at);
+        if action.fault == Fault::Heal {
+            self.standing_faults.retain(|fault| matches!(fault, Fault::ChangeSetting(..)));
+        }
+        if !is_fault(&action.fault) {
+            return;
+        }
+        let mut added: Vec<Impairment> = self.impairments.difference(&before).copied().collect();
+        if added.is_empty() && !self.has_other_effect(&action.fault, caused_events) {
+            return;
+        }
+        let is_crash = matches!(action.fault, Fault::Crash(_) | Fault::Wipe(_));
+        let crashed_node = action.target.filter(|process| is_crash && process.is_node());
+        let was_leader = |node| kernel.runtimes[kernel.topology.slot(node)].role_when_stopped == Role::Leader;
+        if crashed_node.is_some_and(was_leader) {
+            added.clear();
+        }
+        self.faults.push(Disruption { at: action.at, was_available, crashed_node, added });
+    }
+
+    /// Number of faults that the cluster recovered from. The latest one counts once `MIN_FAULT_GAP` has passed.
+    pub fn survived(&self, now: Micros, is_available: bool) -> u64 {
+        let next_faults = self.faults.iter().skip(1).map(|next| (next.at, next.was_available));
+        let outcomes = self.faults.iter().zip(next_faults.chain([(now, is_available)]));
+        outcomes.filter(|&(fault, (until, has_recovered))| has_recovered && until - fault.at >= MIN_FAULT_GAP).count()
+            as u64
+    }
+
+    /// Number of different nodes that have crashed.
+    pub fn crashed_nodes(&self) -> u64 {
+        self.faults.iter().filter_map(|fault| fault.crashed_node).collect::<BTreeSet<_>>().len() as u64
+    }
+
+    /// Recomputes the impairments and returns the previous ones.
+    fn refresh(&mut self, kernel: &Kernel) -> BTreeSet<Impairment> {
+        self.statuses.clone_from(&kernel.statuses);
+        std::mem::replace(&mut self.impairments, find_impairments(kernel))
+    }
+
+    /// Removes the faults that have been repaired within `MIN_FAULT_DURATION`.
+    fn forget_brief_faults(&mut self, now: Micros) {
+        let Disruptions { faults, impairments, .. } = self;
+        faults.retain(|fault| {
+            now - fault.at >= MIN_FAULT_DURATION
+                || fault.added.is_empty()
+                || fault.added.iter().any(|impairment| impairments.contains(impairment))
+        });
+    }
+
+    /// Whether a fault that adds no impairment affects the cluster anyway, as a dropped message does.
+    fn has_other_effect(&mut self, fault: &Fault, caused_events: bool) -> bool {
+        match *fault {
+            Fault::ChangeSetting(SettingScope::Store | SettingScope::Workload, ..) => false,
+            Fault::ChangeSetting(scope, key, _) => {
+                let is_replaced = |other: &Fault| {
+                    other != fault && matches!(*other, Fault::ChangeSetting(s, k, _) if (s, k) == (scope, key))
+                };
+                self.standing_faults.retain(|other| !is_replaced(other));
+                self.add_standing_fault(fault)
+            }
+            Fault::Drop(MessageSelector::All { .. }) | Fault::Delay(MessageSelector::All { .. }, _) => {
+                self.add_standing_fault(fault)
+            }
+            Fault::Drop(_) | Fault::Delay(..) | Fault::Duplicate(_) | Fault::Deliver(_) => true,
+            // A node may ignore a command, such as a follower that is told to step down.
+            _ => caused_events && (fault.is_admin_command() || fault.changes_members()),
+        }
+    }
+
+    /// Records a fault that stays in force, and returns false if it already was.
+    fn add_standing_fault(&mut self, fault: &Fault) -> bool {
+        let is_new = !self.standing_faults.contains(fault);
+        self.standing_faults.extend(is_new.then(|| fault.clone()));
+        is_new
+    }
+}
+
+fn find_impairments(kernel: &Kernel) -> BTreeSet<Impairment> {
+    let (topology, network) = (kernel.topology, &kernel.network);
+    let is_up = |process| kernel.statuses[topology.slot(process)] == Status::Up;
+    let mut found = BTreeSet::new();
+    let processes = || topology.all().filter(|&process| process != ProcessId::Store);
+    for from in processes() {
+        // A process without peers has only itself to talk to.
+        for to in processes().filter(|&to| to != from || topology.process_count() == 1) {
+            let overrides = network.link(from, to).overrides;
+            if !is_up(from) || !is_up(to) || network.is_cut(from, to) {
+                found.insert(Impairment::Unreachable(from, to));
+            } else if overrides != LinkConfig::default() {
+                found.insert(Impairment::DegradedLink(from, to, overrides));
+            }
+        }
+        if is_up(from) {
+            let (drift, disk) = (kernel.drift(topology.slot(from)), kernel.runtimes[topology.slot(from)].disk);
+            found.extend((drift != 0).then_some(Impairment::ClockDrift(from, drift)));
+            found.extend((disk != DiskConfig::default()).then_some(Impairment::SlowDisk(from, disk)));
+        }
+    }
+    found
+}

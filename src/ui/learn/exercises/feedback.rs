@@ -1,0 +1,57 @@
+//! Tells the student how the run is going, and how to hand it in once it solves the exercise.
+
+use super::links::HandIn;
+use conclave_learn::exercise::{ClauseState, Outcome, Progress};
+use conclave_text::messages::exercise_page;
+use conclave_text::t;
+use leptos::html;
+use leptos::prelude::*;
+
+#[component]
+pub fn Feedback(progress: RwSignal<Progress>, par: Option<u32>, answer_url: Signal<String>) -> impl IntoView {
+    let problem = |first: String, second: String| {
+        view! { <p class="feedback" data-right="false" role="status"><b>{first}</b>" "{second}</p> }.into_any()
+    };
+    move || {
+        let Progress { states, faults, outcome, is_reference_solution } = progress.get();
+        match outcome {
+            Outcome::Solved if is_reference_solution => {
+                view! { <p class="feedback" data-right="true" role="status"><b>{t!("exercise-showing-solution")}</b></p> }
+                    .into_any()
+            }
+            Outcome::Solved => view! { <SolvedCard faults par answer_url/> }.into_any(),
+            Outcome::Rejected(reason) => problem(reason, t!("exercise-undo-hint").into()),
+            Outcome::WillFail(reason) => problem(t!("exercise-will-fail").into(), reason),
+            Outcome::InProgress if states.contains(&ClauseState::Missed) => {
+                problem(t!("exercise-missed").into(), String::new())
+            }
+            Outcome::InProgress => ().into_any(),
+        }
+    }
+}
+
+/// Confirms a solution, reveals par and offers the answer link.
+#[component]
+fn SolvedCard(faults: u32, par: Option<u32>, answer_url: Signal<String>) -> impl IntoView {
+    let card: NodeRef<html::Section> = NodeRef::new();
+    // On a phone, the card appears below the visible part of the text column.
+    Effect::new(move |_| {
+        let column = document().get_element_by_id("learn-text");
+        if let (Some(card), Some(column)) = (card.get(), column) {
+            let (card, visible) = (card.get_bounding_client_rect(), column.get_bounding_client_rect());
+            let hidden_below = card.bottom() + PAGER_HEIGHT_PX - visible.bottom();
+            column.scroll_by_with_x_and_y(0.0, hidden_below.min(card.top() - visible.top()).max(0.0));
+        }
+    });
+    view! {
+        <section class="feedback verdict-card" data-right="true" node_ref=card>
+            <h2>{t!("exercise-solved")}</h2>
+            <p>{exercise_page::compare_with_par(faults, par)}</p>
+            <h3>{t!("exercise-hand-in")}</h3>
+            <HandIn answer_url/>
+        </section>
+    }
+}
+
+/// Height of the row of buttons that covers the bottom of the text column.
+const PAGER_HEIGHT_PX: f64 = 68.0;
