@@ -2,7 +2,7 @@
 
 use crate::document::{DocumentError, validate_scenario};
 use crate::link::ShareLink;
-use crate::url::{AppRoute, Page, RouteError, RunSpec, Url, ViewOptions};
+use crate::url::{AppRoute, LearnPage, Page, RouteError, RunSpec, Url, ViewOptions};
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::builtin::BuiltinScenario;
@@ -126,6 +126,12 @@ fn parse_url(text: &str) -> Result<RunSource, RunSourceError> {
         return Err(RunSourceError::Url(errors));
     }
     let (recordings, link) = match page {
+        Page::Learn { page: LearnPage::Answer { run, .. }, .. } => {
+            // Read the run as a plain share link, so that exports and embeds link to the Play page.
+            let link = ShareLink::parse(&run).map_err(|error| RunSourceError::Url(vec![RouteError::Link(error)]))?;
+            let site = text.trim().split_once('#').map_or("", |(site, _)| site);
+            return parse_url(&format!("{site}#/play/{}?s={}", link.scenarios()[0].algorithm.id(), link.encode()));
+        }
         Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) => (vec![setup.recording()], None),
         Page::Play(RunSpec::Shared(link)) | Page::Embed(RunSpec::Shared(link)) | Page::Compare(_, Some(link)) => {
             (link.recordings(), Some(link))

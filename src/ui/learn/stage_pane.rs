@@ -1,5 +1,6 @@
 //! The simulation pane that all Learn pages share: headline, stage, timeline and playback controls.
 
+use super::exercises::toolbar::{ExerciseStageButtons, ExerciseToolbar};
 use super::guide::{Guide, GuideMode};
 use super::step_caption::StepCaption;
 use crate::ui::app::glossary_tooltips::GlossaryTooltips;
@@ -70,7 +71,8 @@ pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<b
                 </p>
                 <FreePlayButton guide locked/>
             </header>
-            <SessionStage session signals mode=StageMode::from_locked(locked)/>
+            <SessionStage session signals mode=StageMode::from_locked(locked) overlay=view! { <ExerciseStageButtons session signals/> }.into_any()/>
+            {(!locked).then(|| view! { <ExerciseToolbar session/> })}
             <LazyNodeViews session/>
             <Toast session/>
         </section>

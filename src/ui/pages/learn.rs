@@ -6,7 +6,8 @@ use crate::ui::app::{crash_screen, frame_loop, keyboard_shortcuts};
 use crate::ui::learn::cheat_sheet::CheatSheetPage;
 use crate::ui::learn::exercises::editor::NewExercisePage;
 use crate::ui::learn::exercises::list::ExerciseListPage;
-use crate::ui::learn::exercises::page::{ExercisePage, SharedExercisePage};
+use crate::ui::learn::exercises::page::ExercisePage;
+use crate::ui::learn::exercises::toolbar::ActiveExercise;
 use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::header::{self, LearnHeader};
 use crate::ui::learn::incidents::IncidentPage;
@@ -53,6 +54,7 @@ fn LearnApp() -> impl IntoView {
     provide_context(overlays);
     provide_context(Alerts::new());
     provide_context(preferences);
+    ActiveExercise::provide();
     shortcuts::listen(guide, route);
     keyboard_shortcuts::listen(session, overlays, preferences, locked);
     crash_screen::track_run(session);
@@ -89,8 +91,9 @@ fn LearnApp() -> impl IntoView {
         LearnPage::Systems => view! { <SystemListPage/> }.into_any(),
         LearnPage::System(id) => view! { <SystemPage id guide/> }.into_any(),
         LearnPage::Exercises => view! { <ExerciseListPage/> }.into_any(),
-        LearnPage::Exercise(id, seed) => view! { <ExercisePage id seed guide/> }.into_any(),
-        LearnPage::SharedExercise(exercise) => view! { <SharedExercisePage exercise guide/> }.into_any(),
+        page @ (LearnPage::Exercise(..) | LearnPage::SharedExercise(..) | LearnPage::Answer { .. }) => {
+            view! { <ExercisePage page guide/> }.into_any()
+        }
         LearnPage::NewExercise(run) => view! { <NewExercisePage run guide/> }.into_any(),
         LearnPage::Trainer => view! { <TrainerPage/> }.into_any(),
         LearnPage::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),

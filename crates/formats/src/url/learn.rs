@@ -17,8 +17,13 @@ pub enum LearnPage {
     Exercises,
     /// A built-in exercise: its id and the seed assigned to the student, if any.
     Exercise(String, Option<u64>),
-    /// A custom exercise shared by link. Holds the encoded exercise from the URL.
-    SharedExercise(String),
+    /// A custom exercise shared by link. Holds the encoded exercise from the URL and the assigned seed, if any.
+    SharedExercise(String, Option<u64>),
+    /// A student's answer: the page of a built-in or custom exercise, and the share link payload of the student's run.
+    Answer {
+        exercise: Box<LearnPage>,
+        run: String,
+    },
     /// The form that creates an exercise from a run. Holds the run's share link payload.
     NewExercise(String),
     Trainer,
@@ -43,6 +48,11 @@ impl LearnPage {
         };
         let parameter = |key: &str| url.parameter(key).map(Parameter::trimmed_value).unwrap_or_default();
         let shared_scenes = || Some(parameter("e")).filter(|scenes| !scenes.is_empty());
+        let seed = || parameter("seed").parse().ok();
+        let exercise_or_answer = |exercise: LearnPage| match url.parameter("answer") {
+            Some(run) => LearnPage::Answer { exercise: Box::new(exercise), run: run.trimmed_value() },
+            None => exercise,
+        };
         let page = match (segment(1), segment(2)) {
             ("", _) => LearnPage::Index,
             ("practice", _) => LearnPage::Practice,
@@ -54,9 +64,9 @@ impl LearnPage {
             ("wild", _) => LearnPage::System(id(2)),
             ("teach", _) => LearnPage::TeachingNotes(id(2)),
             ("exercises", "") => LearnPage::Exercises,
-            ("exercises", "own") => LearnPage::SharedExercise(parameter("e")),
+            ("exercises", "own") => exercise_or_answer(LearnPage::SharedExercise(parameter("e"), seed())),
             ("exercises", "new") => LearnPage::NewExercise(parameter("s")),
-            ("exercises", _) => LearnPage::Exercise(id(2), parameter("seed").parse().ok()),
+            ("exercises", _) => exercise_or_answer(LearnPage::Exercise(id(2), seed())),
             ("trainer", _) => LearnPage::Trainer,
             ("incident", _) => LearnPage::Incident(id(2)),
             ("worksheet", _) => LearnPage::Worksheet(id(2)),
@@ -82,7 +92,8 @@ impl LearnPage {
             LearnPage::System(id) => format!("learn/wild/{id}"),
             LearnPage::Exercises => "learn/exercises".into(),
             LearnPage::Exercise(id, _) => format!("learn/exercises/{id}"),
-            LearnPage::SharedExercise(_) => "learn/exercises/own".into(),
+            LearnPage::SharedExercise(..) => "learn/exercises/own".into(),
+            LearnPage::Answer { exercise, .. } => exercise.path(step),
             LearnPage::NewExercise(_) => "learn/exercises/new".into(),
             LearnPage::Trainer => "learn/trainer".into(),
             LearnPage::Incident(id) => format!("learn/incident/{id}"),
@@ -96,12 +107,22 @@ impl LearnPage {
     pub(super) fn to_query(&self) -> String {
         match self {
             LearnPage::Exercise(_, Some(seed)) => format!("seed={seed}"),
-            LearnPage::SharedExercise(payload)
+            LearnPage::SharedExercise(payload, Some(seed)) => format!("e={payload}&seed={seed}"),
+            LearnPage::Answer { exercise, run } => match exercise.to_query() {
+                query if query.is_empty() => format!("answer={run}"),
+                query => format!("{query}&answer={run}"),
+            },
+            LearnPage::SharedExercise(payload, None)
             | LearnPage::Scenes(Some(payload))
             | LearnPage::Handout(Some(payload)) => format!("e={payload}"),
             LearnPage::NewExercise(payload) => format!("s={payload}"),
             _ => String::new(),
         }
+    }
+
+    /// The page's URL fragment, including the `#`.
+    pub fn to_fragment(&self) -> String {
+        super::AppRoute::new(super::Page::Learn { page: self.clone(), step: 1 }).to_string()
     }
 
     /// Whether the page shows a simulation.
@@ -113,7 +134,8 @@ impl LearnPage {
                 | LearnPage::Question(_)
                 | LearnPage::System(_)
                 | LearnPage::Exercise(..)
-                | LearnPage::SharedExercise(_)
+                | LearnPage::SharedExercise(..)
+                | LearnPage::Answer { .. }
                 | LearnPage::NewExercise(_)
                 | LearnPage::Incident(_)
                 | LearnPage::Scenes(_)
