@@ -63,7 +63,8 @@ impl ButtonAction {
         };
         let variants = ACTIONS.iter().filter_map(if_this_button);
         let candidates = variants.map(|(fault, button)| (fault, button.label_id, applies(fault, button.condition)));
-        candidates.min_by_key(|&(.., enabled)| !enabled)
+        // A disabled button reads "Isolate" rather than "Reconnect".
+        candidates.min_by_key(|&(fault, _, enabled)| (!enabled, !enabled && matches!(fault, Fault::Rejoin(_))))
     }
 
     /// The button's label for `target`. Most actions are disabled without a target.
