@@ -51,7 +51,7 @@ test("Exercises: a truncated answer link says what is wrong", { at: recordedLink
 
 test("Exercises: a teacher gets links to hand out and to grade", { at: "#/learn/exercises/two-leaders" }, async ({ page }) => {
   await page.locator(".for-teachers summary").click();
-  await page.locator(".seed-field input").fill("17");
+  await page.locator(".assign-seed input").fill("17");
   assert.match(await page.locator(".for-teachers textarea").inputValue(), /#\/learn\/exercises\/two-leaders\?seed=17$/);
   assert.equal(await action(page, "Grade").getAttribute("href"), "#/learn/grade?exercise=two-leaders");
   await open(page, `#/learn/exercises/new?s=${recordedLink("built-in, solved").split("answer=")[1]}`);

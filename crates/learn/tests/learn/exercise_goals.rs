@@ -131,6 +131,7 @@ fn only_faults_that_affect_the_cluster_count_as_survived() {
 fn goals_check_what_the_task_asks() {
     for (id, actions, is_solution) in [
         ("ring-two-leaders", &["partition: [[1, 2], [3, 4, 5]]"][..], false),
+        ("free-lock", &["crash: s1"], false),
         ("ring-gap", &["crash: 1", "restart: 1", "crash: 1"], false),
         ("ring-gap", &["crash: 1", "crash: 2"], true),
         ("zab-two-gone", &["crash: follower", "crash: follower"], false),

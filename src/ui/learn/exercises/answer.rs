@@ -7,7 +7,7 @@ use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_formats::url::LearnPage;
 use conclave_learn::exercise::{ClauseState, Exercise, decode_answer};
-use conclave_text::{describe_fault, format_instant, t};
+use conclave_text::{describe_fault, format_duration, t};
 use leptos::prelude::*;
 
 /// The list of actions shows at most this many.
@@ -89,7 +89,7 @@ fn describe_actions(session: Session, run: &Recording) -> Vec<(String, String)> 
     session.with_sim(|sim| {
         run.actions
             .iter()
-            .map(|action| (format_instant(action.at), describe_fault(&words, sim, &action.fault, None)))
+            .map(|action| (format_duration(action.at), describe_fault(&words, sim, &action.fault, None)))
             .collect()
     })
 }

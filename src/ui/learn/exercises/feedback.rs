@@ -20,7 +20,7 @@ pub fn Feedback(progress: RwSignal<Progress>, par: Option<u32>, answer_url: Sign
                     .into_any()
             }
             Outcome::Solved => view! { <SolvedCard faults par answer_url/> }.into_any(),
-            Outcome::Rejected(reason) => problem(reason, t!("exercise-undo-hint").into()),
+            Outcome::Rejected(reason) => view! { <Rejection reason/> }.into_any(),
             Outcome::WillFail(reason) => problem(t!("exercise-will-fail").into(), reason),
             Outcome::InProgress if states.contains(&ClauseState::Missed) => {
                 problem(t!("exercise-missed").into(), String::new())
@@ -34,15 +34,7 @@ pub fn Feedback(progress: RwSignal<Progress>, par: Option<u32>, answer_url: Sign
 #[component]
 fn SolvedCard(faults: u32, par: Option<u32>, answer_url: Signal<String>) -> impl IntoView {
     let card: NodeRef<html::Section> = NodeRef::new();
-    // On a phone, the card appears below the visible part of the text column.
-    Effect::new(move |_| {
-        let column = document().get_element_by_id("learn-text");
-        if let (Some(card), Some(column)) = (card.get(), column) {
-            let (card, visible) = (card.get_bounding_client_rect(), column.get_bounding_client_rect());
-            let hidden_below = card.bottom() + PAGER_HEIGHT_PX - visible.bottom();
-            column.scroll_by_with_x_and_y(0.0, hidden_below.min(card.top() - visible.top()).max(0.0));
-        }
-    });
+    Effect::new(move |_| card.get().map(|card| reveal(&card)));
     view! {
         <section class="feedback verdict-card" data-right="true" node_ref=card>
             <h2>{t!("exercise-solved")}</h2>
@@ -53,5 +45,22 @@ fn SolvedCard(faults: u32, par: Option<u32>, answer_url: Signal<String>) -> impl
     }
 }
 
-/// Height of the row of buttons that covers the bottom of the text column.
-const PAGER_HEIGHT_PX: f64 = 68.0;
+/// Says which of the exercise's rules the run breaks.
+#[component]
+fn Rejection(reason: String) -> impl IntoView {
+    let note: NodeRef<html::P> = NodeRef::new();
+    Effect::new(move |_| note.get().map(|note| reveal(&note)));
+    view! {
+        <p class="feedback" data-right="false" role="status" node_ref=note><b>{reason}</b>" "{t!("exercise-undo-hint")}</p>
+    }
+}
+
+/// Scrolls the text column until `element` is visible. On a phone, feedback appears below the visible part.
+fn reveal(element: &web_sys::Element) {
+    /// Height of the row of buttons that covers the bottom of the text column.
+    const PAGER_HEIGHT_PX: f64 = 68.0;
+    let Some(column) = document().get_element_by_id("learn-text") else { return };
+    let (bounds, visible) = (element.get_bounding_client_rect(), column.get_bounding_client_rect());
+    let hidden_below = bounds.bottom() + PAGER_HEIGHT_PX - visible.bottom();
+    column.scroll_by_with_x_and_y(0.0, hidden_below.min(bounds.top() - visible.top()).max(0.0));
+}

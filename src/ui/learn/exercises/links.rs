@@ -57,7 +57,7 @@ pub fn ForTeachers(id: String) -> impl IntoView {
             <summary>{t!("exercise-for-teachers")}</summary>
             <p>{t!("exercise-hand-out-how")}</p>
             <CopyField text=link label=t!("exercise-share-link") rows=1/>
-            <label class="seed-field">
+            <label class="assign-seed">
                 <span>{t!("exercise-hand-out-seed")}</span>
                 <input
                     class="pick"
