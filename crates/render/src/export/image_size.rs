@@ -11,6 +11,8 @@ pub enum ImageSize {
     Desktop,
     /// An image laid out like the web app on a phone, showing only the nodes.
     Phone,
+    /// Like `Phone` but shorter, so that two worksheet questions fit on a page.
+    Print,
 }
 
 impl ImageSize {
@@ -23,7 +25,7 @@ impl ImageSize {
     }
 
     pub(crate) fn stage_height(self) -> f64 {
-        self.choose(STAGE_HEIGHT_PX, 340.0)
+        if self == ImageSize::Print { 290.0 } else { self.choose(STAGE_HEIGHT_PX, 340.0) }
     }
 
     /// Extra height below the stage for an animation's clock.
@@ -39,7 +41,7 @@ impl ImageSize {
     pub(crate) fn headline_limits(self) -> (usize, usize, usize) {
         match self {
             ImageSize::Desktop => (usize::MAX, 128, 3),
-            ImageSize::Phone => (22, 42, 5),
+            ImageSize::Phone | ImageSize::Print => (22, 42, 5),
         }
     }
 

@@ -41,7 +41,7 @@ pub fn export_snapshot_without_headline(sim: &dyn Simulation, context: &ExportCo
 }
 
 /// Renders the drawing of the cluster (the stage) as an SVG group, moved down by `top` pixels.
-fn render_stage(sim: &dyn Simulation, context: &ExportContext, top: f64) -> String {
+pub(super) fn render_stage(sim: &dyn Simulation, context: &ExportContext, top: f64) -> String {
     let now = sim.now();
     let scene = Scene::from_sim(sim);
     let mut layout = export_layout(sim, context);
