@@ -11,6 +11,8 @@ pub enum LearnPage {
     Questions,
     Question(String),
     MockInterview(String),
+    /// The list of steps in the interview study plan with this id.
+    StudyPlan(String),
     CheatSheet,
     Systems,
     System(String),
@@ -33,6 +35,13 @@ pub enum LearnPage {
     Handout(Option<String>),
 }
 
+impl Url {
+    /// The id of the interview study plan that a Learn page was opened from, as given by `plan=`.
+    pub fn study_plan(&self) -> Option<String> {
+        self.parameter("plan").map(Parameter::trimmed_value)
+    }
+}
+
 impl LearnPage {
     /// Parses the URL of a Learn page. Returns the page and the 1-based lesson step (1 if the URL has none).
     pub(super) fn parse(url: &Url) -> (LearnPage, usize) {
@@ -48,6 +57,7 @@ impl LearnPage {
             ("practice", _) => LearnPage::Practice,
             ("interview", "") => LearnPage::Questions,
             ("interview", "mock") => LearnPage::MockInterview(id(3)),
+            ("interview", "plan") => LearnPage::StudyPlan(id(3)),
             ("interview", _) => LearnPage::Question(id(2)),
             ("sheet", _) => LearnPage::CheatSheet,
             ("wild", "") => LearnPage::Systems,
@@ -77,6 +87,7 @@ impl LearnPage {
             LearnPage::Questions => "learn/interview".into(),
             LearnPage::Question(id) => format!("learn/interview/{id}"),
             LearnPage::MockInterview(id) => format!("learn/interview/mock/{id}"),
+            LearnPage::StudyPlan(id) => format!("learn/interview/plan/{id}"),
             LearnPage::CheatSheet => "learn/sheet".into(),
             LearnPage::Systems => "learn/wild".into(),
             LearnPage::System(id) => format!("learn/wild/{id}"),
