@@ -3,15 +3,18 @@
 ## Overview
 
 learn-title = Lernen
-learn-intro = Jede Lektion spielt eine Simulation ab und hält zwischendurch an, damit du vorhersagen kannst, was als Nächstes passiert.
+learn-intro = Lerne die Leader-Wahl in kurzen Lektionen. Jede spielt eine Simulation ab und lässt dich vorhersagen, was als Nächstes passiert.
 learn-all-lessons = Alle Lektionen
-learn-group-start = Zum Einstieg
-learn-group-algorithms = Wahlalgorithmen
-learn-group-failures = Fehlerfälle
 learn-practice = Üben
-learn-practice-about = Beantworte zufällige Fragen nach Algorithmus und Schwierigkeit und sieh dir das Ergebnis an.
+learn-practice-about = Sage in zufälligen Szenarien vorher, was als Nächstes passiert. Falsch beantwortete Fragen kommen später wieder.
 learn-interview-prep = Interviewtraining
-learn-interview-prep-about = Typische Interviewfragen, jeweils mit Musterantwort und Simulation.
+learn-interview-prep-about = Morgen ist dein Interview? Folge einem Plan für 15 oder 60 Minuten mit Musterantworten.
+learn-interview-prep-open = Aufs Interview vorbereiten
+learn-for-teachers = Für Lehrende
+learn-for-teachers-about = Eine fertige Vorlesung, Arbeitsblätter, Aufgaben und die Bewertung im Browser.
+learn-for-teachers-open = Unterricht planen
+learn-test-yourself = Teste dich selbst
+learn-reference = Zum Nachschlagen
 learn-real-systems = Reale Systeme
 learn-real-systems-about = Standardwerte, Fencing und bekannte Ausfälle bei etcd, Kafka, ZooKeeper, Kubernetes und anderen.
 learn-analyze-logs = Cluster-Logs analysieren
@@ -24,6 +27,22 @@ learn-algorithm-and-minutes =
         [one] 1 Minute
        *[other] { $minutes } Minuten
     }
+
+## Course
+
+course-title = Kurs
+course-lessons = Lektionen des Kurses
+course-start = Kurs starten
+course-continue = Fortsetzen
+course-progress = { $finished } von { $total } Lektionen abgeschlossen
+course-unit-progress = { $finished } von { $total } abgeschlossen · { $minutes } Min.
+course-resume-at = Weiter bei Schritt { $step }
+course-finished = Abgeschlossen
+course-complete = Du hast den Kurs abgeschlossen.
+course-open-exercises = Zu den Aufgaben
+course-next-lesson = Nächste Lektion: { $title }
+course-next-exercises = Als Nächstes: die Aufgaben
+course-practice = Übungsfragen
 
 ## Loading and errors
 
@@ -56,14 +75,10 @@ learn-running = Die Simulation läuft.
 learn-try-it-yourself = Selbst ausprobieren
 learn-free-play = Jetzt steuerst du. Deine Änderungen wirken sich nicht auf die Lektion aus, und du kannst jederzeit zu ihr zurückkehren.
 learn-back-to-lesson = Zurück zur Lektion
-learn-next-lesson = Nächste Lektion:{" "}
-# The next four read as one line with two links: "You've finished this lesson. Choose another lesson or try some practice questions."
-learn-finished = Du hast die Lektion abgeschlossen.{" "}
-learn-finished-choose-another = Wähle eine andere Lektion
-learn-finished-or = {" "}oder{" "}
-learn-finished-practice = beantworte ein paar Übungsfragen
 learn-sources-label = Quellen:{" "}
 learn-simulation = Simulation
+learn-show-simulation = Simulation einblenden
+learn-hide-simulation = Simulation ausblenden
 learn-timeline = Steuerung der Simulation
 learn-diagram = Diagramm
 learn-diagram-hint = Raum-Zeit-Diagramm dieses Laufs mit allen Leadern und Nachrichten anzeigen
@@ -86,6 +101,7 @@ learn-easy = Leicht
 learn-medium = Mittel
 learn-hard = Schwer
 learn-next-question = Nächste Frage
+learn-practice-review = Wiederholung: Diese Frage hattest du falsch beantwortet.
 learn-no-matching-question = Für diesen Algorithmus gibt es keine Fragen in dieser Schwierigkeit.
 learn-no-question-generated = Es ließ sich keine Frage dieser Art erzeugen. Versuche es mit „Nächste Frage“ erneut.
 learn-no-answers-yet = Noch keine Antworten. Dein Punktestand wird nur auf diesem Gerät gespeichert.
@@ -94,14 +110,15 @@ learn-reset-score = Punktestand zurücksetzen
 
 ## Interview prep
 
-learn-interview-intro = Beantworte jede Frage laut, vergleiche mit der Musterantwort und bewerte dich selbst. Was du nicht wusstest, fragt der Trainer später erneut ab.
+learn-interview-intro = Antworte laut, lies die Musterantwort und bewerte dich selbst. Deine Bewertungen werden in diesem Browser gespeichert, und was du nicht wusstest, wird später wiederholt.
 learn-mock-interviews = Probeinterviews
 learn-questions = Fragen
 learn-all-questions = Alle Fragen
+learn-question-to-review = Zu wiederholen
 learn-open-cheat-sheet = Spickzettel öffnen
 # Followed by a number.
 learn-hint = Tipp{" "}
-learn-think-aloud = Antworte laut. Die Simulation zeigt vorerst nur die Ausgangslage.
+learn-think-aloud = Antworte laut, so wie im Interview.
 learn-start-timer = Timer starten
 learn-show-answer = Antwort zeigen
 learn-key-points = Das gehört in die Antwort
@@ -112,16 +129,43 @@ learn-follow-ups = Anschlussfragen
 learn-time-left = Verbleibende Zeit
 learn-time-up = Die Zeit ist um.
 learn-mock-not-found = Dieses Probeinterview gibt es nicht.
-learn-mock-length = { $parts } Teile, { $minutes } Minuten.
+learn-mock-length = { $parts } Teile, { $minutes } Minuten Redezeit.
 learn-mock-part-of = Teil { $number } von { $total }
-learn-mock-key-points = Worauf es im Interview ankommt
-learn-mock-related-question = Musterantwort und Simulation ansehen
+learn-mock-resume-at = Weiter bei Teil { $number } von { $total }
+learn-mock-how = Beantworte jeden Teil laut, bevor die Zeit abläuft. Lies dann die Musterantwort und hake ab, welche Punkte du genannt hast. Dein Stand wird gespeichert, du kannst also jederzeit unterbrechen.
+learn-mock-answer-aloud = Antworte laut, bevor du dir die Musterantwort ansiehst.
+learn-mock-model-answer = Musterantwort
+learn-mock-key-points = Hake ab, welche Punkte du genannt hast
+learn-mock-related-question = Mehr dazu, mit Simulation
 learn-mock-start = Starten
 learn-mock-restart = Neu starten
-learn-mock-answered = Antwort prüfen
+learn-mock-answered = Musterantwort zeigen
 learn-mock-next = Nächster Teil
+learn-mock-previous = Vorheriger Teil
 learn-mock-finish = Abschließen
 learn-mock-over = Das Interview ist zu Ende. Was würdest du beim nächsten Mal anders sagen?
+learn-mock-result = Du hast { $covered } von { $total } Punkten genannt.
+
+## Study plans for an interview
+
+plan-heading = Mein Interview ist morgen
+plan-intro = Beide Pläne beginnen mit dem Wichtigsten: einen Koordinationsdienst wie ZooKeeper oder etcd nutzen, Split Brain und Fencing-Tokens ansprechen und Raft grob erklären.
+plan-start = Plan starten
+plan-see-steps = Schritte ansehen
+plan-progress = { $finished } von { $total } Schritten erledigt, noch { $minutes } Min.
+plan-all-steps-finished = Alle { $total } Schritte erledigt. Viel Erfolg!
+plan-minutes = { $minutes } Min.
+plan-step-of = { $number } von { $total } · { $minutes } Min.
+plan-next = Weiter
+plan-next-step = Nächster Schritt ({ $minutes } Min.): { $title }
+plan-finish = Plan beenden
+plan-next-plan = Als Nächstes: { $title }
+plan-more-questions = Weitere Fragen üben
+plan-activity-read = Musterantwort lesen und Simulation ansehen
+plan-activity-answer = Laut antworten, dann mit der Musterantwort vergleichen
+plan-activity-mock = Probeinterview mit Musterantworten
+plan-activity-sheet = Zusammenfassung auf einer Seite lesen
+plan-time-note = Die Zeiten gelten für etwa 200 gelesene Wörter pro Minute, ohne die Anschlussfragen. Dein Fortschritt wird in diesem Browser gespeichert. Ein Schritt, der in beiden Plänen vorkommt, zählt für beide.
 
 ## Teacher notes
 
@@ -186,19 +230,30 @@ cheat-sheet-column-complexity = Komplexität
 cheat-sheet-column-consistency = Konsistenz
 cheat-sheet-column-failover = Failover-Dauer
 cheat-sheet-column-messages = Nachrichten
-cheat-sheet-column-isolated = Store ohne Fencing beschädigt (Partition)
-cheat-sheet-column-paused = Store ohne Fencing beschädigt (Pause)
+cheat-sheet-column-isolated = Externer Store ohne Fencing beschädigt (Partition)
+cheat-sheet-column-paused = Externer Store ohne Fencing beschädigt (Pause)
 cheat-sheet-column-token = Fencing-Token
 cheat-sheet-column-used-by = Im Einsatz bei
-cheat-sheet-method = Die Leader-Wahl allein schützt keinen externen Store; dafür braucht es ein Fencing-Token. Die beiden Spalten „beschädigt“ zählen Läufe, in denen ein veralteter Leader neuere Daten in einem Store ohne Fencing überschrieben hat. Im einen Fall erreicht der Leader nur noch den Store. Im anderen pausiert er 4 s mitten im Schreiben. Fencing verhindert beides, sofern der Algorithmus ein Token liefert. Failover-Dauer und Nachrichten (ohne Heartbeats) sind Mediane vom Absturz bis zum neuen Leader. Alle Läufe nutzen fünf Knoten, 10 bis 20 ms Latenz, 1 s Timeout zur Ausfallerkennung und dieselben 100 Seeds. Jede Zahl verlinkt einen Lauf in diesem Simulator.
+cheat-sheet-damage-note = Die Spalten „beschädigt“ betreffen einen externen Store ohne Fencing, nicht die Daten des Algorithmus. Die Leader-Wahl allein schützt ihn nicht.
+cheat-sheet-unfenced = Läufen ohne Fencing
+cheat-sheet-myth = Irrtum:
+cheat-sheet-fact = Richtig:
+cheat-sheet-method = Die beiden Spalten „beschädigt“ zählen Läufe, in denen ein veralteter Leader neuere Daten in einem Store ohne Fencing überschrieben hat. Im einen Fall erreicht der Leader nur noch den Store. Im anderen pausiert er 4 s mitten im Schreiben. Fencing verhindert beides, sofern der Algorithmus ein Token liefert. Failover-Dauer und Nachrichten (ohne Heartbeats) sind Mediane vom Absturz bis zum neuen Leader. Alle Läufe nutzen fünf Knoten, 10 bis 20 ms Latenz, 1 s Timeout zur Ausfallerkennung und dieselben 100 Seeds. Jede Zahl verlinkt einen Lauf in diesem Simulator.
 cheat-sheet-reproduce = Zahlen selbst nachmessen
 cheat-sheet-further-reading = Zum Weiterlesen
 
-## Trainer
+## Review and progress
 
-trainer-title = Trainer
-trainer-about = Wiederhole in wachsenden Abständen, was du nicht wusstest.
-trainer-intro = Fragen, die du nicht wusstest, kommen nach zehn Minuten wieder, danach nach einem, drei und sieben Tagen.
+trainer-title = Wiederholung und Fortschritt
+trainer-title-with-due = Wiederholung ({ $count } fällig)
+trainer-tabs = Bereiche zum Üben
+trainer-about = Wiederhole, was du nicht wusstest, und exportiere deinen Fortschritt.
+trainer-about-with-due =
+    { $count ->
+        [one] 1 Frage ist zur Wiederholung fällig.
+       *[other] { $count } Fragen sind zur Wiederholung fällig.
+    }
+trainer-intro = Übungs- und Interviewfragen, die du nicht wusstest, kommen nach zehn Minuten wieder, danach nach einem, drei und sieben Tagen.
 trainer-due = Zur Wiederholung fällig
 trainer-nothing-due = Im Moment ist nichts fällig.
 trainer-due-practice =
@@ -217,7 +272,7 @@ trainer-column-seen = Gesehen
 trainer-column-correct = Richtig
 trainer-column-missed = Falsch
 trainer-row-interview = Interviewfragen
-trainer-row-practice = Üben
+trainer-row-practice = Übungsfragen
 trainer-row-exercises = Aufgaben
 trainer-row-lessons = Lektionen
 trainer-data = Deine Daten
@@ -227,17 +282,20 @@ trainer-import = Importieren
 trainer-delete = Fortschritt löschen
 trainer-deleted = Fortschritt gelöscht.
 trainer-imported = Fortschritt importiert.
-trainer-import-failed = Diese Datei ist kein Export des Trainers. Suche nach einer Datei namens conclave-trainer.json.
+trainer-import-failed = Diese Datei enthält keinen exportierten Fortschritt. Suche nach einer Datei namens conclave-trainer.json.
 trainer-rate = Wie lief es?
 trainer-rate-correct = Gewusst
 trainer-rate-missed = Nicht gewusst
+trainer-rate-reading = Könntest du diese Antwort frei geben?
+trainer-rate-reading-correct = Ja
+trainer-rate-reading-missed = Noch nicht
 trainer-saved-correct = Gespeichert.
 trainer-saved-missed = Gespeichert. Diese Frage kommt später noch einmal.
 trainer-model-answer = Musterantwort (etwa 90 Sekunden)
 trainer-misconception = Häufiger Irrtum
 trainer-missed-points = Das hat gefehlt
 trainer-missed-nothing = Du hast alle Punkte genannt. Gut gemacht.
-trainer-watch = Simulation ansehen
+trainer-read-more = Mehr dazu
 
 ## Exercises
 
@@ -403,7 +461,6 @@ grade-csv-unclosed-quote = in der Zeile für "{ $name }" wird ein Anführungszei
 ## Scenes
 
 scenes-title = Meine Szenen
-scenes-about = Mach aus Momenten deiner Läufe beschriftete Folien zum Präsentieren, Drucken oder Teilen.
 scenes-intro = Eine Szene ist ein gespeicherter Moment eines Laufs mit deiner eigenen Beschriftung. Ordne deine Szenen und präsentiere oder drucke sie.
 scenes-first = Erstelle deine erste Szene
 scenes-first-run = Starte einen Lauf und löse die Fehler aus, die du zeigen willst.

@@ -3,15 +3,18 @@
 ## Overview
 
 learn-title = Learn
-learn-intro = Each lesson plays a live simulation and pauses so you can predict what happens next.
+learn-intro = Learn leader election in short lessons. Each one plays a simulation and asks you to predict what happens next.
 learn-all-lessons = All lessons
-learn-group-start = Start here
-learn-group-algorithms = Election algorithms
-learn-group-failures = Failure modes
 learn-practice = Practice
-learn-practice-about = Choose an algorithm and a difficulty level, then answer random questions and watch what happens.
+learn-practice-about = Predict what happens next in random scenarios. Questions that you miss come back later.
 learn-interview-prep = Interview prep
-learn-interview-prep-about = Common interview questions, each with a model answer and a simulation.
+learn-interview-prep-about = Interview tomorrow? Follow a 15-minute or 60-minute plan with model answers.
+learn-interview-prep-open = Prepare for an interview
+learn-for-teachers = For teachers
+learn-for-teachers-about = Get a ready-made lecture, worksheets, exercises and grading in the browser.
+learn-for-teachers-open = Plan a class
+learn-test-yourself = Test yourself
+learn-reference = Reference
 learn-real-systems = Real systems
 learn-real-systems-about = Default settings, fencing and well-known failures in etcd, Kafka, ZooKeeper, Kubernetes and other systems.
 learn-analyze-logs = Analyze cluster logs
@@ -24,6 +27,22 @@ learn-algorithm-and-minutes =
         [one] 1 minute
        *[other] { $minutes } minutes
     }
+
+## Course
+
+course-title = Course
+course-lessons = Course lessons
+course-start = Start the course
+course-continue = Continue
+course-progress = { $finished } of { $total } lessons finished
+course-unit-progress = { $finished } of { $total } finished · { $minutes } min
+course-resume-at = Continue at step { $step }
+course-finished = Finished
+course-complete = You've finished the course.
+course-open-exercises = Try the exercises
+course-next-lesson = Next lesson: { $title }
+course-next-exercises = Next: Try the exercises
+course-practice = Practice questions
 
 ## Loading and errors
 
@@ -56,14 +75,10 @@ learn-running = The simulation is running.
 learn-try-it-yourself = Try it yourself
 learn-free-play = You're in control. You can return to the lesson at any time, and your changes won't affect it.
 learn-back-to-lesson = Back to the lesson
-learn-next-lesson = Next lesson:{" "}
-# The next four read as one line with two links: "You've finished this lesson. Choose another lesson or try some practice questions."
-learn-finished = You've finished this lesson.{" "}
-learn-finished-choose-another = Choose another lesson
-learn-finished-or = {" "}or{" "}
-learn-finished-practice = try some practice questions
 learn-sources-label = Sources:{" "}
 learn-simulation = Simulation
+learn-show-simulation = Show the simulation
+learn-hide-simulation = Hide the simulation
 learn-timeline = Simulation controls
 learn-diagram = Diagram
 learn-diagram-hint = Show every leader and message in this run as a space-time diagram
@@ -86,6 +101,7 @@ learn-easy = Easy
 learn-medium = Medium
 learn-hard = Hard
 learn-next-question = Next question
+learn-practice-review = Review: you missed this question earlier.
 learn-no-matching-question = There are no questions for this algorithm at this difficulty level.
 learn-no-question-generated = Couldn't generate a question of this type. Choose “Next question” to try again.
 learn-no-answers-yet = No answers yet. Your score is stored only on this device.
@@ -94,14 +110,15 @@ learn-reset-score = Reset score
 
 ## Interview prep
 
-learn-interview-intro = Answer each question out loud, then check the model answer and rate yourself. The Trainer repeats the questions you missed.
+learn-interview-intro = Answer out loud, read the model answer, then rate yourself. Your ratings are saved in this browser, and the questions you miss come up for review.
 learn-mock-interviews = Mock interviews
 learn-questions = Questions
 learn-all-questions = All questions
+learn-question-to-review = Needs review
 learn-open-cheat-sheet = Open the one-page cheat sheet
 # Followed by a number.
 learn-hint = Hint{" "}
-learn-think-aloud = Answer out loud. For now, the simulation shows only the starting state.
+learn-think-aloud = Answer out loud, as you would in the interview.
 learn-start-timer = Start the timer
 learn-show-answer = Show answer
 learn-key-points = Key points to cover
@@ -112,16 +129,43 @@ learn-follow-ups = Follow-up questions
 learn-time-left = Time left
 learn-time-up = Time's up.
 learn-mock-not-found = This mock interview doesn't exist.
-learn-mock-length = { $parts } parts, { $minutes } minutes.
+learn-mock-length = { $parts } parts, { $minutes } minutes of speaking time.
 learn-mock-part-of = Part { $number } of { $total }
-learn-mock-key-points = What the interviewer is looking for
-learn-mock-related-question = See the model answer and simulation
+learn-mock-resume-at = Continue at part { $number } of { $total }
+learn-mock-how = Answer each part out loud before the timer runs out. Then read the model answer and check off the points you covered. Your place is saved, so you can leave and come back.
+learn-mock-answer-aloud = Answer out loud before you look at the model answer.
+learn-mock-model-answer = Model answer
+learn-mock-key-points = Check off the points you covered
+learn-mock-related-question = Read more and see it simulated
 learn-mock-start = Start
 learn-mock-restart = Start over
-learn-mock-answered = Check my answer
+learn-mock-answered = Show model answer
 learn-mock-next = Next part
+learn-mock-previous = Previous part
 learn-mock-finish = Finish
 learn-mock-over = That's the end of the interview. What would you say differently next time?
+learn-mock-result = You covered { $covered } of { $total } points.
+
+## Study plans for an interview
+
+plan-heading = My interview is tomorrow
+plan-intro = Both plans start with the essentials: use a coordination service such as ZooKeeper or etcd, raise split brain and fencing tokens, and explain Raft at a high level.
+plan-start = Start the plan
+plan-see-steps = See the steps
+plan-progress = { $finished } of { $total } steps finished, { $minutes } min left
+plan-all-steps-finished = All { $total } steps finished. Good luck!
+plan-minutes = { $minutes } min
+plan-step-of = Step { $number } of { $total } · { $minutes } min
+plan-next = Next step
+plan-next-step = Next step ({ $minutes } min): { $title }
+plan-finish = Finish plan
+plan-next-plan = Next: { $title }
+plan-more-questions = Practice more questions
+plan-activity-read = Read the model answer and watch the simulation
+plan-activity-answer = Answer out loud, then compare with the model answer
+plan-activity-mock = Mock interview with model answers
+plan-activity-sheet = Read the one-page summary
+plan-time-note = Times assume that you read about 200 words per minute and skip the follow-up questions. Your progress is saved in this browser, and a step that is in both plans counts for both.
 
 ## Teacher notes
 
@@ -186,19 +230,30 @@ cheat-sheet-column-complexity = Complexity
 cheat-sheet-column-consistency = Consistency
 cheat-sheet-column-failover = Failover time
 cheat-sheet-column-messages = Messages
-cheat-sheet-column-isolated = Unfenced store corrupted (partition)
-cheat-sheet-column-paused = Unfenced store corrupted (pause)
+cheat-sheet-column-isolated = Unfenced external store corrupted (partition)
+cheat-sheet-column-paused = Unfenced external store corrupted (pause)
 cheat-sheet-column-token = Fencing token
 cheat-sheet-column-used-by = Used by
-cheat-sheet-method = Leader election alone doesn't protect an external store. You also need a fencing token. The two “corrupted” columns count runs in which a stale leader overwrote newer data in a store with fencing off. In the partition column, the leader is partitioned from everything but the store. In the pause column, the leader pauses for 4 s in the middle of a write. Fencing prevents corruption in both cases, provided the algorithm supplies a token. Failover times and message counts (excluding heartbeats) are medians, measured from the crash until a new leader is elected. All runs use five nodes, 10 to 20 ms latency, a 1 s failure detection timeout and the same 100 seeds. Each number links to a run in this simulator.
+cheat-sheet-damage-note = The “corrupted” columns describe an external store with fencing off, not the algorithm's own data. Leader election alone doesn't protect such a store.
+cheat-sheet-unfenced = runs without fencing
+cheat-sheet-myth = Myth:
+cheat-sheet-fact = Fact:
+cheat-sheet-method = The two “corrupted” columns count runs in which a stale leader overwrote newer data in a store with fencing off. In the partition column, the leader is partitioned from everything but the store. In the pause column, the leader pauses for 4 s in the middle of a write. Fencing prevents corruption in both cases, provided the algorithm supplies a token. Failover times and message counts (excluding heartbeats) are medians, measured from the crash until a new leader is elected. All runs use five nodes, 10 to 20 ms latency, a 1 s failure detection timeout and the same 100 seeds. Each number links to a run in this simulator.
 cheat-sheet-reproduce = Reproduce these numbers
 cheat-sheet-further-reading = Further reading
 
-## Trainer
+## Review and progress
 
-trainer-title = Trainer
-trainer-about = Use spaced repetition to review the questions you missed.
-trainer-intro = If you miss a question, the Trainer repeats it after ten minutes, and again after one, three and seven days.
+trainer-title = Review and progress
+trainer-title-with-due = Review and progress ({ $count } due)
+trainer-tabs = Practice pages
+trainer-about = Repeat the questions you missed, and export your progress.
+trainer-about-with-due =
+    { $count ->
+        [one] 1 question is due for review.
+       *[other] { $count } questions are due for review.
+    }
+trainer-intro = If you miss a practice or interview question, it comes up for review after ten minutes, and again after one, three and seven days.
 trainer-due = Due for review
 trainer-nothing-due = Nothing is due right now.
 trainer-due-practice =
@@ -217,7 +272,7 @@ trainer-column-seen = Seen
 trainer-column-correct = Correct
 trainer-column-missed = Missed
 trainer-row-interview = Interview questions
-trainer-row-practice = Practice
+trainer-row-practice = Practice questions
 trainer-row-exercises = Exercises
 trainer-row-lessons = Lessons
 trainer-data = Your data
@@ -227,17 +282,20 @@ trainer-import = Import
 trainer-delete = Delete progress
 trainer-deleted = Progress deleted.
 trainer-imported = Progress imported.
-trainer-import-failed = This file isn't a Trainer export. Look for a file named conclave-trainer.json.
+trainer-import-failed = This file isn't a progress export. Look for a file named conclave-trainer.json.
 trainer-rate = How did you do?
 trainer-rate-correct = I got it
 trainer-rate-missed = I missed it
+trainer-rate-reading = Could you give this answer without looking?
+trainer-rate-reading-correct = Yes
+trainer-rate-reading-missed = Not yet
 trainer-saved-correct = Saved.
 trainer-saved-missed = Saved. You'll see this question again later.
 trainer-model-answer = Model answer (about 90 seconds)
 trainer-misconception = Common misconception
 trainer-missed-points = Points you missed
 trainer-missed-nothing = You covered every point. Well done.
-trainer-watch = Watch the simulation
+trainer-read-more = Read more
 
 ## Exercises
 
@@ -420,7 +478,6 @@ grade-csv-unclosed-quote = the row for "{ $name }" has an unclosed quotation mar
 ## Scenes
 
 scenes-title = My scenes
-scenes-about = Turn moments from your runs into captioned slides to present, print or share.
 scenes-intro = A scene is a saved moment from a run, with your own caption. Arrange your scenes in order, then present or print them.
 scenes-first = Create your first scene
 scenes-first-run = Start a run and inject the faults you want to show.

@@ -150,6 +150,12 @@ fn other_texts() -> Vec<NamedText> {
     let rows = parse_trade_offs(&read_asset("interview/trade-off")).expect("rows").into_iter();
     let rows = rows.flat_map(|row| [row.idea, row.complexity, row.consistency, row.fencing, row.used_by]);
     let mut texts = named_texts("cheat sheet", index.facts.into_iter().flat_map(|(_, lines)| lines).chain(rows));
+    texts.extend(named_texts("cheat sheet", index.myths.iter().map(|myth| format!("{} {}", myth.myth, myth.fact))));
+    for mock in index.mocks {
+        // An answer may name a system in passing, but any link in it must be a valid source.
+        let answers = mock.prompts.into_iter().map(|prompt| prompt.model_answer);
+        texts.extend(named_texts(&mock.id, answers.filter(|answer| !urls(answer).is_empty())));
+    }
     for card in index.questions {
         let question = parse_card(&read_asset(&format!("interview/{}", card.id))).expect("a card");
         let answers = question.follow_ups.into_iter().map(|(_, answer)| answer);

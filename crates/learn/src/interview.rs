@@ -2,7 +2,12 @@
 
 use crate::content::{ContentError, parse_content, parse_list, qa_pairs};
 use crate::lesson::walkthrough::Walkthrough;
+use crate::study_plan::{Activity, PlanStep, StudyPlan};
+use conclave_text::t;
 use serde::{Deserialize, Deserializer};
+
+/// The time that a candidate gets to answer an interview question out loud.
+pub const THINKING_TIME_S: u64 = 120;
 
 /// An entry in the list of interview practice questions (cards).
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
@@ -58,6 +63,9 @@ pub struct Prompt {
     #[serde(rename = "say")]
     pub text: String,
     pub seconds: u64,
+    /// A complete answer to say out loud.
+    #[serde(rename = "aloud")]
+    pub model_answer: String,
     /// Points that the interviewer listens for.
     #[serde(default, rename = "listen")]
     pub rubric: Vec<String>,
@@ -95,15 +103,50 @@ pub struct Measurement {
     pub url: String,
 }
 
+/// A common false belief and its correction.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct Myth {
+    pub myth: String,
+    pub fact: String,
+}
+
 /// The content of the interview overview page and the cheat sheet.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct InterviewIndex {
+    pub plans: Vec<StudyPlan>,
+    /// All interview questions, with the essential ones first.
     pub questions: Vec<CardSummary>,
     pub mocks: Vec<MockInterview>,
     #[serde(deserialize_with = "facts")]
     pub facts: Vec<(String, Vec<String>)>,
+    pub myths: Vec<Myth>,
     #[serde(default, rename = "reading")]
     pub further_reading: Vec<String>,
+}
+
+impl InterviewIndex {
+    pub fn plan(&self, id: &str) -> Option<&StudyPlan> {
+        self.plans.iter().find(|plan| plan.id == id)
+    }
+
+    /// The title of the page that a study plan's step opens. Empty if there is no such page.
+    pub fn step_title(&self, step: &PlanStep) -> String {
+        let title = match step.activity {
+            Activity::Read | Activity::Answer => {
+                self.questions.iter().find(|card| card.id == step.id).map(|card| card.title.clone())
+            }
+            Activity::Mock => self.mocks.iter().find(|mock| mock.id == step.id).map(|mock| mock.title.clone()),
+            Activity::CheatSheet => Some(t!("cheat-sheet-title").to_owned()),
+        };
+        title.unwrap_or_default()
+    }
+}
+
+impl MockInterview {
+    /// The total time allowed for answering, which excludes reading the model answers.
+    pub fn speaking_minutes(&self) -> u64 {
+        self.prompts.iter().map(|prompt| prompt.seconds).sum::<u64>().div_ceil(60)
+    }
 }
 
 /// Parses the content file of the interview overview page, `interview/index`.

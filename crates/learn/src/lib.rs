@@ -4,14 +4,17 @@
 //! and exercises are found by running it. The web app fetches the content files on demand.
 
 pub mod content;
+pub mod course;
 pub mod exercise;
 mod facts;
 mod incidents;
 pub mod interview;
 pub mod lesson;
+pub mod mock_attempt;
 pub mod prediction;
 pub mod real_systems;
 pub mod scenes;
+pub mod study_plan;
 pub mod suggestion;
 mod text_links;
 mod trainer_progress;

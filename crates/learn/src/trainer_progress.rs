@@ -1,6 +1,7 @@
-//! A learner's progress in the trainer, with spaced repetition of missed items. Times are in seconds from any epoch.
+//! A learner's progress in all of Learn, with spaced repetition of missed items. Times are in seconds from any epoch.
 
 use crate::content::{ContentError, parse_content};
+use crate::mock_attempt::MockAttempt;
 use conclave_formats::syntax::to_json_line;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -11,12 +12,18 @@ const DAY_S: u64 = 86_400;
 const REVIEW_INTERVALS_S: [u64; 4] = [10 * MINUTE_S, DAY_S, 3 * DAY_S, 7 * DAY_S];
 /// The `kind` field that identifies a progress file.
 const FILE_KIND: &str = "conclave-trainer";
+/// The item that holds practice answers known only from the separate score that earlier releases kept.
+const LEGACY_SCORE_ID: &str = "practice/earlier-score";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ItemProgress {
     pub correct: u64,
     pub missed: u64,
     pub last_seen_s: u64,
+    /// Whether the learner has ever completed this lesson, mock interview or study plan step.
+    pub finished: bool,
+    /// The one-based step at which the learner left a lesson, or 0 if unknown.
+    pub position: usize,
     /// The next review, as (index into `REVIEW_INTERVALS_S`, time in seconds). `None` if learned or never missed.
     due: Option<(usize, u64)>,
 }
@@ -25,6 +32,8 @@ pub struct ItemProgress {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct TrainerProgress {
     entries: BTreeMap<String, ItemProgress>,
+    /// The latest attempt at each mock interview, by the interview's id.
+    mocks: BTreeMap<String, MockAttempt>,
 }
 
 impl TrainerProgress {
@@ -36,13 +45,73 @@ impl TrainerProgress {
         self.entries.is_empty()
     }
 
-    pub fn record_read(&mut self, id: &str, now: u64) {
-        self.entries.entry(id.to_owned()).or_default().last_seen_s = now;
+    pub fn is_finished(&self, id: &str) -> bool {
+        self.get(id).is_some_and(|entry| entry.finished)
+    }
+
+    /// Records that the learner is at the one-based step `position` of a lesson.
+    pub fn record_position(&mut self, id: &str, position: usize, now: u64) {
+        self.touch(id, now).position = position;
+    }
+
+    pub fn record_finished(&mut self, id: &str, now: u64) {
+        self.touch(id, now).finished = true;
+    }
+
+    /// Marks an item as unfinished, keeping its answers and reviews.
+    pub fn reopen(&mut self, id: &str) {
+        if let Some(entry) = self.entries.get_mut(id) {
+            entry.finished = false;
+        }
+    }
+
+    fn touch(&mut self, id: &str, now: u64) -> &mut ItemProgress {
+        let entry = self.entries.entry(id.to_owned()).or_default();
+        entry.last_seen_s = now;
+        entry
+    }
+
+    pub fn mock_attempt(&self, mock_id: &str) -> MockAttempt {
+        self.mocks.get(mock_id).cloned().unwrap_or_default()
+    }
+
+    pub fn record_mock_attempt(&mut self, mock_id: &str, mut attempt: MockAttempt, now: u64) {
+        attempt.updated_s = now;
+        self.mocks.insert(mock_id.to_owned(), attempt);
+    }
+
+    /// The practice score, as (correct answers, all answers).
+    pub fn practice_score(&self) -> (u64, u64) {
+        let (_, correct, missed) = self.totals("practice/");
+        (correct, correct + missed)
+    }
+
+    /// Sets the practice score to zero. Missed questions stay scheduled for review.
+    pub fn reset_practice_score(&mut self) {
+        self.entries.remove(LEGACY_SCORE_ID);
+        for (_, entry) in self.entries.iter_mut().filter(|(id, _)| id.starts_with("practice/")) {
+            (entry.correct, entry.missed) = (0, 0);
+        }
+    }
+
+    /// Takes over the practice score that earlier releases stored separately as `correct/total`. Answers that are
+    /// already recorded here aren't counted twice, and a malformed score is ignored.
+    pub fn absorb_legacy_score(&mut self, score: &str) {
+        let number = |text: &str| text.parse::<u32>().ok().map(u64::from);
+        let parsed = score.split_once('/').and_then(|(correct, total)| number(correct).zip(number(total)));
+        let Some((correct, total)) = parsed else { return };
+        let (_, known_correct, known_missed) = self.totals("practice/");
+        let extra_correct = correct.saturating_sub(known_correct);
+        let extra_missed = total.saturating_sub(correct).saturating_sub(known_missed);
+        if extra_correct + extra_missed > 0 {
+            let entry = self.entries.entry(LEGACY_SCORE_ID.to_owned()).or_default();
+            entry.correct += extra_correct;
+            entry.missed += extra_missed;
+        }
     }
 
     pub fn record_answer(&mut self, id: &str, is_correct: bool, now: u64) {
-        let entry = self.entries.entry(id.to_owned()).or_default();
-        entry.last_seen_s = now;
+        let entry = self.touch(id, now);
         entry.correct += u64::from(is_correct);
         entry.missed += u64::from(!is_correct);
         let next = match entry.due {
@@ -68,6 +137,11 @@ impl TrainerProgress {
         entries.filter_map(|(id, entry)| Some((entry.due?.1, id.as_str())))
     }
 
+    /// Whether the item was missed and hasn't been learned since.
+    pub fn needs_review(&self, id: &str) -> bool {
+        self.get(id).is_some_and(|entry| entry.due.is_some())
+    }
+
     /// Returns (items seen, correct answers, misses) for the ids that start with `prefix`.
     pub fn totals(&self, prefix: &str) -> (u64, u64, u64) {
         let entries = self.entries.iter().filter(|(id, _)| id.starts_with(prefix));
@@ -76,23 +150,34 @@ impl TrainerProgress {
         })
     }
 
-    /// Merges progress from another device, keeping the more recent entry for each item.
+    /// Merges progress from another device, keeping the more recent entry for each item. An item that was finished on
+    /// either device stays finished.
     pub fn merge(&mut self, other: TrainerProgress) {
         for (id, entry) in other.entries {
             let existing = self.entries.entry(id).or_default();
+            let finished = existing.finished || entry.finished;
             if entry.last_seen_s >= existing.last_seen_s {
                 *existing = entry;
+            }
+            existing.finished = finished;
+        }
+        for (id, attempt) in other.mocks {
+            let existing = self.mocks.entry(id).or_default();
+            if attempt.updated_s >= existing.updated_s {
+                *existing = attempt;
             }
         }
     }
 
     pub fn to_json(&self) -> String {
         let entry = |(id, entry): (&String, &ItemProgress)| {
-            let &ItemProgress { correct, missed, last_seen_s, due } = entry;
+            let &ItemProgress { correct, missed, last_seen_s, finished, position, due } = entry;
             let (step, due_s) = due.unzip();
-            (id.clone(), StoredItem { right: correct, missed, last_s: last_seen_s, step, due_s })
+            let (finished, position) = (finished.then_some(true), (position > 0).then_some(position));
+            (id.clone(), StoredItem { right: correct, missed, last_s: last_seen_s, step, due_s, finished, position })
         };
-        to_json_line(&ProgressFile { kind: FILE_KIND.into(), entries: self.entries.iter().map(entry).collect() })
+        let entries = self.entries.iter().map(entry).collect();
+        to_json_line(&ProgressFile { kind: FILE_KIND.into(), entries, mocks: self.mocks.clone() })
     }
 
     /// Parses a saved or exported progress file.
@@ -105,11 +190,12 @@ impl TrainerProgress {
             return Err(ContentError::WrongKind { expected: FILE_KIND });
         }
         let entry = |(id, stored): (String, StoredItem)| {
-            let StoredItem { right: correct, missed, last_s, step, due_s } = stored;
+            let StoredItem { right: correct, missed, last_s, step, due_s, finished, position } = stored;
+            let (finished, position) = (finished.unwrap_or_default(), position.unwrap_or_default());
             let due = step.map(|step| step.min(REVIEW_INTERVALS_S.len() - 1)).zip(due_s);
-            (id, ItemProgress { correct, missed, last_seen_s: last_s, due })
+            (id, ItemProgress { correct, missed, last_seen_s: last_s, finished, position, due })
         };
-        Ok(TrainerProgress { entries: file.entries.into_iter().map(entry).collect() })
+        Ok(TrainerProgress { entries: file.entries.into_iter().map(entry).collect(), mocks: file.mocks })
     }
 }
 
@@ -118,6 +204,8 @@ impl TrainerProgress {
 struct ProgressFile {
     kind: String,
     entries: BTreeMap<String, StoredItem>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    mocks: BTreeMap<String, MockAttempt>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -129,6 +217,10 @@ struct StoredItem {
     step: Option<usize>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     due_s: Option<u64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    finished: Option<bool>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    position: Option<usize>,
 }
 
 #[cfg(test)]
@@ -156,7 +248,7 @@ mod tests {
     fn merge_keeps_the_more_recent_entry() {
         let (mut local, mut remote) = (TrainerProgress::default(), TrainerProgress::default());
         local.record_answer("a", false, 10);
-        local.record_read("b", 10);
+        local.record_position("b", 1, 10);
         remote.record_answer("a", true, 20);
         remote.merge(TrainerProgress::parse(&local.to_json()).expect("exported progress parses"));
         assert_eq!((remote.totals("a"), remote.totals("b")), ((1, 1, 0), (1, 0, 0)));

@@ -1,9 +1,10 @@
 //! The printable one-page cheat sheet. A test checks that its measured columns match a lab experiment.
 
 use super::content_loader::{fetch, render_loaded};
+use super::interview::plan_navigation::NextStepButton;
 use super::linked_text::render_linked;
 use super::teacher_notes::print;
-use conclave_learn::interview::{Measurement, TradeOffRow, parse_index, parse_trade_offs};
+use conclave_learn::interview::{Measurement, Myth, TradeOffRow, parse_index, parse_trade_offs};
 use conclave_text::messages::cheat_sheet;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -15,6 +16,9 @@ pub fn CheatSheetPage() -> impl IntoView {
     let table = render_loaded(rows, |rows| {
         // Each number links to the run that produced it.
         let render_measurement = |Measurement { text, url }: Measurement| view! { <a href=url>{text}</a> };
+        let render_damage = move |damage: Measurement| {
+            view! { {render_measurement(damage)}<small class="no-print">{t!("cheat-sheet-unfenced")}</small> }
+        };
         let row = move |row: TradeOffRow| {
             view! {
                 <tr>
@@ -24,8 +28,8 @@ pub fn CheatSheetPage() -> impl IntoView {
                     <td>{row.consistency}</td>
                     <td class="num">{render_measurement(row.failover)}</td>
                     <td class="num">{render_measurement(row.messages)}</td>
-                    <td class="num">{render_measurement(row.partition_damage)}</td>
-                    <td class="num">{render_measurement(row.pause_damage)}</td>
+                    <td class="num">{render_damage(row.partition_damage)}</td>
+                    <td class="num">{render_damage(row.pause_damage)}</td>
                     <td>{row.fencing}</td>
                     <td>{render_linked(&row.used_by)}</td>
                 </tr>
@@ -48,16 +52,30 @@ pub fn CheatSheetPage() -> impl IntoView {
             view! { <section><h2>{title}</h2><ul class="bullets">{lines.iter().map(|line| view! { <li>{render_linked(line)}</li> }).collect_view()}</ul></section> }
         };
         let reading = (t!("cheat-sheet-further-reading").to_owned(), index.further_reading);
-        view! { <div class="facts">{index.facts.into_iter().chain([reading]).map(render_group).collect_view()}</div> }
-            .into_any()
+        let render_myth = |Myth { myth, fact }: Myth| {
+            view! { <li><b>{t!("cheat-sheet-myth")}</b>" "{render_linked(&myth)}" "<b>{t!("cheat-sheet-fact")}</b>" "{render_linked(&fact)}</li> }
+        };
+        view! {
+            <div class="facts">
+                {index.facts.into_iter().map(render_group).collect_view()}
+                <section>
+                    <h2>{t!("learn-misconceptions")}</h2>
+                    <ul class="bullets myths">{index.myths.into_iter().map(render_myth).collect_view()}</ul>
+                </section>
+                {render_group(reading)}
+            </div>
+        }
+        .into_any()
     });
     view! {
         <article class="learn-paper sheet">
             <p class="crumb no-print"><a href="#/learn">{t!("learn-all-lessons")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
             <h1>{t!("cheat-sheet-title")}</h1>
+            <p class="sheet-note">{t!("cheat-sheet-damage-note")}</p>
             {table}
             <p class="src">{t!("cheat-sheet-method")}" "<a class="no-print" href=cheat_sheet::EXPERIMENT_URL>{t!("cheat-sheet-reproduce")}</a></p>
             {facts}
+            <NextStepButton/>
         </article>
     }
 }

@@ -18,7 +18,7 @@ pub fn IncidentList() -> impl IntoView {
         let render_item = |incident: Incident| view! { <li><a href=format!("#/learn/incident/{}", incident.id)>{incident.title}</a></li> };
         view! { <ul class="incidents">{incidents.into_iter().map(render_item).collect_view()}</ul> }.into_any()
     };
-    view! { <section class="what-happened"><h2>{t!("incident-heading")}</h2>{list}</section> }
+    view! { <h3>{t!("incident-heading")}</h3>{list} }
 }
 
 #[component]

@@ -1,59 +1,61 @@
-//! The Learn index page: all lessons, and links to the other sections.
+//! The Learn index page: entrances to the course, interview prep and teaching, then the lessons and reference material.
 
 use super::content_loader::{fetch, render_loaded};
+use super::course::outline::{CourseEntrance, CourseOutline};
 use super::incidents::IncidentList;
-use super::thumbnail::LessonThumbnail;
+use super::trainer::storage;
 use crate::ui::loading::languages;
-use conclave_learn::lesson::{LessonSummary, parse_index};
-use conclave_text::messages::learn;
-use conclave_text::{Words, t};
+use conclave_learn::course::Course;
+use conclave_text::t;
 use leptos::prelude::*;
-
-fn columns() -> [(&'static str, &'static str); 3] {
-    [
-        ("start", t!("learn-group-start")),
-        ("five", t!("learn-group-algorithms")),
-        ("breaking", t!("learn-group-failures")),
-    ]
-}
-
-fn sections() -> [(&'static str, &'static str, &'static str); 8] {
-    [
-        ("#/learn/exercises", t!("exercise-list-title"), t!("exercise-list-about")),
-        ("#/learn/scenes", t!("scenes-title"), t!("scenes-about")),
-        ("#/learn/practice", t!("learn-practice"), t!("learn-practice-about")),
-        ("#/learn/interview", t!("learn-interview-prep"), t!("learn-interview-prep-about")),
-        ("#/learn/trainer", t!("trainer-title"), t!("trainer-about")),
-        ("#/learn/wild", t!("learn-real-systems"), t!("learn-real-systems-about")),
-        ("#/logs", t!("learn-analyze-logs"), t!("learn-analyze-logs-about")),
-        ("#/learn/sheet", t!("learn-cheat-sheet"), t!("learn-cheat-sheet-about")),
-    ]
-}
 
 #[component]
 pub fn IndexPage() -> impl IntoView {
-    let cards = fetch("lessons/index.json".into(), parse_index);
-    render_loaded(cards, |cards| {
-        let render_column = |(id, name): (&'static str, &'static str)| {
-            let in_column = cards.iter().filter(|card| card.column == id);
-            view! {
-                <section class="lesson-column">
-                    <h2>{name}</h2>
-                    <ul>{in_column.map(|card| view! { <li><LessonCard card=card.clone() all=cards.clone()/></li> }).collect_view()}</ul>
-                </section>
-            }
+    let course = fetch("lessons/index.json".into(), Course::parse);
+    render_loaded(course, |course| {
+        let review_about = match storage::due_count(&storage::load()) {
+            0 => t!("trainer-about").to_owned(),
+            count => t!("trainer-about-with-due", count),
         };
         view! {
-            <div class="learn-wide">
+            <div class="learn-wide learn-home">
                 <h1>{t!("learn-title")}</h1>
-                <p class="lead">{t!("learn-intro")}</p>
-                <ul class="ways-in">
-                    {sections().into_iter().map(|(href, name, description)| view! {
-                        <li><a href=href class="way-in"><b>{name}</b><span>{description}</span></a></li>
-                    }).collect_view()}
-                </ul>
-                <IncidentList/>
-                <div class="lesson-columns">{columns().into_iter().map(render_column).collect_view()}</div>
+                <div class="entrances">
+                    <CourseEntrance course=course.clone()/>
+                    <section class="entrance">
+                        <h2>{t!("learn-interview-prep")}</h2>
+                        <p>{t!("learn-interview-prep-about")}</p>
+                        <p class="go"><a class="btn" data-act="Interview" href="#/learn/interview">{t!("learn-interview-prep-open")}</a></p>
+                    </section>
+                    <section class="entrance">
+                        <h2>{t!("learn-for-teachers")}</h2>
+                        <p>{t!("learn-for-teachers-about")}</p>
+                        <p class="go">
+                            <a class="btn" data-act="Teachers" href="#/learn/teachers">{t!("learn-for-teachers-open")}</a>
+                            <a href="#/learn/scenes">{t!("scenes-title")}</a>
+                        </p>
+                    </section>
+                </div>
+                <div class="home-columns">
+                    <CourseOutline course/>
+                    <section>
+                        <h2>{t!("learn-test-yourself")}</h2>
+                        <ul class="link-list">
+                            {render_link("#/learn/exercises", t!("exercise-list-title"), t!("exercise-list-about"))}
+                            {render_link("#/learn/practice", t!("learn-practice"), t!("learn-practice-about"))}
+                            {render_link("#/learn/trainer", t!("trainer-title"), &review_about)}
+                        </ul>
+                    </section>
+                </div>
+                <section class="home-reference">
+                    <h2>{t!("learn-reference")}</h2>
+                    <ul class="ways-in link-list">
+                        {render_link("#/learn/wild", t!("learn-real-systems"), t!("learn-real-systems-about"))}
+                        {render_link("#/learn/sheet", t!("learn-cheat-sheet"), t!("learn-cheat-sheet-about"))}
+                        {render_link("#/logs", t!("learn-analyze-logs"), t!("learn-analyze-logs-about"))}
+                    </ul>
+                    <IncidentList/>
+                </section>
                 {languages::alternatives().into_iter().map(|language| view! {
                     <p><a lang=language.code href=format!("{}#/learn", language.folder)>{language.name}</a></p>
                 }).collect_view()}
@@ -63,18 +65,6 @@ pub fn IndexPage() -> impl IntoView {
     })
 }
 
-#[component]
-fn LessonCard(card: LessonSummary, all: Vec<LessonSummary>) -> impl IntoView {
-    let title_of = |id: &String| Some(all.iter().find(|card| card.id == *id)?.title.clone());
-    let prerequisites: Vec<String> = card.prerequisites.iter().filter_map(title_of).collect();
-    let prerequisites = (!prerequisites.is_empty()).then(|| learn::prerequisites(&prerequisites));
-    let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
-    view! {
-        <a class="lesson-card" href=format!("#/learn/{}/1", card.id)>
-            <b>{card.title.clone()}</b>
-            <LessonThumbnail thumbnail=card.thumbnail/>
-            <span>{card.about.clone()}</span>
-            <small>{t!("learn-algorithm-and-minutes", algorithm, minutes = card.minutes)}{prerequisites.map(|prerequisites| view! { <br/>{prerequisites} })}</small>
-        </a>
-    }
+fn render_link(href: &'static str, name: &'static str, description: &str) -> AnyView {
+    view! { <li><a href=href>{name}</a><p>{description.to_owned()}</p></li> }.into_any()
 }

@@ -1,14 +1,17 @@
 //! The lesson page: the current step's text and question, and the navigation bar.
 
-use super::content_loader::{LoadState, fetch, render_loaded};
+use super::content_loader::{fetch, render_loaded};
+use super::course::lesson_end::LessonEnd;
 use super::guide::{Guide, GuideMode};
 use super::linked_text::render_linked;
 use super::route::{self, LearnRoute};
 use super::stage_pane::FreePlayButton;
 use super::step_navigation::{Pager, StepDots, StepQuestion, StepText};
+use super::trainer::storage;
 use crate::ui::app::preferences::prefers_reduced_motion;
 use conclave_formats::url::LearnPage;
-use conclave_learn::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
+use conclave_learn::course::lesson_key;
+use conclave_learn::lesson::{Lesson, parse_lesson};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -25,6 +28,7 @@ fn LessonView(id: String, lesson: Lesson, guide: Guide, route: RwSignal<LearnRou
     let error = guide.start(lesson.walkthrough, start_step).err().map(|error| error.to_string());
     let show_questions = route.with_untracked(|route| !route.view.skip_questions);
     sync_step_with_url(guide, route, LearnPage::Lesson(id.clone()));
+    save_progress(guide, route, &id);
     let at_end = move || guide.step.get() >= guide.last_step();
     let notes_url = format!("#/learn/teach/{id}");
     let sources = StoredValue::new(lesson.teacher.sources);
@@ -66,22 +70,21 @@ pub fn sync_step_with_url(guide: Guide, route: RwSignal<LearnRoute>, page: Learn
     });
 }
 
-/// Suggests what to do after a lesson's last step.
-#[component]
-fn LessonEnd(id: String) -> impl IntoView {
-    let cards = fetch("lessons/index.json".into(), parse_index);
-    let next = move || {
-        let LoadState::Ready(cards) = cards.get() else { return None };
-        let position = cards.iter().position(|card: &LessonSummary| card.id == id)?;
-        let next = cards.get(position + 1)?;
-        Some(
-            view! { <a class="btn primary" href=format!("#/learn/{}/1", next.id)>{t!("learn-next-lesson")}{next.title.clone()}</a> },
-        )
-    };
-    view! {
-        <p class="lesson-end">
-            {next}
-            <span>{t!("learn-finished")}<a href="#/learn">{t!("learn-finished-choose-another")}</a>{t!("learn-finished-or")}<a href="#/learn/practice">{t!("learn-finished-practice")}</a>"."</span>
-        </p>
-    }
+/// Saves the step that the learner is at, and marks the lesson as finished at its last step.
+fn save_progress(guide: Guide, route: RwSignal<LearnRoute>, id: &str) {
+    let (page, key) = (LearnPage::Lesson(id.to_owned()), lesson_key(id));
+    Effect::new(move |_| {
+        let step = guide.step.get();
+        let step_count = guide.stops.with(Vec::len);
+        // The guide is reset or belongs to another page while the learner navigates away.
+        if step_count == 0 || route.with_untracked(|route| route.page != page) {
+            return;
+        }
+        storage::update(|progress, now| {
+            progress.record_position(&key, step + 1, now);
+            if step + 1 == step_count {
+                progress.record_finished(&key, now);
+            }
+        });
+    });
 }

@@ -4,6 +4,7 @@
 
 pub mod cheat_sheet;
 mod content_loader;
+mod course;
 pub mod exercises;
 pub mod guide;
 pub mod header;
@@ -12,7 +13,6 @@ pub mod index;
 pub mod interview;
 pub mod lesson;
 pub mod linked_text;
-pub mod mock_interview;
 pub mod practice;
 mod prediction;
 pub mod real_systems;
@@ -20,10 +20,10 @@ pub mod route;
 pub mod scenes;
 pub mod shortcuts;
 pub mod stage_pane;
+pub mod stage_toggle;
 mod step_caption;
 mod step_navigation;
 pub mod tab_title;
 pub mod teacher_notes;
-mod thumbnail;
 pub mod trainer;
 pub mod worksheet;

@@ -1,10 +1,10 @@
-//! The practice page: generated prediction questions, filtered by algorithm and difficulty, and a stored score.
+//! The practice page: generated prediction questions, filtered by algorithm and difficulty. Missed ones come back.
 
 use super::content_loader::{fetch, render_loaded};
 use super::guide::Guide;
 use super::prediction::Prediction;
 use super::trainer::storage;
-use crate::ui::app::preferences::{read_setting, write_setting};
+use super::trainer::tabs::PracticeTabs;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::Moment;
 use conclave_learn::prediction::practice::{
@@ -13,8 +13,6 @@ use conclave_learn::prediction::practice::{
 use conclave_text::{Words, t};
 use leptos::prelude::*;
 
-/// Local storage key for the score, stored as correct/total (`3/5`).
-const SCORE_KEY: &str = "conclave.practice";
 /// The number of recent questions that are excluded from the next pick.
 const RECENT_LIMIT: usize = 10;
 
@@ -29,7 +27,6 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     let algorithm = RwSignal::new(String::new());
     let level = RwSignal::new(0_u64);
     let seed = RwSignal::new(seed_from_clock());
-    let score = RwSignal::new(load_score());
     let mut algorithms: Vec<String> = Vec::new();
     for situation in &situations {
         if !algorithms.contains(&situation.algorithm) {
@@ -59,27 +56,25 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
         }
     });
     let on_answer = Callback::new(move |is_correct: bool| {
-        score.update(|(correct, total)| {
-            *correct += u32::from(is_correct);
-            *total += 1;
-        });
-        save_score(score.get_untracked());
         if let Some(Ok(question)) = current.get_untracked() {
             storage::record_answer(&format!("practice/{}", question.id), is_correct);
         }
     });
-    let render_question = move || match current.get() {
+    let render_question = move || {
+        match current.get() {
         None => ().into_any(),
         Some(Ok(question)) => view! {
+            {storage::load().needs_review(&format!("practice/{}", question.id)).then(|| view! { <p class="aside-line">{t!("learn-practice-review")}</p> })}
             <p class="caption">{question.intro.clone()}</p>
             <Prediction guide question=question.question.clone() on_answer=Some(on_answer)/>
         }
         .into_any(),
         Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
+    }
     };
     let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
     let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
-    let score_text = move || match score.get() {
+    let score_text = move || match storage::watch().practice_score() {
         (_, 0) => t!("learn-no-answers-yet").into(),
         (correct, total) => t!("learn-score", correct, total = total),
     };
@@ -87,6 +82,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
         <article class="learn-column">
             <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
             <h1>{t!("learn-practice")}</h1>
+            <PracticeTabs is_review=false/>
             <div class="deal-bar">
                 <label class="field"><span class="field-name">{t!("learn-algorithm")}</span>
                     <select class="pick" data-act="Family" on:change=on_algorithm_change>
@@ -105,7 +101,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
                         <option value="3">{t!("learn-hard")}</option>
                     </select>
                 </label>
-                <button class="linkish" on:click=move |_| { score.set((0, 0)); save_score((0, 0)); }>{t!("learn-reset-score")}</button>
+                <button class="linkish" on:click=|_| storage::update(|progress, _| progress.reset_practice_score())>{t!("learn-reset-score")}</button>
             </div>
             {render_question}
         </article>
@@ -139,15 +135,4 @@ fn pick_question(
 fn seed_from_clock() -> u64 {
     let now = js_sys::Date::now();
     if now.is_finite() && now > 0.0 { now as u64 } else { 1 }
-}
-
-/// Loads the practice score as (correct, total). If storage is blocked, it starts at zero on each page load.
-fn load_score() -> (u32, u32) {
-    let stored = read_setting(SCORE_KEY);
-    let parts = stored.as_deref().and_then(|text| text.split_once('/'));
-    parts.and_then(|(correct, total)| Some((correct.parse().ok()?, total.parse().ok()?))).unwrap_or((0, 0))
-}
-
-fn save_score((correct, total): (u32, u32)) {
-    write_setting(SCORE_KEY, &format!("{correct}/{total}"));
 }

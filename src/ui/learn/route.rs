@@ -1,7 +1,7 @@
 //! Keeps the current Learn page and step in sync with the URL.
 
 use crate::ui::routing::{browser_url, router};
-use conclave_formats::url::{AppRoute, LearnPage, Page, PageKind, ViewOptions};
+use conclave_formats::url::{AppRoute, LearnPage, Page, PageKind, Url, ViewOptions};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
@@ -12,6 +12,8 @@ pub struct LearnRoute {
     /// One-based lesson step.
     pub step: usize,
     pub view: ViewOptions,
+    /// The id of the study plan that this page was opened from.
+    pub plan: Option<String>,
 }
 
 /// Returns a signal that follows the URL.
@@ -40,6 +42,8 @@ pub fn watch() -> RwSignal<LearnRoute> {
 fn reset_scroll_and_focus() {
     if let Some(column) = document().get_element_by_id("learn-text") {
         column.set_scroll_top(0);
+        // On short screens the window scrolls instead of the column.
+        window().scroll_to_with_x_and_y(0.0, 0.0);
         if let Ok(column) = column.dyn_into::<web_sys::HtmlElement>() {
             let _ = column.focus();
         }
@@ -49,9 +53,10 @@ fn reset_scroll_and_focus() {
 fn current_route() -> LearnRoute {
     let AppRoute { page, view, .. } = browser_url::current_route();
     browser_url::mark_active();
+    let plan = Url::parse(&browser_url::hash()).study_plan();
     match page {
-        Page::Learn { page, step } => LearnRoute { page, step, view },
-        _ => LearnRoute { page: LearnPage::Index, step: 1, view },
+        Page::Learn { page, step } => LearnRoute { page, step, view, plan },
+        _ => LearnRoute { page: LearnPage::Index, step: 1, view, plan },
     }
 }
 
@@ -61,6 +66,6 @@ pub fn push_step(route: RwSignal<LearnRoute>, step: usize) {
         return;
     }
     route.update(|route| route.step = step);
-    let LearnRoute { page, step, view } = route.get_untracked();
+    let LearnRoute { page, step, view, .. } = route.get_untracked();
     browser_url::push(&AppRoute { view, ..AppRoute::new(Page::Learn { page, step }) }.to_string());
 }

@@ -2,6 +2,7 @@
 
 use super::guide::{Guide, GuideMode};
 use super::prediction::Prediction;
+use super::stage_toggle::ShowStageButton;
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -10,6 +11,7 @@ use leptos::prelude::*;
 #[component]
 pub fn StepPanel(guide: Guide) -> impl IntoView {
     view! {
+        <ShowStageButton/>
         <StepDots guide/>
         <StepText guide/>
     }

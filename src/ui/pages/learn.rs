@@ -11,17 +11,20 @@ use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::header::{self, LearnHeader};
 use crate::ui::learn::incidents::IncidentPage;
 use crate::ui::learn::index::IndexPage;
-use crate::ui::learn::interview::{InterviewCardPage, InterviewIndexPage};
+use crate::ui::learn::interview::card::InterviewCardPage;
+use crate::ui::learn::interview::mock::MockInterviewPage;
+use crate::ui::learn::interview::overview::InterviewIndexPage;
+use crate::ui::learn::interview::plan::StudyPlanPage;
+use crate::ui::learn::interview::plan_navigation::{ActivePlan, PlanControls};
 use crate::ui::learn::lesson::LessonPage;
-use crate::ui::learn::mock_interview::MockInterviewPage;
 use crate::ui::learn::practice::PracticePage;
 use crate::ui::learn::real_systems::{SystemListPage, SystemPage};
 use crate::ui::learn::scenes::page::LazyScenesPage;
 use crate::ui::learn::stage_pane::StagePane;
+use crate::ui::learn::stage_toggle::{StageCollapse, StageToggle};
 use crate::ui::learn::tab_title::update_tab_title;
 use crate::ui::learn::teacher_notes::TeacherNotesPage;
 use crate::ui::learn::trainer::page::TrainerPage;
-use crate::ui::learn::trainer::storage;
 use crate::ui::learn::worksheet::WorksheetPage;
 use crate::ui::learn::{route, shortcuts};
 use crate::ui::loading::chunk_macro::chunk;
@@ -71,12 +74,8 @@ fn LearnApp() -> impl IntoView {
         location.track();
         update_tab_title();
     });
-    // Remember on this device which lessons were read.
-    Effect::new(move |_| {
-        if let LearnPage::Lesson(id) = location.get() {
-            storage::record_read(&format!("lesson/{id}"));
-        }
-    });
+    ActivePlan::provide(route);
+    let stage = StageCollapse::provide(location);
     let page = move || match location.get() {
         LearnPage::Index => view! { <IndexPage/> }.into_any(),
         LearnPage::Lesson(id) => view! { <LessonPage id guide route locked/> }.into_any(),
@@ -85,6 +84,7 @@ fn LearnApp() -> impl IntoView {
         LearnPage::Questions => view! { <InterviewIndexPage/> }.into_any(),
         LearnPage::Question(id) => view! { <InterviewCardPage id guide/> }.into_any(),
         LearnPage::MockInterview(id) => view! { <MockInterviewPage id/> }.into_any(),
+        LearnPage::StudyPlan(id) => view! { <StudyPlanPage id/> }.into_any(),
         LearnPage::CheatSheet => view! { <CheatSheetPage/> }.into_any(),
         LearnPage::Systems => view! { <SystemListPage/> }.into_any(),
         LearnPage::System(id) => view! { <SystemPage id guide/> }.into_any(),
@@ -107,9 +107,12 @@ fn LearnApp() -> impl IntoView {
         false => "paper",
     };
     view! {
-        <div class="learn" id="learn" data-shape=layout data-controls=move || route.with(|route| route.view.controls.name()) class:projecting=move || preferences.presentation.get() class:free=move || guide.mode.get() == GuideMode::Free>
+        <div class="learn" id="learn" data-shape=layout data-controls=move || route.with(|route| route.view.controls.name()) class:projecting=move || preferences.presentation.get() class:stage-collapsed=stage.is_collapsed class:free=move || guide.mode.get() == GuideMode::Free>
             <LearnHeader/>
-            <main class="learn-text" id="learn-text" tabindex="-1">{page}</main>
+            <main class="learn-text" id="learn-text" tabindex="-1">
+                <div class="learn-bar no-print"><PlanControls/><StageToggle/></div>
+                {page}
+            </main>
             <StagePane session guide locked is_lesson/>
         </div>
         <LiveRegions announcer=session.announcer/>

@@ -16,8 +16,8 @@ pub struct LessonSummary {
     pub id: String,
     pub title: String,
     pub about: String,
-    /// The lesson's column in the lesson list: `start` (introduction), `five` (algorithms) or `breaking` (failures).
-    pub column: String,
+    /// The id of the course unit that the lesson belongs to.
+    pub unit: String,
     #[serde(rename = "family")]
     pub algorithm: String,
     pub minutes: u64,

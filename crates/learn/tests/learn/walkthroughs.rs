@@ -61,7 +61,6 @@ fn index_lists_at_least_twelve_lessons_and_matches_their_files() {
     let summaries = load_index();
     assert!(summaries.len() >= 12, "{} lessons", summaries.len());
     for summary in &summaries {
-        assert!(["start", "five", "breaking"].contains(&summary.column.as_str()), "{}", summary.id);
         assert!((1..=15).contains(&summary.minutes), "{}", summary.id);
         assert!(word_count(&summary.about) <= 30, "{}: {}", summary.id, summary.about);
         for prerequisite in &summary.prerequisites {

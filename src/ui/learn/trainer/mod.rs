@@ -1,6 +1,6 @@
-//! The spaced repetition trainer. It records what the user has read and answered, and schedules missed questions.
+//! The learner's saved progress, and the page that shows it together with the questions that are due for review.
 
+pub mod meter;
 pub mod page;
-pub mod rubric;
-pub mod self_rating;
 pub mod storage;
+pub mod tabs;

@@ -1,6 +1,7 @@
-//! The trainer page: items due for review, progress totals, and export, import and deletion of the data.
+//! The review view of Practice: questions due for review, progress totals, and export, import and deletion of the data.
 
 use super::storage;
+use super::tabs::PracticeTabs;
 use crate::ui::learn::content_loader::{fetch, render_loaded};
 use crate::ui::share::common::download_url;
 use conclave_learn::TrainerProgress;
@@ -23,7 +24,7 @@ pub fn TrainerPage() -> impl IntoView {
 
 #[component]
 fn TrainerView(index: InterviewIndex) -> impl IntoView {
-    let progress = RwSignal::new(storage::load());
+    let progress = Memo::new(|_| storage::watch());
     let status = RwSignal::new(String::new());
     let index = StoredValue::new(index);
     let card_title = move |id: &str| {
@@ -66,8 +67,7 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
             match TrainerProgress::parse(&text) {
                 Ok(imported) => {
-                    progress.update(|progress| progress.merge(imported));
-                    progress.with_untracked(storage::save);
+                    storage::update(|progress, _| progress.merge(imported));
                     status.set(t!("trainer-imported").into());
                 }
                 Err(_) => status.set(t!("trainer-import-failed").into()),
@@ -78,14 +78,14 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
     };
     let on_delete = move |_| {
         storage::clear();
-        progress.set(TrainerProgress::default());
         status.set(t!("trainer-deleted").into());
     };
     view! {
         <article class="learn-paper trainer">
             <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
-            <h1>{t!("trainer-title")}</h1>
-            <p class="lead">{t!("trainer-intro")}</p>
+            <h1>{t!("learn-practice")}</h1>
+            <PracticeTabs is_review=true/>
+            <p>{t!("trainer-intro")}</p>
             <h2>{t!("trainer-due")}</h2>
             {render_due}
             <p>{scheduled_text}</p>

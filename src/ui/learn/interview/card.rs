@@ -1,51 +1,22 @@
-//! Interview prep: a question, two minutes to think, then a model answer next to a run that demonstrates it.
+//! An interview question: two minutes to answer, then a model answer next to a run that demonstrates it.
 
-use super::content_loader::{fetch, render_loaded};
-use super::guide::Guide;
-use super::linked_text::render_linked;
-use super::mock_interview::Countdown;
-use super::step_navigation::{Pager, StepCount, StepPanel};
-use super::trainer::self_rating::SelfRating;
+use super::countdown::Countdown;
+use super::plan_navigation::NextStepButton;
+use super::self_rating::SelfRating;
+use crate::ui::learn::content_loader::{fetch, render_loaded};
+use crate::ui::learn::guide::Guide;
+use crate::ui::learn::linked_text::render_linked;
+use crate::ui::learn::step_navigation::{Pager, StepCount, StepPanel};
 use crate::ui::routing::browser_url;
-use conclave_learn::interview::{InterviewCard, parse_card, parse_index};
+use conclave_learn::interview::{InterviewCard, THINKING_TIME_S, parse_card};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 
-const THINKING_TIME_S: u64 = 120;
-
-#[component]
-pub fn InterviewIndexPage() -> impl IntoView {
-    let index = fetch("interview/index.json".into(), parse_index);
-    render_loaded(index, |index| {
-        view! {
-            <div class="learn-wide">
-                <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
-                <h1>{t!("learn-interview-prep")}</h1>
-                <p class="lead">{t!("learn-interview-intro")}</p>
-                <h2>{t!("learn-mock-interviews")}</h2>
-                <ul class="ways-in">
-                    {index.mocks.into_iter().map(|mock| view! {
-                        <li><a class="way-in" href=format!("#/learn/interview/mock/{}", mock.id)><b>{mock.title}</b><span>{mock.about}</span></a></li>
-                    }).collect_view()}
-                </ul>
-                <h2>{t!("learn-questions")}</h2>
-                <ol class="question-list">
-                    {index.questions.into_iter().map(|card| view! { <li><a href=format!("#/learn/interview/{}", card.id)>{card.title}</a></li> }).collect_view()}
-                </ol>
-                <p><a href="#/learn/sheet">{t!("learn-open-cheat-sheet")}</a></p>
-            </div>
-        }
-        .into_any()
-    })
-}
-
 #[component]
 pub fn InterviewCardPage(id: String, guide: Guide) -> impl IntoView {
     let question = fetch(format!("interview/{id}.json"), parse_card);
-    render_loaded(question, move |question| {
-        view! { <InterviewCardView id=format!("interview/{id}") question guide/> }.into_any()
-    })
+    render_loaded(question, move |question| view! { <InterviewCardView id=id.clone() question guide/> }.into_any())
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,7 +28,7 @@ enum Phase {
 
 #[component]
 fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl IntoView {
-    // A link straight to the run (`ask=0`) skips the question and the countdown.
+    // A link straight to the answer (`ask=0`) skips the question and the countdown.
     let skip_question = browser_url::current_route().view.skip_questions;
     let phase = RwSignal::new(if skip_question { Phase::Reveal } else { Phase::Question });
     let error = guide.start(question.walkthrough.clone(), 0).err().map(|error| error.to_string());
@@ -69,12 +40,21 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
             let _ = button.focus();
         }
     });
+    // The steps are below the answer, so scroll to the caption when the candidate moves through them.
+    Effect::new(move |previous: Option<usize>| {
+        let step = guide.step.get();
+        if previous.is_some_and(|previous| previous != step) {
+            request_animation_frame(|| {
+                if let Ok(Some(caption)) = document().query_selector(".interview-card .step") {
+                    caption.scroll_into_view_with_bool(false);
+                }
+            });
+        }
+        step
+    });
     let advance = move |_| match phase.get_untracked() {
         Phase::Question => phase.set(Phase::Think),
-        _ => {
-            phase.set(Phase::Reveal);
-            guide.next();
-        }
+        _ => phase.set(Phase::Reveal),
     };
     let hints = question.hints.clone();
     let render_thinking = move || {
@@ -91,15 +71,16 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
             let point = |point: String| view! { <li><label class="point"><input type="checkbox"/><span>{render_linked(&point)}</span></label></li> };
             let render_follow_up = |(q, a): (String, String)| view! { <dt>{q}</dt><dd>{render_linked(&a)}</dd> };
             view! {
-                {(!skip_question).then(|| view! { <SelfRating id=id.clone()/> })}
-                <h2>{t!("learn-key-points")}</h2>
-                <ul class="points">{question.points.clone().into_iter().map(point).collect_view()}</ul>
                 <h2>{t!("trainer-model-answer")}</h2>
                 <blockquote class="aloud">{render_linked(&question.model_answer)}</blockquote>
+                <h2>{t!("learn-key-points")}</h2>
+                <ul class="points">{question.points.clone().into_iter().map(point).collect_view()}</ul>
+                <SelfRating card_id=id.clone() has_answered=!skip_question/>
                 <p><b>{t!("learn-strong-answer")}</b>{render_linked(&question.strong_answer)}</p>
                 <div class="wrong-answer"><b>{t!("trainer-misconception")}</b><p>{render_linked(&question.misconception)}</p></div>
                 <h2>{t!("learn-see-it-simulated")}</h2>
                 <StepPanel guide/>
+                <NextStepButton/>
                 {(!question.lesson.is_empty()).then(|| view! {
                     <p><a href=format!("#/learn/{}/1", question.lesson)>{t!("learn-related-lesson")}</a></p>
                 })}
@@ -112,15 +93,18 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
     };
     let label = move || if phase.get() == Phase::Question { t!("learn-start-timer") } else { t!("learn-show-answer") };
     view! {
-        <article class="learn-column">
-            <p class="crumb"><a href="#/learn/interview">{t!("learn-all-questions")}</a></p>
+        <article class="learn-column interview-card">
+            <p class="crumb"><a href="#/learn/interview">{t!("learn-interview-prep")}</a></p>
             <h1>{question.title.clone()}</h1>
             <p class="question">{question.question.clone()}</p>
             {error.map(|error| view! { <p role="alert">{t!("learn-question-run-failed")}{error}"."</p> })}
             {move || (phase.get() == Phase::Think).then(&render_thinking)}
             {move || (phase.get() == Phase::Reveal).then(&render_answer)}
             {move || (phase.get() != Phase::Reveal).then(|| view! {
-                <p class="go"><button node_ref=advance_button class="btn primary" data-act="Phase" on:click=advance>{label} <kbd aria-hidden="true" data-key="Space"></kbd></button></p>
+                <p class="go">
+                    <button node_ref=advance_button class="btn primary" data-act="Phase" on:click=advance>{label} <kbd aria-hidden="true" data-key="Space"></kbd></button>
+                    <button class="btn quiet" data-act="Reveal" hidden=move || phase.get() != Phase::Question on:click=move |_| phase.set(Phase::Reveal)>{t!("learn-show-answer")}</button>
+                </p>
             })}
         </article>
         {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager guide><StepCount guide/></Pager> })}

@@ -1,0 +1,103 @@
+//! A candidate's way through one mock interview. It is saved after every change, so that it survives a reload.
+
+use crate::TrainerProgress;
+use crate::interview::{MockInterview, Prompt};
+use crate::study_plan::{card_key, mock_key};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The saved state of a mock interview. The default is an interview that hasn't started.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct MockAttempt {
+    /// 0 before the start, then the one-based number of the open prompt, and one past the last prompt at the end.
+    part: usize,
+    /// For each answered prompt, the indexes of the rubric points that the candidate checked.
+    covered: Vec<BTreeSet<usize>>,
+    /// When the countdown for the first unanswered prompt started.
+    started_s: u64,
+    pub(crate) updated_s: u64,
+}
+
+/// What a mock interview currently shows. Prompts are identified by their zero-based index.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MockPhase {
+    Intro,
+    /// The candidate is answering this prompt out loud.
+    Answering(usize),
+    /// The candidate is comparing their answer to this prompt with the model answer.
+    Reviewing(usize),
+    Summary,
+}
+
+impl MockAttempt {
+    pub fn phase(&self, mock: &MockInterview) -> MockPhase {
+        match self.part.checked_sub(1) {
+            None => MockPhase::Intro,
+            Some(index) if index >= mock.prompts.len() => MockPhase::Summary,
+            Some(index) if index < self.covered.len() => MockPhase::Reviewing(index),
+            Some(index) => MockPhase::Answering(index),
+        }
+    }
+
+    /// Moves to the next phase, or back to the intro from the summary. On reaching the summary, records the results
+    /// in `progress`.
+    pub fn advance(&mut self, mock: &MockInterview, progress: &mut TrainerProgress, now: u64) {
+        match self.phase(mock) {
+            MockPhase::Answering(index) => self.covered.resize(index + 1, BTreeSet::new()),
+            MockPhase::Summary => *self = MockAttempt::default(),
+            MockPhase::Intro | MockPhase::Reviewing(_) => {
+                self.part += 1;
+                self.started_s = now;
+                if self.phase(mock) == MockPhase::Summary {
+                    self.record_results(mock, progress, now);
+                }
+            }
+        }
+    }
+
+    /// Returns to the previous prompt, keeping all answers.
+    pub fn go_back(&mut self) {
+        if self.part > 1 {
+            self.part -= 1;
+        }
+    }
+
+    /// The time left to answer `prompt`, which must be the open one.
+    pub fn seconds_left(&self, prompt: &Prompt, now: u64) -> u64 {
+        prompt.seconds.saturating_sub(now.saturating_sub(self.started_s))
+    }
+
+    pub fn is_covered(&self, prompt: usize, point: usize) -> bool {
+        self.covered.get(prompt).is_some_and(|points| points.contains(&point))
+    }
+
+    pub fn set_covered(&mut self, prompt: usize, point: usize, is_covered: bool) {
+        let Some(points) = self.covered.get_mut(prompt) else { return };
+        if is_covered {
+            points.insert(point);
+        } else {
+            points.remove(&point);
+        }
+    }
+
+    /// The rubric points that the candidate didn't check, each with its prompt.
+    pub fn missed_points<'a>(&self, mock: &'a MockInterview) -> Vec<(&'a Prompt, &'a str)> {
+        let mut missed = Vec::new();
+        for (index, prompt) in mock.prompts.iter().enumerate() {
+            let unchecked = prompt.rubric.iter().enumerate().filter(|&(point, _)| !self.is_covered(index, point));
+            missed.extend(unchecked.map(|(_, text)| (prompt, text.as_str())));
+        }
+        missed
+    }
+
+    /// Records one answer for each interview question behind the prompts: a miss if any of its points is unchecked.
+    fn record_results(&self, mock: &MockInterview, progress: &mut TrainerProgress, now: u64) {
+        let missed = self.missed_points(mock);
+        let card_ids: BTreeSet<&str> = mock.prompts.iter().map(|prompt| prompt.card_id.as_str()).collect();
+        for card_id in card_ids.into_iter().filter(|id| !id.is_empty()) {
+            let is_correct = missed.iter().all(|(prompt, _)| prompt.card_id != card_id);
+            progress.record_answer(&card_key(card_id), is_correct, now);
+        }
+        progress.record_finished(&mock_key(&mock.id), now);
+    }
+}

@@ -1,0 +1,125 @@
+//! Study plans start with the essentials and take as long as they say, and mock interviews keep their state.
+
+use conclave_formats::url::{AppRoute, Page, Url};
+use conclave_learn::interview::{InterviewIndex, THINKING_TIME_S, parse_card, parse_index};
+use conclave_learn::mock_attempt::{MockAttempt, MockPhase};
+use conclave_learn::study_plan::{Activity, PlanStep};
+use conclave_learn::{TrainerProgress, split_links};
+use conclave_test_support::repo;
+
+/// The reading speed that the plan page states.
+const WORDS_PER_MINUTE: u64 = 200;
+/// The time it takes to check off the rubric for one prompt of a mock interview.
+const GRADING_TIME_S: u64 = 30;
+
+fn load_index() -> InterviewIndex {
+    parse_index(&repo::read("assets/interview/index.en.json")).expect("valid index")
+}
+
+fn word_count(text: &str) -> u64 {
+    split_links(text).into_iter().map(|(visible, _)| visible).collect::<String>().split_whitespace().count() as u64
+}
+
+fn reading_time_s<'a>(texts: impl IntoIterator<Item = &'a String>) -> u64 {
+    texts.into_iter().map(|text| word_count(text)).sum::<u64>() * 60 / WORDS_PER_MINUTE
+}
+
+/// Estimates how long a step takes from the length of its texts and its timers.
+fn estimate_s(index: &InterviewIndex, step: &PlanStep) -> u64 {
+    match step.activity {
+        Activity::Read | Activity::Answer => {
+            let card = parse_card(&repo::read(&format!("assets/interview/{}.en.json", step.id))).expect("a card");
+            let stops = card.walkthrough.resolve_stops().expect("a run");
+            let texts = [&card.question, &card.model_answer, &card.strong_answer, &card.misconception];
+            let reading =
+                reading_time_s(texts.into_iter().chain(&card.points).chain(stops.iter().map(|stop| &stop.caption)));
+            reading + if step.activity == Activity::Answer { THINKING_TIME_S } else { 0 }
+        }
+        Activity::Mock => {
+            let mock = index.mocks.iter().find(|mock| mock.id == step.id).expect("a mock interview");
+            let times = mock.prompts.iter().map(|prompt| {
+                prompt.seconds + reading_time_s(prompt.rubric.iter().chain([&prompt.model_answer])) + GRADING_TIME_S
+            });
+            times.sum()
+        }
+        Activity::CheatSheet => {
+            let myths = index.myths.iter().flat_map(|myth| [&myth.myth, &myth.fact]);
+            reading_time_s(index.facts.iter().flat_map(|(_, lines)| lines).chain(myths))
+        }
+    }
+}
+
+#[test]
+fn plans_start_with_the_essentials_and_add_up_to_their_names() {
+    let index = load_index();
+    for (id, minutes) in [("15-minutes", 15), ("60-minutes", 60)] {
+        let plan = index.plan(id).expect("a plan");
+        assert_eq!(plan.minutes_left(&TrainerProgress::default()), minutes);
+        let first: Vec<&str> = plan.steps.iter().take(4).map(|step| step.id.as_str()).collect();
+        assert_eq!(first, ["coordination-service", "split-brain", "fencing-token", "raft-overview"]);
+    }
+}
+
+#[test]
+fn every_step_fits_into_its_stated_time() {
+    let index = load_index();
+    for step in index.plans.iter().flat_map(|plan| &plan.steps) {
+        let seconds = estimate_s(&index, step);
+        assert!(seconds <= step.minutes * 60, "{} takes {seconds} s, not {} min", step.id, step.minutes);
+    }
+}
+
+#[test]
+fn every_step_url_opens_that_step_of_its_plan() {
+    let index = load_index();
+    for plan in &index.plans {
+        for (position, step) in plan.steps.iter().enumerate() {
+            let url = step.url(&plan.id);
+            let route = AppRoute::parse(&url);
+            let Page::Learn { page, .. } = route.page else { panic!("{url} is not in Learn") };
+            assert_eq!(plan.position(&page), Some(position), "{url}");
+            assert_eq!(Url::parse(&url).study_plan().as_ref(), Some(&plan.id));
+            assert!(route.errors.is_empty() && !index.step_title(step).is_empty(), "{url}");
+        }
+    }
+}
+
+#[test]
+fn mock_interview_answers_can_be_said_within_the_time_limit() {
+    for mock in load_index().mocks {
+        for prompt in &mock.prompts {
+            let words = word_count(&prompt.model_answer);
+            // People speak about two words per second.
+            assert!((80..=2 * prompt.seconds).contains(&words), "{words} words: {}", prompt.text);
+        }
+        let opening = &mock.prompts[0].model_answer;
+        assert!(mock.id == "lock-service" || opening.contains("RPO") && opening.contains("RTO"), "{}", mock.id);
+    }
+}
+
+#[test]
+fn a_mock_interview_keeps_its_answers_and_records_each_question_once() {
+    let mock = load_index().mocks.into_iter().find(|mock| mock.id == "scheduler").expect("a mock interview");
+    let (mut attempt, mut progress) = (MockAttempt::default(), TrainerProgress::default());
+    attempt.advance(&mock, &mut progress, 1_000);
+    assert_eq!(attempt.seconds_left(&mock.prompts[0], 1_020), mock.prompts[0].seconds - 20);
+    for (index, prompt) in mock.prompts.iter().enumerate() {
+        assert_eq!(attempt.phase(&mock), MockPhase::Answering(index));
+        if index > 0 {
+            attempt.go_back();
+            assert_eq!(attempt.phase(&mock), MockPhase::Reviewing(index - 1));
+            attempt.advance(&mock, &mut progress, 1_000);
+        }
+        attempt.advance(&mock, &mut progress, 1_000);
+        (0..prompt.rubric.len()).for_each(|point| attempt.set_covered(index, point, true));
+        attempt.set_covered(index, 0, prompt.card_id != "gc-pause");
+        assert!(!progress.is_finished("mock/scheduler"));
+        attempt.advance(&mock, &mut progress, 1_000);
+    }
+    assert_eq!(attempt.phase(&mock), MockPhase::Summary);
+    assert_eq!(attempt.missed_points(&mock).len(), 1);
+    assert!(progress.is_finished("mock/scheduler") && progress.needs_review("interview/gc-pause"));
+    assert_eq!(progress.totals("interview/"), (4, 3, 1));
+    attempt.advance(&mock, &mut progress, 1_000);
+    assert_eq!(attempt, MockAttempt::default());
+}

@@ -1,0 +1,34 @@
+//! The next step that a lesson offers at its end.
+
+use crate::ui::learn::content_loader::{LoadState, fetch};
+use crate::ui::learn::trainer::storage;
+use conclave_learn::course::Course;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// Links to the next lesson, or to the exercises if no lesson is left.
+#[component]
+pub fn LessonEnd(id: String) -> impl IntoView {
+    let course = fetch("lessons/index.json".into(), Course::parse);
+    let next_step = move || {
+        let LoadState::Ready(course) = course.get() else { return None };
+        let progress = storage::load();
+        let (href, label) = match course.next_after(&id, &progress) {
+            Some(next) => (format!("#/learn/{}/1", next.id), t!("course-next-lesson", title = next.title)),
+            None => ("#/learn/exercises".into(), t!("course-next-exercises").into()),
+        };
+        Some(view! { <a class="btn primary" href=href>{label}</a> })
+    };
+    let progress_text = move || {
+        let LoadState::Ready(course) = course.get() else { return None };
+        Some(t!("course-progress", finished = course.finished_count(&storage::watch()), total = course.lessons.len()))
+    };
+    view! {
+        <p class="lesson-end">
+            {next_step}
+            <span>{progress_text}</span>
+            <a href="#/learn">{t!("learn-all-lessons")}</a>
+            <a href="#/learn/practice">{t!("course-practice")}</a>
+        </p>
+    }
+}

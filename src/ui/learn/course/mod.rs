@@ -1,0 +1,5 @@
+//! The course: the lessons in their recommended order, and the learner's progress through them.
+
+pub mod lesson_end;
+pub mod outline;
+mod thumbnail;

@@ -1,0 +1,40 @@
+//! Lets candidates rate themselves after they have read the model answer to an interview question.
+
+use crate::ui::learn::trainer::storage;
+use conclave_learn::study_plan::card_key;
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn SelfRating(
+    card_id: String,
+    /// Whether the candidate was asked to answer before seeing the model answer.
+    has_answered: bool,
+) -> impl IntoView {
+    let rating = RwSignal::new(None::<bool>);
+    let key = StoredValue::new(card_key(&card_id));
+    let rate = move |is_correct: bool| {
+        rating.set(Some(is_correct));
+        let key = key.get_value();
+        storage::record_answer(&key, is_correct);
+        storage::record_finished(&key);
+    };
+    let status = move || {
+        rating.get().map(|is_correct| if is_correct { t!("trainer-saved-correct") } else { t!("trainer-saved-missed") })
+    };
+    let (prompt, correct, missed) = if has_answered {
+        (t!("trainer-rate"), t!("trainer-rate-correct"), t!("trainer-rate-missed"))
+    } else {
+        (t!("trainer-rate-reading"), t!("trainer-rate-reading-correct"), t!("trainer-rate-reading-missed"))
+    };
+    view! {
+        <div class="verdict" role="group" aria-label=prompt>
+            <div class="go" class:away=move || rating.get().is_some()>
+                <b>{prompt}</b>
+                <button class="btn" data-act="Had" on:click=move |_| rate(true)>{correct}</button>
+                <button class="btn" data-act="Missed" on:click=move |_| rate(false)>{missed}</button>
+            </div>
+            <p role="status">{status}</p>
+        </div>
+    }
+}
