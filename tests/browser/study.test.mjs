@@ -20,7 +20,7 @@ test("Study: a phone shows all three entrances, and Continue follows the course"
   }
   await action(page, "Continue").click();
   await heading(page, "Why a cluster needs a leader");
-  await go(page, "#/learn/what-a-leader-is-for/9");
+  await go(page, "#/learn/what-a-leader-is-for/6");
   await page.locator(".lesson-end", { hasText: "1 of 25 lessons finished" }).locator(".primary").click();
   await heading(page, "Heartbeats");
   await go(page, "#/learn/heartbeats/3");

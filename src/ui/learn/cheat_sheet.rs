@@ -1,7 +1,7 @@
 //! The printable one-page cheat sheet. A test checks that its measured columns match a lab experiment.
 
 use super::content_loader::{fetch, render_loaded};
-use super::interview::plan_navigation::NextStepButton;
+use super::interview::plan_navigation::{NextStepButton, StepGoal};
 use super::linked_text::render_linked;
 use super::teacher_notes::print;
 use conclave_learn::interview::{Measurement, Myth, TradeOffRow, parse_index, parse_trade_offs};
@@ -71,6 +71,7 @@ pub fn CheatSheetPage() -> impl IntoView {
         <article class="learn-paper sheet">
             <p class="crumb no-print"><a href="#/learn">{t!("learn-all-lessons")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
             <h1>{t!("cheat-sheet-title")}</h1>
+            <StepGoal/>
             <p class="sheet-note">{t!("cheat-sheet-damage-note")}</p>
             {table}
             <p class="src">{t!("cheat-sheet-method")}" "<a class="no-print" href=cheat_sheet::EXPERIMENT_URL>{t!("cheat-sheet-reproduce")}</a></p>

@@ -27,8 +27,7 @@ pub fn LessonEnd(id: String) -> impl IntoView {
         <p class="lesson-end">
             {next_step}
             <span>{progress_text}</span>
-            <a href="#/learn">{t!("learn-all-lessons")}</a>
-            <a href="#/learn/practice">{t!("course-practice")}</a>
+            <span><a href="#/learn">{t!("learn-all-lessons")}</a>" · "<a href="#/learn/practice">{t!("course-practice")}</a></span>
         </p>
     }
 }

@@ -6,7 +6,7 @@ use super::self_rating::SelfRating;
 use crate::ui::learn::content_loader::{fetch, render_loaded};
 use crate::ui::learn::guide::Guide;
 use crate::ui::learn::linked_text::render_linked;
-use crate::ui::learn::step_navigation::{Pager, StepCount, StepPanel};
+use crate::ui::learn::step_navigation::{Pager, StepPanel};
 use crate::ui::routing::browser_url;
 use conclave_learn::interview::{InterviewCard, THINKING_TIME_S, parse_card};
 use conclave_text::t;
@@ -80,17 +80,18 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
                 <div class="wrong-answer"><b>{t!("trainer-misconception")}</b><p>{render_linked(&question.misconception)}</p></div>
                 <h2>{t!("learn-see-it-simulated")}</h2>
                 <StepPanel guide/>
-                <NextStepButton/>
                 {(!question.lesson.is_empty()).then(|| view! {
                     <p><a href=format!("#/learn/{}/1", question.lesson)>{t!("learn-related-lesson")}</a></p>
                 })}
                 {(!question.lab.is_empty()).then(|| view! { <p><a href=format!("#/lab/{}", question.lab)>{t!("incident-compare-recovery")}</a></p> })}
+                <NextStepButton/>
                 <h2>{t!("learn-follow-ups")}</h2>
                 <dl class="qa">{question.follow_ups.clone().into_iter().map(render_follow_up).collect_view()}</dl>
                 <p class="src">{t!("learn-sources-label")}{render_linked(&question.sources)}</p>
             }
         }
     };
+    let step_count = move || t!("learn-simulation-step", number = guide.step.get() + 1, total = guide.last_step() + 1);
     let label = move || if phase.get() == Phase::Question { t!("learn-start-timer") } else { t!("learn-show-answer") };
     view! {
         <article class="learn-column interview-card">
@@ -107,6 +108,6 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
                 </p>
             })}
         </article>
-        {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager guide><StepCount guide/></Pager> })}
+        {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager guide><span class="pager-count">{step_count}</span><span class="grow"></span></Pager> })}
     }
 }

@@ -82,6 +82,13 @@ pub fn PlanControls() -> impl IntoView {
     }
 }
 
+/// Says what to do on this page as a step of the plan. Empty outside a plan.
+#[component]
+pub fn StepGoal() -> impl IntoView {
+    let ActivePlan(position) = expect_context();
+    move || position.get().map(|position| view! { <p class="feedback plan-goal no-print">{position.step.goal}</p> })
+}
+
 /// A button for the end of a page that names the plan's next step. Empty outside a plan.
 #[component]
 pub fn NextStepButton() -> impl IntoView {
