@@ -42,8 +42,6 @@ pub fn watch() -> RwSignal<LearnRoute> {
 fn reset_scroll_and_focus() {
     if let Some(column) = document().get_element_by_id("learn-text") {
         column.set_scroll_top(0);
-        // On short screens the window scrolls instead of the column.
-        window().scroll_to_with_x_and_y(0.0, 0.0);
         if let Ok(column) = column.dyn_into::<web_sys::HtmlElement>() {
             let _ = column.focus();
         }
