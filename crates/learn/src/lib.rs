@@ -4,6 +4,7 @@
 //! and exercises are found by running it. The web app fetches the content files on demand.
 
 pub mod content;
+pub mod course;
 pub mod exercise;
 mod facts;
 pub mod gradebook;
@@ -11,11 +12,13 @@ mod incidents;
 pub mod interview;
 pub mod lesson;
 pub mod pacing;
+pub mod mock_attempt;
 pub mod prediction;
 pub mod pseudocode;
 pub mod real_systems;
 pub mod scenes;
 pub mod stale_write;
+pub mod study_plan;
 pub mod suggestion;
 mod text_links;
 mod trainer_progress;

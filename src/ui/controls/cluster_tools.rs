@@ -2,6 +2,7 @@
 
 use crate::ui::app::overlays::Overlays;
 use crate::ui::faults::suggestion::next_suggestion;
+use crate::ui::pseudocode::PseudocodeButton;
 use crate::ui::search::dialog_state::RulesDialogState;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
@@ -54,6 +55,7 @@ pub fn ClusterTools(session: Session, signals: StageSignals) -> impl IntoView {
             >
                 <Icon glyph=Glyph::Log/>{t!("tools-replicated-logs")}
             </button>
+            <PseudocodeButton/>
         </div>
     }
 }

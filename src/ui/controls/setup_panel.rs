@@ -6,7 +6,6 @@ use crate::ui::app::preferences::{Preferences, is_narrow};
 use crate::ui::autosave;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_chunks::with_protocol;
-use crate::ui::pseudocode::PseudocodeButton;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
@@ -68,7 +67,6 @@ pub fn SetupSummary(session: Session, children: Children) -> impl IntoView {
                 <span>{summary}</span>
                 <Icon glyph=Glyph::ChevronDown/>
             </button>
-            <PseudocodeButton/>
             {children()}
         </div>
     }

@@ -4,6 +4,7 @@
 
 pub mod cheat_sheet;
 mod content_loader;
+mod course;
 pub mod exercises;
 pub mod grade;
 pub mod guide;
@@ -13,7 +14,6 @@ pub mod index;
 pub mod interview;
 pub mod lesson;
 pub mod linked_text;
-pub mod mock_interview;
 pub mod practice;
 mod prediction;
 pub mod pseudocode;
@@ -22,10 +22,10 @@ pub mod route;
 pub mod scenes;
 pub mod shortcuts;
 pub mod stage_pane;
+pub mod stage_toggle;
 mod step_caption;
 mod step_navigation;
 pub mod tab_title;
 pub mod teacher_notes;
-mod thumbnail;
 pub mod trainer;
 pub mod worksheet;
