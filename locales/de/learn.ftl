@@ -332,6 +332,58 @@ worksheet-title = Arbeitsblatt
 worksheet-include-answers = Lösungen auf einer eigenen Seite anhängen
 worksheet-name-and-date = Name und Datum
 worksheet-answer-key = Lösungen: { $lesson }
+worksheet-instructions = Jedes Bild zeigt einen eigenen Lauf. Kreuze pro Bild eine Antwort an.
+worksheet-legend = F ist ein Follower, C ein Kandidat und L ein Leader. Ein Ring ist ein laufender Timer, eine Linie mit Querstrich eine getrennte Verbindung und eine gestrichelte Kurve eine Netzwerkpartition.
+worksheet-figure-label = { $algorithm }, { $nodes } Knoten
+worksheet-column-node = Knoten
+worksheet-column-state = Zustand
+worksheet-column-timeout = Timeout in
+worksheet-state-crashed = abgestürzt
+worksheet-state-paused = { $role }, pausiert
+worksheet-watch = Lauf ansehen
+worksheet-missing = Zu dieser Lektion gibt es kein Arbeitsblatt.
+worksheet-question-failed = Die Frage „{ $id }“ ließ sich nicht erzeugen.
+
+## The page for teachers
+
+teachers-title = Für Lehrende
+teachers-intro = Erkläre die Leader-Wahl an einem laufenden Cluster, verteile Übungen und bewerte sie. Ihr braucht nur einen Browser, ohne Konten und ohne Uploads.
+teachers-lecture = Eine fertige Vorlesung halten
+teachers-lecture-about = { $minutes } Minuten und { $scenes } Szenen, von der ersten Wahl bis zu Fencing-Tokens. Dazu gehören ein Zeitplan, Vortragsnotizen, Fragen an den Kurs und ein Handout.
+teachers-lecture-plan = Zeitplan und Vortragsnotizen
+teachers-scenes = Eigene Szenen erstellen
+teachers-scenes-about = Eine Szene ist eine Folie mit einer angehaltenen Simulation. Stelle im Simulator einen Moment her und wähle im Menü „Moment zu ‚Meine Szenen‘ hinzufügen“. Du kannst deine Szenen präsentieren, drucken oder teilen.
+teachers-exercises = Übungen verteilen
+teachers-exercises-about = Die Studierenden lösen Fehler aus, um ein Ziel zu erreichen, und bekommen sofort Rückmeldung. Schick ihnen den Link zu einer Übung und sammle ihre Antwortlinks mit einem beliebigen Formular. Für eine eigene Übung spielst du die Lösung im Simulator durch und wählst „Teilen“.
+teachers-exercises-choose = Übung auswählen
+teachers-exercises-create = Aus einem Lauf erstellen
+teachers-worksheets = Arbeitsblätter und Hinweise drucken
+teachers-worksheets-about = Zu jeder Lektion gibt es ein schwarz-weißes Arbeitsblatt, auf Wunsch mit Lösungen. Die Hinweise für Lehrende nennen Lernziele und häufige Missverständnisse.
+teachers-worksheets-all = Alle { $count } Lektionen
+teachers-worksheet-for = Arbeitsblatt: { $lesson }
+teachers-notes-for = Hinweise für Lehrende: { $lesson }
+teachers-grade = Antworten bewerten
+teachers-grade-about = Öffne den Export deines Formulars. Du siehst für jede Person das Ergebnis, den Grund und einen Link, der die Antwort abspielt.
+teachers-grade-open = Kurs bewerten
+
+## The built-in lecture
+
+lecture-present = Vorlesung präsentieren
+lecture-copy = In „Meine Szenen“ kopieren
+lecture-copied = { $count } Szenen wurden hinter deinen bisherigen eingefügt.
+lecture-edit-copy = In „Meine Szenen“ bearbeiten
+lecture-print = Notizen drucken
+lecture-plan = Zeitplan ({ $minutes } Minuten)
+lecture-column-minutes = Minuten
+lecture-column-topic = Thema
+lecture-column-scenes = Szenen
+lecture-part = { $title } (Minute { $from } bis { $to })
+lecture-scene = Szene { $number }: { $title }
+lecture-on-screen = Auf der Folie
+lecture-notes = Vortragsnotizen
+lecture-answer = Erwartete Antwort
+lecture-follow-up = Übungen im Anschluss
+lecture-worksheets = Arbeitsblätter zur Wiederholung
 
 ## Exercise goals. Each is a clause that is capitalized and given a period, or used inside a sentence.
 
@@ -448,6 +500,7 @@ scenes-untitled = Szenen
 scenes-back-to-scene = Zurück zur Szene
 scenes-all = Alle Szenen
 scenes-keep = Zu „Meine Szenen“ hinzufügen
+scenes-no-room = Die Szenen wurden nicht hinzugefügt, weil „Meine Szenen“ höchstens { $limit } fasst. Entferne zuerst einige Szenen.
 scenes-empty = Es gibt noch keine Szenen.
 scenes-wrong-type = Experimente und Aufgaben lassen sich nicht als Szenen hinzufügen. Verwende stattdessen einen Lauf.
 
@@ -460,7 +513,8 @@ predict-ask-read = Ein Client liest von { $who }. Welche Antwort bekommt er?
 predict-ask-votes = Wie viele Stimmen bekommt { $who } in dieser Wahl, die eigene mitgezählt?
 predict-ask-next = Welche dieser Nachrichten kommt zuerst an?
 predict-ask-leaders = Wie viele Knoten halten sich in { $span } für den Leader?
-predict-ask-store = Wie reagiert der Store auf den nächsten Schreibzugriff?
+predict-ask-store = Der nächste Schreibzugriff auf den Store kommt von { $who } und trägt kein Fencing-Token. Was tut der Store?
+predict-ask-store-token = Der nächste Schreibzugriff auf den Store kommt von { $who } und trägt Token { $token }. Was tut der Store?
 predict-ask-how_long = Wie lange dauert es, bis ein neuer Leader gewählt ist?
 
 ## Prediction choices. An id ending in "small" is the detail line under a choice.
@@ -496,14 +550,33 @@ predict-choice-how_long-between = { $low } bis { $high }
 predict-choice-how_long-under = Weniger als { $high }
 predict-choice-node-down = Er ist ausgefallen.
 predict-choice-node-paused = Er ist pausiert.
-predict-choice-node-timer = Sein Timer läuft in { $span } ab.
+predict-choice-node-timer = Sein Timeout läuft in { $span } ab.
 predict-choice-node-log =
     Sein Log hat { $count ->
         [one] 1 Eintrag
        *[other] { $count } Einträge
     }.
 predict-choice-node-leads = Er hält sich für den Leader.
-predict-choice-message-route = Von { $from } an { $to }.
+predict-choice-message-route = { $message } von { $from } an { $to }
+predict-choice-message-delay = Restliche Laufzeit im Netz: { $span }.
+
+## Facts that are listed with a prediction question
+
+predict-facts = Was du weißt
+predict-fact-value = { $name }: { $value }.
+predict-fact-rule-disabled = Eine Regel ist abgeschaltet. { $effect }
+predict-fact-first-timeout = Der erste Timeout läuft in { $span } ab.
+predict-fact-lease-expiry = Die Lease des Leaders läuft frühestens in { $span } ab.
+predict-fact-session-expiry = Die Session des Leaders läuft in { $span } ab.
+predict-fact-fencing-on = Der Store prüft Fencing-Tokens.
+predict-fact-fencing-off = Der Store prüft keine Fencing-Tokens.
+predict-fact-token = Das höchste Token, das der Store gesehen hat, ist { $token }.
+predict-fact-no-token = Der Store hat noch kein Fencing-Token gesehen.
+predict-fact-writes = Bisherige Schreibzugriffe auf den Store: { $accepted } angenommen, { $rejected } abgelehnt. Zugriffe mit Datenschaden: { $corrupted }.
+predict-fact-upcoming-restart = In { $span } startet { $who } neu.
+predict-fact-upcoming-rejoin = In { $span } wird { $who } wieder verbunden.
+predict-fact-upcoming-crash = In { $span } stürzt { $who } ab.
+predict-fact-upcoming = In { $span } hat das Szenario { $action }.
 
 ## Prediction explanations, shown after answering
 

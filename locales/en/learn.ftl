@@ -336,6 +336,62 @@ worksheet-title = Worksheet
 worksheet-include-answers = Include an answer key on a separate page
 worksheet-name-and-date = Name and date
 worksheet-answer-key = Answer key: { $lesson }
+worksheet-instructions = Each picture shows a separate run. Check one answer per picture.
+worksheet-legend = F is a follower, C a candidate and L a leader. A ring is a running timer, a line that ends in a bar is a cut link, and a dashed curve is a network partition.
+worksheet-figure-label =
+    { $algorithm }, { $nodes ->
+        [one] 1 node
+       *[other] { $nodes } nodes
+    }
+worksheet-column-node = Node
+worksheet-column-state = State
+worksheet-column-timeout = Times out in
+worksheet-state-crashed = crashed
+worksheet-state-paused = { $role }, paused
+worksheet-watch = Watch this run
+worksheet-missing = This lesson has no worksheet.
+worksheet-question-failed = Couldn't generate the question “{ $id }”.
+
+## The page for teachers
+
+teachers-title = For teachers
+teachers-intro = Teach leader election with a live cluster, then assign and grade exercises. You and your students need only a browser, with no accounts and no uploads.
+teachers-lecture = Give a ready-made lecture
+teachers-lecture-about = { $minutes } minutes and { $scenes } scenes, from the first election to fencing tokens. It comes with a timed plan, speaker notes, questions for the class and a handout.
+teachers-lecture-plan = Plan and speaker notes
+teachers-scenes = Build your own scenes
+teachers-scenes-about = A scene is a slide that holds a paused simulation. Set up a moment on the Play page, then choose “Add this moment to My scenes” from the menu. You can present, print or share your scenes.
+teachers-exercises = Assign exercises
+teachers-exercises-about = Students inject faults to reach a goal and get instant feedback. Send them the link to an exercise, and collect their answer links with any form tool. To create your own exercise, act out the solution on the Play page and choose “Share”.
+teachers-exercises-choose = Choose an exercise
+teachers-exercises-create = Create one from a run
+teachers-worksheets = Print worksheets and teacher notes
+teachers-worksheets-about = Every lesson has a black-and-white worksheet with an optional answer key. Its teacher notes list the learning objectives and common misconceptions.
+teachers-worksheets-all = All { $count } lessons
+teachers-worksheet-for = Worksheet: { $lesson }
+teachers-notes-for = Teacher notes: { $lesson }
+teachers-grade = Grade the answers
+teachers-grade-about = Open your form's export to see each student's result, with the reason and a link to replay the answer.
+teachers-grade-open = Grade a class
+
+## The built-in lecture
+
+lecture-present = Present the lecture
+lecture-copy = Copy to My scenes
+lecture-copied = Added { $count } scenes after any that you already had.
+lecture-edit-copy = Edit them in My scenes
+lecture-print = Print these notes
+lecture-plan = Plan ({ $minutes } minutes)
+lecture-column-minutes = Minutes
+lecture-column-topic = Topic
+lecture-column-scenes = Scenes
+lecture-part = { $title } (minutes { $from } to { $to })
+lecture-scene = Scene { $number }: { $title }
+lecture-on-screen = On screen
+lecture-notes = Speaker notes
+lecture-answer = Expected answer
+lecture-follow-up = Follow-up exercises
+lecture-worksheets = Worksheets for review
 
 ## Exercise goals. Each is a clause that is capitalized and given a period, or used inside a sentence.
 
@@ -465,6 +521,7 @@ scenes-untitled = Scenes
 scenes-back-to-scene = Back to the scene
 scenes-all = All scenes
 scenes-keep = Add to My scenes
+scenes-no-room = These scenes weren't added, because My scenes holds at most { $limit }. Remove some scenes first.
 scenes-empty = There are no scenes yet.
 scenes-wrong-type = Experiments and exercises can't be added as scenes. Use a run instead.
 
@@ -477,7 +534,8 @@ predict-ask-read = A client reads from { $who }. What does the read return?
 predict-ask-votes = How many votes does { $who } get in this election, including its own?
 predict-ask-next = Which of these messages arrives first?
 predict-ask-leaders = How many nodes will consider themselves leader { $span } from now?
-predict-ask-store = How does the store handle the next write it receives?
+predict-ask-store = The next write to reach the store is from { $who } and has no fencing token. What does the store do?
+predict-ask-store-token = The next write to reach the store is from { $who }, with token { $token }. What does the store do?
 predict-ask-how_long = How long does it take to elect a new leader?
 
 ## Prediction choices. An id ending in "small" is the detail line under a choice.
@@ -513,14 +571,35 @@ predict-choice-how_long-between = { $low } to { $high }
 predict-choice-how_long-under = Less than { $high }
 predict-choice-node-down = It's down.
 predict-choice-node-paused = It's paused.
-predict-choice-node-timer = Its timer expires in { $span }.
+predict-choice-node-timer = It times out in { $span }.
 predict-choice-node-log =
     Its log has { $count ->
         [one] 1 entry
        *[other] { $count } entries
     }.
 predict-choice-node-leads = It considers itself the leader.
-predict-choice-message-route = From { $from } to { $to }.
+predict-choice-message-route = { $message } from { $from } to { $to }
+predict-choice-message-delay = Remaining network delay: { $span }.
+
+## Facts that are listed with a prediction question
+
+predict-facts = What you know
+# $name is a setting or part of a node's state.
+predict-fact-value = { $name }: { $value }.
+predict-fact-rule-disabled = A rule is disabled. { $effect }
+predict-fact-first-timeout = The first node times out in { $span }.
+predict-fact-lease-expiry = The leader's lease can expire in { $span } at the earliest.
+predict-fact-session-expiry = The leader's session expires in { $span }.
+predict-fact-fencing-on = The store checks fencing tokens.
+predict-fact-fencing-off = The store doesn't check fencing tokens.
+predict-fact-token = The highest token that the store has seen is { $token }.
+predict-fact-no-token = The store hasn't seen a fencing token.
+predict-fact-writes = Writes to the store so far: { $accepted } accepted, { $rejected } rejected. Corrupting writes: { $corrupted }.
+predict-fact-upcoming-restart = In { $span }, { $who } restarts.
+predict-fact-upcoming-rejoin = In { $span }, { $who } is reconnected.
+predict-fact-upcoming-crash = In { $span }, { $who } crashes.
+# $action is a phrase such as "healed the network".
+predict-fact-upcoming = In { $span }, the scenario will have { $action }.
 
 ## Prediction explanations, shown after answering
 

@@ -6,8 +6,10 @@
 pub mod content;
 pub mod exercise;
 mod facts;
+mod figure;
 mod incidents;
 pub mod interview;
+pub mod lecture;
 pub mod lesson;
 pub mod prediction;
 pub mod real_systems;
@@ -16,7 +18,9 @@ pub mod suggestion;
 mod text_links;
 mod trainer_progress;
 pub mod validate;
+pub mod worksheet;
 
+pub use figure::Figure;
 pub use incidents::{Incident, IncidentSource, Remedy, parse_incident_source, parse_incidents};
 pub use text_links::{link_citations, split_links};
 pub use trainer_progress::TrainerProgress;

@@ -6,7 +6,7 @@ mod process_facts;
 mod status_ids;
 
 pub(crate) use claim::{Claim, claims, compare};
-pub(crate) use process_facts::{next_to_time_out, resolve_name};
+pub(crate) use process_facts::resolve_name;
 
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::{

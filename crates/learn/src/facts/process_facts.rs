@@ -28,7 +28,7 @@ pub fn resolve_name(sim: &dyn Simulation, name: &str) -> Option<Option<ProcessId
 }
 
 /// The running node whose timer expires first.
-pub fn next_to_time_out(sim: &dyn Simulation) -> Option<ProcessId> {
+fn next_to_time_out(sim: &dyn Simulation) -> Option<ProcessId> {
     let running = nodes(sim).filter(|&node| status(sim, node) == Status::Up);
     let deadlines = running.filter_map(|node| sim.inspect(node).timer_progress.map(|timer| (timer.due_at, node)));
     deadlines.filter(|&(due, _)| due >= sim.now()).min().map(|(_, node)| node)

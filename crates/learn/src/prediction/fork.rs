@@ -12,7 +12,7 @@ const MAX_CAUSES: usize = 6;
 pub struct Fork {
     pub sim: Box<dyn Simulation>,
     scheduler: Scheduler,
-    recording: Recording,
+    pub recording: Recording,
     pub moment: Moment,
     pub words: Words,
 }
@@ -73,6 +73,7 @@ impl Fork {
             deciding_event.map_or_else(Vec::new, |id| why::explain(words, sim, why::Question::Event(id)).steps);
         let rule = causes.first().and_then(|step| step.rule);
         let causes = causes.into_iter().take(MAX_CAUSES).map(|step| (step.event, step.text)).collect();
-        Question { prompt, choices, correct, deciding_step, event_text, rule, causes, resolved_at: self.sim.now() }
+        let resolved_at = self.sim.now();
+        Question { prompt, facts: Vec::new(), choices, correct, deciding_step, event_text, rule, causes, resolved_at }
     }
 }

@@ -3,11 +3,17 @@
 
 mod error;
 mod fork;
+mod givens;
 mod node_choices;
+mod node_table;
 pub mod practice;
 mod predictability;
 mod questions;
 mod read_question;
+mod timeouts;
+
+pub(crate) use givens::run_facts;
+pub use node_table::NodeTable;
 
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{EventId, MINUTE, Micros};
@@ -39,6 +45,9 @@ pub struct Choice {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
     pub prompt: String,
+    /// What the learner needs to know besides the picture of the cluster, one sentence each. Empty for a question in a
+    /// lesson, whose caption has that job.
+    pub facts: Vec<String>,
     pub choices: Vec<Choice>,
     /// Index of the correct answer in `choices`.
     pub correct: usize,
@@ -52,6 +61,25 @@ pub struct Question {
     pub causes: Vec<(Option<EventId>, String)>,
     /// The simulated time at which the outcome is known.
     pub resolved_at: Micros,
+}
+
+impl Question {
+    /// The correct choice.
+    pub fn answer(&self) -> &Choice {
+        &self.choices[self.correct]
+    }
+}
+
+/// Builds a question with the facts needed to answer it. Returns `None` if the kind does not apply at this moment, or
+/// if a learner could only guess the answer.
+pub fn build_fair_question(recording: &Recording, moment: Moment, kind: &str) -> Option<Question> {
+    let question = build_question(recording, moment, kind).ok()?;
+    let before = fork::Fork::at(recording, moment).ok()?.sim;
+    let mut after = fork::Fork::at(recording, moment).ok()?;
+    after.run_until(question.resolved_at - moment.at, |_| false);
+    let is_fair = predictability::has_clear_answer(before.as_ref(), &after, kind, &question)
+        && !predictability::depends_on_randomness(recording, moment, kind, &question);
+    is_fair.then(|| Question { facts: givens::question_facts(before.as_ref(), &after, kind), ..question })
 }
 
 /// Builds a question about what happens after `moment`. `kind` is one of `KINDS`, and `leaders` also accepts a

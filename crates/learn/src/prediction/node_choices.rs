@@ -1,11 +1,13 @@
 //! Selects the nodes to offer as choices, and writes the text shown for each before and after the answer.
 
 use super::fork::Fork;
+use super::node_table::{deciding_rows, format_row};
+use super::timeouts::running_timeouts;
 use crate::facts::{floor_to_ms, is_transition_to, status};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{DisplayValue, EventKind, ProcessId, Status};
-use conclave_text::{catalog, format_duration, format_instant, format_number, message_kind};
+use conclave_text::{catalog, format_duration, format_instant, format_number, message_kind, t};
 
 /// The localized text of a prediction message. `ask.winner` selects the translation `predict-ask-winner`.
 pub fn format_message(id: &str, values: &[(&str, String)]) -> String {
@@ -14,8 +16,9 @@ pub fn format_message(id: &str, values: &[(&str, String)]) -> String {
     catalog::find(&id).map_or(id, |message| message.format(value))
 }
 
-/// Summarizes a node's visible state (status, timer and log length) for the line under its name.
-pub fn node_detail(fork: &Fork, node: ProcessId) -> String {
+/// Summarizes a node's state for the line under its name: its timeout and log length if `shows_timeout`, and otherwise
+/// the values by which the algorithm ranks it.
+pub fn node_detail(fork: &Fork, node: ProcessId, shows_timeout: bool) -> String {
     let sim = fork.sim.as_ref();
     match status(sim, node) {
         Status::Down => return format_message("choice.node.down", &[]),
@@ -26,10 +29,20 @@ pub fn node_detail(fork: &Fork, node: ProcessId) -> String {
     if inspection.role_state.role == Role::Leader {
         return format_message("choice.node.leads", &[]);
     }
+    if !shows_timeout {
+        let describe = |id: &&str| {
+            let value = format_row(&fork.words, &inspection, id)?;
+            Some(t!("predict-fact-value", name = fork.words.name("row", id), value))
+        };
+        return deciding_rows(std::slice::from_ref(&inspection))
+            .iter()
+            .filter_map(describe)
+            .collect::<Vec<_>>()
+            .join(" ");
+    }
     let mut parts = Vec::new();
-    if let Some(timer) = inspection.timer_progress.filter(|timer| timer.due_at > sim.now()) {
-        let remaining = floor_to_ms(timer.due_at - sim.now());
-        parts.push(format_message("choice.node.timer", &[("span", format_duration(remaining))]));
+    if let Some(timeout) = running_timeouts(sim).iter().find(|timeout| timeout.node == node) {
+        parts.push(format_message("choice.node.timer", &[("span", format_duration(floor_to_ms(timeout.remaining)))]));
     }
     // Use the log row, not the log strip, where a server that is LOOKING shows its vote instead.
     let log = inspection.rows.iter().find(|row| row.id == "log").map(|row| &row.value);

@@ -12,7 +12,7 @@ use conclave_text::t;
 use serde::Deserialize;
 
 /// Maximum number of seeds to try when looking for a run in which a practice question can be asked.
-const MAX_ATTEMPTS: u64 = 40;
+const MAX_ATTEMPTS: u64 = 300;
 
 /// A question template: a scenario to run with a new seed, the condition to stop at, and the question kinds to ask.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
@@ -29,6 +29,9 @@ pub struct Situation {
     pub recording: Recording,
     #[serde(rename = "once", deserialize_with = "claims")]
     stop_when: Vec<Claim>,
+    /// What the intro says about the run. Seeds for which a claim is false are skipped.
+    #[serde(default, deserialize_with = "claims")]
+    claims: Vec<Claim>,
     #[serde(default)]
     pub kinds: Vec<String>,
 }
@@ -88,23 +91,19 @@ pub fn generate(
     level: u64,
     n: u64,
 ) -> Result<PracticeQuestion, PracticeError> {
-    let matching: Vec<&Situation> = situations.iter().filter(|situation| situation.matches(algorithm, level)).collect();
-    if matching.is_empty() {
+    let matching = situations.iter().filter(|situation| situation.matches(algorithm, level));
+    let mut ids: Vec<String> = matching.flat_map(Situation::question_ids).collect();
+    if ids.is_empty() {
         return Err(PracticeError::NoMatchingSituation);
     }
-    let mut rng = Pcg::new(n, 0x1ea2);
-    for _ in 0..MAX_ATTEMPTS {
-        let random = u64::from(rng.next_u32()) << 32 | u64::from(rng.next_u32());
-        let situation = matching[(random % matching.len() as u64) as usize];
-        let kind = &situation.kinds[(random >> 8) as usize % situation.kinds.len().max(1)];
-        if let Some(question) = instantiate(situation, kind, 1 + (random >> 40) % 1_000_000) {
-            return Ok(question);
-        }
-    }
-    Err(PracticeError::NoQuestion)
+    // Choose the question before its seed, so that questions that few seeds suit come up as often as the others.
+    let first = Pcg::new(n, 0x1ea2).next_u32() as usize % ids.len();
+    ids.rotate_left(first);
+    ids.iter().find_map(|id| regenerate(situations, id, n)).ok_or(PracticeError::NoQuestion)
 }
 
-/// Generates the practice question `id` again, in a run whose seed is derived from `n`.
+/// Generates the practice question `id` in a run whose seed is derived from `n`. Seeds for which a learner could only
+/// guess the answer are skipped.
 pub fn regenerate(situations: &[Situation], id: &str, n: u64) -> Option<PracticeQuestion> {
     let (situation, kind) = id.split_once('/')?;
     let situation =
@@ -145,7 +144,7 @@ fn instantiate(situation: &Situation, kind: &str, seed: u64) -> Option<PracticeQ
         title: String::new(),
         caption: situation.intro.clone(),
         highlights: Vec::new(),
-        claims: Vec::new(),
+        claims: situation.claims.clone(),
         question_kind: None,
     };
     let stop = walkthrough::resolve_stops(&recording, &[step]).ok()?.pop().filter(|stop| stop.errors.is_empty())?;
@@ -154,10 +153,7 @@ fn instantiate(situation: &Situation, kind: &str, seed: u64) -> Option<PracticeQ
         return None;
     }
     let moment = Moment { at: stop.at, events: stop.events };
-    let question = prediction::build_question(&recording, moment, kind).ok()?;
-    if prediction::predictability::depends_on_randomness(&recording, moment, kind, &question) {
-        return None;
-    }
+    let question = prediction::build_fair_question(&recording, moment, kind)?;
     let id = format!("{}/{kind}", situation.id);
     Some(PracticeQuestion { id, recording, moment, done: stop.done, intro: stop.caption, question })
 }

@@ -3,15 +3,17 @@
 use super::error::PredictionError;
 use super::fork::Fork;
 use super::node_choices::{explain_loss, format_message, node_detail, pick_nodes};
+use super::timeouts::{is_timeout_race, running_timeouts};
 use super::{Choice, HORIZON, MAX_CHOICES, Question};
-use crate::facts::{floor_to_ms, is_transition_to, next_to_time_out, nodes_with_role};
-use conclave_engine::sim::cluster::term_and_role::Role;
+use crate::facts::{floor_to_ms, is_transition_to, nodes_with_role};
+use conclave_engine::sim::cluster::term_and_role::{FencingToken, Role};
 use conclave_engine::sim::{
-    EventId, EventKind, FlightState, MILLISECOND, Micros, ProcessId, QuorumCount, RequestId, Response, SECOND,
+    EventId, EventKind, Flight, FlightState, MILLISECOND, Micros, ProcessId, QuorumCount, RequestId, Response, SECOND,
     ShortText, Simulation, Target, VoterStatus, WriteOutcome,
 };
 use conclave_formats::document::parse_duration;
 use conclave_text::{format_duration, format_instant, format_nodes, message_kind, sentence_case, t};
+use std::collections::BTreeSet;
 
 pub(super) type QuestionResult = Result<Question, PredictionError>;
 
@@ -24,10 +26,12 @@ pub(super) fn choice(label: String, detail: String, feedback: String) -> Choice 
 
 /// Asks which node takes on `role` next. The choices are a few nodes and "none".
 fn which_node(mut fork: Fork, kind: &str, role: Role) -> QuestionResult {
-    let next_timeout = next_to_time_out(fork.sim.as_ref());
+    let shows_timeout = role == Role::Candidate || is_timeout_race(fork.sim.as_ref());
+    let next_timeout = running_timeouts(fork.sim.as_ref()).into_iter().min_by_key(|timeout| timeout.remaining);
+    let next_timeout = next_timeout.map(|timeout| timeout.node);
     let last_leader = fork.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
     let details: Vec<(ProcessId, String)> =
-        fork.sim.kernel().topology.nodes().map(|node| (node, node_detail(&fork, node))).collect();
+        fork.sim.kernel().topology.nodes().map(|node| (node, node_detail(&fork, node, shows_timeout))).collect();
     let from = fork.moment.events;
     fork.run_until(HORIZON, |sim| {
         let mut events = sim.history().events().rev().take_while(|event| event.id >= from && !event.starts_step);
@@ -110,10 +114,7 @@ pub fn write(mut fork: Fork) -> QuestionResult {
         EventKind::ClientResponse { id, response } if id == write_id => Some((event, response)),
         _ => None,
     });
-    let value = fork.sim.history().events().find_map(|event| match event.kind {
-        EventKind::ClientRequest { id, value, .. } if id == write_id => Some(ShortText::from_u64(value).to_string()),
-        _ => None,
-    });
+    let value = fork.sim.kernel().clients.request(write_id).map(|write| ShortText::from_u64(write.value).to_string());
     let timeout_arg = || ("span", format_duration(CLIENT_TIMEOUT));
     let deciding_event = response.map(|(event, _)| event.id);
     let (correct, feedback) = match response {
@@ -182,12 +183,20 @@ pub fn votes(mut fork: Fork) -> QuestionResult {
     Ok(fork.into_question(prompt, choices, correct, deciding_event))
 }
 
+/// The messages to offer as choices, in order of arrival. Only the first of each kind on each link is included.
+pub(super) fn next_flights(sim: &dyn Simulation) -> Vec<Flight> {
+    let mut flights: Vec<Flight> =
+        sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight).copied().collect();
+    flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
+    let mut seen = BTreeSet::new();
+    flights.retain(|flight| seen.insert((flight.message.from, flight.message.to, flight.message.kind)));
+    flights.truncate(MAX_CHOICES);
+    flights
+}
+
 /// Asks which in-flight message is delivered first.
 pub fn next(mut fork: Fork) -> QuestionResult {
-    let mut flights: Vec<_> =
-        fork.sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight).copied().collect();
-    flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
-    flights.truncate(MAX_CHOICES);
+    let flights = next_flights(fork.sim.as_ref());
     if flights.len() < 2 {
         return Err(PredictionError::TooFewMessages);
     }
@@ -217,16 +226,23 @@ pub fn next(mut fork: Fork) -> QuestionResult {
     order.sort_by_key(|&index| keys[index]);
     let message_choice = |&index: &usize| {
         let (message, from, to) = describe(index);
-        choice(sentence_case(&message), t!("predict-choice-message-route", from, to), feedback.clone())
+        let label = t!("predict-choice-message-route", message = sentence_case(&message), from, to);
+        let span = format_duration(floor_to_ms(flights[index].arrives_at - fork.moment.at));
+        choice(label, t!("predict-choice-message-delay", span), feedback.clone())
     };
     let choices = order.iter().map(message_choice).collect();
     let correct = order.iter().position(|&other| other == index).unwrap_or(0);
     Ok(fork.into_question(format_message("ask.next", &[]), choices, correct, Some(event)))
 }
 
+/// Parses the duration in a question kind such as `leaders 500ms`. The default is one second.
+pub(super) fn leaders_delay(text: &str) -> Result<Micros, PredictionError> {
+    Ok(if text.is_empty() { SECOND } else { parse_duration(text)? })
+}
+
 /// Asks how many nodes act as leader once the duration `after` (default one second) has passed.
 pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
-    let after = if after.is_empty() { SECOND } else { parse_duration(after)? };
+    let after = leaders_delay(after)?;
     fork.run_until(after, |_| false);
     let current_leaders: Vec<ProcessId> = nodes_with_role(fork.sim.as_ref(), Role::Leader).collect();
     let from = fork.moment.at;
@@ -242,6 +258,12 @@ pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
     let choices = (0..MAX_CHOICES).map(|count| choice(count.to_string(), String::new(), feedback.clone())).collect();
     let prompt = format_message("ask.leaders", &[("span", span)]);
     Ok(fork.into_question(prompt, choices, count.min(MAX_CHOICES - 1), deciding_event))
+}
+
+/// The highest fencing token that the store has seen, whether or not it enforces fencing.
+pub(super) fn highest_token(sim: &dyn Simulation) -> Option<FencingToken> {
+    let store = &sim.kernel().store;
+    store.ledger.iter().filter_map(|write| write.token).chain(store.highest_token).max()
 }
 
 /// Builds a question about whether the store accepts or rejects the next write that it receives.
@@ -270,12 +292,26 @@ pub fn store(mut fork: Fork) -> QuestionResult {
     };
     let choices = vec![make_choice("accepted"), make_choice("refused"), make_choice("damage")];
     let event = fork.sim.kernel().step_event();
-    Ok(fork.into_question(format_message("ask.store", &[]), choices, correct, Some(event)))
+    let prompt = match row.token {
+        Some(token) => t!("predict-ask-store-token", who = row.writer, token = token.to_string()),
+        None => t!("predict-ask-store", who = row.writer),
+    };
+    Ok(fork.into_question(prompt, choices, correct, Some(event)))
 }
 
 /// Boundaries of the duration ranges offered as choices when asking how long it takes to elect the next leader.
 const BUCKET_BOUNDS: [Micros; 9] =
     [0, 30 * MILLISECOND, 100 * MILLISECOND, 300 * MILLISECOND, SECOND, 3 * SECOND, 10 * SECOND, 30 * SECOND, HORIZON];
+
+fn bucket_of(elapsed: Micros) -> usize {
+    BUCKET_BOUNDS[1..].partition_point(|&bound| bound <= elapsed).min(BUCKET_BOUNDS.len() - 2)
+}
+
+/// The range that is the correct answer if the next leader is elected after `elapsed`.
+pub(super) fn bucket_bounds(elapsed: Micros) -> (Micros, Micros) {
+    let bucket = bucket_of(elapsed);
+    (BUCKET_BOUNDS[bucket], BUCKET_BOUNDS[bucket + 1])
+}
 
 /// Asks how long it takes to elect the next leader.
 pub fn how_long(mut fork: Fork) -> QuestionResult {
@@ -285,7 +321,7 @@ pub fn how_long(mut fork: Fork) -> QuestionResult {
     fork.run_until(HORIZON, |sim| sim.kernel().metrics.tenures.len() > before);
     let (process, event, at) = first_transition(&fork, Role::Leader).ok_or(PredictionError::NoLeader)?;
     let elapsed = at - from;
-    let bucket = BUCKET_BOUNDS[1..].partition_point(|&bound| bound <= elapsed).min(BUCKET_BOUNDS.len() - 2);
+    let bucket = bucket_of(elapsed);
     // The seed varies the position of the correct answer among the four choices.
     let lowest = bucket.saturating_sub((seed % 4) as usize).min(BUCKET_BOUNDS.len() - 1 - MAX_CHOICES);
     let span = format_duration(floor_to_ms(elapsed));

@@ -1,15 +1,17 @@
 //! Scenes are slides for a class: a sequence of paused runs, each with a caption and a question. `docs/teaching.md`
 //! describes the file format.
 
-mod handout;
 pub mod import;
+mod merge;
 mod parse;
+mod pictures;
 mod scene;
 mod schema;
 mod serialize;
 
-pub use handout::HandoutImage;
+pub use merge::{MergeError, merge_scenes};
 pub use parse::parse_scenes;
 pub(crate) use parse::scenes_from_json;
+pub use pictures::Preview;
 pub use scene::{MAX_SCENES, MAX_TEXT_CHARS, MAX_TITLE_CHARS, MAX_URL_BYTES, Scene, Scenes};
 pub use serialize::append_scene;

@@ -148,9 +148,9 @@ fn import_accepts_scene_lists_links_and_scenarios() {
 }
 
 #[test]
-fn handout_image_does_not_reveal_the_explanation() {
+fn preview_does_not_reveal_the_explanation() {
     let scene = &lesson().scenes[0];
-    let sheet = scene.render_handout(BUNDLED_STYLESHEETS, Theme::Light).expect("a picture");
+    let sheet = scene.render_preview(BUNDLED_STYLESHEETS, Theme::Light).expect("a picture");
     assert!(sheet.picture.contains("000 ms</title>") && sheet.alt_text.len() > 20);
     assert!(!sheet.picture.contains(sheet.alt_text.split('.').next().expect("a sentence")), "{}", sheet.alt_text);
 }

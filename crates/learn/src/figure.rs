@@ -1,0 +1,40 @@
+//! A moment of a run as it is printed on a worksheet or a handout.
+
+use crate::prediction::NodeTable;
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::Simulation;
+use conclave_render::Theme;
+use conclave_render::export::{ExportContext, Stylesheets, export_for_print};
+use conclave_text::t;
+
+/// A picture of the cluster, with a table and a list of the details that the picture has no room for.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Figure {
+    /// A grayscale SVG image whose text is at least 9 pt at its natural size.
+    pub picture: String,
+    /// Names the algorithm and the cluster size. It never describes the outcome.
+    pub label: String,
+    pub table: NodeTable,
+    /// One sentence per fact, such as "Fencing is off."
+    pub facts: Vec<String>,
+}
+
+impl Figure {
+    /// Draws the current state of `sim`, a run of `recording`. The table leaves out the columns named in `omitted`.
+    pub(crate) fn new(
+        recording: &Recording,
+        sim: &dyn Simulation,
+        sheets: Stylesheets<'_>,
+        omitted: &[&str],
+        facts: Vec<String>,
+    ) -> Figure {
+        let context = ExportContext::new(recording, "", sheets, Theme::Light);
+        let algorithm = context.words.algorithm_name(context.protocol);
+        Figure {
+            picture: export_for_print(sim, &context),
+            label: t!("worksheet-figure-label", algorithm, nodes = context.nodes),
+            table: NodeTable::new(&context.words, sim, omitted),
+            facts,
+        }
+    }
+}

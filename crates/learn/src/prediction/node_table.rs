@@ -1,0 +1,80 @@
+//! Tabulates the state of each node for paper, where a reader can't inspect a node or watch its timer.
+
+use super::timeouts::{is_timeout_race, running_timeouts};
+use crate::facts::{floor_to_ms, status};
+use conclave_engine::sim::{DisplayValue, Inspection, ProcessId, Simulation, Status};
+use conclave_text::inspector::format_value;
+use conclave_text::{Words, format_duration, role_title, t};
+
+/// The inspector rows that decide an election, one set per kind of algorithm. The first complete set applies.
+const DECIDING_ROWS: [&[&str]; 4] =
+    [&["znode", "watches"], &["epoch", "zxid"], &["promised", "accepted"], &["term", "vote", "log", "commit"]];
+const EMPTY_CELL: &str = "–";
+
+/// One row per node. The first cell of each row is the node's name.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct NodeTable {
+    pub headers: Vec<String>,
+    pub rows: Vec<Vec<String>>,
+}
+
+impl NodeTable {
+    /// The table for a run's current state. It omits the inspector rows in `omitted`, and columns that are empty.
+    pub fn new(words: &Words, sim: &dyn Simulation, omitted: &[&str]) -> NodeTable {
+        let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
+        let inspections: Vec<Inspection> = nodes.iter().map(|&node| sim.inspect(node)).collect();
+        let state = |(&node, inspection): (&ProcessId, &Inspection)| {
+            // A Kafka broker may still believe that it is in sync after the controller has removed it from the ISR.
+            let role = match inspection.role_state.label_id {
+                "in_sync" => words.name("title", "follower"),
+                _ => role_title(words, &inspection.role_state),
+            };
+            Some(match status(sim, node) {
+                Status::Up => role,
+                Status::Paused => t!("worksheet-state-paused", role),
+                Status::Down => t!("worksheet-state-crashed").into(),
+            })
+        };
+        let mut columns: Vec<(String, Vec<Option<String>>)> = vec![
+            (t!("worksheet-column-node").into(), nodes.iter().map(|node| Some(node.to_string())).collect()),
+            (t!("worksheet-column-state").into(), nodes.iter().zip(&inspections).map(state).collect()),
+        ];
+        let ids = deciding_rows(&inspections);
+        for id in ids.iter().filter(|id| !omitted.contains(id)) {
+            let cells = inspections.iter().map(|inspection| format_row(words, inspection, id));
+            columns.push((words.name("row", id), cells.collect()));
+        }
+        if is_timeout_race(sim) && !omitted.contains(&"timeout") {
+            let timeouts = running_timeouts(sim);
+            let cell = |node: &ProcessId| {
+                let timeout = timeouts.iter().find(|timeout| timeout.node == *node)?;
+                Some(format_duration(floor_to_ms(timeout.remaining)))
+            };
+            columns.push((t!("worksheet-column-timeout").into(), nodes.iter().map(cell).collect()));
+        }
+        columns.retain(|(_, cells)| cells.iter().any(Option::is_some));
+        let row = |index: usize| {
+            columns.iter().map(|(_, cells)| cells[index].clone().unwrap_or_else(|| EMPTY_CELL.into())).collect()
+        };
+        let rows = (0..nodes.len()).map(row).collect();
+        NodeTable { headers: columns.into_iter().map(|(header, _)| header).collect(), rows }
+    }
+}
+
+/// The IDs of the inspector rows that decide an election among these nodes.
+pub(super) fn deciding_rows(nodes: &[Inspection]) -> &'static [&'static str] {
+    let has_row = |id: &&str| nodes.iter().flat_map(|node| &node.rows).any(|row| row.id == *id);
+    DECIDING_ROWS.into_iter().find(|ids| ids.iter().all(has_row)).unwrap_or_default()
+}
+
+/// The value that a node is acting on, which may not be on disk yet. `None` if the row is missing or empty.
+pub(super) fn format_row(words: &Words, inspection: &Inspection, id: &str) -> Option<String> {
+    let find = |id: &str| inspection.rows.iter().find(|row| row.id == id);
+    match &find(&format!("{id}_in_memory")).or_else(|| find(id))?.value {
+        DisplayValue::Empty => None,
+        DisplayValue::Numbers(numbers) if numbers.is_empty() => None,
+        // A znode's name starts with a random prefix that plays no part in the election.
+        DisplayValue::Text(name) if matches!(id, "znode" | "watches") => name.rsplit('-').next().map(str::to_owned),
+        value => Some(format_value(words, value)).filter(|text| !text.is_empty()),
+    }
+}

@@ -1,0 +1,67 @@
+//! Finds the timer whose expiry makes a node start an election.
+
+use super::fork::Fork;
+use crate::facts::status;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{EventKind, Micros, ProcessId, Simulation, Status};
+
+/// Timers that detect a missing leader, in order of preference, across all algorithms.
+const FAILURE_DETECTORS: [&str; 4] = ["window", "silence", "patience", "election"];
+/// Settings that exist only in algorithms where the first node to time out usually wins.
+const RACE_SETTINGS: [&str; 2] = ["election_timeout", "window"];
+
+/// A running timer that starts an election unless the node hears from a leader first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Timeout {
+    pub node: ProcessId,
+    /// The timer's index in `Simulation::timer_names`.
+    pub timer: u8,
+    pub remaining: Micros,
+}
+
+/// The timeouts of all running nodes other than leaders, in node order.
+pub fn running_timeouts(sim: &dyn Simulation) -> Vec<Timeout> {
+    let kernel = sim.kernel();
+    let timeout = |node: ProcessId| {
+        let slot = kernel.topology.slot(node);
+        if status(sim, node) != Status::Up || kernel.role_states[slot].role == Role::Leader {
+            return None;
+        }
+        FAILURE_DETECTORS.iter().find_map(|name| {
+            let timer = sim.timer_names().iter().position(|other| other == name)? as u8;
+            let remaining = kernel.timers.state(slot, timer)?.due.saturating_sub(sim.now());
+            Some(Timeout { node, timer, remaining })
+        })
+    };
+    kernel.topology.nodes().filter_map(timeout).collect()
+}
+
+/// Whether `timeout` expired when it was due in the finished run `after`, without being reset first.
+pub fn expires_as_shown(timeout: &Timeout, after: &Fork) -> bool {
+    after.new_events().any(|event| {
+        (event.process, event.at) == (timeout.node, after.moment.at + timeout.remaining)
+            && matches!(event.kind, EventKind::TimerFired { timer } if timer == timeout.timer)
+    })
+}
+
+/// The time from `before` until the first timeout that really expires in the finished run `after`.
+pub fn first_expiring_timeout(before: &dyn Simulation, after: &Fork) -> Option<Micros> {
+    let expiring = running_timeouts(before).into_iter().filter(|timeout| expires_as_shown(timeout, after));
+    expiring.map(|timeout| timeout.remaining).min()
+}
+
+/// The earliest time from now at which a running process can consider the leader's lease or session expired.
+pub fn leader_expiry(sim: &dyn Simulation) -> Option<Micros> {
+    let processes = sim.kernel().topology.all().filter(|&process| process != ProcessId::Store);
+    let running = processes.filter(|&process| status(sim, process) == Status::Up);
+    running.filter_map(|process| sim.inspect(process).leader_expiry?.1.checked_sub(sim.now())).min()
+}
+
+/// Whether timeouts decide who wins, as in Raft and Paxos, rather than a rank such as a node ID or a zxid.
+pub fn is_timeout_race(sim: &dyn Simulation) -> bool {
+    RACE_SETTINGS.iter().any(|id| has_setting(sim, id))
+}
+
+pub fn has_setting(sim: &dyn Simulation, id: &str) -> bool {
+    sim.setting_fields().iter().any(|field| field.id == id)
+}
