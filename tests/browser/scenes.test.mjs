@@ -90,7 +90,7 @@ test("Scenes: a file with them that is dropped on Play opens them", { at: "#/pla
 
 test("Scenes: the handout has a picture, the words and room to write for each", { at: "#/learn/scenes/handout", before }, async ({ page }) => {
   await page.locator(".handout img").nth(1).waitFor();
-  assert.equal(await page.locator(".handout .lines").count(), 2);
+  assert.equal(await page.locator(".handout .answer-lines").count(), 2);
   assert.ok((await page.locator(".handout img").first().getAttribute("alt")).length > 10);
   const paper = (await page.pdf({ format: "A4" })).toString("latin1");
   assert.equal(paper.match(/\/Type\s*\/Page\b/g).length, 1);

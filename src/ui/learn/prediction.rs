@@ -93,12 +93,15 @@ pub fn Prediction(
     };
     let is_waiting = move || selected.get().is_some() && !guide.revealed.get();
     let (prompt, choices) = question.with_value(|question| (question.prompt.clone(), question.choices.clone()));
+    let facts = question.with_value(|question| question.facts.join(" "));
+    let facts = (!facts.is_empty()).then(|| view! { <p class="q-facts">{facts}</p> });
     // Short choices, such as numbers and node names, fit in one row even on a phone.
     let are_short = choices.iter().all(|choice| choice.detail.is_empty() && choice.label.chars().count() < 5);
     view! {
         <fieldset class="q">
             <legend class:sr=revealed>{prompt}</legend>
             {feedback}
+            {facts}
             <div class="opts" class:short=are_short>{choices.into_iter().enumerate().map(render_choice).collect_view()}</div>
             <p class="hint" role="status">{move || is_waiting().then_some(t!("learn-watch-for-answer"))}</p>
         </fieldset>

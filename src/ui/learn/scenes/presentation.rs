@@ -62,18 +62,9 @@ fn PresentationView(
         guide.stops.track();
         guide.scene(guide.step.get()).map(|scene| scene.question).unwrap_or_default()
     };
-    // Append the shared scenes to the user's own.
-    let on_save = move |_| {
-        let mut all = load_scenes(None).unwrap_or_default();
-        if all.title.is_empty() {
-            all.title.clone_from(&shared.title);
-        }
-        all.scenes.extend(shared.scenes.clone());
-        if storage::save(&all.to_json()) {
-            let _ = window().location().set_hash("/learn/scenes");
-        } else {
-            guide.session.show_notice(t!("scenes-storage-unavailable").into());
-        }
+    let on_save = move |_| match storage::append(&shared) {
+        Ok(()) => drop(window().location().set_hash("/learn/scenes")),
+        Err(error) => guide.session.show_notice(error.to_string()),
     };
     let exit_button = match is_shared {
         true => {

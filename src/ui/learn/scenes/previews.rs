@@ -2,7 +2,7 @@
 
 use crate::ui::share::common::svg_data_url;
 use crate::ui::share::style_sheets::AppStyles;
-use conclave_learn::scenes::{HandoutImage, Scene};
+use conclave_learn::scenes::{Preview, Scene};
 use conclave_render::Theme;
 use conclave_render::export::ReplayError;
 use leptos::prelude::*;
@@ -14,7 +14,7 @@ use std::time::Duration;
 pub struct ScenePreviews {
     stylesheets: RwSignal<Option<AppStyles>>,
     /// Rendered previews, keyed by the scene's link.
-    cache: StoredValue<BTreeMap<String, Result<HandoutImage, ReplayError>>>,
+    cache: StoredValue<BTreeMap<String, Result<Preview, ReplayError>>>,
     theme: Theme,
 }
 
@@ -42,7 +42,7 @@ impl ScenePreviews {
                 let result = cached.or_else(|| {
                     self.stylesheets.try_with_untracked(|stylesheets| {
                         let stylesheets = stylesheets.as_ref()?.sheets();
-                        scene.try_with_value(|scene| scene.render_handout(stylesheets, self.theme))
+                        scene.try_with_value(|scene| scene.render_preview(stylesheets, self.theme))
                     })?
                 });
                 if let Some(result) = result {

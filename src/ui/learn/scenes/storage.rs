@@ -2,7 +2,7 @@
 
 use crate::ui::app::preferences;
 use crate::ui::session::Session;
-use conclave_learn::scenes::{MAX_SCENES, Scene, Scenes, append_scene};
+use conclave_learn::scenes::{MAX_SCENES, MergeError, Scene, Scenes, append_scene, merge_scenes};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -16,6 +16,20 @@ pub fn load() -> Option<String> {
 pub fn save(text: &str) -> bool {
     preferences::write_setting(STORAGE_KEY, text);
     load().as_deref() == Some(text)
+}
+
+#[derive(Debug, thiserror::Error)]
+pub enum AppendError {
+    #[error(transparent)]
+    Merge(#[from] MergeError),
+    #[error("{}", t!("scenes-storage-unavailable"))]
+    StorageUnavailable,
+}
+
+/// Saves `scenes` after the user's own. The saved scenes are unchanged if this fails.
+pub fn append(scenes: &Scenes) -> Result<(), AppendError> {
+    let all = merge_scenes(&load().unwrap_or_default(), scenes)?;
+    if save(&all.to_json()) { Ok(()) } else { Err(AppendError::StorageUnavailable) }
 }
 
 pub fn clear() {

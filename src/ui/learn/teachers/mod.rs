@@ -1,0 +1,29 @@
+//! Lazily loaded pages for teachers: the overview, the built-in lecture and worksheets.
+
+mod lecture;
+mod overview;
+mod worksheet;
+
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
+use crate::ui::session::Session;
+use conclave_formats::url::LearnPage;
+use lecture::LecturePage;
+use leptos::prelude::*;
+use overview::TeachersPage;
+use worksheet::WorksheetPage;
+
+chunk! { teachers:
+    fn load_page(page: LearnPage) -> ViewFn {
+        ViewFn::from(move || match page.clone() {
+            LearnPage::Worksheet(id) => view! { <WorksheetPage id/> }.into_any(),
+            LearnPage::Lecture => view! { <LecturePage/> }.into_any(),
+            _ => view! { <TeachersPage/> }.into_any(),
+        })
+    }
+}
+
+#[component]
+pub fn LazyTeachersPage(session: Session, page: LearnPage) -> impl IntoView {
+    view! { <div class="held"><Lazy session load=move || load_page(page.clone())/></div> }
+}
