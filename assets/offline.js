@@ -87,7 +87,7 @@ async function textsOfLearn(text) {
     const index = JSON.parse(await take(`${folder}/index.json`));
     for (const { id } of index[list]) await take(`${folder}/${id}.json`);
   }
-  for (const name of ["lessons/practice", "interview/trade-off", "incidents/index"]) await take(`${name}.json`);
+  for (const name of ["lessons/practice", "lessons/lecture", "lessons/worksheets", "interview/trade-off", "incidents/index"]) await take(`${name}.json`);
   return texts;
 }
 

@@ -32,7 +32,7 @@ const LOADERS = "__wasm_split.js";
 const TOGETHER = {
   first: ["tokens", "base", "still", "stage", "bars", "frame"],
   controls: ["panels", "dialogs", "timeline", "why", "files", "store"],
-  learn: ["learn", "class", "scenes"],
+  learn: ["learn", "class", "scenes", "teachers"],
   narrow: ["narrow"],
 };
 /** Sheets that wait until their part is wanted (`load_style` in src/ui/loading/lazy_chunks.rs). */

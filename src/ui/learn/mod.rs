@@ -5,6 +5,7 @@
 pub mod cheat_sheet;
 mod content_loader;
 pub mod exercises;
+mod figure;
 pub mod guide;
 pub mod header;
 pub mod incidents;
@@ -24,6 +25,6 @@ mod step_caption;
 mod step_navigation;
 pub mod tab_title;
 pub mod teacher_notes;
+pub mod teachers;
 mod thumbnail;
 pub mod trainer;
-pub mod worksheet;

@@ -20,9 +20,9 @@ use crate::ui::learn::scenes::page::LazyScenesPage;
 use crate::ui::learn::stage_pane::StagePane;
 use crate::ui::learn::tab_title::update_tab_title;
 use crate::ui::learn::teacher_notes::TeacherNotesPage;
+use crate::ui::learn::teachers::LazyTeachersPage;
 use crate::ui::learn::trainer::page::TrainerPage;
 use crate::ui::learn::trainer::storage;
-use crate::ui::learn::worksheet::WorksheetPage;
 use crate::ui::learn::{route, shortcuts};
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::panels::announcer::LiveRegions;
@@ -94,7 +94,9 @@ fn LearnApp() -> impl IntoView {
         LearnPage::NewExercise(run) => view! { <NewExercisePage run guide/> }.into_any(),
         LearnPage::Trainer => view! { <TrainerPage/> }.into_any(),
         LearnPage::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),
-        LearnPage::Worksheet(id) => view! { <WorksheetPage id/> }.into_any(),
+        location @ (LearnPage::Teachers | LearnPage::Lecture | LearnPage::Worksheet(_)) => {
+            view! { <LazyTeachersPage session page=location/> }.into_any()
+        }
         location @ (LearnPage::SceneEditor | LearnPage::Scenes(_) | LearnPage::Handout(_)) => {
             view! { <LazyScenesPage guide route page=location/> }.into_any()
         }

@@ -25,6 +25,10 @@ pub enum LearnPage {
     /// The case study of a real outage with this id.
     Incident(String),
     Worksheet(String),
+    /// The overview for teachers.
+    Teachers,
+    /// The plan and speaker notes for the built-in lecture.
+    Lecture,
     /// The editor for the slide show saved on this device. Each slide (scene) is a paused run with a caption.
     SceneEditor,
     /// A slide show of paused runs (scenes). Holds the slides encoded in the URL, or `None` for the saved ones.
@@ -60,6 +64,8 @@ impl LearnPage {
             ("trainer", _) => LearnPage::Trainer,
             ("incident", _) => LearnPage::Incident(id(2)),
             ("worksheet", _) => LearnPage::Worksheet(id(2)),
+            ("teachers", "lecture") => LearnPage::Lecture,
+            ("teachers", _) => LearnPage::Teachers,
             ("scenes", "") => LearnPage::SceneEditor,
             ("scenes", "handout") => LearnPage::Handout(shared_scenes()),
             ("scenes", _) => LearnPage::Scenes(shared_scenes()),
@@ -87,6 +93,8 @@ impl LearnPage {
             LearnPage::Trainer => "learn/trainer".into(),
             LearnPage::Incident(id) => format!("learn/incident/{id}"),
             LearnPage::Worksheet(id) => format!("learn/worksheet/{id}"),
+            LearnPage::Teachers => "learn/teachers".into(),
+            LearnPage::Lecture => "learn/teachers/lecture".into(),
             LearnPage::SceneEditor => "learn/scenes".into(),
             LearnPage::Scenes(_) => format!("learn/scenes/{step}"),
             LearnPage::Handout(_) => "learn/scenes/handout".into(),

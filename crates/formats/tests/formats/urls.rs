@@ -180,6 +180,8 @@ fn urls_survive_mangling_in_transit() {
             "#/compare/raft+bully/crash?fencing=on,off&t=2300",
             "#/learn/interview/fencing-token",
             "#/learn/heartbeats/2",
+            "#/learn/teachers",
+            "#/learn/teachers/lecture",
             "#/lab/wide-area?table=1&seeds=1..200",
             "#/embed/zab?n=3&seed=4&stop=1400&theme=dark",
         ]
