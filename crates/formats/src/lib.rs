@@ -1,7 +1,7 @@
 //! Conclave's input and output formats: scenario and experiment files, share links, URLs and machine-readable reports.
 
-pub mod counterexample;
 mod cluster_growth;
+pub mod counterexample;
 pub mod document;
 pub mod embed;
 pub mod link;

@@ -83,7 +83,7 @@ impl ElectionPacer {
                 *allowance = allowance.saturating_sub(spent);
             }
             self.is_slowed = election.is_some();
-            changes = combine(changes, player.advance(slice));
+            changes.merge(player.advance(slice));
             remaining -= spent;
         }
         self.played_until = player.now();
@@ -115,17 +115,6 @@ impl ElectionPacer {
         };
         let elections = kernel.flights.iter().filter(|flight| is_election_step(sim, flight)).map(classify);
         elections.filter(|&election| self.allowance[election as usize] > 0).max()
-    }
-}
-
-fn combine(first: Changes, second: Changes) -> Changes {
-    Changes {
-        slots: first.slots | second.slots,
-        network: first.network || second.network,
-        role_states: first.role_states || second.role_states,
-        leadership: first.leadership || second.leadership,
-        verdicts: first.verdicts || second.verdicts,
-        steps: first.steps + second.steps,
     }
 }
 

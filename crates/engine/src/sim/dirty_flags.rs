@@ -23,7 +23,8 @@ impl Changes {
         Changes { slots: u64::MAX, network: true, role_states: true, leadership: true, verdicts: true, steps: 0 }
     }
 
-    pub(crate) fn merge(&mut self, other: Changes) {
+    /// Adds the changes of later steps to these.
+    pub fn merge(&mut self, other: Changes) {
         self.slots |= other.slots;
         self.network |= other.network;
         self.role_states |= other.role_states;

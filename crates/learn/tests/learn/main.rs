@@ -2,14 +2,16 @@
 
 mod answer_links;
 mod cheat_sheet;
+mod course;
 mod exercise_goals;
 mod exercise_random;
-mod course;
 mod exercises;
+mod fair_questions;
 mod fencing_suggestions;
 mod gradebook;
 mod incidents;
 mod interview;
+mod lecture;
 mod pacing;
 mod practice;
 mod prediction_questions;
@@ -20,3 +22,4 @@ mod saved_progress;
 mod scene_lists;
 mod study_plans;
 mod walkthroughs;
+mod worksheets;
