@@ -26,7 +26,7 @@ function visitsOf(parts) {
     [1, ["controls", "counted", "dialogs", "keeping", "search"]],
     [2, ["controls", "counted", "keeping", "store"]],
     [2, ["learn", "counted", ...families]],
-    [1, ["learn", "counted", "scenes", ...families]],
+    [1, ["learn", "counted", "scenes", "teachers", ...families]],
     [1, ["learn", "counted", "grade", ...families]],
     [1, ["lab", ...families]],
     [1, ["logs", "address"]],

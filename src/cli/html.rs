@@ -38,7 +38,8 @@ pub fn html(args: &HtmlArgs) -> ExitCode {
     }
 }
 
-/// Builds the embed HTML for a scenario that starts `line_offset` lines into `file`. Prints warnings to standard error.
+/// Builds the HTML that embeds the scenario `text` in a page, using the web app at the URL `site`. Prints warnings to
+/// standard error, located by `file` and `line_offset` (the number of lines before the scenario).
 pub fn embed_html(text: &str, file: &str, line_offset: u32, site: &str) -> Result<String, Vec<DocumentError>> {
     let (recording, warnings) = validate_scenario(text)?;
     warnings.iter().for_each(|problem| print_stderr(format_warning(file, line_offset, problem)));

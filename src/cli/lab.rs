@@ -104,7 +104,8 @@ fn read_experiment(argument: &str) -> Result<String, FileError> {
     })
 }
 
-/// Runs batches of seeds in parallel and collects the samples in seed order.
+/// Runs `trials` seeds, starting at seed `first`, for each configuration of the experiment. Runs batches in parallel
+/// and returns the measurements in seed order.
 fn run_trials(experiment: &Experiment, first: u64, trials: u64, progress: &ProgressBar) -> Samples {
     let batches: Vec<(usize, u64)> = (0..experiment.cases.len())
         .flat_map(|case| (0..trials.div_ceil(BATCH_SIZE)).map(move |batch| (case, batch * BATCH_SIZE)))
@@ -125,7 +126,7 @@ fn run_trials(experiment: &Experiment, first: u64, trials: u64, progress: &Progr
     samples
 }
 
-/// Merges the measurements from files saved with `--csv`.
+/// Merges the experiment's measurements from the file `first` and the files in `rest`, all saved with `--csv`.
 fn merge_csv_files(experiment: &Experiment, first: &str, rest: &[String]) -> Result<Samples, FileError> {
     let read_samples = |file: &str| {
         let text = read_utf8(file).map_err(|error| FileError::new(file, error))?;

@@ -68,7 +68,8 @@ impl Preprocessor {
         }
     }
 
-    /// Replaces each `conclave` code block in a chapter with an embedded simulation.
+    /// Replaces each `conclave` code block in a chapter with an embedded simulation. `file` names the chapter in error
+    /// messages, and `depth` is how many directories below the book's root it is.
     fn process_markdown(&mut self, markdown: &str, file: &str, depth: usize) -> String {
         let levels_up = if self.site.contains("://") || self.site.starts_with('/') { 0 } else { depth };
         let site = "../".repeat(levels_up) + &self.site;

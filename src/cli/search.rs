@@ -191,7 +191,8 @@ fn search_in_parallel(
     Err(next)
 }
 
-/// Picks from `files` the counterexample with the fewest script entries, and returns when it meets `goal`.
+/// Picks from `files` the counterexample with the fewest script entries. Returns its scenario and the simulated time at
+/// which it meets `goal`. Each file must have the same algorithm and disabled rules as `base`.
 fn shortest_of_files(
     files: &[String],
     base: &Scenario,

@@ -95,7 +95,8 @@ impl RunSource {
         RunSource { recordings, view: ViewOptions::default(), link: None, url: String::new(), warnings: Vec::new() }
     }
 
-    /// Where to stop a run by default: the URL's `stop`, else the position it opens at, else after 10 seconds.
+    /// Where to stop a run by default: at the URL's `stop` parameter, else at the position where the URL opens it, else
+    /// after 10 seconds. In the last case, a scenario with disabled rules runs on to its violation if that comes later.
     pub fn end_moment(&self, recording: &Recording) -> Moment {
         let at = |at| Moment { at, steps: u64::MAX };
         match (self.view.stop, &self.link, self.view.start) {

@@ -39,8 +39,8 @@ pub struct Remedy {
     pub advice: String,
 }
 
-/// The content that an incident page draws on: runs as (title, walkthrough), and settings as (name with documentation
-/// link, default value).
+/// The data that an incident page takes from another content file: guided replays as (title, walkthrough), and the real
+/// system's settings as (name with documentation link, default value).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct IncidentSource {
     pub runs: Vec<(String, Walkthrough)>,

@@ -74,7 +74,8 @@ pub struct Prompt {
     pub card_id: String,
 }
 
-/// A row of the cheat sheet's comparison table. A test generates the measured columns from `lab/cheat-sheet`.
+/// One leader election approach in the interview cheat sheet's comparison table. A test generates the measured columns
+/// from the lab experiment `lab/cheat-sheet`.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct TradeOffRow {
     pub name: String,

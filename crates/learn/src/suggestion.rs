@@ -40,7 +40,8 @@ pub fn adapt_for_store(fault: Fault) -> Fault {
     }
 }
 
-/// Hint key for algorithms whose leader steps down in time when partitioned, so that only a pause causes stale writes.
+/// Key of the translated hint that suggests pausing the leader. It exists for algorithms whose leader steps down in
+/// time when partitioned, so that only a pause causes stale writes.
 pub const PAUSE_ONLY_HINT: &str = "algorithm.only_a_pause";
 
 /// Suggests the next step of the fencing demonstration, or `None` once it is complete.

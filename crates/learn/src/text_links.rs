@@ -22,7 +22,8 @@ fn next_link(text: &str) -> Option<(&str, &str, &str, &str)> {
     Some((before, label, url, &tail[length + 1..]))
 }
 
-/// Splits text into (text, URL) segments, linking only the citations in `papers`. Safe for untrusted text.
+/// Splits text into (text, URL) segments, linking only the citations in `papers`, a list of (citation, URL) pairs. Safe
+/// for untrusted text, because no URL comes from the text itself.
 pub fn link_citations<'a>(text: &'a str, papers: &[(&str, &'a str)]) -> Vec<(&'a str, Option<&'a str>)> {
     let first = papers.iter().filter_map(|&(label, url)| Some((text.find(label)?, label.len(), url))).min();
     let Some((at, length, url)) = first else {

@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 
 const MINUTE_S: u64 = 60;
 const DAY_S: u64 = 86_400;
-/// Seconds until each review of a missed question. A correct answer moves it to the next delay until learned.
+/// The delays, in seconds, between reviews of a missed practice question. A correct answer at a due review moves the
+/// question to the next delay. After the last one, it counts as learned.
 const REVIEW_INTERVALS_S: [u64; 4] = [10 * MINUTE_S, DAY_S, 3 * DAY_S, 7 * DAY_S];
 /// The `kind` field that identifies a progress file.
 const FILE_KIND: &str = "conclave-trainer";
@@ -124,14 +125,16 @@ impl TrainerProgress {
         entry.due = next.and_then(|step| Some((step, now + REVIEW_INTERVALS_S.get(step)?)));
     }
 
-    /// Ids that start with `prefix` and are due for review, most overdue first.
+    /// The ids of the practice items that start with `prefix` and are due for review at `now` (in seconds), most
+    /// overdue first.
     pub fn due<'a>(&'a self, prefix: &'a str, now: u64) -> Vec<&'a str> {
         let mut due: Vec<(u64, &str)> = self.scheduled(prefix).filter(|&(at, _)| at <= now).collect();
         due.sort_unstable();
         due.into_iter().map(|(_, id)| id).collect()
     }
 
-    /// The review time and id of every missed, not yet learned item whose id starts with `prefix`.
+    /// The next review time (in seconds) and the id of each practice item that the learner missed and has not yet
+    /// learned, among the ids that start with `prefix`.
     pub fn scheduled<'a>(&'a self, prefix: &'a str) -> impl Iterator<Item = (u64, &'a str)> {
         let entries = self.entries.iter().filter(move |(id, _)| id.starts_with(prefix));
         entries.filter_map(|(id, entry)| Some((entry.due?.1, id.as_str())))

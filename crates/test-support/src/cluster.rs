@@ -113,7 +113,7 @@ impl<P: Protocol> TestCluster<P> {
         self.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id)).count()
     }
 
-    /// How many recorded events give the reason `id` as their cause.
+    /// How many recorded events carry the reason `id`, the protocol's code for why it acted, such as `"voted_already"`.
     pub fn reason_count(&self, id: &str) -> usize {
         self.events().filter(|event| event.reason.is_some_and(|reason| reason.0 == id)).count()
     }
@@ -140,7 +140,8 @@ impl<P: Protocol> TestCluster<P> {
         self
     }
 
-    /// Steps until `condition` holds. Panics after `MAX_WAIT`.
+    /// Steps the simulation until `condition` holds. Panics after `MAX_WAIT`, with a message that it timed out waiting
+    /// for `description`.
     #[track_caller]
     pub fn step_until(&mut self, description: &str, mut condition: impl FnMut(&Self) -> bool) {
         let deadline = self.now() + MAX_WAIT;
@@ -152,7 +153,8 @@ impl<P: Protocol> TestCluster<P> {
         }
     }
 
-    /// Steps until `condition` holds, and returns the simulated time that took. Panics after `MAX_WAIT`.
+    /// Steps the simulation until `condition` holds, and returns the simulated time that took. Panics after `MAX_WAIT`,
+    /// with a message that it timed out waiting for `description`.
     #[track_caller]
     pub fn time_until(&mut self, description: &str, condition: impl FnMut(&Self) -> bool) -> Micros {
         let start = self.now();
@@ -263,7 +265,8 @@ impl<P: Protocol> TestCluster<P> {
         self.inject(Fault::Read(ShortText::default(), Target::Process(node)))
     }
 
-    /// Selects messages of this kind from node `from` to node `to`.
+    /// Builds a selector that aims a fault, such as a delay, at the messages of type `kind` from node number `from` to
+    /// node number `to`.
     pub fn messages(&self, kind: &str, from: u8, to: u8) -> MessageSelector {
         MessageSelector::Matching { kind: Some(self.kind_index(kind)), from: Some(target(from)), to: Some(target(to)) }
     }

@@ -208,7 +208,8 @@ pub fn pre_vote_request(term: u64, last_term: u64, last_index: u64) -> Message {
     Message::PreVoteRequest(vote_args(term, last_term, last_index))
 }
 
-/// An AppendEntries with one entry for each of `terms`, following `prev`, which is (term, index).
+/// Builds an AppendEntries request from a leader in `term` with commit index `leader_commit`. It carries one no-op
+/// entry for each term in `terms`, and `prev` is the (term, index) of the entry before them.
 pub fn append(term: u64, prev: (u64, u64), terms: &[u64], leader_commit: u64) -> Message {
     let ((prev_term, prev_index), entries) = (prev, entries(terms));
     let args = AppendEntries { term, prev_index, prev_term, entries, leader_commit, round: 0, is_snapshot: false };

@@ -17,8 +17,8 @@ pub(crate) fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
     disk
 }
 
-/// A Zab cluster with one server for each (current epoch, last zxid) in `disks`. `configure` can adjust the
-/// `WorldConfig`.
+/// A Zab cluster with one server for each (current epoch, last zxid) in `disks`, where a zxid is `[epoch, counter]`.
+/// `configure` can adjust the `WorldConfig`.
 pub fn ensemble_with(
     disks: &[(u64, [u64; 2])],
     settings: ZabSettings,

@@ -159,7 +159,8 @@ impl Message {
     }
 }
 
-/// The names of the variables in a pattern, including those in selectors and variants, without duplicates.
+/// The names of the variables in `pattern` (the parsed body of a Fluent message), including those in selectors and
+/// variants, without duplicates.
 pub fn variables<'a>(pattern: &Pattern<&'a str>) -> Vec<&'a str> {
     let mut names = Vec::new();
     collect_variables(pattern, &mut names);

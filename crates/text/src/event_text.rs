@@ -208,7 +208,8 @@ fn describe_work(words: &Words, process: ProcessId, number: u64, stage: WorkerSt
     })
 }
 
-/// Describes a client request in the event log, using the catalog message `id` and the value written or read.
+/// Describes a client request to `process` for the event log, using the catalog message `event.<id>`. `value` is the
+/// request's text, a `ShortText` packed into an integer.
 fn describe_request(words: &Words, process: ProcessId, id: &str, value: u64) -> String {
     words.sentence("event", id, |key| match key {
         "at" => Some(process.to_string()),
@@ -234,8 +235,8 @@ fn describe_response(words: &Words, process: ProcessId, response: Response, resu
     })
 }
 
-/// The text for the placeholder `key` in a protocol event or violation message: `at` is the process, and `0` to `2`
-/// index `numbers`.
+/// The text for the placeholder `key` in the description of a protocol event or violation. `at` yields the name of
+/// `process`, and `0` to `2` yield that element of `numbers`. `None` for any other key.
 pub fn numbered_argument(process: ProcessId, numbers: &[u64; 3], key: &str) -> Option<String> {
     match key {
         "at" => Some(process.to_string()),

@@ -44,12 +44,14 @@ impl Words {
         self.sentence("doubt", id, |_| None)
     }
 
-    /// The display name of `id` from the catalog message `group.id`, or else a name derived from the id.
+    /// The display name of `id` in a category `group`, such as `message` or `reason`. Uses the catalog message
+    /// `group.id`, or else derives a name from the id.
     pub fn name(&self, group: &str, id: &str) -> String {
         self.find(&format!("{group}.{id}")).map_or_else(|| fallback_name(id), Into::into)
     }
 
-    /// Formats the message `group.id`, asking `value` for each variable.
+    /// Formats the catalog message `group.id`, such as `event.crashed`, calling `value` with each variable's name to
+    /// get its text.
     pub(crate) fn sentence(&self, group: &str, id: &str, value: impl Fn(&str) -> Option<String>) -> String {
         self.message(&format!("{group}.{id}")).map_or_else(|| fallback_name(id), |message| message.format(value))
     }

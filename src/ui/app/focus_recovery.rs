@@ -71,7 +71,8 @@ fn is_focusable(element: &Element) -> bool {
     is_visible && element.is_connected() && element.get_bounding_client_rect().width() > 0.0
 }
 
-/// The button that reverses the last fault. Crashing a leader removes its action buttons, so focus moves here.
+/// The button that reverses the last fault, such as Restart after a crash. Crashing a leader removes its action
+/// buttons, so focus moves here. `path` starts with the element that lost focus.
 fn recovery_button(session: Session, path: &[Element]) -> Option<Element> {
     path.first().filter(|element| element.matches(".hand *").unwrap_or(false))?;
     let Target::Process(process) = session.undoable_action.get_untracked()?.target()? else { return None };

@@ -29,7 +29,8 @@ pub enum Refresh {
 }
 
 impl FrameThrottle {
-    /// Returns `wall_time * numerator / denominator`, carrying the remainder over to the next frame.
+    /// Converts a frame's wall-clock duration to simulated time at the playback speed `numerator / denominator`,
+    /// carrying the remainder over to the next frame.
     pub fn scale(&mut self, wall_time: Micros, numerator: u32, denominator: u32) -> Micros {
         let total = wall_time * u64::from(numerator) + self.remainder;
         self.remainder = total % u64::from(denominator);
@@ -61,7 +62,7 @@ pub fn with_frame_time(time_ms: f64, render: impl FnOnce()) {
     FRAME_TENTH.store(0, Ordering::Relaxed);
 }
 
-/// The tenth of a second that the current frame falls in, or 0 between frames, when anything may update.
+/// The current frame's timestamp in whole tenths of a second, or 0 between frames, when anything may update.
 ///
 /// Slow-moving elements and text all update in the frame where this value changes, because a frame with layout and
 /// paint costs as much as ten that only move messages.

@@ -66,7 +66,8 @@ fn is_handled_by_target(event: &KeyboardEvent) -> bool {
     is_typing || moves_slider || activates_control || event.alt_key()
 }
 
-/// Runs the shortcut for a key. Returns whether there is one.
+/// Runs the keyboard shortcut for a key press, and returns whether the key has one. `locked` disables the shortcuts
+/// that change the run.
 fn handle_key(
     event: &KeyboardEvent,
     session: Session,

@@ -20,6 +20,7 @@ const SHORTCUTS_KEY: &str = "conclave.letters";
 
 impl Preferences {
     /// Loads the saved preferences. `theme` and `presentation` come from the URL and take precedence.
+    /// `single_key_shortcuts` enables those shortcuts now, unless the user has turned them off.
     pub fn load(theme: Option<Theme>, presentation: bool, single_key_shortcuts: bool) -> Preferences {
         let stored = read_setting(THEME_KEY).and_then(|name| Theme::from_name(&name));
         let preferences = Preferences {

@@ -9,9 +9,11 @@ use conclave_text::t;
 use js_sys::{Function, Reflect};
 use wasm_bindgen::prelude::*;
 
-/// Runs a batch of experiment trials, a search round or a log parse, and reports progress to `tell`.
+/// The web worker's entry point. Runs `task` (a batch of experiment trials, a search round or a log parse) and reports
+/// progress to the callback `tell`.
 ///
 /// # Errors
+///
 /// Returns a one-sentence explanation if the task is invalid.
 #[wasm_bindgen]
 pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {

@@ -13,8 +13,8 @@ use leptos::prelude::*;
 /// time, then each action's time, step within that instant, type and target.
 const STORAGE_KEY: &str = "conclave.first";
 
-/// Installs listeners that save the user's actions on the default run when the page is hidden before autosave has
-/// started. Returns whether an earlier page load saved any.
+/// Installs listeners that save the user's actions if the page is hidden before autosave has started. Applies only to
+/// the default run (opened without URL parameters). Returns whether an earlier page load saved any actions.
 pub fn save_on_unload(session: Session) -> bool {
     let Ok(Some(storage)) = window().session_storage() else { return false };
     let has_saved = storage.get_item(STORAGE_KEY).is_ok_and(|encoded| encoded.is_some());

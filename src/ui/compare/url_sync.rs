@@ -16,7 +16,8 @@ use leptos::task::spawn_local;
 /// Minimum time between URL updates.
 const MIN_UPDATE_INTERVAL_MS: u32 = 1_000;
 
-/// Copies the URL whenever `overlay` is opened. This replaces the share dialog, which supports only a single run.
+/// Makes Share copy the comparison's URL: whenever the share dialog's signal `overlay` turns true, resets it and copies
+/// the URL instead. The dialog supports only a single run.
 pub fn copy_url_on_share(overlay: RwSignal<bool>, pair: SessionPair) {
     Effect::new(move |_| {
         if !overlay.get() {

@@ -280,7 +280,8 @@ fn with_high(range: Value, high: Micros) -> Value {
     if let Value::Range(low, _) = range { Value::Range(low.min(high), high) } else { range }
 }
 
-/// The slider's range: the setting's valid range, capped at 60 seconds if it reaches an hour.
+/// The (minimum, maximum) of a setting's slider, in microseconds, parts per million or as a count. This is the
+/// setting's valid range, capped at 60 seconds if it reaches an hour.
 fn slider_bounds(kind: FieldKind) -> (u64, u64) {
     match kind {
         FieldKind::Duration { low, high } | FieldKind::Range { low, high } => {

@@ -73,7 +73,8 @@ fn fault_count(session: &Session) -> usize {
     session.with_sim(|sim| sim.history().actions.iter().filter(|action| !action.fault.is_client_request()).count())
 }
 
-/// Time of the earliest upcoming role change in any session. Removes that session if the change gives it a new leader.
+/// The simulated time of the earliest upcoming role change among the sessions in `awaiting_leader`. If that change
+/// gives its session a new leader, removes the session from the list.
 fn next_role_change(awaiting_leader: &mut Vec<Session>) -> Option<Micros> {
     let sessions = awaiting_leader.iter().enumerate();
     let (change, index) =

@@ -45,7 +45,8 @@ pub enum LabelStyle {
     Full,
 }
 
-/// A button that performs `action`. Its label follows the target's state.
+/// A button that performs `action`, such as crashing a node. Its label follows the target's state: Crash becomes
+/// Restart while the node is down.
 #[component]
 pub fn ActionButton(
     session: Session,

@@ -80,7 +80,8 @@ impl ButtonAction {
         ButtonLabel { icon: glyph_for(label_id), verb, full, enabled }
     }
 
-    /// The selected node, or else the leader. With no node selected, pause/resume prefers a paused stale leader.
+    /// The node that this button acts on: the selected node, or else the leader. With no node selected, pause/resume
+    /// prefers a paused stale leader.
     pub fn target(self, session: Session) -> Option<ProcessId> {
         let is_selected = matches!(session.selected.get_untracked(), Some(Selection::Process(_)));
         let prefers_stale_leader = self == ButtonAction::PauseOrResume && !is_selected;

@@ -22,7 +22,8 @@ impl Diagnostic {
     }
 }
 
-/// A text area over a backdrop that repeats its lines at the same heights, adding line numbers and diagnostics.
+/// A plain-text code editor with line numbers, errors and warnings. These are drawn on a backdrop behind the text area
+/// that repeats its lines at the same heights.
 #[component]
 pub fn CodeArea(
     text: RwSignal<String>,

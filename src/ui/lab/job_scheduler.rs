@@ -64,7 +64,8 @@ impl JobScheduler {
         Some(Job { case, first_seed: self.first_seed + dispatched, count: count as u32 })
     }
 
-    /// Records a batch of trials that a worker finished. Returns the overall progress and whether to redraw the plot.
+    /// Records that a worker finished the batch of trials `job` in `elapsed_ms`. `now` is the wall-clock time in
+    /// milliseconds. Returns the overall progress and whether to redraw the plot.
     pub fn complete(&mut self, job: Job, elapsed_ms: f64, now: f64, worker_count: usize) -> (Progress, bool) {
         let cost_ms = elapsed_ms / f64::from(job.count.max(1));
         let estimate = &mut self.cost_ms[job.case];

@@ -14,7 +14,8 @@ pub struct SliderValue {
 }
 
 impl SliderValue {
-    /// Parses one duration or probability, or a range such as `1ms to 3ms`. `None` if a slider can't represent it.
+    /// Parses one duration or probability, or a range such as `1ms to 3ms`. `max` is the slider's highest value, in
+    /// microseconds or parts per million. `None` if a slider can't represent the text.
     pub fn parse(text: &str, max: u64) -> Option<SliderValue> {
         let parts: Vec<&str> = text.split(" to ").flat_map(|part| part.split('–')).map(str::trim).collect();
         let durations: Option<Vec<u64>> = parts.iter().map(|part| parse_duration(part).ok()).collect();

@@ -174,7 +174,8 @@ fn distribution_cells(results: &CaseResults, case: usize, metric: Metric, summar
     cells
 }
 
-/// Builds a table cell that summarizes one metric over a configuration's trials: a proportion, range or median.
+/// Builds a table cell that summarizes `metric` over one configuration's trials as a proportion, range or median.
+/// `case` is the configuration's index in the experiment, and `index` is the metric's.
 fn summary_cell(results: &CaseResults, case: usize, index: usize, metric: Metric) -> Cell {
     let summary = Summary::new(metric, results.values(index));
     if metric.unit() == Unit::Boolean {

@@ -49,7 +49,8 @@ pub struct WorkerPool {
 pub const MAX_WORKERS: usize = 8;
 
 impl WorkerPool {
-    /// Starts one worker per core, up to `MAX_WORKERS`. Each reports `WorkerReply::Ready` once it has started.
+    /// Starts one worker per core, up to `MAX_WORKERS`. `listener` receives each reply with the index of its worker.
+    /// Each worker reports `WorkerReply::Ready` once it has started.
     pub fn start(listener: impl Fn(usize, WorkerReply) + 'static) -> Result<WorkerPool, SpawnError> {
         let listener: Rc<dyn Fn(usize, WorkerReply)> = Rc::new(listener);
         let cores = window().navigator().hardware_concurrency() as usize;
@@ -110,7 +111,8 @@ pub fn module_script_url() -> Option<String> {
     Some(web_sys::Url::new_with_base(&name, &base).ok()?.href())
 }
 
-/// Spawns a worker with its own instance of the module. `on_failure` is called if it can't start.
+/// Spawns a web worker with its own instance of the app's WebAssembly module. `on_data` receives each message from the
+/// worker, and `on_failure` is called if it can't start.
 pub fn spawn_worker(
     on_data: impl Fn(JsValue) + 'static,
     on_failure: impl Fn() + 'static,

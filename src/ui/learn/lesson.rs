@@ -52,7 +52,7 @@ fn LessonView(id: String, lesson: Lesson, guide: Guide, route: RwSignal<LearnRou
     }
 }
 
-/// Keeps the guide's step and the URL in sync while `page` is open.
+/// Keeps the walkthrough's current step and the step number in the URL in sync while `page` is open.
 pub fn sync_step_with_url(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) {
     Effect::new(move |_| {
         let step = guide.step.get();

@@ -112,7 +112,8 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     }
 }
 
-/// Picks a practice question: one answered incorrectly that is due for review, or else a new one. Skips `recent` ones.
+/// Picks a practice question: one answered incorrectly that is due for review, or else a new one from the templates in
+/// `situations`. Filters by `algorithm` and `level` (empty or 0 means any), and skips `recent` ones.
 fn pick_question(
     situations: &[Situation],
     algorithm: &str,

@@ -102,7 +102,8 @@ pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<b
     }
 }
 
-/// A button that switches between the guided walkthrough and free play, where the user controls the run.
+/// A button that switches between the guided walkthrough and free play, where the user controls the run. Hidden if
+/// `locked`.
 #[component]
 pub fn FreePlayButton(guide: Guide, locked: bool) -> impl IntoView {
     let is_guided = move || guide.stops.with(|stops| !stops.is_empty());

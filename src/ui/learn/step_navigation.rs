@@ -68,7 +68,8 @@ pub fn StepQuestion(guide: Guide) -> impl IntoView {
     move || question.get().map(|question| view! { <Prediction guide question on_answer=None/> })
 }
 
-/// Back and Next buttons around `children`. Next becomes Skip while a question is unanswered.
+/// The walkthrough's Back and Next buttons, around `children`. With `show_questions`, Next becomes Skip while the
+/// step's question is unanswered.
 #[component]
 pub fn Pager(guide: Guide, #[prop(default = false)] show_questions: bool, children: Children) -> impl IntoView {
     let at_start = move || guide.step.get() == 0 && guide.mode.get() == GuideMode::Held && !guide.revealed.get();

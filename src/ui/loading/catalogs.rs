@@ -47,7 +47,8 @@ pub async fn load_startup() -> Result<(), ChunkLoadError> {
     Ok(())
 }
 
-/// Starts fetching the catalogs of a chunk, so that they download in parallel with its code.
+/// Starts fetching the translation catalogs that the lazily loaded code chunk named `chunk` needs, so that they
+/// download in parallel with its code.
 pub fn request(chunk: &str) {
     CATALOGS.with_borrow_mut(|catalogs| {
         for name in catalogs_for(chunk) {

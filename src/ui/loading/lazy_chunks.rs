@@ -35,7 +35,7 @@ macro_rules! protocol_chunks {
             }
         })*
 
-        /// Loads a protocol's engine and text.
+        /// Downloads the simulation code and the UI text for `algorithm`, unless they are already loaded.
         pub async fn load_protocol(algorithm: Algorithm) -> Result<(), ChunkLoadError> {
             match algorithm.id() {
                 _ if algorithm.is_loaded() => Ok(()),

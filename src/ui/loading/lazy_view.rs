@@ -14,7 +14,8 @@ use std::pin::Pin;
 
 type ViewFuture = Pin<Box<dyn Future<Output = Result<ViewFn, ChunkLoadError>>>>;
 
-/// A closure that calls a `chunk!` function, boxed so that `Lazy` is compiled only once.
+/// A closure that downloads a view's code (through a `chunk!` function) and returns the view. It is boxed so that the
+/// `Lazy` component is compiled only once.
 pub struct ViewLoader(Box<dyn Fn() -> ViewFuture>);
 
 impl<F, Fut> From<F> for ViewLoader

@@ -84,7 +84,8 @@ impl LogViewer {
         viewer
     }
 
-    /// Starts parsing logs. `entries` alternates file names and byte arrays.
+    /// Starts parsing logs. `entries` alternates file names and byte arrays, and `description` names the input while it
+    /// is being parsed.
     pub fn parse(self, entries: Array, description: String) {
         self.playing.set(false);
         self.state.set(LoadState::Parsing(description, 0.0));

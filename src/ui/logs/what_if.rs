@@ -124,7 +124,8 @@ fn variant_label(what_if: WhatIf, has_actual_settings: bool) -> String {
     }
 }
 
-/// A bar that compares simulated time without a leader (typical range and median) with that seen in the logs.
+/// A bar that compares the simulated time without a leader (`outcome`: typical range and median) with the time
+/// `observed` in the logs. `max` is the time at the bar's right end.
 #[component]
 fn RangeBar(outcome: LeaderlessStats, observed: Micros, max: Micros, label: String) -> impl IntoView {
     let width = (outcome.high - outcome.low) as f64 * 100.0 / max as f64;
@@ -140,8 +141,8 @@ fn left_style(duration: Micros, max: Micros) -> String {
     format!("left:{:.1}%", duration as f64 * 100.0 / max as f64)
 }
 
-/// Runs the what-if simulations for one time slice per frame until all are complete, always picking the alternative
-/// with the fewest runs so far.
+/// Runs the what-if simulations, which replay a logged incident under alternative settings, for one time slice per
+/// frame until all are complete. Always picks the alternative with the fewest runs so far.
 fn run_batches(
     batches: StoredValue<Vec<WhatIfRunner>, LocalStorage>,
     results: RwSignal<Vec<VariantResult>>,

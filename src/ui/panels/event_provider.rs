@@ -58,7 +58,8 @@ impl EventFilter {
             && (self.text.is_empty() || text().to_ascii_lowercase().contains(&self.text.to_ascii_lowercase()))
     }
 
-    /// Whether the filter hides only routine events, ignoring `limit`.
+    /// Whether the filter is at its default, which hides only routine events such as heartbeats. The number of lines
+    /// loaded (`limit`) is ignored.
     pub fn is_default(&self) -> bool {
         *self == EventFilter { limit: self.limit, ..EventFilter::default() }
     }

@@ -121,7 +121,8 @@ fn rule_citation(rule: RuleText) -> impl IntoView {
     view! { <p class="why-rule">{rule.text}<RuleLink rule=Some(rule)/></p> }
 }
 
-/// Other questions about the selected node, or about the run if no node is selected.
+/// The "Why?" questions about the selected node, or about the run if no node is selected, each with its display text.
+/// Omits the question whose text is `except`.
 fn related_questions(session: Session, except: &str) -> Vec<(Question, String)> {
     let words = session.words();
     session.with_sim(|sim| {

@@ -26,7 +26,7 @@ pub fn current_route() -> AppRoute {
     route
 }
 
-/// Whether the URL asks only for the default run, as it does on most visits.
+/// Whether the URL names no specific run, so that the default Raft run is shown, as on most visits.
 pub fn is_default_route() -> bool {
     let search = window().location().search().unwrap_or_default();
     search.is_empty() && matches!(hash().as_str(), "" | "#" | "#/" | "#/play" | "#/play/" | "#/play/raft")
@@ -68,7 +68,7 @@ chunk! { address:
     }
 }
 
-/// Loads every engine that is needed to parse the current URL.
+/// Downloads the code of every protocol that is needed to parse the current URL.
 pub async fn load_engines() -> Result<(), ChunkLoadError> {
     while let Some(missing) = next_missing_engine().await? {
         missing.load().await?;

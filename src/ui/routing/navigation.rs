@@ -86,7 +86,8 @@ pub fn pause_at(session: Session, stop: Micros) {
     });
 }
 
-/// Opens the new route when the URL fragment changes: in place for Play runs if `is_play`, else by reloading.
+/// Installs a listener that opens the new URL whenever its fragment changes. On the Play page (`is_play`), another Play
+/// run opens in place, unless it is a lab trial. Any other change reloads the app.
 pub fn listen(session: Session, alerts: Alerts, is_play: bool) {
     add_window_listener("hashchange", move || {
         spawn_local(async move {

@@ -24,7 +24,8 @@ pub fn requested_page() -> PageKind {
 }
 
 chunk! { address:
-    /// Returns the page that the URL names, and reloads if that differs from `current`.
+    /// Returns the page that the URL names, and reloads the app if that differs from `current`, the page being shown
+    /// (`None` at startup).
     fn resolve_page(current: Option<PageKind>) -> PageKind {
         // After a reload, deferred history state may point to a different page than the URL does.
         if current.is_none() {

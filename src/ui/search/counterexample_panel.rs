@@ -207,8 +207,9 @@ fn TurningPoint(likelihoods: Vec<Likelihood>, end: Micros) -> impl IntoView {
     }
 }
 
-/// Draws an SVG step chart of how likely the counterexample's outcome is over time, with a vertical line at the turning
-/// point `turn`. The curve reaches the top once the outcome is unavoidable.
+/// Draws an SVG step chart of how likely the counterexample's outcome is, from the start of the run to time `end`. A
+/// vertical line marks the turning point `turn`, until which the outcome was avoidable. The curve reaches the top once
+/// the outcome is unavoidable.
 fn render_likelihood_chart(likelihoods: &[Likelihood], turn: Micros, end: Micros) -> String {
     const WIDTH: f64 = 256.0;
     const HEIGHT: f64 = 40.0;

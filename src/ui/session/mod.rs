@@ -56,7 +56,8 @@ pub struct SessionState {
     /// The function that makes a player build the index that the timeline is drawn from. `None` until a timeline is
     /// shown.
     timeline_indexer: StoredValue<Option<fn(&mut Player)>>,
-    /// Describes client reads in the headline. `None` until the first read, and a no-op while its chunk loads.
+    /// The function that supplies the headline's sentence about client reads. `None` until the run's first read, and a
+    /// no-op while its code loads.
     read_note: StoredValue<Option<ReadNote>>,
     /// Screen readers have already been told about the elections and new leaders before this event.
     announced_until: StoredValue<EventId>,
@@ -90,7 +91,8 @@ pub struct SessionState {
     /// The action that undo would remove.
     pub undoable_action: RwSignal<Option<Fault>>,
     pub can_redo: RwSignal<bool>,
-    /// Overrides for undo and redo, set when the latest change was a text edit rather than an action.
+    /// Callbacks that replace the default undo and redo, in that order. They are set when the latest change was an edit
+    /// of the scenario text rather than an action.
     pub undo_hooks: RwSignal<[Option<UndoHook>; 2]>,
     /// The notification currently shown to the user, if any. It disappears automatically.
     pub notice: RwSignal<Option<String>>,
@@ -292,7 +294,8 @@ impl Session {
         self.publish(Changes::all());
     }
 
-    /// Replays the user's actions, except changes to the store, in another scenario, and plays from time `from`.
+    /// Replaces the run with one that uses the scenario in `setup` and the same user actions, except changes to the
+    /// store's settings. Playback starts at time `from`.
     pub fn replay_with_setup(&self, setup: Setup, from: Micros) {
         let is_preserved = |action: &UserAction| !matches!(action.fault, Fault::ChangeSetting(SettingScope::Store, ..));
         let actions = self.player.with_value(|player| player.recording().actions.clone());

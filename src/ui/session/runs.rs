@@ -97,7 +97,8 @@ impl Session {
         Ok(arrived)
     }
 
-    /// Pauses and seeks with a limit on the work done. Returns false if the target is too far away.
+    /// Pauses playback and seeks to `at`, with a limit on how much it simulates. Returns false if the target is too far
+    /// away to reach within that limit.
     pub fn seek_bounded(&self, at: SeekTarget) -> bool {
         self.playing.set(false);
         let mut arrived = false;

@@ -100,7 +100,8 @@ pub fn app_base_url() -> String {
     format!("{origin}{folder}")
 }
 
-/// The URL parameters for the run: short ones if they describe it fully, and otherwise the encoded run.
+/// The URL query that reproduces the current run: readable parameters such as `n=5&seed=17` if they describe it fully,
+/// and otherwise `s=` followed by the encoded run.
 pub fn run_query(session: Session) -> String {
     let has_no_actions = session.action_count() == 0;
     let short_query = session.setup.with_untracked(|setup| {

@@ -37,8 +37,8 @@ const MIN_SPAN_MS: u64 = 300;
 const MAX_ACTION_AGE_MS: u64 = 3_000;
 const LEAD_IN_MS: u64 = 50;
 
-/// The default start of the exported span: just before the last action if that was recent, and at least `MIN_SPAN_MS`
-/// ago.
+/// The simulated time, in milliseconds, at which an exported time span starts by default: just before the last action
+/// if that was recent, and at least `MIN_SPAN_MS` before the current time.
 fn default_start_ms(session: Session) -> u64 {
     let now = now_ms(session);
     let last = session.with_sim(|sim| sim.history().actions.last().map(|action| action.at / MILLISECOND));

@@ -30,7 +30,8 @@ impl StartPosition {
         }
     }
 
-    /// The `t` parameter to add to `query`, if one is needed. An encoded run already includes its exact position.
+    /// The value of the `t` (start position) URL parameter to add to a shared link's `query`, if one is needed. An
+    /// encoded run (`s=...`) already includes its exact position.
     pub fn parameter(&self, query: &str) -> Option<String> {
         match self.mode.get() {
             StartMode::Now => (!query.starts_with("s=")).then(|| self.now.get_value()),

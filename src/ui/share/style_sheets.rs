@@ -25,7 +25,8 @@ impl AppStyles {
         Stylesheets { tokens: &self.tokens, stage: &self.stage }
     }
 
-    /// The styles, theme and source link that every exported image of this run includes.
+    /// The styles, theme and link back to the run that every exported image includes. `base` is the app's URL, which
+    /// that link starts with.
     pub fn export_context(&self, session: Session, theme: Theme, base: String) -> ExportContext<'_> {
         let mut frame = EmbedConfig { base_url: base, ..default_embed(session) };
         if !frame.run_query.starts_with("s=") {

@@ -16,8 +16,8 @@ use web_sys::Element;
 /// 100 ms tick.
 const MAX_DEFERRED_RING_STEPS: u64 = RING_STEPS / 20;
 
-/// Number of message sprites at which idle ones start to be overwritten. Below it they keep their markup for reuse,
-/// because heartbeats repeat.
+/// How many message sprites (reusable SVG groups) must exist before an idle one is redrawn for a different-looking
+/// message. Below this number, idle sprites keep their markup for reuse, because heartbeats repeat.
 const SPRITE_POOL_SIZE: usize = 24;
 
 #[derive(Default)]

@@ -12,7 +12,7 @@ use leptos::prelude::*;
 use leptos::svg;
 use web_sys::{Event, KeyboardEvent, MouseEvent, PointerEvent};
 
-/// Distance that Alt plus an arrow key moves a node, in layout units.
+/// Distance that Alt plus an arrow key moves a node, in layout units (1/16 rem).
 const NUDGE_DISTANCE: f64 = 16.0;
 
 /// Draws one focusable node of the cluster. `index` is its position in the list of all processes.

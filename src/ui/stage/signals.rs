@@ -50,7 +50,8 @@ pub struct SignalsInner {
 /// Recomputes the vote tallies. A callback, because the tally code loads after the first paint.
 pub(super) type TallyUpdater = Box<dyn Fn(&dyn Simulation, &[Inspection])>;
 
-/// Non-reactive state that is carried from frame to frame.
+/// Data that the stage keeps from one animation frame to the next, such as its painter and each process's last known
+/// state. Changing it triggers no reactive updates.
 #[derive(Default)]
 pub(super) struct FrameState {
     pub painter: FramePainter,

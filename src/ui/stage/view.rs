@@ -166,7 +166,7 @@ fn highlight_selected_link(ctx: StageContext, links: NodeRef<svg::G>) {
     });
 }
 
-/// A signal with the stage's width and height, in layout units.
+/// A signal with the stage's width and height, in layout units (1/16 rem).
 fn observe_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
     let size = RwSignal::new((936.0, 488.0));
     render_effect(move || {

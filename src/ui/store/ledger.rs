@@ -54,8 +54,8 @@ chunk! { store:
     }
 }
 
-/// The ledger on the stage, which lists the leaders' writes to the store. Its code loads when a run first has a
-/// workload.
+/// The ledger on the stage, which lists the leaders' writes to the store. `name` is the store's display name, and
+/// `locked` disables the controls. Its code loads when a run first has a workload and the ledger fits.
 #[component]
 pub fn LazyLedger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> impl IntoView {
     let when = Signal::derive(move || ledger_rect(session, signals).is_some());
@@ -247,7 +247,8 @@ fn LedgerRow(
     }
 }
 
-/// A badge with the fencing token's number, or an empty gray badge if there is no token.
+/// A badge with the fencing token's number, or an empty gray badge if there is no token. `size` is the radius, in units
+/// of 1/16 rem.
 #[component]
 pub fn TokenBadge(token: Option<FencingToken>, size: f64) -> impl IntoView {
     let half = size + 2.0;

@@ -13,12 +13,12 @@ use web_sys::HtmlCanvasElement;
 
 /// The visible range takes at least this much wall-clock time to play, so that it scrolls slowly enough to read.
 const MIN_WALL_SPAN: Micros = 4 * SECOND;
-/// Wall-clock time that the window spans when two runs are compared at one scale.
+/// When two runs are compared at one scale, the timeline's visible range takes this much wall-clock time to play.
 const SIDE_BY_SIDE_WALL_SPAN: Micros = 12 * SECOND;
 const MIN_AUTO_WINDOW: Micros = 600 * MILLISECOND;
 /// Fraction of the remaining zoom change that each repaint applies.
 const ZOOM_EASING: f64 = 0.3;
-/// Position of the playhead during playback, as a fraction of the window.
+/// Where the playhead stays during playback, as a fraction of the timeline's visible range from its left edge.
 const PLAYHEAD_ANCHOR: f64 = 0.8;
 /// The shortest time span that the timeline can be zoomed in to, in simulated microseconds.
 const MIN_WINDOW: f64 = 4.0 * MILLISECOND as f64;
@@ -87,10 +87,11 @@ pub struct Viewport {
     pub paint_key: PaintKey,
     /// Whether this is one of two timelines being compared.
     side_by_side: bool,
-    /// The speed index (0 unless side by side) and session generation that the window was last initialized for. If
-    /// either changes, the window is initialized again.
+    /// The playback speed index (0 unless two runs are compared) and the run (its `Session::generation`) that the
+    /// visible time range was last initialized for. If either changes, the range is initialized again.
     fitted_for: Option<(usize, u32)>,
-    /// The window length that auto-zoom is easing toward. `None` once the user has zoomed.
+    /// The length of the visible time range, in simulated microseconds, that automatic zoom is easing toward. `None`
+    /// once the user has zoomed.
     target_length: Option<f64>,
     last_now: Micros,
 }
@@ -125,7 +126,8 @@ impl Viewport {
         TimelineLayout { width, height, rem, window: self.window, label_width, lanes, slim: self.slim }
     }
 
-    /// Applies auto-zoom and playhead following. Call before each repaint.
+    /// Updates the visible time range: applies automatic zoom and scrolls to follow the playhead. Call before each
+    /// repaint.
     pub fn update_window(&mut self, session: Session) {
         let (now, newest) = (session.now.get_untracked(), session.latest_time.get_untracked());
         if self.slim {
@@ -160,7 +162,8 @@ impl Viewport {
         self.clamp_to_run(newest.max(now));
     }
 
-    /// The window length that auto-zoom picks, given the current length.
+    /// The length that automatic zoom picks for the visible time range, given its current length. Both are in simulated
+    /// microseconds.
     fn auto_length(&self, session: Session, current_length: f64) -> f64 {
         let (numerator, denominator) = SPEEDS[session.speed.get_untracked()];
         let to_sim_time = |span: Micros| (span * u64::from(numerator) / u64::from(denominator)).max(MIN_AUTO_WINDOW);

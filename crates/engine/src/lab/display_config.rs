@@ -34,7 +34,8 @@ pub enum ReferencePoints {
     Inline(Vec<(u64, u64)>),
     /// The ID of a published formula in `lab::formulas`, evaluated at each of the experiment's x values.
     Formula(String),
-    /// Times measured on a real system, read from `column` of the data file `file`, in the rows that match `run`.
+    /// Times measured on a real system, read from `column` of the CSV file `file` in `assets/measured`. `run` names the
+    /// measurement, and selects the rows that have this name in their first column.
     Measured { file: String, run: String, column: String },
 }
 

@@ -21,7 +21,8 @@ pub struct Interval {
     pub high: Option<u64>,
 }
 
-/// Distribution-free 95% confidence interval for a quantile, from order statistics. `None` if there are too few values.
+/// Distribution-free 95% confidence interval for a quantile of `sorted`, from order statistics. `permille` is the
+/// quantile in thousandths (500 is the median). `None` if too few runs produced a value.
 pub(crate) fn quantile_interval(sorted: &[u64], permille: u64) -> Option<Interval> {
     let (low, high) = interval_ranks(sorted.len() as u64, permille)?;
     let value_at = |rank: u64| sorted.get(rank as usize - 1).copied();
@@ -29,7 +30,8 @@ pub(crate) fn quantile_interval(sorted: &[u64], permille: u64) -> Option<Interva
     Some(Interval { low, high: value_at(high).filter(|&value| value != CENSORED) })
 }
 
-/// The 1-based ranks that bound a quantile with at least 95% confidence. Each binomial tail holds at most 2.5%.
+/// The 1-based (low, high) ranks among `count` sorted values that bound a quantile with at least 95% confidence.
+/// `permille` is the quantile in thousandths. Each binomial tail holds at most 2.5%.
 pub(crate) fn interval_ranks(count: u64, permille: u64) -> Option<(u64, u64)> {
     let n = count as f64;
     let p = permille as f64 / 1_000.0;
@@ -83,7 +85,8 @@ pub(crate) fn mean_thousandths(values: impl Iterator<Item = u64>) -> Option<u64>
     (count > 0).then(|| ((sum * 2_000 + count) / (2 * count)) as u64)
 }
 
-/// 95% confidence interval for a proportion, in parts per million (Wilson 1927).
+/// The (low, high) bounds of the 95% confidence interval for the proportion `hits / total`, in parts per million
+/// (Wilson 1927).
 pub(crate) fn wilson_interval(hits: u64, total: u64) -> (u64, u64) {
     if total == 0 {
         return (0, 1_000_000);

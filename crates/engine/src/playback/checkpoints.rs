@@ -83,8 +83,8 @@ impl Checkpoints {
         }
     }
 
-    /// Finds the latest matching checkpoint, then goes back at least `min_replay` more events so that replaying refills
-    /// the event log. Falls back to the start.
+    /// Picks the checkpoint to rewind to: finds the latest one that satisfies `predicate`, then goes back at least
+    /// `min_replay` more events so that replaying refills the event log. Falls back to the start of the run.
     pub(crate) fn latest_matching(
         &mut self,
         min_replay: EventId,

@@ -5,7 +5,8 @@ use super::recording::UserAction;
 use super::scheduler::Scheduler;
 use crate::sim::{Changes, Micros, Simulation};
 
-/// Executes all steps due by `until` and advances the clock to it, unless `should_continue` is false after a step.
+/// Runs the simulation, with its script and the recorded user `actions`, and advances the clock to time `until`. Calls
+/// `should_continue` after each step, and stops early if it returns false.
 pub fn run(
     simulation: &mut dyn Simulation,
     scheduler: &mut Scheduler,

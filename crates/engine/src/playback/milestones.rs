@@ -72,8 +72,8 @@ impl Milestones {
         &self.minor
     }
 
-    /// Records milestones for the events since the last call, and for new invariant violations. Call this after every
-    /// step.
+    /// Records milestones (notable events, such as elections) for the events since the last call. If
+    /// `invariants_changed` is set, also records new invariant violations. Call this after every step.
     pub(crate) fn update(&mut self, simulation: &dyn Simulation, invariants_changed: bool) {
         let history = simulation.history();
         while self.next_event < history.end() {

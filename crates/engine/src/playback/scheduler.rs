@@ -60,7 +60,8 @@ impl Scheduler {
         }
     }
 
-    /// Advances the clock and executes a step returned by `peek`.
+    /// Executes the run's next step (a simulation event, script entry or user action) and advances the clock to its
+    /// time. The step and its time come from `peek`.
     pub(crate) fn execute(
         &mut self,
         simulation: &mut dyn Simulation,

@@ -118,7 +118,8 @@ impl Player {
         Some(Changes::all())
     }
 
-    /// Discards the actions, checkpoints and index entries from `first_event` on.
+    /// Discards the part of the run after the playback position: its user actions, checkpoints, milestones and timeline
+    /// data. `first_event` is the ID of the first simulation event to discard.
     fn discard_future(&mut self, first_event: u64) {
         self.recording.actions.truncate(self.scheduler.next_action);
         self.checkpoints.discard_after(self.scheduler.steps);

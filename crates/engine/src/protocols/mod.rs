@@ -19,7 +19,8 @@ pub use aliases::{
 
 use crate::sim::network::message::Shape;
 
-/// Pairs of (message kind, shape) to show in the legend. Each protocol uses the pair whose two message kinds it has.
+/// For each protocol, the two example messages that the legend shows, as (message kind, shape drawn). A protocol uses
+/// the entry whose two message kinds it has.
 pub static LEGEND_MESSAGES: [[(&str, Shape); 2]; 8] = [
     [("vote_request", Shape::Request), ("append", Shape::Entries)],
     [("prepare", Shape::Request), ("accept", Shape::Entries)],

@@ -147,7 +147,7 @@ impl Algorithm {
         self.0.vtable().is_some_and(|vtable| vtable.supports_removal)
     }
 
-    /// Checks that every rule in `mask` can be disabled.
+    /// Checks that `mask` names only rules that can be disabled. Bit `i` stands for entry `i` of `switches`.
     ///
     /// # Errors
     /// Fails if `mask` includes an unknown rule.

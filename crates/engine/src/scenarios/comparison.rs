@@ -52,8 +52,8 @@ pub fn comparison_scenario(algorithm: Algorithm, fencing: FencingMode, schedule:
     scenario
 }
 
-/// Starts the faults once the store has accepted four writes and the leader is preparing another. At a fixed time, some
-/// algorithms would not have a leader yet.
+/// The condition that starts the faults in a side-by-side comparison: the store has accepted four writes and the leader
+/// is preparing another. At a fixed time, some algorithms would not have a leader yet.
 const FAULT_TRIGGER: Condition = Condition::Working(4);
 /// How long a fault lasts in a comparison: long enough for every algorithm to replace its leader.
 const FAULT_DURATION: Micros = ms(6_500);

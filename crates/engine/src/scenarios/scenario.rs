@@ -157,10 +157,10 @@ impl Scenario {
         self.algorithm.open(self)
     }
 
-    /// Creates the simulation and records its history from the first boot.
+    /// Creates the simulation and records its events from the first boot, retaining up to `history_limit` of them.
     ///
     /// # Errors
-    /// See `Scenario::open`.
+    /// Fails if a value is out of range or refers to something that does not exist.
     pub fn open_with_history(&self, history_limit: usize) -> Result<Box<dyn Simulation>, ScenarioError> {
         let mut simulation = self.open()?;
         simulation.enable_history(history_limit);

@@ -50,8 +50,9 @@ enum Pattern {
     ReplaceVoters,
 }
 
-/// Groups of weighted fault patterns, each with the probability (ppm) that a search round uses the group. Omitting
-/// groups (swarm testing) finds bugs that only show on a calm network or with slow disks, for example.
+/// The kinds of fault that the search draws from, in groups: (probability in ppm that a search round uses the group,
+/// [(kind of fault, relative weight)]). Omitting groups (swarm testing) finds bugs that only show on a calm network or
+/// with slow disks, for example.
 const PATTERN_GROUPS: &[(u32, &[(Pattern, u32)])] = {
     use Pattern::*;
     &[
@@ -67,16 +68,18 @@ const PATTERN_GROUPS: &[(u32, &[(Pattern, u32)])] = {
     ]
 };
 
-/// Weighted patterns that add, remove or replace members. Used in every search round if membership changes are enabled.
+/// The membership changes (add, remove or replace) that the search can inject, each with its relative weight in the
+/// random draw. Used in every search round if membership changes are enabled.
 const MEMBERSHIP_PATTERNS: &[(Pattern, u32)] =
     &[(Pattern::AddMember, 5), (Pattern::RemoveMember, 4), (Pattern::ReplaceVoters, 2)];
 
-/// A weighted pattern that sends a read to any node. Used in every search round if followers may serve reads.
+/// Lets the search send a client read to any node. The number is the read's relative weight in the random draw. Used in
+/// every search round if followers may serve reads.
 const FOLLOWER_READ_PATTERNS: &[(Pattern, u32)] = &[(Pattern::ReadAnyNode, 3)];
 
-/// The only action that is off by default, because few guarantees survive the loss of a disk.
+/// The ID of the only action that the search injects only on request: erasing a disk, which few guarantees survive.
 const OPT_IN_ACTION: &str = "wipe";
-/// Client requests and healing the network are allowed in every search.
+/// IDs of the actions that every counterexample search may inject: client requests and healing the network.
 const ALWAYS_ALLOWED: [&str; 4] = ["request", "requests", "read", "heal"];
 /// Number of concurrent client writes in a burst.
 const BURST_SIZE: u16 = 70;
@@ -144,7 +147,8 @@ impl FaultGenerator {
     }
 }
 
-/// Turns a pattern into concrete faults, or `None` if it has no suitable target.
+/// Turns `pattern`, a kind of fault such as "reboot a node", into concrete faults with randomly chosen targets. Returns
+/// `None` if there is no suitable target.
 fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>> {
     let is_up = |process| kernel.is_up(process);
     let has_status = |status| move |process| kernel.statuses[kernel.topology.slot(process)] == status;

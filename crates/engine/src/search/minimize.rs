@@ -15,13 +15,15 @@ const MAX_MUTATIONS: usize = 1_500;
 pub(super) const LONG_SCRIPT: usize = 6;
 /// The minimizer never shrinks a cluster below this size, because smaller clusters are not realistic.
 const MIN_NODES: u8 = 3;
-/// Roles that a mutation may target instead of a specific node.
+/// The roles that the minimizer tries as a fault's target, in place of a specific node, when it randomly varies a
+/// counterexample.
 const ROLE_TARGETS: [Target; 4] = [Target::Leader, Target::OldLeader, Target::Candidate, Target::Follower];
 /// Maximum number of new searches that the minimizer runs to find a shorter counterexample.
 const MAX_ATTEMPTS: u64 = 200;
 const BASE_EXPANSIONS: u64 = 3_000;
-/// Cap on the effort spent searching for a shorter counterexample. Effort is one unit per remaining script entry,
-/// because fewer entries allow fewer runs, and each unit requires at least one failed search before giving up.
+/// Cap on the effort that the minimizer spends searching for a shorter counterexample. Effort is the number of
+/// remaining script entries, since a shorter script has fewer variations. Each unit of effort requires at least one
+/// failed search before the minimizer gives up.
 const MAX_EFFORT: usize = 6;
 /// Minimum steps to simulate per remaining script entry (up to `MAX_EFFORT`) before giving up on a shorter
 /// counterexample, so that cheap scenarios get more searches.
@@ -97,7 +99,8 @@ struct Minimizer {
 }
 
 impl Minimizer {
-    /// Starts minimizing with the fast pass, which removes chunks of entries.
+    /// Starts minimizing `counterexample` with the fast pass, which removes chunks of script entries. The first
+    /// `fixed_entries` entries are always kept, and `attempt` varies the random seed.
     fn new(counterexample: Scenario, fixed_entries: usize, goal: Goal, attempt: u64) -> Minimizer {
         let end = last_entry_time(&counterexample) + MAX_WAIT_FOR_GOAL;
         let rng = Pcg::new(counterexample.seed, 7 + attempt);
@@ -260,7 +263,7 @@ impl Minimizer {
     }
 }
 
-/// The time of a generated entry, or 0 for an entry without a fixed time.
+/// The time at which a script entry added by the search runs, or 0 for an entry without a fixed time.
 fn entry_time(entry: &Entry) -> Micros {
     if let Trigger::At(at, _) = entry.trigger { at } else { 0 }
 }

@@ -34,7 +34,8 @@ impl MonitoredRun {
         }
     }
 
-    /// Copies the run in its current state. The copy continues with random seed `seed` and with `scheduler`.
+    /// Copies the run in its current state. The copy continues with random seed `seed`, and `scheduler` supplies the
+    /// actions still to be injected.
     pub(crate) fn fork_with(&mut self, scheduler: &Scheduler, seed: u64) -> MonitoredRun {
         let mut run = MonitoredRun { scheduler: scheduler.clone(), ..self.fork() };
         run.simulation.reseed(seed);

@@ -8,7 +8,7 @@ use super::time::Micros;
 use super::{ProcessId, Topology};
 
 /// A notable protocol event other than a message or role change, such as `("committed", [index, term, 0])`. `id`
-/// selects its text in the catalog.
+/// selects its text in the catalog, and `numbers` holds the values for that text.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Note {
     pub id: &'static str,
@@ -53,8 +53,9 @@ pub struct Effects<'a, P: Protocol> {
 }
 
 impl<'a, P: Protocol> Effects<'a, P> {
-    /// Creates a context for harnesses that don't use `World`, such as model checkers. `running_timers` has one bit per
-    /// timer, and `write_count` counts the disk writes since the process last started.
+    /// Creates the interface through which process `me` requests effects, for harnesses that don't use `World`, such as
+    /// model checkers. Effects are appended to `out`. `running_timers` has one bit per timer, and `write_count` counts
+    /// the disk writes since the process last started.
     #[allow(clippy::too_many_arguments)]
     pub fn new(
         me: ProcessId,

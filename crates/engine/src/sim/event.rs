@@ -77,7 +77,8 @@ pub enum EventKind {
     ClientRequest { id: RequestId, is_read: bool, value: u64 },
     /// The process answered the client request with this ID.
     ClientResponse { id: RequestId, response: Response },
-    /// An acknowledged write was lost: this process is a leader without the write, or held the last copy.
+    /// The acknowledged write of `value` by client request `id` was lost. If `is_leader` is set, this process is a
+    /// leader without the write. Otherwise it held the last copy.
     WriteLost { id: RequestId, value: u64, is_leader: bool },
     /// The current leader has a write that was previously considered lost.
     WriteRecovered { id: RequestId, value: u64 },

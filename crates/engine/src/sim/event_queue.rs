@@ -21,7 +21,8 @@ pub enum QueueItem {
     LinkChanged { slot: u8, peer: u8, up: bool },
     /// The shared store applies a pending write whose fencing token it has already checked.
     StoreApply,
-    /// The current stage of a leader's work against the store (such as a read or a write) ends or times out.
+    /// The current stage of a leader's work against the store (such as a read or a write) ends or times out. `slot` is
+    /// the leader's process index. An outdated `generation` means that the stage was rescheduled.
     Workload { slot: u8, generation: u32 },
 }
 

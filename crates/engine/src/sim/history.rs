@@ -98,7 +98,8 @@ impl History {
         self.events.get_mut(usize::try_from(index).ok()?)
     }
 
-    /// Discards events from `end` onward and all but the first `action_count` actions, and restores the digest.
+    /// Rewinds the history: discards events from `end` onward and all but the first `action_count` actions. `digest` is
+    /// the hash that the event sequence had at that point.
     pub(crate) fn rewind(&mut self, end: EventId, action_count: usize, digest: u64) {
         self.events.truncate(usize::try_from(end.saturating_sub(self.first)).unwrap_or(usize::MAX));
         self.first = self.first.min(end);

@@ -53,7 +53,8 @@ pub trait Disk: Clone + Default + Eq + Hash + Debug {
         value: &DataValue,
     ) -> Result<(), ValidationError>;
 
-    /// Fills in initial state that is implied by the initial state of other disks.
+    /// Completes the initial disk contents that a scenario gives, by adding state that other disks imply. For example,
+    /// Kafka derives the controller's leader epoch from the replicas' logs.
     fn reconcile(_disks: &mut Vec<(ProcessId, Self)>) {}
 
     /// Identifies the client write stored on this disk at a log index. Used to detect lost writes while the process is
@@ -164,7 +165,8 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
     /// learners.
     const SUPPORTS_MEMBER_REMOVAL: bool = false;
 
-    /// Handles an operator's membership change. Only called if `SUPPORTS_MEMBERSHIP_CHANGES` is true.
+    /// Handles an operator's request to change the membership, such as adding or removing the given nodes. Only called
+    /// if `SUPPORTS_MEMBERSHIP_CHANGES` is true.
     fn on_membership_change(&mut self, _change: MembershipChange, _nodes: NodeSet, _fx: &mut Effects<'_, Self>) {}
 
     /// This process's view of the membership, or `None` if the membership is fixed.

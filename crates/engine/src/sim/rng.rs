@@ -63,7 +63,8 @@ impl Pcg {
         low + self.below(high - low + 1)
     }
 
-    /// Returns true with the given probability. A certain outcome doesn't advance the generator.
+    /// Returns true with the given probability, in parts per million. A probability of 0% or 100% doesn't advance the
+    /// generator.
     pub fn bernoulli(&mut self, probability_ppm: u32) -> bool {
         match probability_ppm {
             0 => false,

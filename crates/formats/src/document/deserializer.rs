@@ -24,8 +24,8 @@ struct JsonDeserializer<'de, 'n, 'p> {
     state: &'n mut DeserializeState<'de, 'p>,
 }
 
-/// Deserializes one value. On failure, records the error and marks the value to be skipped when the document is
-/// retried.
+/// Deserializes `input` with serde's `seed`. `key_line` is the source line of the value's field name. On failure,
+/// records the error and marks the value to be skipped when the document is retried.
 pub fn deserialize_value<'de, S: DeserializeSeed<'de>>(
     seed: S,
     input: &Located<'de>,
@@ -112,7 +112,8 @@ impl<'de> Deserializer<'de> for JsonDeserializer<'de, '_, '_> {
         }
     }
 
-    /// Yields the line of the key, the line of the value and then the value. Only `Json` requests a tuple struct.
+    /// Gives the visitor a value with its source line numbers, as the sequence (key's line, value's line, value). Only
+    /// the `Json` type requests a tuple struct, which is how it learns its position in the file.
     fn deserialize_tuple_struct<V: Visitor<'de>>(self, _: &str, _: usize, visitor: V) -> Result<V::Value> {
         let lines = [self.key_line, self.input.json.line].into_iter();
         visitor.visit_seq(LinesAndValue { lines, value: Some(self) })

@@ -5,8 +5,8 @@ use super::scenario::{parse_recording, report_scenario_error};
 use crate::run_source::RunSource;
 use crate::syntax::parser::Value;
 
-/// Parses and validates a run given as a link, a built-in scenario id or an inline scenario. `pair_message` is the
-/// error to report for a link that holds two runs.
+/// Parses and validates a run that another document specifies as a link, a built-in scenario id or an inline scenario.
+/// `pair_message` is the error to report for a link to a side-by-side comparison of two runs.
 pub fn parse_embedded_run(input: &Located<'_>, pair_message: &str, errors: &mut ErrorList) -> Option<RunSource> {
     if let Value::String(link) = &input.json.value {
         return match RunSource::parse(link) {

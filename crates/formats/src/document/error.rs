@@ -72,7 +72,8 @@ impl<'a> Located<'a> {
         self.child(name).filter(|input| !matches!(input.json.value, Value::Null))
     }
 
-    /// Attaches the path of the field `name` to a value that was deserialized separately. `None` if the value is null.
+    /// Wraps `json`, the separately deserialized value of this object's field `name`, with that field's path for error
+    /// messages. `None` if the value is null.
     pub fn with_child<'b>(&self, name: &str, json: &'b Json) -> Option<Located<'b>> {
         (json.value != Value::Null).then(|| Located { json, path: self.path_to(name) })
     }
@@ -114,7 +115,8 @@ impl ErrorList {
         result.map_or_else(|error| self.report(input, error), Some)
     }
 
-    /// Records an error at the key of one of `parent`'s members.
+    /// Records an error about the field `member` of the object `parent`, at the line of its name. Always returns
+    /// `None`.
     pub(crate) fn report_key<T>(
         &mut self,
         parent: &Located<'_>,

@@ -15,7 +15,8 @@ pub enum DocumentKind {
 const EXERCISE_FIELDS: [&str; 6] = ["goal", "allow", "par", "level", "hints", "solution"];
 /// Fields that only experiments have.
 const EXPERIMENT_FIELDS: [&str; 6] = ["metrics", "vary", "points", "series", "trials", "show"];
-/// The field sets that identify the web app's own content files, such as lessons and their indexes.
+/// The top-level field names that identify the web app's own content files, such as lessons and their indexes. Each
+/// inner list identifies one kind of file.
 const CONTENT_FILE_FIELDS: [&[&str]; 9] = [
     &["steps", "run"],
     &["stories", "defaults"],

@@ -12,7 +12,8 @@ pub struct EventTracker {
 }
 
 impl EventTracker {
-    /// The new leaders, split brain and rejected write since the last call, or at the new position after a seek.
+    /// The events to report to the embedding page since the last call: new leaders, the start of a split brain and the
+    /// latest rejected write. After a seek, they describe the new position.
     pub fn poll(&mut self, run: &(impl RunStatus + ?Sized)) -> Vec<Event> {
         let at = run.now();
         let mut events = Vec::new();

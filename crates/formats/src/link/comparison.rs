@@ -6,8 +6,9 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{Fault, MessageSelector};
 
 impl ShareLink {
-    /// Combines two single-run links into a comparison link, positioned at the left run's time. Replay checks are kept
-    /// only if the runs' user actions match and both have processed every event due by then (`is_settled`).
+    /// Combines two single-run links into a side-by-side comparison link, positioned at the left run's time. The hashes
+    /// that detect a diverging replay are kept only if the runs' user actions match and both runs have processed every
+    /// event due by then (`is_settled`).
     pub fn from_pair(left: ShareLink, right: ShareLink, is_settled: bool) -> Option<ShareLink> {
         let (SharedRun::Single(one), SharedRun::Single(other)) = (left.shared, right.shared) else { return None };
         let (actions, are_identical) = merge_user_actions(&one.actions, &other.actions);
@@ -24,8 +25,9 @@ impl ShareLink {
     }
 }
 
-/// Merges the user actions of two compared runs, and returns whether they were identical. An action that one run
-/// skipped has no effect there on replay. One-sided actions on a single message are dropped.
+/// Merges the user actions of two side-by-side runs into one list, and also returns whether the two lists were
+/// identical. An action that one run skipped has no effect there on replay. An action that targets a single message is
+/// dropped unless both runs have it.
 fn merge_user_actions(left: &[UserAction], right: &[UserAction]) -> (Vec<UserAction>, bool) {
     let (mut actions, mut are_identical) = (Vec::new(), true);
     let (mut a, mut b) = (left.iter().peekable(), right.iter().peekable());

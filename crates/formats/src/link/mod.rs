@@ -58,8 +58,9 @@ pub struct ReplayCheck {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ShareLink {
     pub shared: SharedRun,
-    /// The playback position. `furthest` is the latest position that the user had reached.
+    /// The playback position at which the link opens the run.
     pub moment: Moment,
+    /// The latest position that the user had reached.
     pub furthest: Moment,
     pub selection: Option<SharedSelection>,
     /// The revision of the engine that created the link.
@@ -84,8 +85,8 @@ pub enum LinkError {
 }
 
 impl ReplayCheck {
-    /// Fingerprints a simulation's event history so far. Samples in `marks` that lie beyond its current event are
-    /// ignored.
+    /// Fingerprints a simulation's event history so far, so that a replay can be checked against it. `marks` holds
+    /// hashes of the history at other points in the run. Those beyond the current event are ignored.
     pub fn new(simulation: &dyn Simulation, marks: &[DigestSample]) -> ReplayCheck {
         let events = simulation.event_count();
         let marks = marks.iter().filter(|mark| mark.events <= events).copied().collect();

@@ -79,7 +79,8 @@ impl Serialize for Json {
     }
 }
 
-/// A value with its source lines, as `JsonDeserializer` supplies for any tuple struct: key line, value line, value.
+/// A parsed value with its source line numbers, as (line of its key, line of the value, value). `JsonDeserializer`
+/// supplies these three items for any tuple struct.
 #[derive(Deserialize)]
 struct ValueWithLines(u32, u32, Value);
 

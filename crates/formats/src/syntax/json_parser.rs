@@ -160,8 +160,8 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
     JsonFailure { error: SyntaxError::new(line_at(at), message), may_be_yaml, repaired }
 }
 
-/// The byte offset of a string literal that spans lines. That usually means a missing quote, which the parser notices
-/// only later.
+/// The byte offset of a string literal that spans lines, searching up to byte `until`. Such a string usually means a
+/// missing quote, which the parser notices only later.
 fn find_multiline_string(text: &str, until: usize) -> Option<usize> {
     let options = ScannerOptions {
         allow_single_quoted_strings: true,

@@ -44,7 +44,7 @@ struct PrettyFormatter {
     style: Style,
     /// The number of open brackets.
     depth: usize,
-    /// The depth at which an exercise's base scenario starts, or 0 outside of it.
+    /// The nesting depth at which the scenario in an exercise's `base` field starts, or 0 while writing anything else.
     base_depth: usize,
     /// The top-level field that is being written.
     field: String,

@@ -49,7 +49,8 @@ const CURLY_SINGLE_QUOTES: [char; 5] = ['‘', '’', '‚', '‛', '′'];
 /// How many characters to search for a closing quote, so that many unclosed quotes don't take quadratic time.
 const MAX_QUOTED_CHARS: usize = 300;
 
-/// Replaces curly quotes around strings and unusual spaces between tokens with ASCII. String contents are unchanged.
+/// Replaces curly quotes around strings and unusual spaces between tokens with ASCII. String contents are unchanged. If
+/// `strip_json_comments` is set, `//` and `/* */` comments are stripped too.
 pub fn normalize_typography(text: &str, strip_json_comments: bool) -> Cow<'_, str> {
     if text.is_ascii() && !strip_json_comments {
         return Cow::Borrowed(text);

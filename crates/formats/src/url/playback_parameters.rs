@@ -54,7 +54,8 @@ pub(crate) fn parse_speed(text: &str) -> Option<(u64, u64)> {
     (numerator > 0 && denominator > 0).then_some((numerator, denominator))
 }
 
-/// The index of the speed in `known` that is closest by ratio.
+/// The index of the playback speed in `known` that is closest by ratio to the given one. All speeds are fractions of
+/// real time, as (numerator, denominator).
 pub fn nearest_speed((numerator, denominator): (u64, u64), known: &[(u32, u32)]) -> usize {
     // The ratio of the faster speed to the slower one, in thousandths.
     let distance = |&(a, b): &(u32, u32)| {

@@ -107,7 +107,7 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
     setup
 }
 
-/// Applies one URL parameter to a setup. `None` if the value is invalid.
+/// Applies one URL parameter, such as `n=5`, to the scenario in `setup`. Returns `None` if the value is invalid.
 fn with_parameter(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
     Some(match key {
         "n" => match value.parse().ok().filter(|nodes| (1..=MAX_NODES).contains(nodes))? {

@@ -39,7 +39,7 @@ pub struct ViewOptions {
     pub stop: Option<Micros>,
     /// Whether playback restarts from the beginning when it reaches the `stop` time.
     pub looping: bool,
-    /// The ratio of simulated time to real time, as a fraction.
+    /// The playback speed: the ratio of simulated time to real time, as (numerator, denominator).
     pub speed: Option<(u64, u64)>,
     pub autoplay: bool,
     pub theme: Option<Theme>,
@@ -54,7 +54,8 @@ pub struct ViewOptions {
     pub panels: Option<[bool; EMBED_PANELS.len()]>,
     /// Skip the questions in a lesson.
     pub skip_questions: bool,
-    /// The requested language, as a BCP 47 tag. Only the site knows which languages it has.
+    /// The UI language that the URL requests, as a BCP 47 tag. The web app, not this crate, knows whether it has that
+    /// translation.
     pub language: Option<String>,
 }
 

@@ -15,7 +15,7 @@ pub struct Allowance {
     pub max: Option<u32>,
 }
 
-/// Whether an action counts as a fault. Client requests and repairs do not.
+/// Whether an action counts as a fault when an exercise is graded. Client requests and repairs do not.
 pub fn is_fault(action: &Fault) -> bool {
     !action.is_client_request()
         && !matches!(

@@ -36,7 +36,8 @@ struct Tracker {
     stats: RunStats,
 }
 
-/// One requirement of a goal and, if it is a script condition, since when it has been true and whether it ever was.
+/// One requirement of an exercise's goal and its progress in the run. For a condition in script syntax, it records
+/// since when the condition has been true and whether it ever was.
 struct TrackedCriterion {
     criterion: Criterion,
     true_since: Option<Micros>,
@@ -100,7 +101,7 @@ impl GoalEvaluator {
         within_limits && !deadline.is_too_late()
     }
 
-    /// The state of each clause of the goal.
+    /// Whether each clause (required part) of the exercise's goal is met so far, in the goal's order.
     pub(crate) fn states(&self) -> Vec<ClauseState> {
         let state = |tracked: &TrackedCriterion| self.state(tracked);
         let clauses = self.tracker.goal.iter();

@@ -28,7 +28,8 @@ const CANDIDATE_GOALS: [&str; 13] = [
     "fail-over under 5s",
 ];
 
-/// Returns an equivalent run in which the script's faults are user actions.
+/// Returns an equivalent run in which the faults from the scenario's script are user actions instead, so that they can
+/// serve as an exercise's solution.
 fn script_faults_to_user_actions(run: &Recording) -> Recording {
     let mut run = run.clone();
     let Ok(mut player) = Player::new(run.clone()) else { return run };

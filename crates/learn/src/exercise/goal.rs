@@ -10,7 +10,7 @@ use conclave_text::messages::exercise_goals::{self, describe_condition};
 use conclave_text::t;
 use std::fmt;
 
-/// A single requirement in a goal.
+/// A single requirement in an exercise's goal, such as a stale read or a failover within a time limit.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Criterion {
     Condition(Condition, Timing),
@@ -48,7 +48,8 @@ pub enum Timing {
     AtEnd,
 }
 
-/// A list of clauses that must all be met. A clause is met if any of its criteria is.
+/// What a student's run must achieve in an exercise: a list of clauses that must all be met. Each clause is a list of
+/// alternative criteria, and is met if any of them is.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Goal(pub Vec<Vec<Criterion>>);
 
@@ -194,14 +195,14 @@ impl Goal {
         clauses.iter().map(|clause| Criterion::parse_alternatives(clause)).collect()
     }
 
-    /// Formats each clause in exercise file syntax.
+    /// Formats each clause of the goal (a list of alternative criteria, joined by `or`) in exercise file syntax.
     pub(crate) fn clause_texts(&self) -> impl Iterator<Item = String> {
         self.0.iter().map(|alternatives| alternatives.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or "))
     }
 }
 
 impl Criterion {
-    /// A localized description that can be embedded in a sentence.
+    /// A localized description of this requirement of an exercise's goal, worded to fit inside a sentence.
     pub(crate) fn describe(&self) -> String {
         match self {
             Criterion::Condition(condition, timing) => match *timing {
@@ -225,7 +226,7 @@ impl Criterion {
         }
     }
 
-    /// A localized description of a clause, with its criteria joined by "or".
+    /// A localized description of one clause of an exercise's goal: its alternative criteria, joined by "or".
     pub fn describe_alternatives(alternatives: &[Criterion]) -> String {
         exercise_goals::any_of(&alternatives.iter().map(Criterion::describe).collect::<Vec<_>>())
     }

@@ -63,7 +63,8 @@ impl RunStats {
         }
     }
 
-    /// Processes new events and returns whether an action was rejected.
+    /// Updates the count of lost writes from the events since the last call. Returns whether any of those events
+    /// reports a rejected action.
     fn process_events(&mut self, simulation: &dyn Simulation) -> bool {
         let history = simulation.history();
         let mut was_rejected = false;

@@ -295,8 +295,8 @@ fn setting<S: Settings>(settings: &S, key: &str) -> Option<Fact> {
     value(settings.value(field.key), field, suffix)
 }
 
-/// Converts a setting's value for use in lesson captions and assertions. `suffix` selects `low` or `high` of a range,
-/// or `ms` for a duration as a number.
+/// Converts the value of the setting `field` for use in lesson captions and assertions. `suffix` selects `low` or
+/// `high` of a range, or `ms` for a duration as a number. `None` if the suffix does not apply.
 fn value(value: Value, field: &Field, suffix: &str) -> Option<Fact> {
     match (value, suffix) {
         (Value::Bool(on), "") => text(if on { t!("action-value-on") } else { t!("action-value-off") }.into()),

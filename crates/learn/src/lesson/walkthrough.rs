@@ -72,7 +72,8 @@ pub struct Step {
     pub highlights: Vec<String>,
     #[serde(default, deserialize_with = "claims")]
     pub claims: Vec<Claim>,
-    /// The kind of prediction question to ask before the run continues.
+    /// The kind of prediction question to ask at this step before the run continues, such as `winner` (which node
+    /// becomes leader next). `None` asks no question.
     #[serde(rename = "ask")]
     pub question_kind: Option<String>,
 }

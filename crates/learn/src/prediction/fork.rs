@@ -32,7 +32,8 @@ impl Fork {
         Ok(Fork { sim, scheduler, recording: recording.clone(), moment, words })
     }
 
-    /// Simulates until `is_done` holds and returns true, or returns false once `limit` has passed since the fork.
+    /// Simulates this copy of the run until `is_done` holds and returns true. Returns false once `limit` of simulated
+    /// time has passed since the moment at which the copy was made.
     pub(crate) fn run_until(&mut self, limit: Micros, mut is_done: impl FnMut(&dyn Simulation) -> bool) -> bool {
         let mut reached = false;
         let until = self.moment.at.saturating_add(limit);
@@ -57,7 +58,8 @@ impl Fork {
         (history.first()..=event).rev().find(starts_step).unwrap_or(event)
     }
 
-    /// Builds the prediction question. Its explanation lists the causes of `deciding_event`, which settled it.
+    /// Builds a multiple-choice prediction question whose answer is `choices[correct]`. Its explanation lists the
+    /// causes of `deciding_event`, the event that settled the outcome.
     pub(crate) fn into_question(
         self,
         prompt: String,

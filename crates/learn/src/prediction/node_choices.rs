@@ -9,7 +9,8 @@ use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{DisplayValue, EventKind, ProcessId, Status};
 use conclave_text::{catalog, format_duration, format_instant, format_number, message_kind, t};
 
-/// The localized text of a prediction message. `ask.winner` selects the translation `predict-ask-winner`.
+/// Looks up the localized text `id` for a prediction question and fills in its variables from the (name, value) pairs
+/// in `values`. The id `ask.winner` selects the translation `predict-ask-winner`.
 pub fn format_message(id: &str, values: &[(&str, String)]) -> String {
     let id = format!("predict-{}", id.replace('.', "-"));
     let value = |key: &str| values.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());

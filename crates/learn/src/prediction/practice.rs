@@ -81,10 +81,11 @@ pub enum PracticeError {
     NoQuestion,
 }
 
-/// Deterministically generates question number `n`. An empty `algorithm` or a `level` of 0 matches everything.
+/// Generates a practice question from one of the templates in `situations`, using `n` as the random seed. `algorithm`
+/// and `level` (difficulty) filter the templates, unless they are empty or 0.
 ///
 /// # Errors
-/// No situation matches, or no attempt produced a question.
+/// No template matches, or no attempt produced a question.
 pub fn generate(
     situations: &[Situation],
     algorithm: &str,
@@ -112,10 +113,11 @@ pub fn regenerate(situations: &[Situation], id: &str, n: u64) -> Option<Practice
     (0..MAX_ATTEMPTS).find_map(|_| instantiate(situation, kind, 1 + u64::from(rng.next_u32()) % 1_000_000))
 }
 
-/// Generates practice question number `n`. If its id is in `recent`, substitutes the least recently asked question.
+/// Generates a practice question with `n` as the random seed, avoiding repeats. If its id is in `recent` (the ids asked
+/// so far, oldest first), substitutes the least recently asked question.
 ///
 /// # Errors
-/// No situation matches, or no attempt produced a question.
+/// No template in `situations` matches, or no attempt produced a question.
 pub fn generate_unseen(
     situations: &[Situation],
     algorithm: &str,

@@ -24,7 +24,8 @@ pub(super) fn choice(label: String, detail: String, feedback: String) -> Choice 
     Choice { label, detail, feedback }
 }
 
-/// Asks which node takes on `role` next. The choices are a few nodes and "none".
+/// Builds a prediction question about which node takes on `role` next in `fork`, a copy of the run. The choices are a
+/// few nodes and "none".
 fn which_node(mut fork: Fork, kind: &str, role: Role) -> QuestionResult {
     let shows_timeout = role == Role::Candidate || is_timeout_race(fork.sim.as_ref());
     let next_timeout = running_timeouts(fork.sim.as_ref()).into_iter().min_by_key(|timeout| timeout.remaining);

@@ -5,12 +5,13 @@ use crate::parse::{LogEvent, LogEventKind, MemberId, StepDownReason};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A "no leader" line counts as a step-down only if another event is less than this long before it or `WINDOW_AFTER`
-/// after it, because peers notice a real step-down's cause or effect.
+/// How far before a "no leader" log line to look for another event. The line counts as a step-down only if there is one
+/// in this window or within `WINDOW_AFTER` after it, because peers notice a real step-down's cause or effect.
 const WINDOW_BEFORE: LogTime = 40 * SECOND;
 const WINDOW_AFTER: LogTime = 2 * SECOND;
 
-/// Treats "no leader" as a step-down only if other events are nearby. Otherwise the member may be an isolated follower.
+/// Reclassifies each "no leader" log event: as a step-down if other events are close in time, and otherwise as
+/// `LostLeader`, because the member may be an isolated follower.
 pub fn resolve_no_leader_events(events: &mut [LogEvent]) {
     for index in 0..events.len() {
         if events[index].kind == LogEventKind::SteppedDown(StepDownReason::NoLeader) {

@@ -12,7 +12,8 @@ const MAX_BACKWARD_JUMPS: usize = 3;
 /// Smallest clock discrepancy that counts as a clock jumping forward. Less may be network or logging delay.
 const MIN_JUMP: LogTime = SECOND;
 
-/// A log that outlasts all others by this much, after an equally long silence, had its clock set forward.
+/// Threshold for detecting a forward clock jump. A log that ends this much later than all the others, and has an
+/// equally long gap between two lines, had its clock set forward.
 const MIN_OVERHANG: LogTime = 600 * SECOND;
 
 /// Removes backward jumps so that lines are in time order. An older log segment appended later is left alone. It is

@@ -46,8 +46,9 @@ pub fn correct_skew(names: &MemberNames, sources: &mut [LogSource], events: &mut
     offsets.into_iter().map(|(member, offset)| ClockOffset { member, offset }).collect()
 }
 
-/// Detects time zones without messages: a log whose span matches at least two others except for a time zone offset is
-/// shifted to the zone of the majority, or of the first log.
+/// Corrects time zone differences between logs by comparing their start and end times, which needs no matched messages.
+/// A log that matches at least two others except for a zone offset is shifted to the zone of the majority, or of the
+/// first log. Returns the corrections.
 pub fn align_time_zones(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
     let mut spans: Vec<_> = sources.iter().map(|source| (names.resolve(source.writer), source.time_span())).collect();
     let mut corrections = Vec::new();
@@ -156,8 +157,8 @@ fn uncertainty(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime {
     outbound.zip(inbound).map_or(LogTime::MAX, |(outbound, inbound)| outbound + inbound)
 }
 
-/// Returns clock offsets for members without matched messages. Each gets the offset of a peer that logged their
-/// connection at the same time.
+/// Infers clock offsets for members that are missing from `offsets` because none of their messages were matched. If
+/// such a member and a peer logged their connection at the same time, the member gets the peer's offset.
 fn offsets_from_connections(
     names: &MemberNames,
     events: &[LogEvent],
@@ -194,7 +195,8 @@ fn proven_offset(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime
     }
 }
 
-/// The time zone offset that `delay` matches within 2 s, or 0. Timestamps without a zone cause such delays.
+/// The time zone offset (a multiple of 15 minutes, at least 30) that a message's apparent `delay` matches within 2 s,
+/// or 0. Timestamps without a zone cause such delays.
 fn time_zone_offset(delay: LogTime) -> LogTime {
     let rounded = (delay + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR) * QUARTER_HOUR;
     if rounded > QUARTER_HOUR && (delay - rounded).abs() < 2 * SECOND { rounded } else { 0 }

@@ -87,8 +87,8 @@ impl ClusterLog {
         self.losses.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    /// When peers first lost contact with member `id` after `since`. A timeout only gives an estimate, so a connection
-    /// that closed before they gave up takes precedence.
+    /// When peers first lost contact with member `id` after `since`. If a peer logged a closed connection before any
+    /// peer gave up on `id` as leader, that time is used, because a timeout only gives an estimate.
     pub(crate) fn lost_after(&self, id: MemberId, since: LogTime) -> Option<LogTime> {
         let losses = self.losses_of(id);
         let losses = &losses[losses.partition_point(|loss| loss.at <= since)..];
@@ -96,8 +96,8 @@ impl ClusterLog {
         closed.or(losses.first()).map(|loss| loss.at)
     }
 
-    /// Whether the voters lack a quorum without the given members. Always false with fewer than three known voters,
-    /// because others may exist.
+    /// Whether the voters at time `at` lack a quorum if the members in `without` are unavailable. Always false with
+    /// fewer than three known voters, because others may exist.
     pub(crate) fn lacks_quorum(&self, without: impl IntoIterator<Item = MemberId>, at: LogTime) -> bool {
         let voters = self.members.iter().filter(|&&id| self.membership.is_voter(id, at)).count();
         let missing = without.into_iter().filter(|&id| self.membership.is_voter(id, at)).count();
@@ -137,8 +137,8 @@ impl ClusterLog {
         if member == leader { self.elections.get(other).map(|next| next.0) } else { Some(at) }
     }
 
-    /// Whether a member other than `except` logged between `from` and `until`. Members may wait for a lock silently, so
-    /// in lock-based systems lines before and after are enough.
+    /// Whether the log of a member other than `except` covers the period from `from` to `until`, by having a line in
+    /// it. Members may wait for a lock silently, so in lock-based systems lines before and after the period are enough.
     pub(crate) fn is_witnessed(&self, except: MemberId, from: LogTime, until: LogTime) -> bool {
         self.lines.iter().filter(|(member, _)| **member != except).any(|(_, lines)| {
             let before = lines.partition_point(|&line| line <= from);

@@ -147,7 +147,8 @@ pub fn end_cause(log: &ClusterLog, outages: &[Outage], tenure: &Tenure, next: Op
     })
 }
 
-/// Whether the leader kept working after its successor was elected. A reachable leader would find out immediately.
+/// Whether `leader` kept working between its successor's election and the end of its leadership at `at`, judging by the
+/// number of lines it logged. A reachable leader would find out immediately.
 fn learned_of_successor_late(log: &ClusterLog, leader: MemberId, at: LogTime) -> bool {
     let is_rival_win =
         |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { .. }) && event.member != leader;

@@ -169,8 +169,8 @@ pub fn add_peer_reports(log: &ClusterLog, claims: &mut Vec<Claim>) {
     claims.extend(upcoming);
 }
 
-/// For each member, the times at which it logged becoming leader (`None`), or a restart or role change that ends
-/// leadership.
+/// For each member, the times at which its own log shows its leadership starting or ending. `None` marks becoming
+/// leader, and `Some` holds the restart or role change that would end leadership.
 fn own_ends(log: &ClusterLog) -> BTreeMap<MemberId, Vec<(LogTime, Option<TenureEnd>)>> {
     let mut own: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for event in &log.events {

@@ -117,8 +117,8 @@ pub fn identify_lost_peers(names: &mut MemberNames, sources: &[LogSource], event
     }
 }
 
-/// Identifies an unnamed member that logs becoming leader as the leader that its peers name at that time, unless that
-/// name already has a log.
+/// Works out who wrote an anonymous log: if its writer logs becoming leader when peers name a leader that has no log,
+/// the two are merged. `uses_lock` allows more time, since peers poll the lock.
 pub fn identify_leaders(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent], uses_lock: bool) {
     let writers = sources.iter().filter(|source| !source.lines.is_empty());
     let writers: BTreeSet<MemberId> =
@@ -154,7 +154,8 @@ pub fn identify_leaders(names: &mut MemberNames, sources: &[LogSource], events: 
     }
 }
 
-/// The host and the program name without its PID.
+/// The (host, program name) of the process that wrote this log, with the PID removed: `zookeeper` for
+/// `zookeeper[1180]`.
 fn host_and_program(source: &LogSource) -> Option<(&str, &str)> {
     let (host, program) = source.process.as_ref()?;
     Some((host, program.split('[').next()?))
@@ -261,7 +262,8 @@ pub fn identify_by_peers(names: &mut MemberNames, sources: &[LogSource], events:
     }
 }
 
-/// Names unnamed members after leftover files. A killed leader, for example, may leave an empty log.
+/// Gives unnamed members the names of log files that matched no member. A killed leader, for example, may leave an
+/// empty log, whose file name is the only clue to its name.
 pub fn name_remaining(names: &mut MemberNames, sources: &[LogSource], members: &[MemberId]) {
     let is_taken = |label: &str| members.iter().any(|&id| names.name(id) == label);
     let silent = sources.iter().filter(|source| source.lines.is_empty() && !is_taken(&source.label));

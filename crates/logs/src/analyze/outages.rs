@@ -96,7 +96,8 @@ fn implies_started(kind: LogEventKind) -> bool {
     matches!(kind, LogEventKind::BecameLeader { .. } | LogEventKind::Voted { pre_vote: false, .. })
 }
 
-/// The time of the first line of a startup, which may precede the `Started` event at `at`.
+/// When `member` began the startup that logged a `Started` event at `at`: the time of the new process's first log line,
+/// which may be earlier.
 pub fn startup_time(log: &ClusterLog, member: MemberId, at: LogTime) -> LogTime {
     if let Some(start) = log.process_start(member, at - SECOND, at) {
         return start;

@@ -141,7 +141,8 @@ fn min_timeout(log: &ClusterLog) -> LogTime {
     log.timeout.or(default_timeout).unwrap_or(0)
 }
 
-/// When the leader became unresponsive, if it is at `at`: peers lost it, or its regular activity stopped.
+/// If the leader in `claim` (a reported period of leadership) is unresponsive at time `at`, returns since when: the
+/// time at which its peers lost contact with it or its regular activity stopped.
 fn silent_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogTime> {
     let leader = claim.tenure.leader;
     let last = log.line_before(leader, at).unwrap_or(LogTime::MIN).max(claim.start());
@@ -159,7 +160,8 @@ fn silent_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogTime>
     lost.or(stopped)
 }
 
-/// When the last leader disappeared for good: peers lost it and it logged nothing afterward.
+/// When the leader in `claim`, the last reported period of leadership, disappeared for good: its peers lost contact
+/// with it and it logged nothing afterward. `None` if it did not disappear.
 fn gone_since(log: &ClusterLog, claim: &Claim) -> Option<LogTime> {
     let leader = claim.tenure.leader;
     let since = silent_since(log, claim, log.last)?;

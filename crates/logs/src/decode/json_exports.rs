@@ -129,7 +129,8 @@ fn property_name<'n>(name: &'n ObjectPropName<'_>) -> &'n str {
     }
 }
 
-/// Appends the record's log line to `out`. Returns false if it has none.
+/// Extracts the original log line from a log collector's JSON record and appends it to `out`, searching at most `depth`
+/// nested records. Returns false if there is none.
 fn unwrap_record(record: &Object<'_>, depth: u8, out: &mut String) -> bool {
     if depth == 0 || has_native_field(record) {
         return false;

@@ -42,7 +42,8 @@ impl ParseContext<'_> {
         }
     }
 
-    /// The id of the member with this human-readable name.
+    /// The id of the member that the log calls `name`, created on first use. Also records `name` as the member's
+    /// display name.
     pub(crate) fn named_member(&mut self, name: &str) -> MemberId {
         let id = self.names.intern(name);
         self.names.set_name(id, NameOrigin::Stated, name);
@@ -132,7 +133,8 @@ impl ParseContext<'_> {
         self.events.push(LogEvent { at: self.at.saturating_sub(age), source: self.source_index, member, kind });
     }
 
-    /// Emits `ActedAsLeader` unless the writer is known not to lead. A former leader may log such lines for a moment.
+    /// Records an `ActedAsLeader` event for the member that wrote the current line, unless that member is known not to
+    /// lead. A former leader may still log leader-only lines for a moment.
     pub(crate) fn emit_leader_activity(&mut self) {
         if self.source.is_leader || !self.source.has_role {
             (self.source.is_leader, self.source.has_role) = (true, true);

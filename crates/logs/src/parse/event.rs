@@ -73,7 +73,8 @@ pub enum LogEventKind {
 }
 
 impl LogEventKind {
-    /// Replaces the member id in the event with its canonical id.
+    /// Returns this event kind with the member id that it holds (such as a vote's candidate) mapped through `resolve`,
+    /// which gives a member's canonical id.
     pub(crate) fn map_members(mut self, resolve: impl Fn(MemberId) -> MemberId) -> LogEventKind {
         let named = match &mut self {
             LogEventKind::BecameLeader { replaces: id, .. }

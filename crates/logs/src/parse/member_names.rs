@@ -17,7 +17,8 @@ pub enum NameOrigin {
     Stated,
 }
 
-/// A union-find over member ids, with the best known name of each member.
+/// Tracks which ids found in the logs (such as node ids and addresses) belong to the same member, using union-find, and
+/// the best known name of each member.
 #[derive(Clone, Default)]
 pub struct MemberNames {
     ids: BTreeMap<String, MemberId>,

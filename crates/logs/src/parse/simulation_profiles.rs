@@ -17,8 +17,8 @@ pub struct SimulationProfile {
     pub pre_vote_setting: Option<&'static str>,
 }
 
-/// The on-disk state that a simulation of an observed run sets on each node, so that the same member leads in the same
-/// term. Holds the field's name in scenario files.
+/// The on-disk state to preset on each node when a real cluster's logs are recreated as a simulation, so that the same
+/// member leads in the same term. Variants hold the field's name in scenario files.
 #[derive(Clone, Copy, Debug)]
 pub enum DurableState {
     Nothing,

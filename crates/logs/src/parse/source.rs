@@ -22,11 +22,13 @@ pub struct LogSource {
     /// The (host, program) that wrote this log, if several processes write to one file.
     pub process: Option<(String, String)>,
     pub port: Option<String>,
-    /// The address from which the process responds to peers.
+    /// The process's own network address, from which it responds to peers, if the log reveals it. It helps identify the
+    /// member that wrote the log.
     pub address: Option<String>,
     /// Several members share this source, so a line that does not name its writer may be another member's.
     pub is_mixed: bool,
-    /// Holds the lines of a mixed file before the first one that names its writer.
+    /// Whether this source holds the lines with an unknown writer in a file that several members share: those before
+    /// the first line that names its writer.
     pub is_unattributed: bool,
     /// This source holds only the leader-specific lines of one election winner, taken from a file that several members
     /// share.
@@ -65,7 +67,8 @@ pub struct LogSource {
     pub has_followers: bool,
     /// The numeric ids of the current voters.
     pub voters: BTreeSet<u64>,
-    /// Startup is complete, so the member is no longer replaying its history.
+    /// Whether the member has finished starting up. Until then, etcd replays past membership changes into its log, and
+    /// the parser must not report them as new.
     pub is_caught_up: bool,
     /// Whether the log marks process starts explicitly (Vault), so that a Raft restart does not count as one.
     pub logs_starts: bool,

@@ -28,7 +28,8 @@ impl ObservedRun {
         }
     }
 
-    /// The event and its causes, ending with a note that the logs show nothing earlier.
+    /// The steps of a "Why?" explanation: the event at index `event`, then its chain of causes, ending with a note that
+    /// the logs show nothing earlier.
     fn cause_steps(&self, event: Option<usize>) -> Vec<Step> {
         let events = event.map_or_else(Vec::new, |event| self.cause_chain(event));
         let unknown = Step { event: None, at: None, text: t!("logs-why-unknown").into(), rule: None };

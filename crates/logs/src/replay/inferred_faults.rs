@@ -126,7 +126,8 @@ impl ObservedRun {
     }
 }
 
-/// For `from..until`: the total time without a leader, and how long there has been a leader without a break by `until`.
+/// Returns two durations for `from..until`: the total time without a leader, and the length of the final stretch in
+/// which there was always a leader (0 if there is none at `until`).
 fn leaderless_and_quiet(leader_spans: &[LeaderSpan], from: Micros, until: Micros) -> (Micros, Micros) {
     let (mut leaderless, mut covered, mut since) = (0, from, from);
     for span in leader_spans.iter().filter(|span| span.until > from && span.from < until) {

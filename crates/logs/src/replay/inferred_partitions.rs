@@ -66,7 +66,8 @@ struct Connectivity {
 }
 
 impl Connectivity {
-    /// Since when the member has been isolated from `others`, the peers that are running.
+    /// When the member lost contact with `others`, the indices of its running peers. `None` unless it lost all of them
+    /// and both sides kept logging, which indicates a partition.
     fn isolated_since(&self, others: &BTreeSet<usize>) -> Option<Micros> {
         let is_isolated = others.iter().all(|other| self.lost_peers.contains_key(other)) && !self.lost_by.is_empty();
         let first = self.lost_peers.values().chain(self.lost_by.values()).min().copied();

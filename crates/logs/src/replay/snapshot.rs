@@ -60,7 +60,8 @@ impl ObservedRun {
         self.timeline_layout(STAGE_WIDTH_PX - 2.0 * TIMELINE_MARGIN_PX, REM_PX, window)
     }
 
-    /// Renders the timeline below the stage, with the given playhead.
+    /// Renders the timeline below the cluster drawing in an exported image. `playhead` is the SVG markup for the line
+    /// that marks the current time.
     pub(super) fn render_export_timeline(&self, layout: &TimelineLayout, playhead: &str) -> String {
         let (x, y) = (fmt_num(TIMELINE_MARGIN_PX), fmt_num(HEADER_HEIGHT_PX + STAGE_HEIGHT_PX - layout.top()));
         let mut lanes = format!("<g transform=\"translate({x} {y})\">");
@@ -68,7 +69,8 @@ impl ObservedRun {
         lanes + playhead + "</g>"
     }
 
-    /// Wraps `body` in a complete SVG document with a footer.
+    /// Wraps the SVG markup `body` in a complete document with a footer. `time_label` names the time shown, `headline`
+    /// supplies the alt text, and `style` is extra CSS.
     pub(super) fn wrap_document(
         &self,
         (sheets, theme): (&Stylesheets, Theme),

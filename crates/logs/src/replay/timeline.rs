@@ -11,7 +11,7 @@ use conclave_render::timeline::layout::{self, Lane, TimelineLayout};
 use conclave_render::timeline::{DisplayList, LaneSource, draw_lanes_only};
 use conclave_text::messages::log_report::{Vocabulary, vocabulary};
 
-/// The visible part of a run.
+/// The period of an observed run that the timeline shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TimeRange {
     pub from: Micros,
@@ -23,7 +23,8 @@ impl TimeRange {
         self.from + self.length
     }
 
-    /// A range centered on `at` and clamped to the run.
+    /// A time range of the given `length`, centered on `at`, and shifted or shortened to fit a run that lasts
+    /// `run_length`.
     pub fn around(at: Micros, length: Micros, run_length: Micros) -> TimeRange {
         let length = length.clamp(MIN_RANGE.min(run_length), run_length.max(1));
         TimeRange { from: at.saturating_sub(length / 2).min(run_length.saturating_sub(length)), length }
@@ -77,7 +78,8 @@ impl ObservedRun {
         if 5 * length > 3 * self.length { whole } else { TimeRange::around(middle, length, self.length) }
     }
 
-    /// Lays out the timeline for the given width and font size.
+    /// Lays out a timeline with one row per member that shows the period `window`. `width` and the font size `rem` are
+    /// in pixels.
     pub fn timeline_layout(&self, width: f64, rem: f64, window: TimeRange) -> TimelineLayout {
         let count = self.members.len();
         // Lanes are identified by row, because there may be more members than node ids.
@@ -98,8 +100,9 @@ impl ObservedRun {
     }
 }
 
-/// The timeline segment for a member's state from `at` onward, or `None` if the state is unknown. A leadership period
-/// without a term number has a color but no label.
+/// The timeline segment for a member's state from the given (event index, time) onward, or `None` if the state is
+/// unknown. `term_word` is the system's word for a term. A leadership period without a term number has a color but no
+/// label.
 fn lane_span(member: &MemberState, (event, at): (u64, Micros), term_word: &'static str) -> Option<Span> {
     let state = match (member.liveness, member.role) {
         (Liveness::Unknown, _) => return None,

@@ -22,7 +22,8 @@ impl Reporter<'_> {
         }
     }
 
-    /// A clause that says how long there was no leader before `tenure`. Empty if another sentence already covers that.
+    /// A phrase for the report that says how long the cluster had no leader before `tenure` began. Empty if another
+    /// sentence already covers that.
     pub(crate) fn describe_preceding_gap(&self, tenure: &Tenure) -> String {
         let ended = tenure.from.and_then(|from| self.tenure_by_gap_end.get(&from).copied());
         let unreported = ended.filter(|&index| self.gap_sentences[index].is_none()).and_then(|index| self.gaps[index]);

@@ -50,7 +50,8 @@ pub fn ordered_lines<'a>(bytes: &'a [u8], now: LogTime, progress: &mut Progress)
     timed.into_iter().map(|(_, line)| line).collect()
 }
 
-/// Advances a whole-second timestamp to `last`, the previous line's time, if both fall in the same second.
+/// Keeps log lines in order when timestamp precision varies. Returns `last`, the previous line's time, if `at` is a
+/// whole-second timestamp earlier in the same second, and `at` otherwise.
 pub fn clamp_coarse_time(last: LogTime, at: LogTime) -> LogTime {
     if at % SECOND == 0 && at < last && last < at + SECOND { last } else { at }
 }

@@ -150,7 +150,8 @@ fn parse_klog(text: &str, now: LogTime) -> Option<(LogTime, &str)> {
     Some((infer_year(now, month, day, cursor.time_of_day()?)?, cursor.0))
 }
 
-/// Parses seconds (`1712329729.6024537`) or milliseconds (`1712329729602.4537`).
+/// Parses a leading Unix timestamp in seconds (`1712329729.6024537`) or milliseconds (`1712329729602.4537`). Returns
+/// the time and the rest of `text`.
 fn parse_unix(text: &str) -> Option<(LogTime, &str)> {
     let count_digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
     let (whole, rest) = text.split_at(count_digits(text));

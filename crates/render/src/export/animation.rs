@@ -214,7 +214,8 @@ impl AnimationWriter {
         }
     }
 
-    /// Animates a node's timer ring as it runs down, resets and stops.
+    /// Appends to `body` the animated countdown ring of the node at index `slot`. `history` lists the timer's state
+    /// over time, as it runs down, resets and stops.
     fn write_ring(
         &mut self,
         body: &mut String,

@@ -37,7 +37,8 @@ impl ImageSize {
         self.choose(FOOTER_HEIGHT_PX, 66.0)
     }
 
-    /// Characters per title line, characters per explanation line, and the total number of lines.
+    /// Limits for wrapping the headline in an exported image, as (characters per title line, characters per explanation
+    /// line, total number of lines).
     pub(crate) fn headline_limits(self) -> (usize, usize, usize) {
         match self {
             ImageSize::Desktop => (usize::MAX, 128, 3),

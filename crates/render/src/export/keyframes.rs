@@ -56,7 +56,7 @@ fn format_thousandths(thousandths: u64, unit: &str) -> String {
     }
 }
 
-/// A part of the image whose markup changes over time.
+/// A part of an exported animation whose SVG markup changes over time, stored as a list of (start time, markup).
 #[derive(Default)]
 pub struct Layer {
     states: Vec<(Micros, String)>,
@@ -73,7 +73,8 @@ impl Layer {
         }
     }
 
-    /// Each distinct, non-empty markup with the time windows in which it is visible.
+    /// Each distinct, non-empty markup that this layer shows, with the (start, end) time windows in which it is
+    /// visible. `to` is the end of the animated span.
     pub(crate) fn variants(&self, to: Micros) -> Vec<(&str, Vec<(Micros, Micros)>)> {
         let mut variants: Vec<(&str, Vec<(Micros, Micros)>)> = Vec::new();
         for (index, (since, markup)) in self.states.iter().enumerate() {
@@ -119,8 +120,8 @@ impl AnimationWriter {
         format!("style=\"animation-name:{name}\"")
     }
 
-    /// Writes markup that is visible only during `windows`. If animation is off, it shows only if it is in the final
-    /// frame.
+    /// Appends `markup` to `body` in a group with the attributes `attrs`, visible only during the (start, end) times in
+    /// `windows`. If animation is off, it shows only if it is in the final frame.
     pub(crate) fn write_during(&mut self, body: &mut String, windows: &[(Micros, Micros)], markup: &str, attrs: &str) {
         let always = windows.first().is_some_and(|&(from, until)| from <= self.clock.from && until >= self.clock.to);
         if always {

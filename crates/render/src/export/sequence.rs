@@ -32,7 +32,8 @@ pub enum RowKind {
     Note { process: Option<ProcessId>, text: String, leader_term: Option<Term> },
 }
 
-/// A message in the diagram. `sent` and `ended` are `None` if they fall outside the span.
+/// A message's arrow in a sequence diagram. `sent` and `ended` (delivered or lost) are times, or `None` if they fall
+/// outside the exported time span.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Arrow {
     pub from: ProcessId,
@@ -175,7 +176,8 @@ fn is_heartbeat(sim: &dyn Simulation, message: &MessageRef) -> bool {
     message_kind(sim, message.kind).is_some_and(|kind| kind.has_purpose(Purpose::Heartbeat))
 }
 
-/// The label of a message arrow, such as `RequestVote (term 8)`.
+/// The label of a message arrow in a sequence diagram, such as `RequestVote (term 8)`. `lost` is the text to add if the
+/// message was lost.
 fn arrow_label(context: &ExportContext, sim: &dyn Simulation, message: &MessageRef, lost: Option<&str>) -> String {
     let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
     let term_word = context.words.term_word();

@@ -23,7 +23,8 @@ pub struct TimeSpan {
 }
 
 impl TimeSpan {
-    /// Fills in a missing bound from the other bound or from the `current` time.
+    /// Builds the time span to export from optional bounds. `to` defaults to the `current` time, but at least one
+    /// second after `from`. `from` defaults to one second before `to`.
     pub fn with_defaults(from: Option<Micros>, to: Option<Micros>, current: Micros) -> TimeSpan {
         let to = to.unwrap_or_else(|| from.map_or(current, |from| current.max(from + DEFAULT_LENGTH)));
         TimeSpan { from: from.unwrap_or_else(|| to.saturating_sub(DEFAULT_LENGTH)), to }

@@ -165,7 +165,7 @@ fn classes_in(markup: &str) -> BTreeSet<&str> {
     lists.flat_map(str::split_whitespace).collect()
 }
 
-/// The custom properties of the light theme and of the dark theme.
+/// Parses `tokens`, the text of `style/tokens.css`, into the CSS custom properties of the (light, dark) themes.
 fn theme_properties(tokens: &str) -> (Properties, Properties) {
     let mut light = BTreeMap::new();
     let mut dark = BTreeMap::new();
@@ -258,7 +258,8 @@ fn svg_declarations(body: &str) -> Vec<(String, String)> {
     pairs.filter(|(key, _)| SVG_PROPERTIES.contains(&key.as_str())).collect()
 }
 
-/// Replaces `var(--name)` references with their values.
+/// Replaces the `var(--name)` references in a CSS value, looking each name up in `term_properties` (one term's colors)
+/// and then in `properties` (the theme).
 fn resolve_vars(value: &str, properties: &Properties, term_properties: Option<&Properties>) -> String {
     let mut text = value.to_owned();
     // Variables nest: `--rc` refers to a term color, which refers to a literal color.

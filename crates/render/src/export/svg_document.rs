@@ -92,7 +92,8 @@ pub fn render_document(
     render_document_with(&info, size, time_label, description, style, body)
 }
 
-/// Wraps `body` in a standalone SVG document with a title, alt text, styles and a footer. Needs no `ExportContext`.
+/// Wraps `body` in a standalone SVG document of `size` (width, height) with a title, alt text (`description`), extra
+/// CSS (`style`) and a footer. Needs no `ExportContext`, so it also works for real logs.
 pub fn render_document_with(
     info: &DocumentInfo,
     size: (f64, f64),

@@ -202,19 +202,22 @@ impl Track {
         Track { start, end, length, degrees: atan2_degrees(along_x, along_y), bend: 0.0 }
     }
 
-    /// The point at `fraction` of the track in track coordinates, where the x axis runs from `start` to `end`.
+    /// The point at `fraction` (0 to 1) of a message's path, in track coordinates: the origin is at `start`, and the x
+    /// axis points to `end`.
     pub fn local_point(&self, fraction: f64) -> Point {
         Point::new(self.length * fraction, 4.0 * self.bend * fraction * (1.0 - fraction))
     }
 
-    /// The point at `fraction` of the track in stage coordinates.
+    /// The point at `fraction` (0 to 1) of a message's path, in the coordinates of the whole cluster drawing (the
+    /// stage).
     pub fn point_at(&self, fraction: f64) -> Point {
         let lateral = self.local_point(fraction).y / self.length;
         let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);
         self.start.lerp(self.end, fraction).offset(-y * lateral, x * lateral)
     }
 
-    /// SVG path data for the track up to `fraction`, in track coordinates.
+    /// SVG path data for a message's path from its start up to `fraction` (0 to 1), in track coordinates, where the x
+    /// axis runs from `start` to `end`.
     pub fn svg_path(&self, fraction: f64) -> String {
         let at = self.local_point(fraction);
         if self.bend == 0.0 {
@@ -223,7 +226,7 @@ impl Track {
         format!("M0 0Q{} {at}", Point::new(at.x / 2.0, 2.0 * self.bend * fraction))
     }
 
-    /// The SVG transform that moves a glyph to `fraction` of the track.
+    /// The SVG transform that moves a message's icon to `fraction` (0 to 1) of the way along its path.
     pub(crate) fn svg_transform(&self, fraction: f64) -> String {
         let at = self.local_point(fraction);
         if self.bend == 0.0 { format!("translate({})", fmt_num(at.x)) } else { format!("translate({at})") }

@@ -171,7 +171,8 @@ pub fn wrap_text(text: &str, max_chars: usize, max_lines: usize) -> Vec<String> 
     lines
 }
 
-/// Describes a node for screen readers: "N4, candidate, term 8, voted for itself, 2 of 3 votes".
+/// Describes a node for screen readers: "N4, candidate, term 8, voted for itself, 2 of 3 votes". `remaining` is the
+/// time left on the node's timer, which is mentioned if given.
 pub fn describe_node(node: &NodeModel, remaining: Option<Micros>) -> String {
     let Some(process) = node.process else { return String::new() };
     let mut parts = vec![process.to_string()];

@@ -30,8 +30,9 @@ pub(super) fn row_value<'a>(inspection: &'a Inspection, id: &str) -> Option<&'a 
 }
 
 /// The start and end of the timeout after which the leader is replaced, as tracked by the running nodes and by
-/// `service_leader`. Only a process that has seen the `newest` leader record can take over, so the earliest of their
-/// deadlines counts. If none has seen it, the latest deadline is used.
+/// `service_leader`, the server that leads the service. `newest` is the service state with the latest leader record.
+/// Only a process that has seen that record can take over, so the earliest of their deadlines counts. If none has seen
+/// it, the latest deadline is used.
 pub fn leader_deadline(
     processes: &[ProcessState<'_>],
     newest: &Inspection,

@@ -116,7 +116,7 @@ pub fn render_arrowhead(tip: Point, degrees: f64, class: &str) -> String {
     format!("<path class=\"{class}\" d=\"M{tip}L{left}L{right}z\"/>")
 }
 
-/// Draws a thin arrow from each waiting process to the process that it waits for.
+/// Draws a thin arrow for each (waiting process, process that it waits for) pair in `waits`.
 pub fn render_wait_arrows(waits: &[(ProcessId, ProcessId)], layout: &Layout) -> String {
     let mut svg = String::new();
     for &(from, to) in waits {

@@ -12,7 +12,8 @@ use conclave_engine::sim::LossReason;
 use conclave_engine::sim::network::message::{MessageKind, Shape};
 use conclave_text::t;
 
-/// The SVG fragments of one message. In their coordinate system, the track starts at the origin and points right.
+/// The SVG fragments that draw one in-flight message. In their coordinate system, the message's path starts at the
+/// origin and points right.
 pub struct MessageSprite {
     /// SVG transform from track coordinates to stage coordinates.
     pub transform: String,
@@ -37,7 +38,8 @@ pub struct MessageSprite {
 }
 
 impl MessageSprite {
-    /// Lays out `message`. `in_flight` holds all visible messages, and `occupied` the labels placed so far.
+    /// Builds the SVG fragments for `message` and positions its label. `in_flight` holds all visible messages,
+    /// `occupied` the bounds of the labels placed so far, and `kinds` the protocol's message kinds.
     pub fn new(
         message: &VisibleMessage,
         in_flight: &[VisibleMessage],
@@ -91,12 +93,14 @@ impl MessageSprite {
         }
     }
 
-    /// Limits `progress` to the range in which the speech bubble is readable.
+    /// Limits `progress`, the fraction of its path that a message has traveled, to the part of the path where its
+    /// speech bubble covers nothing and is readable.
     pub fn clamp_to_bubble_range(&self, progress: f64) -> f64 {
         self.bubble_range.map_or(progress, |(from, to)| clamp(progress, from, to))
     }
 
-    /// Wraps `markup` in a rotation that cancels the track's, so that it stays upright.
+    /// Wraps `markup` in a rotation that cancels the rotation of the message's path, so that text and icons stay
+    /// upright.
     pub(crate) fn upright(&self, markup: &str) -> String {
         format!("<g transform=\"rotate({})\">{markup}</g>", fmt_num(-self.track.degrees))
     }
@@ -119,7 +123,8 @@ impl MessageSprite {
     }
 }
 
-/// Whether the partition line already shows why the message stopped, so that it needs no label.
+/// Whether a network partition stops this message. Such a message needs no label, because the line drawn between the
+/// partition's sides shows the reason.
 pub fn is_blocked_by_partition(message: &VisibleMessage, is_partitioned: bool) -> bool {
     is_partitioned && matches!(message.delivery, Delivery::Lost(LossReason::LinkCut, _) | Delivery::Stalled)
 }

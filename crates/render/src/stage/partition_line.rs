@@ -11,7 +11,7 @@ use conclave_engine::sim::ProcessId;
 use conclave_text::t;
 use std::fmt::Write;
 
-/// The SVG paths and the label of a partition.
+/// The line drawn between the sides of a network partition: its SVG paths and its label.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct PartitionLine {
     pub paths: Vec<String>,
@@ -91,7 +91,8 @@ fn fallback_label_positions(layout: &Layout) -> Vec<Point> {
     ]
 }
 
-/// The group index of each node. Nodes in no group belong to the first.
+/// For each of the first `nodes` nodes, the index of the partition group (side) that it is in. Nodes in no group belong
+/// to the first.
 fn group_indices(partition: &PartitionModel, nodes: usize) -> Vec<usize> {
     (1..=nodes as u8)
         .map(|number| partition.groups.iter().position(|group| group.contains(&ProcessId::Node(number))).unwrap_or(0))
@@ -103,7 +104,8 @@ fn largest_group(groups: &[usize]) -> usize {
     groups.iter().copied().max_by_key(|&group| (size(group), std::cmp::Reverse(group))).unwrap_or(0)
 }
 
-/// The first and last node index of a group that is contiguous on the ring. The last may exceed the node count.
+/// The first and last node index of the partition side `group`, or `None` unless its nodes are adjacent on the ring.
+/// `groups` gives each node's side. The last index may exceed the node count if the arc wraps around.
 fn contiguous_arc(groups: &[usize], group: usize) -> Option<(usize, usize)> {
     let count = groups.len();
     let is_in = |index: usize| groups[index % count] == group;

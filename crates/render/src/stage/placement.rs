@@ -16,7 +16,8 @@ const BLOCK_WIDTH_PX: f64 = 150.0;
 
 /// The minimum distance from a node's center down to its Restart or Resume button.
 const RECOVERY_BUTTON_OFFSET_PX: f64 = 33.0;
-/// The minimum distance from a node's center down to its details block, which must clear that button.
+/// The minimum distance from a node's center down to its details (caption, and log entries or state box), which must
+/// clear the node's Restart or Resume button.
 const MIN_BLOCK_OFFSET_PX: f64 = 51.0;
 
 /// Bounds of the Restart or Resume button on a node's lower edge. `None` for small nodes, where the button would cover
@@ -115,7 +116,8 @@ fn block_candidates(spot: &NodeSpot, center: Point, is_top: bool, (width, height
     list
 }
 
-/// Places a label at the first free `preferred` position, or else at the free position closest to the first one.
+/// Returns the bounds of a label of `size` (width, height), centered on the first `preferred` position that overlaps
+/// nothing, or else on the free position closest to the first one.
 pub fn place_label(layout: &Layout, size: (f64, f64), preferred: &[Point]) -> Rect {
     let corner = Point::new(8.0, layout.config.height - size.1 - 8.0);
     let first = preferred.first().copied().unwrap_or(corner);

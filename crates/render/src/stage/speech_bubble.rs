@@ -9,7 +9,8 @@ use conclave_engine::sim::network::message::{MessageKind, Shape};
 use conclave_engine::sim::{FIRST_STORE_KIND, MessageId, ProcessId, STORE_KINDS};
 use std::borrow::Cow;
 
-/// The text of a message's speech bubble, if any. Per kind, only the earliest visible message with room gets one.
+/// The text of the speech bubble that explains an in-flight message, if it gets one. Among the `in_flight` messages of
+/// one kind, only the earliest that has room for a bubble does.
 pub fn bubble_text(
     message: &VisibleMessage,
     in_flight: &[VisibleMessage],

@@ -63,7 +63,8 @@ pub(super) fn count_granted(seats: &[(ProcessId, SeatState)]) -> usize {
     seats.iter().filter(|(_, state)| *state == SeatState::Granted).count()
 }
 
-/// The tallies to show: a single one, or one per candidate in a split vote, or one per leader.
+/// The vote tallies to draw on the stage: a single one, one per candidate in a split vote, or one per leader if there
+/// are several.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Tallies {
     pub items: Vec<Tally>,

@@ -18,8 +18,8 @@ struct SeatRow {
     labels: Vec<String>,
 }
 
-/// A way to draw a vote tally: whether it must be near its node, whether it has a marker per voter, and its label's
-/// index. A label without markers must be near its node unless it names the node, as distant joint consensus labels do.
+/// One way to draw a vote tally, as (must be near its node, has a marker per voter, index of the label to use). A label
+/// without markers must be near its node unless it names the node, as distant joint consensus labels do.
 type Variant = (bool, bool, Option<usize>);
 const SINGLE_VARIANTS: [Variant; 3] = [(false, true, Some(0)), (false, true, None), (true, false, Some(0))];
 const JOINT_VARIANTS: [Variant; 7] = [
@@ -86,7 +86,8 @@ fn seat_radius_for(tally: &Tally, layout: &Layout) -> f64 {
     if tally.joint_voters.is_some() { radius - 1.0 } else { radius }
 }
 
-/// Selects the tallies to show and positions them. The center of the ring is a last resort, since messages cross it.
+/// Selects the vote tallies to show and positions them clear of the partition's line and label. The center of the ring
+/// of nodes is a last resort, since messages cross it.
 pub fn place_tallies<'a>(
     tallies: &'a Tallies,
     layout: &Layout,
@@ -172,8 +173,8 @@ fn tally_label(tally: &Tally) -> String {
     }
 }
 
-/// Finds the first free position for a tally: outside the ring, beside the node, or toward the center. If `near` is
-/// set, only positions next to the node are tried.
+/// Finds the first free position for a vote tally of the given size that belongs to the node at `spot`: outside the
+/// ring of nodes, beside the node, or toward the center. If `near` is set, only positions next to the node are tried.
 fn find_free_rect(
     layout: &Layout,
     spot: &NodeSpot,

@@ -15,7 +15,8 @@ pub fn ring_remaining(ring: &TimerProgress, now: Micros) -> (u64, bool) {
     (steps, steps * 5 < RING_STEPS)
 }
 
-/// The `stroke-dasharray` that fills `steps` of a ring whose `pathLength` is 100.
+/// The SVG `stroke-dasharray` that fills `steps` out of `RING_STEPS` of a node's countdown ring, whose `pathLength` is
+/// 100.
 pub fn ring_dasharray(steps: u64) -> String {
     let tenths = steps * 1_000 / RING_STEPS;
     format!("{}.{} 200", tenths / 10, tenths % 10)

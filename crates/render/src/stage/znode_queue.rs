@@ -132,7 +132,8 @@ fn znode_metrics(layout: &Layout, rect: Rect) -> (f64, f64, f64) {
     }
 }
 
-/// Draws the leader's countdown below its znode or the service record.
+/// Draws the bar that counts down until the leader's session or lease expires, below the leader's znode or below the
+/// state of the lease store or controller.
 pub fn render_countdown(service: &ServiceModel, layout: &Layout, now: Micros) -> String {
     let Some(countdown) = &service.countdown else { return String::new() };
     let Some(rect) = layout.queue_area else { return service_record::render_record_countdown(countdown, layout, now) };
@@ -143,7 +144,8 @@ pub fn render_countdown(service: &ServiceModel, layout: &Layout, now: Micros) ->
     countdown.render(Point::new(first - half_width, y), (2.0 * half_width, f64::MAX), 0.85 * font_size.max(14.0), now)
 }
 
-/// Draws the znode queue or the service record, without the countdown.
+/// Draws the contents of the service box: ZooKeeper's znode queue, or the state of a lease store or controller. The
+/// leader's countdown bar is drawn separately.
 pub fn render_service(service: &ServiceModel, layout: &Layout) -> String {
     let Some(rect) = layout.queue_area else {
         let notice = if service.is_unavailable { service_record::render_unavailable(layout) } else { String::new() };
@@ -198,7 +200,8 @@ fn znode_positions(count: usize, layout: &Layout, rect: Rect) -> (Vec<f64>, f64)
     (centers, clamp(pitch - gap, 24.0, 0.17 * rect.w.max(360.0)) / 2.0)
 }
 
-/// Draws a straight arrow to an adjacent znode, or an arc over the znodes in between.
+/// Draws a ZooKeeper watch as an arrow from the znode centered at x = `from` to the one at x = `to`. It is straight if
+/// the two are adjacent, or else an arc over the znodes in between.
 fn render_watch_arrow(from: f64, to: f64, half_width: f64, (top, height): (f64, f64), is_adjacent: bool) -> String {
     let middle = top + height / 2.0;
     if is_adjacent {

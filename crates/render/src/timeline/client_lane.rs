@@ -25,7 +25,8 @@ struct RequestBar<'a> {
     row: usize,
 }
 
-/// The bars in the visible window, and the number of rows that they use.
+/// Positions a timeline bar for each client request in the visible time window. Returns the bars and the number of rows
+/// that they use.
 fn layout_bars<'a>(scene: &TimelineScene<'a>) -> (Vec<RequestBar<'a>>, usize) {
     let layout = scene.layout;
     let mut row_ends: Vec<f64> = Vec::new();

@@ -22,7 +22,8 @@ pub trait LaneSource {
         false
     }
 
-    /// The label for the timeline bar that shows a period of leadership, and a shorter one for narrow bars.
+    /// The labels for the bar that shows the leadership period `span` in lane `row`: a full one, then a shorter one for
+    /// narrow bars.
     fn bar_labels(&self, row: usize, span: &Span) -> [String; 2];
 
     /// The wall-clock time at the start of the run. Axis ticks fall on round wall-clock times.

@@ -120,8 +120,9 @@ fn is_leader(span: &Span) -> bool {
     span.state == LaneState::Leader || span.state == LaneState::Paused && span.role == Role::Leader
 }
 
-/// The center y and the height of a leader's bar. In the collapsed (slim) timeline, two concurrent leaders split the
-/// height, with the earlier one on top.
+/// The center y and the height, in pixels, of the leader's bar for the period from `span` to `until` in lane `row`,
+/// which is centered on `y`. In the collapsed (slim) timeline, two concurrent leaders split the height, with the
+/// earlier one on top.
 fn bar_extent(source: &dyn LaneSource, (row, span, until): (usize, &Span, Micros), y: f64) -> Extent {
     let layout = source.layout();
     let height = bar_height(layout);

@@ -56,8 +56,8 @@ pub(super) fn draw_arrows(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     list.stroke(Color::Alarm, 1.75, rejections);
 }
 
-/// The tail and tip of a message's arrow, clipped to the latest simulated time. `None` if the message stays within one
-/// lane or an endpoint has no lane.
+/// The (x, y) pixel positions of the tail and tip of a message's arrow, clipped to the latest simulated time. `None` if
+/// the message has no end time, stays within one lane, or has an endpoint without a lane.
 pub(super) fn arrow_endpoints(scene: &TimelineScene<'_>, segment: &Segment) -> Option<((f64, f64), (f64, f64))> {
     let layout = scene.layout;
     let topology = scene.sim.kernel().topology;
@@ -84,7 +84,8 @@ pub(super) fn arrow_endpoints(scene: &TimelineScene<'_>, segment: &Segment) -> O
     Some(((tail.0 + dx * begin, tail.1 + dy * begin), tip))
 }
 
-/// Half the height of a process's leader bar at time `at`, or 0 if it is not the leader.
+/// Half the height, in pixels, of the leader bar of the process with index `slot` at simulated time `at` (in
+/// microseconds). 0 if the process is not a leader then.
 fn bar_half_height(scene: &TimelineScene<'_>, slot: usize, at: u64) -> f64 {
     let spans = scene.index.lanes.spans(slot);
     let index = spans.partition_point(|span| span.at < at);

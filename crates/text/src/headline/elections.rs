@@ -25,7 +25,8 @@ impl ClusterView<'_> {
             .or_else(|| self.vote_progress(newest_term, &candidates))
     }
 
-    /// The headline for a split vote, in which no candidate can still win enough votes.
+    /// The headline for a split vote among the candidates `contenders` in `term`. `None` unless there are at least two
+    /// and none of them can still win enough votes.
     fn split_vote(&self, term: Option<Term>, contenders: &[ProcessId]) -> Option<Headline> {
         let term = term?;
         if contenders.len() < 2 {

@@ -112,7 +112,7 @@ impl<'a> ClusterView<'a> {
         self.sim.kernel().members.voters.len()
     }
 
-    /// "nodes" if every node votes, otherwise "voters".
+    /// The headline's word for the nodes that vote: "nodes" if every node votes, otherwise "voters".
     fn voter_noun(&self) -> &'static str {
         if self.voter_count() == self.nodes.len() { t!("headline-nodes") } else { t!("headline-voters") }
     }

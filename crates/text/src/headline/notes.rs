@@ -17,7 +17,8 @@ const RECENT_READ_WINDOW: Micros = SECOND;
 /// timeline still runs the check, once.
 const MAX_CHECKED_REQUESTS: u32 = 200;
 
-/// A node's vote counts in the old and new configurations. `None` outside joint consensus.
+/// A sentence with a node's vote counts in the old and the new configuration during a membership change (joint
+/// consensus). `None` at other times.
 pub fn joint_tally(inspection: &Inspection) -> Option<String> {
     let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
     let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {

@@ -40,7 +40,8 @@ pub fn time_range(from: Micros, to: Micros) -> String {
     t!("picture-time-range", from = format_instant(from), to = format_instant(to))
 }
 
-/// Formats an animation's speed for its caption: `600 ms of simulated time, played in 7.5 s`.
+/// Formats an animation's speed for its caption, given the simulated time it covers (`length`) and its wall-clock
+/// duration (`played`): `600 ms of simulated time, played in 7.5 s`.
 pub fn playback_speed(length: Micros, played: Micros) -> String {
     let seconds = match (played / SECOND, played % SECOND / (100 * MILLISECOND)) {
         (seconds, 0) => seconds.to_string(),
@@ -59,7 +60,8 @@ pub fn omitted_events(count: usize) -> String {
     t!("picture-events-omitted", count = format_number(count as u64))
 }
 
-/// The (label, value) rows in the lease service's box: the holder, and how often the lease was acquired and written.
+/// The (label, value) rows in the lease service's box: the current `holder`, and how many times the lease was acquired
+/// (`holders`) and written (`version`).
 pub fn lease_rows(holder: Option<ProcessId>, holders: u64, version: u64) -> [(&'static str, String); 2] {
     let held = holder.map_or_else(|| t!("stage-lease-free").into(), |node| t!("stage-lease-held", node));
     let counts = t!("stage-lease-counts", holders = format_number(holders), writes = format_number(version));
@@ -92,12 +94,14 @@ pub fn countdown(node: ProcessId, remaining: Micros, renews: bool) -> (String, S
     (prefix, time)
 }
 
-/// The alternative text of an exported image.
+/// The alt text of an exported image: the algorithm's name, the number of nodes (`count`), and the `title` and
+/// `details` of the run's headline.
 pub fn alt_text(words: &Words, algorithm: &str, count: u8, title: &str, details: &str) -> String {
     t!("picture-alt-text", algorithm = words.algorithm_name(algorithm), count, title, details)
 }
 
-/// The label of an arrow in a sequence diagram: the message's name, its term and, if it was lost, the reason.
+/// The label of an arrow in a sequence diagram: the name of the message type `kind`, its term and, if the message was
+/// lost, the reason whose id is in `lost`.
 pub fn message_label(words: &Words, kind: &str, term: Option<String>, lost: Option<&str>) -> String {
     let mut message = words.name("message", kind);
     if let Some(term) = term {

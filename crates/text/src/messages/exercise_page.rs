@@ -64,7 +64,8 @@ pub fn setting_label(words: &Words, name: &str) -> String {
     words.name("setting", name.rsplit('.').next().unwrap_or(name))
 }
 
-/// Says that an answer uses an action, or changes a setting, that the exercise doesn't allow.
+/// Says that a student's answer uses the action, or changes the setting, called `name`, which the exercise doesn't
+/// allow.
 pub fn not_allowed(words: &Words, name: &str) -> String {
     match action_name(name) {
         Some(action) => t!("grade-action-not-allowed", action),
@@ -72,7 +73,8 @@ pub fn not_allowed(words: &Words, name: &str) -> String {
     }
 }
 
-/// Says that an answer uses an action, or changes a setting, more often than the exercise allows.
+/// Says that a student's answer uses the action, or changes the setting, called `name` a total of `count` times,
+/// although the exercise allows only `limit`.
 pub fn over_limit(words: &Words, name: &str, count: u32, limit: u32) -> String {
     match action_name(name) {
         Some(action) => t!("grade-action-over-limit", action, count, limit),

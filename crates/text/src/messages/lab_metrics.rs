@@ -116,7 +116,8 @@ fn median_with_interval(metric: Metric, median: u64, summary: &Summary) -> Strin
     t!("lab-summary-with-interval", median, low, high)
 }
 
-/// Summarizes a metric for one configuration of an experiment: `Median 171 ms (95% CI: 168 ms to 174 ms), p99 415 ms.`
+/// Summarizes a metric for the experiment configuration called `name`: `Median 171 ms (95% CI: 168 ms to 174 ms), p99
+/// 415 ms.` Also says how many trials hit the time limit `limit`, if any did.
 pub fn summary_sentence(name: &str, metric: Metric, summary: &Summary, limit: Micros) -> String {
     let runs = format_number(summary.runs);
     let result = if metric.unit() == Unit::Boolean {

@@ -11,7 +11,8 @@ pub fn leader_headline(who: &str, role: &str, term: &str, number: Option<u64>) -
     }
 }
 
-/// The headline for several leaders at once. `is_expected`: the system normally has several.
+/// The Logs page's headline for several `leaders` at once. `role` is the system's word for a leader, such as "primary".
+/// `is_expected` is true if the system normally has several.
 pub fn multiple_leaders(leaders: &[&str], role: &str, is_expected: bool) -> String {
     let (count, names) = (leaders.len(), format_names(leaders));
     match is_expected {
@@ -69,7 +70,8 @@ pub fn conflicting_commits(index: u64, term: &str, commits: &[(&str, Option<u64>
     t!("logs-safety-conflicting-commits", names = format_names(&names), index)
 }
 
-/// Describes the cluster and the time that its logs cover. `date` may be empty.
+/// Summarizes imported logs in one line: the system, its number of `members`, and the times of day (`from`, `until`)
+/// that the logs cover on `date`, which may be empty.
 pub fn cluster_summary(members: usize, system: &str, from: &str, until: &str, date: &str) -> String {
     let on_date = if date.is_empty() { String::new() } else { t!("logs-on-date", date) };
     t!("logs-cluster", system, members, from, until, on_date)

@@ -90,7 +90,8 @@ pub fn became_leader(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>,
     t!("report-became-leader", at, who, role = vocab.leader, in_term = in_term(vocab, term)) + details
 }
 
-/// Reports a leader known only from other members' logs, so it may have been elected before `at`.
+/// Reports that member `who` was leader at time `at` according to other members' logs only, so it may have been elected
+/// earlier. `details` is appended as is.
 pub fn leader_reported_by_peers(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>, details: &str) -> String {
     t!("report-leader-per-peers", at, who, role = vocab.leader, in_term = in_term(vocab, term)) + details
 }
@@ -165,8 +166,8 @@ pub fn unresponsive(at: &str, who: &str, back: Option<&str>) -> String {
     }
 }
 
-/// Reports a quorum loss. `logged`: the leader logged the loss itself. `none_stopped`: every member's log shows that it
-/// kept running.
+/// Reports that leader `who` lost its quorum at time `at`, while the members in `down` were down. `logged` is true if
+/// the leader logged the loss itself, and `none_stopped` if every member's log shows that it kept running.
 pub fn lost_quorum(at: &str, who: &str, down: &[&str], logged: bool, none_stopped: bool) -> String {
     let event = if logged { t!("report-quorum-lost", at, who) } else { t!("report-quorum-lost-inferred", at, who) };
     let cause = match down {
@@ -176,7 +177,8 @@ pub fn lost_quorum(at: &str, who: &str, down: &[&str], logged: bool, none_stoppe
     event + &detail(cause)
 }
 
-/// Reports an isolated leader. `peer` is a member that could still reach it.
+/// Reports that leader `who` was cut off from its peers by time `at`, and whether it `stepped_down`. The partition
+/// ended at `until`, and `peer` could still reach the leader.
 pub fn isolated(at: &str, who: &str, until: Option<&str>, peer: Option<&str>, stepped_down: bool) -> String {
     let evidence = match peer {
         Some(peer) => t!("report-isolated-evidence-peer", peer, who),

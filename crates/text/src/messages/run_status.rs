@@ -2,7 +2,8 @@
 
 use crate::t;
 
-/// The playback speed as a phrase, for screen readers.
+/// Phrases the playback speed for screen readers. `numerator / denominator` is the ratio of simulated time to real
+/// time.
 pub fn speed(numerator: u32, denominator: u32) -> String {
     match denominator {
         1 => t!("announce-speed-multiple", factor = numerator),
@@ -10,8 +11,8 @@ pub fn speed(numerator: u32, denominator: u32) -> String {
     }
 }
 
-/// Describes a cluster's quorum and fault tolerance, noting that an even size tolerates no more failures than the odd
-/// size below it.
+/// Says what `quorum` a cluster of `nodes` needs and how many node `failures` it tolerates, noting that an even size
+/// tolerates no more than the odd size below it.
 pub fn cluster_size(nodes: usize, quorum: usize, failures: usize) -> String {
     match nodes.is_multiple_of(2) && failures > 0 {
         true => t!("settings-cluster-size-even", nodes, quorum, failures),

@@ -15,7 +15,8 @@ pub fn goals() -> [(&'static str, &'static str); 5] {
     ]
 }
 
-/// The groups of faults that the search can inject: the label and the action ids of each.
+/// The groups of faults that the counterexample search can inject, as (label, comma-separated action ids) pairs. An
+/// example of the ids is `crash, restart`.
 pub fn fault_groups() -> [(&'static str, &'static str); 8] {
     [
         (t!("search-fault-crashes"), "crash, restart"),

@@ -2,8 +2,9 @@
 
 use crate::t;
 
-/// Formats a vote count (`count` of `needed`) for the old or new configuration during joint consensus. Returns three
-/// versions, longest first, so that the caller can pick one that fits.
+/// Formats a vote count during joint consensus: `count` of `needed`, in the old configuration if `is_old` and otherwise
+/// the new one. `unit` is the word for what is counted. Returns three versions, longest first, so that the caller can
+/// pick one that fits.
 pub fn joint_tally(is_old: bool, count: usize, needed: u8, unit: &str) -> [String; 3] {
     let configuration = if is_old { t!("stage-tally-old") } else { t!("stage-tally-new") };
     [

@@ -146,7 +146,8 @@ pub fn highest_token_label(token: FencingToken) -> String {
     if token.node > 0 { t!("ledger-highest-token-value", token) } else { t!("ledger-highest-token").into() }
 }
 
-/// Describes the store's fencing mode in one sentence.
+/// Describes the store's fencing mode in one sentence. `has_tokens` is whether the algorithm gives its leaders fencing
+/// tokens.
 pub fn describe_fencing(store: &Store, has_tokens: bool) -> &'static str {
     if !has_tokens && !store.config.grants_tokens {
         return t!("ledger-fencing-no-tokens");

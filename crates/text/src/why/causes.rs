@@ -39,7 +39,8 @@ impl<'a> Explainer<'a> {
         self.trace_causes(Some(worst.event));
     }
 
-    /// Adds an event and its chain of causes, stopping at an action or a timeout.
+    /// Adds the event `from` and its chain of causes to the "Why?" explanation, going back until it reaches an action
+    /// (such as a crash) or a timeout.
     pub(super) fn trace_causes(&mut self, from: Option<EventId>) {
         let mut next = from;
         let mut arrived = false;
@@ -125,7 +126,7 @@ impl<'a> Explainer<'a> {
         self.find_last_before(end, |event| followed_leader(event).is_some()).and_then(followed_leader)
     }
 
-    /// Adds the action that directly caused `event`, or else the event itself.
+    /// Adds to the explanation the user or scripted action that directly caused `event`, or else the event itself.
     pub(super) fn add_event_or_action(&mut self, event: &Event) {
         self.add_event(self.causing_action(event).map_or(event.id, |action| action.id));
     }

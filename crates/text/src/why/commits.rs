@@ -64,7 +64,8 @@ impl<'a> Explainer<'a> {
         self.add_note(t!("why-too-few-acks", node = process));
     }
 
-    /// Explains why `other` lacks an entry, based on the last message that `from` sent it.
+    /// Explains why node `other` lacks a log entry that node `from` has: `other` is down, or else the last message that
+    /// `from` sent it shows why.
     fn explain_missing_entry(&mut self, other: ProcessId, from: ProcessId) {
         if self.status(other) == Status::Down {
             return self.add_note(t!("why-node-down", node = other));

@@ -8,8 +8,8 @@ use conclave_engine::sim::{Event, ProcessId, Rule, Status};
 const LIMITS: [(&str, Rule); 2] = [("lags_too_far", Rule::new('L', 10)), ("too_few_answer", Rule::new('B', 10))];
 
 impl Explainer<'_> {
-    /// Adds the last event since the previous leadership ended in which replication lag or too few reachable nodes kept
-    /// `process` from leading.
+    /// Explains why `process` was barred from leading, if replication lag or too few reachable nodes barred it. Adds
+    /// the latest such event since the previous leader's tenure ended.
     pub(super) fn explain_ineligibility(&mut self, process: ProcessId) {
         let tenures = &self.sim.kernel().metrics.tenures;
         let leaderless_since = tenures.iter().filter_map(|tenure| tenure.until).max().unwrap_or(0);

@@ -53,7 +53,8 @@ impl<'a> Explainer<'a> {
         self.steps.push(Step { event: None, at: None, text: text.into(), rule });
     }
 
-    /// Adds an event with its recorded reason and rule, unless the explanation already has it.
+    /// Adds the event `id` to the explanation as a step, with the reason and protocol rule recorded for it. Does
+    /// nothing if the explanation already has the event.
     pub fn add_event(&mut self, id: EventId) {
         self.add_event_with_remark(id, String::new());
     }
@@ -142,7 +143,8 @@ impl<'a> Explainer<'a> {
         self.event(event.cause?)
     }
 
-    /// The event that triggered the simulation step containing `event`.
+    /// The event, such as a message delivery or a timeout, whose handling produced `event`. Returns `event` itself if
+    /// it started its simulation step.
     pub fn trigger_of(&self, event: &'a Event) -> Option<&'a Event> {
         if event.starts_step { Some(event) } else { self.cause_of(event) }
     }

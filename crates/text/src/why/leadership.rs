@@ -31,7 +31,7 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Adds the node's last crash or pause, or the action that caused it.
+    /// Adds the node's last crash or pause to the explanation, or the user or scripted action that caused it.
     fn add_outage(&mut self, node: ProcessId) {
         match self.find_last(|event| event.process == node && is_outage(event)) {
             Some(outage) => self.add_event_or_action(outage),
@@ -120,7 +120,8 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Explains why candidate `node` lacks `voter`'s vote, based on the last request or reply between them.
+    /// Explains why candidate `node` lacks `voter`'s vote, based on the last request or reply between them after the
+    /// event `since`.
     fn explain_missing_vote(&mut self, node: ProcessId, voter: ProcessId, since: EventId) {
         let flights = self.sim.kernel().flights.iter();
         let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight && flight.sent_event > since);

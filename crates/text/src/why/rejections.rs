@@ -53,7 +53,8 @@ impl<'a> Explainer<'a> {
         self.find_last(|event| event.process == process && self.is_rejected_request(event))
     }
 
-    /// Explains a rejection. `request` is the event that triggered the step in which the rejection was sent.
+    /// Explains why a process rejected a request. `request` is the event that it was handling when it sent the
+    /// rejection: the request's arrival, or a disk write that the reply had to wait for.
     pub(super) fn explain_rejection(&mut self, request: &'a Event) {
         // If the reply had to wait for a disk write, the request is the cause of that write.
         let request = match request.kind {
@@ -78,7 +79,7 @@ impl<'a> Explainer<'a> {
         if values.is_empty() { String::new() } else { t!("why-message-fields", fields = values.join(", ")) }
     }
 
-    /// The earlier event on the same process that made it reject the request.
+    /// The earlier event that made the receiver of `request` reject it, such as its vote for another candidate.
     fn rejection_cause(&self, request: &Event) -> Option<EventId> {
         let message = message_of(request)?;
         let process = request.process;

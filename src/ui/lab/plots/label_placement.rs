@@ -24,7 +24,7 @@ impl Rect {
     }
 }
 
-/// Tracks the labels placed so far and the lines to avoid.
+/// Positions a plot's labels so that they avoid each other and the plotted lines.
 pub struct LabelPlacer {
     bounds: Rect,
     placed: Vec<Rect>,
@@ -50,7 +50,8 @@ impl LabelPlacer {
         self.line_points.extend(points.last());
     }
 
-    /// Draws a label next to the anchor that gives the least overlap. `bold` applies only to the first row.
+    /// Draws a label with the text lines `rows` next to whichever of `anchors` (candidate points, in pixels) gives the
+    /// least overlap. `bold` applies only to the first line.
     pub fn place(&mut self, canvas: &PlotCanvas, rows: &[&str], anchors: &[(f64, f64)], color: PlotColor, bold: bool) {
         let line_height = canvas.rem * 1.05;
         let widths = rows.iter().enumerate().map(|(index, text)| canvas.text_width(text, bold && index == 0));

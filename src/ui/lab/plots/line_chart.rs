@@ -103,7 +103,8 @@ fn series_dots(experiment: &Experiment, results: &[CaseResults], series: usize, 
     (0..experiment.points.len()).filter_map(dot_at).collect()
 }
 
-/// Returns the x value of the sweep step at index `point`, or the index itself if the varied parameter isn't numeric.
+/// The x coordinate, in data units, of the experiment's x-axis point at index `point`: the value of the varied
+/// parameter, or the index itself if the parameter isn't numeric.
 fn x_value(experiment: &Experiment, point: usize) -> f64 {
     experiment.points[point].x.map_or(point as f64, |x| x as f64)
 }
@@ -140,8 +141,8 @@ fn x_unit(experiment: &Experiment) -> AxisUnit {
     }
 }
 
-/// Returns the (x, y) points of a comparison line that the experiment lists or gives as a formula, which needs no
-/// trials. Returns `None` for measured data.
+/// Returns the (x, y) points of a line to compare with the simulated series at index `series`, if the experiment file
+/// lists them or names a formula, so that no trials are needed. Returns `None` for data measured on real clusters.
 fn formula_points(experiment: &Experiment, series: usize, points: &ReferencePoints) -> Option<Vec<(f64, f64)>> {
     if let ReferencePoints::Inline(points) = points {
         return Some(points.iter().map(|&(x, y)| (x as f64, y as f64)).collect());

@@ -69,7 +69,8 @@ impl LabState {
         lab
     }
 
-    /// Applies `change` to the route and loads the resulting experiment.
+    /// Stops the experiment, applies `change` to the Lab page's route (its parsed URL), and loads the experiment that
+    /// the new route names.
     pub fn navigate(&self, change: impl FnOnce(&mut LabRoute)) {
         self.stop();
         self.cache_results();

@@ -53,7 +53,8 @@ impl Guide {
         self.session.action_count() != self.initial_action_count.get_value()
     }
 
-    /// Whether the scene's caption still applies: the scene is interactive, and the user hasn't changed its run.
+    /// Whether the current scene's caption still applies: the scene is interactive (viewers can inject faults right
+    /// away), and the user hasn't changed its run yet.
     pub fn is_caption_current(&self) -> bool {
         self.session.undoable_action.track();
         self.scene(self.step.get()).is_some_and(|scene| scene.is_interactive) && !self.is_modified()

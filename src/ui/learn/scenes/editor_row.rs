@@ -50,7 +50,8 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
     }
 }
 
-/// Refocuses a moved scene's button after the rows have been rebuilt.
+/// After a scene has been moved and the editor's rows rebuilt, returns focus to the button whose `data-act` is `action`
+/// in row `index` (zero-based).
 fn refocus_button(action: &'static str, index: usize) {
     request_animation_frame(move || {
         let selector = format!(".scene-row:nth-child({}) [data-act={action}]", index + 1);

@@ -33,7 +33,7 @@ pub struct Span {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Lanes {
     lanes: Vec<Vec<Span>>,
-    /// Transitions into (`true`) and out of (`false`) having multiple leaders.
+    /// The event and time at which the cluster began (`true`) or ceased (`false`) to have more than one leader.
     multi_leader: Vec<(EventId, Micros, bool)>,
 }
 

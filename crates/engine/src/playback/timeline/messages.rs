@@ -147,7 +147,8 @@ impl Messages {
         copies.min_by_key(|&index| (self.list[index].state != DeliveryState::InFlight, index))
     }
 
-    /// Discards everything from `event` on. Returns the send time of the first discarded message.
+    /// Discards the messages sent from simulation event `event` on, and marks those that arrived or were lost since
+    /// then as in flight again. Returns the send time of the first discarded message, if any.
     pub(super) fn truncate(&mut self, event: EventId) -> Option<Micros> {
         let keep_count = self.list.partition_point(|segment| segment.sent_event < event);
         let since = self.list.get(keep_count).map(|segment| segment.sent_at);

@@ -7,7 +7,8 @@ use super::settings::Acceptance;
 use crate::sim::{ProcessId, Reason};
 
 impl Bully {
-    /// Handles a Coordinator announcement: follows a sender with a higher ID, or else starts an election (B-7).
+    /// Handles a Coordinator announcement: by default, follows a sender with a higher ID, or else starts an election
+    /// (B-7). `reply_to` is the election attempt of this node that the announcement answers, if any.
     pub(super) fn on_coordinator(&mut self, from: ProcessId, reply_to: Option<Attempt>, fx: &mut Fx<'_>) {
         let stale = self.is_electing() && reply_to.is_some_and(|attempt| attempt != self.attempt);
         if stale && !fx.settings.switches.contains(Switch::SkipAttemptCheck) {

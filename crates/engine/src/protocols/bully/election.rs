@@ -33,7 +33,8 @@ impl Bully {
         }
     }
 
-    /// Replies OK to a lower node and starts an election unless one is in progress (B-3). Ignores a higher node (B-4).
+    /// Handles an Election message: replies OK to a lower node and starts an election unless one is in progress (B-3).
+    /// Ignores a higher node (B-4), or replies `Here` to it if a quorum is required (B-10).
     pub(super) fn on_election(&mut self, from: ProcessId, attempt: Attempt, fx: &mut Fx<'_>) {
         if from > self.me && fx.settings.requires_quorum() {
             fx.because(rule(10));

@@ -18,7 +18,8 @@ pub enum BullyMessage {
     Election { attempt: Attempt },
     /// Reply to an Election message: the sender has a higher ID, is alive and takes over the election.
     Ok { attempt: Attempt },
-    /// Announces the new coordinator. `reply_to` is the receiver's latest attempt known to the sender.
+    /// Announces that the sender is the new coordinator. `reply_to` identifies the last election that the sender saw
+    /// the receiver start, so that the receiver can ignore an outdated announcement.
     Coordinator { reply_to: Option<Attempt> },
     /// The coordinator's periodic message that tells the other nodes that it is alive and still leading.
     Heartbeat,

@@ -11,7 +11,8 @@ crate::protocols::rule_switches::switches! {
     SkipElectionRestart = "no_starting_over", Rule::new('B', 6);
     /// A node accepts a lower node as coordinator.
     AcceptAnyClaim = "any_claim", Rule::new('B', 7);
-    /// The answer timeout covers only a one-way delay. This matters only if the timeout is tight for the network.
+    /// A node waits only half the answer timeout for an OK, which covers a one-way delay instead of a round trip. This
+    /// matters only if the timeout is tight for the network.
     HalveAnswerTimeout = "short_answer_timeout", Rule::new('B', 2), Relevance::WithSetting(ANSWER_TIMEOUT_KEY, Value::Duration(42 * MILLISECOND));
     /// A node accepts replies to its earlier election attempts as if they were current.
     SkipAttemptCheck = "no_attempt_number", Rule::new('B', 9);

@@ -105,8 +105,9 @@ impl Controller {
         }
     }
 
-    /// Renews a broker's session and elects a leader if there is none. A restarted broker can't register until
-    /// the session of its previous incarnation has expired.
+    /// Renews a broker's session and elects a leader if there is none. `reported` is the broker's latest
+    /// partition state, and `incarnation` is its boot time. A restarted broker can't register until its previous
+    /// session has expired.
     fn on_heartbeat(&mut self, from: ProcessId, reported: PartitionState, incarnation: Micros, fx: &mut Fx<'_>) {
         fx.because(rule(1));
         let broker = usize::from(from.number());
@@ -132,7 +133,8 @@ impl Controller {
         }
     }
 
-    /// Handles a leader's ISR change. Even a rejected change bumps the version, which invalidates older requests.
+    /// Handles a leader's request to set the ISR to `isr`, a bit mask of broker ids. `leader_epoch` and `version`
+    /// must be current. Even a rejected `isr` then bumps the version, which invalidates older requests.
     fn on_alter_isr(&mut self, from: ProcessId, leader_epoch: u32, version: u64, isr: u32, fx: &mut Fx<'_>) {
         fx.because(rule(6));
         let current = (self.partition.leader, self.partition.leader_epoch, self.partition.version);

@@ -90,7 +90,8 @@ impl Broker {
         self.advance_high_watermark(fx);
     }
 
-    /// Validates a follower's fetch and records its offset as replication progress.
+    /// Validates a fetch from follower `from` and records its `offset` as replication progress.
+    /// `epoch` is the leader epoch that the follower knows, and `last_epoch` is that of its last record.
     pub(super) fn on_fetch(&mut self, from: u8, epoch: u32, offset: u32, last_epoch: u32, fx: &mut Fx<'_>) {
         let own_epoch = self.partition.leader_epoch;
         fx.because(rule(8));
@@ -137,8 +138,8 @@ impl Broker {
         }
     }
 
-    /// The offset to which a follower must truncate its log, or `None` if the log hasn't diverged. Based on leader
-    /// epochs, not the high watermark.
+    /// The offset to which a follower must truncate its log, or `None` if the log hasn't diverged. That log ends at
+    /// `offset`, with a record from `last_epoch`. Based on leader epochs, not the high watermark.
     fn truncation_offset(&self, offset: u32, last_epoch: u32) -> Option<u32> {
         let last_offset = offset.checked_sub(1)?;
         if self.disk.log.get(last_offset as usize).is_some_and(|entry| entry.epoch == last_epoch) {

@@ -8,19 +8,23 @@ use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Shape
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// Broker to controller: renews the session and reports the broker's latest partition state.
+    /// Broker to controller: renews the session and reports the broker's latest partition state. `incarnation` is the
+    /// broker's boot time, which lets the controller detect a restart.
     Heartbeat { partition: PartitionState, incarnation: Micros },
-    /// Controller to broker: the current partition state, addressed to the registered incarnation if there is one.
+    /// Controller to broker: the partition's current leader and in-sync replicas (ISR). `incarnation` is the boot time
+    /// with which the broker registered, if any, and identifies the process that the message is meant for.
     LeaderAndIsr { partition: PartitionState, incarnation: Option<Micros> },
-    /// Leader to controller: requests a new ISR, provided that `version` is still current.
+    /// Leader to controller: asks to set the in-sync replicas to `isr`, a bit mask of broker ids, provided that
+    /// `leader_epoch` and the partition state's `version` are still current.
     AlterIsr { leader_epoch: u32, version: u64, isr: u32 },
     /// Follower to leader: requests records from `offset` on. `last_epoch` is the epoch of the follower's last record.
     Fetch { epoch: u32, offset: u32, last_epoch: u32 },
     /// Leader to follower: the records from `offset` on, which may be none.
     Records { epoch: u32, offset: u32, entries: Vec<Entry>, high_watermark: u32 },
-    /// Leader to follower: truncate the diverged log. Echoes the fetch, so a late duplicate can't drop newer records.
+    /// Leader to follower: the follower's log has diverged and must be truncated to offset `truncate_to`. The other
+    /// fields echo the fetch, so a late duplicate can't drop newer records.
     Diverged { epoch: u32, offset: u32, last_epoch: u32, truncate_to: u32 },
-    /// Leader to follower: the fetch had a stale leader epoch.
+    /// Leader to follower: rejects a fetch that had a stale leader epoch. `epoch` is the current one.
     Fenced { epoch: u32 },
 }
 

@@ -93,7 +93,8 @@ impl Candidate {
         fx.set_timer(Timer::Deadline, duration);
     }
 
-    /// The next version of the lease record, with this candidate as the holder.
+    /// Builds the lease record that follows `previous`, with this candidate as the holder. `transitions` is the number
+    /// of times that the lease has been acquired.
     fn next_record(&self, previous: Lease, transitions: u64, fx: &Fx<'_>) -> Lease {
         let duration = fx.settings.lease_duration;
         Lease { version: previous.version + 1, holder: self.me, transitions, duration, identity: self.identity }

@@ -36,7 +36,8 @@ impl Service {
         }
     }
 
-    /// Compare-and-set: of two writers that read the same version, only the first succeeds (L-3).
+    /// Handles a candidate's request to write the lease record. The write is a compare-and-set: of two writers that
+    /// read the same version, only the first succeeds (L-3).
     fn put(&mut self, from: ProcessId, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
         fx.because(rule(3));
         let current = self.disk.lease;

@@ -10,7 +10,8 @@ use super::{Ballot, Slot};
 use crate::sim::{ProcessId, Reason};
 
 impl Paxos {
-    /// Handles Prepare (P-2): promises a higher ballot, repeats the current promise to its proposer, or rejects it.
+    /// Handles Prepare (P-2): promises a higher ballot, repeats the current promise to its proposer, or rejects the
+    /// ballot. A Promise reports the values accepted from log slot `slot` on.
     pub(super) fn on_prepare(&mut self, from: ProcessId, ballot: Ballot, slot: Slot, fx: &mut Fx<'_>) {
         self.observe_ballot(ballot);
         if self.is_leased_to_other(from, fx) {

@@ -55,7 +55,8 @@ impl Paxos {
         fx.ignore(Reason(reason));
     }
 
-    /// Rejects a heartbeat whose ballot is lower than the promised one (P-11). Otherwise follows its sender.
+    /// Rejects a heartbeat whose ballot is lower than the promised one (P-11). Otherwise follows its sender, learns the
+    /// log slots up to `chosen`, and replies with the heartbeat's sequence number `seq`.
     pub(super) fn on_heartbeat(&mut self, from: ProcessId, ballot: Ballot, seq: u64, chosen: Slot, fx: &mut Fx<'_>) {
         self.observe_ballot(ballot);
         if ballot < self.promised {

@@ -149,7 +149,7 @@ fn format_ballot(ballot: Ballot) -> DisplayValue {
     if ballot == Ballot::default() { DisplayValue::Empty } else { DisplayValue::Term(ballot) }
 }
 
-/// Rows for the acceptor's promised ballot and the ballot accepted in its highest slot.
+/// Rows for the node inspector: the acceptor's promised ballot, and the ballot accepted in its highest log slot.
 fn acceptor_rows(promised: Ballot, accepted: &BTreeMap<Slot, Acceptance>) -> Vec<InspectorRow> {
     let latest =
         accepted.values().next_back().map_or(DisplayValue::Empty, |acceptance| DisplayValue::Term(acceptance.ballot));

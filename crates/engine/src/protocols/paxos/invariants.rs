@@ -53,7 +53,8 @@ pub struct Invariants {
     nodes: Vec<ObservedNode>,
     /// Whether the checker has loaded the state that was on the nodes' disks at the start of the run.
     is_initialized: bool,
-    /// The highest accepted ballot on the initial disks. Ballots up to it predate the run, so SafeAt skips them.
+    /// The highest accepted ballot on the initial disks. Ballots up to it predate the run, so the check that an
+    /// accepted value is safe with respect to lower ballots (SafeAt) skips them.
     initial_ballot: Ballot,
     /// The value of each client write, indexed by request id minus 1.
     requested_values: Vec<u64>,

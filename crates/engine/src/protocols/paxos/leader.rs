@@ -77,7 +77,8 @@ impl Leader {
 }
 
 impl Paxos {
-    /// P-9: re-proposes the reported values under the new ballot, fills gaps with no-ops and starts sending heartbeats.
+    /// Becomes the leader of `ballot` (P-9): re-proposes the values reported in promises for the log slots from
+    /// `first_slot` on, fills gaps with no-ops and starts sending heartbeats.
     pub(super) fn become_leader(
         &mut self,
         ballot: Ballot,

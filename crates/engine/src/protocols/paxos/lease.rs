@@ -26,7 +26,8 @@ impl Paxos {
         }
     }
 
-    /// Counts a heartbeat reply. A quorum renews the lease and confirms this node's leadership as of the send time.
+    /// Counts a node's reply to the heartbeat with sequence number `seq`. A quorum of replies renews the lease and
+    /// confirms this node's leadership as of the time that the heartbeat was sent.
     pub(super) fn count_heartbeat_ack(&mut self, from: ProcessId, seq: u64, fx: &mut Fx<'_>) {
         let Phase::Leading(leader) = &mut self.phase else { return };
         let Some(index) = leader.pending_heartbeats.iter().position(|sent| sent.seq == seq) else { return };

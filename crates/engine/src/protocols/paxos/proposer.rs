@@ -13,7 +13,8 @@ use std::collections::BTreeMap;
 pub(super) const SINGLE_DECREE_SLOT: Slot = 1;
 
 impl Paxos {
-    /// Handles a client write in single-decree mode.
+    /// Tries to get a client's `value` chosen in single-decree Paxos. Rejects the write if a value is already chosen or
+    /// another write is pending here.
     pub(super) fn propose_single_decree(&mut self, id: RequestId, value: Value, fx: &mut Fx<'_>) {
         if !self.chosen.is_empty() {
             return fx.respond(id, Response::Rejected(Reason("already_chosen")));
@@ -129,7 +130,8 @@ impl Paxos {
         }
     }
 
-    /// Handles a rejection caused by a higher ballot (P-11) or a lease (P-13).
+    /// Handles an acceptor's rejection of this node's `ballot`, because it has `promised` a higher ballot (P-11) or
+    /// granted a lease to another leader (P-13).
     pub(super) fn on_nack(
         &mut self,
         from: ProcessId,

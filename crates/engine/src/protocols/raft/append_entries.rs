@@ -9,7 +9,8 @@ use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
 use crate::sim::ProcessId;
 
-/// Sends an AppendEntries reply that confirms the log up to `index`, once every write so far is durable.
+/// Sends an AppendEntries reply that confirms the log up to `index`, once every write so far is durable. `round` echoes
+/// the request's heartbeat round number, which the leader uses to confirm reads.
 pub(super) fn acknowledge(to: ProcessId, term: u64, index: u64, round: u64, fx: &mut Fx<'_>) {
     let reply = AppendEntriesReply { term, success: true, index, hint_term: 0, round };
     fx.send_after(fx.last_write(), to, Message::AppendEntriesReply(reply));
@@ -102,7 +103,8 @@ impl Raft {
         acknowledge(from, term, match_index, round, fx);
     }
 
-    /// appends the missing entries. Only a conflicting entry truncates the log, never a shorter message.
+    /// Appends those of the leader's `entries`, which follow log index `prev_index`, that this log lacks. Only a
+    /// conflicting entry truncates the log, never a shorter message.
     pub(super) fn append_to_log(&mut self, prev_index: u64, entries: &[Entry], fx: &mut Fx<'_>) {
         let is_present = |&(entry, index): &(&Entry, u64)| self.log.term_at(index) == Some(entry.term);
         let present = entries.iter().zip(prev_index + 1..).take_while(is_present).count();

@@ -52,7 +52,8 @@ impl Log {
         self.entries.get(usize::try_from(position).ok()?)
     }
 
-    /// The (term, written value) that tells the entry at `index` from others at that index. `None` if there is none.
+    /// Identifies the entry at `index` as (term, written value), to compare it with other logs' entries at that index.
+    /// The value is 0 unless the entry is a client write. `None` if there is no such entry.
     pub(crate) fn digest(&self, index: u64) -> Option<WriteDigest> {
         self.entry(index).map(|entry| match entry.command {
             Command::Write(text) => (entry.term, text.to_u64()),

@@ -62,7 +62,8 @@ impl Raft {
         self.log.config_index() > 0
     }
 
-    /// Whether `nodes`, plus `extra` additional votes, form a quorum. Joint consensus requires both majorities.
+    /// Whether `nodes` form a quorum. Joint consensus requires a majority of both the old and the new voters. `extra`
+    /// adds votes that count only when a rule is disabled, such as duplicates, and is otherwise 0.
     pub(super) fn is_quorum(&self, nodes: NodeSet, extra: usize) -> bool {
         let members = self.members();
         let has_majority = |voters: NodeSet| (nodes & voters).len() + extra > voters.len() / 2;
@@ -210,7 +211,8 @@ impl Raft {
     }
 
     /// Continues a membership change once its entry is committed: leaves joint consensus, notifies removed
-    /// servers, and steps down if the leader itself is no longer a voter.
+    /// servers, and steps down if the leader itself is no longer a voter. `old_commit` is the commit index
+    /// before it last advanced.
     pub(super) fn finish_membership_change(&mut self, old_commit: u64, fx: &mut Fx<'_>) {
         let config_index = self.log.config_index();
         if config_index == 0 || config_index > self.commit_index {
@@ -243,7 +245,8 @@ impl Raft {
     }
 }
 
-/// Returns the configuration after `step`, or the reason why the step is invalid.
+/// Returns the configuration that results from applying `step` (such as add, promote or remove) to `nodes`, or the
+/// reason why the change is invalid.
 fn apply_change(current: Members, step: MembershipChange, nodes: NodeSet) -> Result<Members, Reason> {
     let Members { voters, learners, .. } = current;
     let next = match step {

@@ -38,7 +38,8 @@ fn lease_duration(settings: &Settings) -> Micros {
     sticky_for.saturating_sub(settings.tick.max(sticky_for / 10))
 }
 
-/// A warning ID if lease reads lack CheckQuorum, which etcd rejects: a leader could be replaced mid-lease.
+/// Returns the ID of a warning for the user if any node uses lease reads without CheckQuorum. etcd rejects that
+/// combination, because a leader could be replaced mid-lease.
 pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
     let is_unsafe = |settings: &Settings| settings.read_mode == ReadMode::Lease && !settings.check_quorum;
     nodes.iter().any(is_unsafe).then_some("lease_without_loyalty")
@@ -68,7 +69,8 @@ impl Raft {
         }
     }
 
-    /// Starts a read on the leader, for one of its own clients or on behalf of a follower.
+    /// Starts client read `id` on the leader, which serves it under a lease or after a quorum confirms its leadership.
+    /// `origin` is the server, leader or follower, that got the request.
     pub(super) fn start_leader_read(&mut self, id: RequestId, origin: ProcessId, fx: &mut Fx<'_>) {
         fx.because(rules::READ);
         let index = self.commit_index;

@@ -213,7 +213,8 @@ impl Raft {
         }
     }
 
-    /// Advances the durable index. A leader's own copy counts toward a quorum only from this point (R-6b).
+    /// Handles a completed disk write by marking the log as durable through index `up_to`. A leader's own copy counts
+    /// toward a quorum only from this point (R-6b).
     fn on_own_log_saved(&mut self, up_to: u64, fx: &mut Fx<'_>) {
         self.durable_index = self.durable_index.max(up_to);
         if let Role::Leader(leader) = &mut self.role {

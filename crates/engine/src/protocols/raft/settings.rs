@@ -62,7 +62,8 @@ impl Settings {
         self.election_timeout.0
     }
 
-    /// Shortens a duration of whole ticks so that it ends on a tick boundary. The current tick counts as a full one.
+    /// Shortens a timer's `duration`, a whole number of clock ticks from `now`, so that it ends on a tick boundary. The
+    /// current tick counts as a full one. Has no effect if `tick` or `tick_phase` is 0.
     pub(super) fn align_to_tick(&self, duration: Micros, now: Micros) -> Micros {
         if self.tick == 0 || self.tick_phase == 0 {
             return duration;

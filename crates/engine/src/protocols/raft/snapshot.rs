@@ -67,7 +67,8 @@ impl Raft {
         Some(pending.snapshot.prev_index)
     }
 
-    /// while installing a snapshot, a server accepts no entries but still reports its progress to the leader.
+    /// Answers the leader while a snapshot is being installed: the server accepts no entries but still reports its
+    /// progress. `round` echoes the request's heartbeat round number.
     pub(super) fn reply_while_installing(&self, from: ProcessId, round: u64, fx: &mut Fx<'_>) {
         fx.because(rules::INSTALL_SNAPSHOT);
         fx.ignore(reason::INSTALLING_SNAPSHOT);

@@ -57,6 +57,7 @@ impl Raft {
     }
 
     /// Votes for `candidate`, persisting the term and vote before replying. A repeated request is granted again.
+    /// `is_new_term` means that the request raised this server's term, which is not on disk yet.
     fn grant_vote(&mut self, candidate: ProcessId, is_new_term: bool, fx: &mut Fx<'_>) {
         let is_first_vote = self.voted_for.is_none();
         self.voted_for = Some(candidate);

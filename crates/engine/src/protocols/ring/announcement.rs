@@ -6,7 +6,8 @@ use super::rule_switches::Switch;
 use crate::sim::{ProcessId, Reason};
 
 impl Ring {
-    /// Adopts the winner and forwards the announcement, which stops when it gets back to the winner (C-6).
+    /// Handles the announcement that `leader` won: follows that node and forwards the message, which stops when it gets
+    /// back to the winner (C-6). `hops` counts the sends so far.
     pub(super) fn on_elected(&mut self, leader: ProcessId, hops: u8, fx: &mut Fx<'_>) {
         fx.because(rule(6));
         if leader == self.me || hops >= self.node_count {

@@ -79,7 +79,8 @@ impl Invariants {
         self.converged = false;
     }
 
-    /// Updates a node's snapshot and returns whether the node has just become leader.
+    /// Updates the checker's snapshot of the node at process index `slot`, and returns whether it has just become
+    /// leader.
     fn observe(&mut self, view: &WorldView<'_, Ring>, slot: usize) -> bool {
         self.snapshots.resize(view.processes.len(), NodeSnapshot::default());
         let previous = self.snapshots[slot];

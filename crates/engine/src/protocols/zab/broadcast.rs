@@ -31,7 +31,8 @@ impl Zab {
         }
     }
 
-    /// Assigns the next zxid, logs the transaction and sends it to every synced or synchronizing follower (Z-20).
+    /// Proposes a client's write of `value`: assigns the next zxid, logs the transaction and sends it to every synced
+    /// or synchronizing follower (Z-20). `origin` is the id of the server that received the request.
     pub(super) fn propose(&mut self, origin: u8, request: RequestId, value: u64, fx: &mut Fx<'_>) {
         let ServerRole::Leading(leading) = &mut self.role else { return };
         fx.because(rule(20));

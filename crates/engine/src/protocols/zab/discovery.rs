@@ -65,7 +65,8 @@ impl Zab {
         self.send(following.leader, following.connection, Packet::FollowerInfo { accepted_epoch }, fx);
     }
 
-    /// Retries a refused connection up to `connect_tries` times, since the leader may not be listening yet.
+    /// Reconnects after the leader refused a connection, since it may not be listening yet. Starts a new election after
+    /// `connect_tries` failed attempts.
     pub(super) fn on_refused(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(11));
         let ServerRole::Following(following) = &mut self.role else { return };

@@ -24,7 +24,8 @@ pub struct Disk {
     pub history: Vec<Txn>,
     /// Number of oldest transactions that exist only in the snapshot. The log starts after them.
     pub snapshot_len: u32,
-    /// An epoch without transactions in which a scenario starts the server. Its last zxid is then `(empty_epoch, 0)`.
+    /// Lets a scenario start the server in an epoch that has no transactions yet. The server's last zxid is then
+    /// `(empty_epoch, 0)`. 0 if unused.
     pub empty_epoch: u32,
     /// The newest voter set known to be committed, or the default if the server has seen no reconfiguration.
     pub voters: Voters,

@@ -52,7 +52,8 @@ impl Zab {
         (current | next).contains(ProcessId::Node(server))
     }
 
-    /// Whether the server receives transactions before they are committed.
+    /// Whether the leader sends `server` transactions before they are committed. Normally true only for voters, since
+    /// observers receive only committed transactions.
     pub(super) fn receives_proposals(&self, server: u8, settings: &ZabSettings) -> bool {
         self.is_voter(server) || settings.switches.contains(Switch::CountObservers)
     }

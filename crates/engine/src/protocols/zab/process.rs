@@ -84,7 +84,7 @@ impl Zab {
         &self.disk.history[..self.delivered]
     }
 
-    /// The ballot that this server currently sends in notifications.
+    /// The contents of this server's election notifications: its current vote, election round and state.
     pub(super) fn ballot(&self, settings: &ZabSettings) -> Ballot {
         Ballot { vote: self.vote, round: self.round, state: self.state(), old_format: settings.old_format }
     }

@@ -86,7 +86,8 @@ impl Ballot {
 /// The latest ballot (a vote with its sender's election round and state) from each server, by server ID.
 pub type Ballots = BTreeMap<u8, Ballot>;
 
-/// Whether a quorum of both voter sets cast a ballot that matches `ballot`.
+/// Whether the servers whose entry in `ballots` agrees with `ballot` form a quorum: a majority of both `voter_sets`,
+/// the committed one and the newest one.
 pub fn quorum_agrees(ballots: &Ballots, ballot: &Ballot, settings: &ZabSettings, voter_sets: [NodeSet; 2]) -> bool {
     let agreeing = ballots.iter().filter(|(_, other)| other.agrees_with(ballot, settings));
     settings.is_quorum(voter_sets, agreeing.map(|(&server, _)| ProcessId::Node(server)).collect())

@@ -54,7 +54,8 @@ impl protocol::Disk for Disk {
         }
     }
 
-    /// Accepts a server's `created` (the next sequence number), `zxid` (the last zxid) and `epoch`.
+    /// Sets one field of a server's initial disk from a scenario file: `created` (the sequence number for the next
+    /// znode), `zxid` (the last zxid) or `epoch`.
     fn set_initial_field(
         &mut self,
         _: Topology,

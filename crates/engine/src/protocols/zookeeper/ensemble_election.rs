@@ -37,7 +37,8 @@ pub struct Leading {
     pub logged: u64,
     /// Expiry time of each session, on the leader's clock.
     pub session_expiry: BTreeMap<SessionId, Micros>,
-    /// The server and connection that each session last used. Late requests from any other connection are rejected.
+    /// The (server id, connection number) that each session last used. Late requests from any other connection are
+    /// rejected.
     pub session_owners: BTreeMap<SessionId, (u8, u64)>,
     /// Requests that arrived before the leader was established, with their senders.
     pub deferred: Vec<(u8, PeerMessage)>,

@@ -30,7 +30,8 @@ pub enum Step {
 }
 
 impl Client {
-    /// Starts or resumes the recipe after connecting. Earlier requests may or may not have succeeded (K-1, K-6).
+    /// Starts or resumes the election recipe after connecting. Earlier requests may or may not have succeeded (K-1,
+    /// K-6). `same_session` is true if the client kept its previous session.
     pub(super) fn resume_recipe(&mut self, same_session: bool, fx: &mut Fx<'_>) {
         fx.because(rule(1));
         match self.step {
@@ -157,7 +158,8 @@ impl Client {
         }
     }
 
-    /// Lists the children again, because the deletion of the watched znode doesn't imply leadership (K-4).
+    /// Handles the deletion of the watched znode, numbered `sequence`. Lists the competing znodes again, because the
+    /// deletion doesn't imply that this client is now the leader (K-4).
     pub(super) fn on_watch_event(&mut self, sequence: u32, fx: &mut Fx<'_>) {
         if self.step != Step::Waiting(sequence) {
             return fx.ignore(Reason("waits_for_another"));

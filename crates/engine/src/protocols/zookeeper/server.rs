@@ -99,7 +99,8 @@ impl Server {
         }
     }
 
-    /// Accepts a connection only if this server is serving and is at least as up to date as the client (K-10).
+    /// Accepts a client's connection only if this server is serving and has reached `seen`, the client's newest epoch
+    /// and zxid (K-10). Resumes `session`, or opens a new one with `timeout` in microseconds.
     fn on_connect(&mut self, from: Origin, session: Option<SessionId>, seen: EpochZxid, timeout: u64, fx: &mut Fx<'_>) {
         let Origin { client, connection: number, .. } = from;
         fx.because(rule(10));

@@ -40,7 +40,8 @@ impl Server {
         fx.set_timer(Timer::Expire, time_to_next_tick(fx.now, tick));
     }
 
-    /// Start and end of the expiry countdown for the session that owns the lowest znode.
+    /// The start and end times of the expiry countdown for the session of the leading client, which owns the lowest
+    /// znode. `None` unless this server leads the ensemble.
     pub(super) fn leader_session_window(&self, tick: Micros) -> Option<(Micros, Micros)> {
         let ServerState::Leading(leading) = &self.state else { return None };
         let owner = self.disk.tree.lowest()?.owner;

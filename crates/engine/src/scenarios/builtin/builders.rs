@@ -80,7 +80,7 @@ pub fn cut_one_way(from: u8, to: u8) -> Fault {
     Fault::CutLink { from: node(from), to: node(to), both: false }
 }
 
-/// Partitions the cluster into two groups.
+/// A fault that partitions the network into two groups. `left` and `right` hold node numbers, such as 1 for N1.
 pub fn partition(left: &[u8], right: &[u8]) -> Fault {
     let group = |numbers: &[u8]| numbers.iter().map(|&number| node(number)).collect();
     Fault::Partition(vec![group(left), group(right)])

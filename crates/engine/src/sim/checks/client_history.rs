@@ -2,7 +2,8 @@
 
 use crate::sim::{EventId, Micros, ProcessId, RequestId, Response};
 
-/// Distinguishes writes at the same log index: the write's term or request ID, and its value.
+/// Identifies a client write, as (its term or request ID, its value). Tells apart different writes at the same log
+/// index.
 pub type WriteDigest = (u64, u64);
 
 /// The outcome of a request from the client's point of view.
@@ -120,7 +121,8 @@ impl ClientHistory {
         self.stalled_since.get_or_insert(now);
     }
 
-    /// Records a response and the digest of the value written or read. Returns true if it acknowledges a write.
+    /// Records the response to client request `id`. `completed` is the time and event of the response, and `digest`
+    /// identifies the write that was stored or read. Returns true if the response acknowledges a write.
     pub(crate) fn record_response(
         &mut self,
         completed: (Micros, EventId),

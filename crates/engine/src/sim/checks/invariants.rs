@@ -36,7 +36,8 @@ pub enum Verdict {
     Holds,
     /// The invariant was violated. Contains the details of its first violation in the run.
     Violated(Violation),
-    /// The invariant is no longer guaranteed, as `process` lost its disk. `violation` is the first since then.
+    /// The invariant is no longer guaranteed, because `process` lost its disk at time `at`. `violation` is the first
+    /// violation since then, if any.
     Voided { at: Micros, process: ProcessId, violation: Option<Violation> },
     /// The invariant is not guaranteed while an assumption of the protocol fails. `reason` is the ID of the text that
     /// names the assumption, and `violation` is the first violation since the suspension, if any.
@@ -91,7 +92,8 @@ impl Verdicts {
         self.statuses[index].checks += 1;
     }
 
-    /// Records a violation of invariant `index`. Keeps only the first, because later ones are usually its consequences.
+    /// Records a violation of invariant `index`. `processes` are those involved, and `numbers` fills the placeholders
+    /// in its message. Keeps only the first violation, because later ones are usually its consequences.
     pub fn record_violation(&mut self, index: usize, processes: [Option<ProcessId>; 2], numbers: [u64; 3]) {
         let found = Violation { at: self.now, event: self.event, processes, numbers };
         let verdict = &mut self.statuses[index].verdict;
@@ -104,7 +106,8 @@ impl Verdicts {
         self.changed = true;
     }
 
-    /// Records a violation only if the invariant is already no longer guaranteed because a process lost its disk.
+    /// Records a violation of invariant `index`, but only if a lost disk has already voided its guarantee. `processes`
+    /// are those involved, and `numbers` fills the placeholders in the violation's message.
     pub(crate) fn record_violation_if_voided(
         &mut self,
         index: usize,
@@ -116,7 +119,8 @@ impl Verdicts {
         }
     }
 
-    /// Suspends an invariant because an assumption of the protocol no longer holds.
+    /// Marks invariant `index` as not guaranteed while an assumption of the protocol fails. `reason` is the ID of the
+    /// text that names the assumption.
     pub(crate) fn suspend(&mut self, index: usize, reason: &'static str) {
         let verdict = &mut self.statuses[index].verdict;
         if *verdict == Verdict::Holds {

@@ -52,7 +52,8 @@ pub enum FieldRef<'a> {
     Endpoints(&'a mut Target, &'a mut Target, &'a mut bool),
     LinkConfig(&'a mut LinkConfig),
     Groups(&'a mut Vec<Vec<Target>>),
-    /// The messages that an action affects, and whether it may also affect future ones until the network heals.
+    /// The messages that an action (such as a drop) affects. The `bool` says whether the action may also affect future
+    /// messages until the network heals.
     Messages(&'a mut MessageSelector, bool),
     Delay(&'a mut Micros),
     /// Clock drift in parts per million.
@@ -63,8 +64,8 @@ pub enum FieldRef<'a> {
     Count(&'a mut u16),
     ResumeOrder(&'a mut ResumeOrder),
     Nodes(&'a mut NodeSet),
-    /// A Boolean option, such as `learner` or `force`, that is true if the action's membership change (the first field)
-    /// is the given variant (the second).
+    /// A Boolean option of a membership action in a scenario file, such as `learner` or `force`. Holds the action's
+    /// current kind of change, and the kind that the option selects when it is true.
     Alternative(&'a mut MembershipChange, MembershipChange),
     Setting(&'a mut SettingScope, &'a mut u8, &'a mut Value),
 }

@@ -39,7 +39,8 @@ pub struct MessageId {
 pub enum MessageSelector {
     /// A single message in flight.
     One(MessageId),
-    /// Selects in-flight messages by kind and link (`None` matches any). If none match, a drop hits the next.
+    /// Selects in-flight messages by kind, sender and receiver (`None` matches any). If no message in flight matches, a
+    /// drop applies to the next matching message that is sent.
     Matching { kind: Option<u8>, from: Option<Target>, to: Option<Target> },
     /// Every message with this kind, sender and receiver (`None` matches any) until the network is healed.
     All { kind: Option<u8>, from: Option<Target>, to: Option<Target> },

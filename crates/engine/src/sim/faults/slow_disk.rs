@@ -17,7 +17,8 @@ pub struct DiskConfig {
 }
 
 impl DiskConfig {
-    /// Decides whether the next write stalls and returns its latency range.
+    /// Randomly decides whether the next disk write stalls, and returns the (min, max) of its latency. `default`
+    /// applies if the write doesn't stall and the latency is not overridden.
     pub(crate) fn next_latency_range(self, default: (Micros, Micros), rng: &mut Pcg) -> (Micros, Micros) {
         if rng.bernoulli(self.stall_probability) {
             self.stall_latency.unwrap_or(DEFAULT_STALL)

@@ -50,8 +50,9 @@ impl Kernel {
         self.resolve_among(target, isolated.map(|(nth, &(process, role))| (nth as Micros, role, process)))
     }
 
-    /// Resolves a target for a restart, resume or rejoin. A role means its current holder if that node is in `affected`
-    /// (since when, role then, process), or else the latest node affected in that role.
+    /// Finds the process that a restart, resume or rejoin applies to. `affected` lists the crashed, paused or isolated
+    /// processes as (since when, role at that time, process). A role such as `leader` means its current holder if that
+    /// node is listed, or else the latest node listed in that role.
     fn resolve_among(
         &self,
         target: Target,

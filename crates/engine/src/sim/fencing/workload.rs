@@ -76,9 +76,11 @@ pub enum WorkerStage {
     Reading,
     /// The leader is waiting to start its next task, which will end in a write to the store.
     Ready,
-    /// The leader is running a task that ends in a write for row version, job or log offset `number`.
+    /// The leader is running a task that ends in a write for row version, job or log offset `number`. For a scheduler
+    /// job, `finishes` says whether that write marks the job's end rather than its start.
     Processing { number: u64, finishes: bool },
-    /// The leader has sent the write for row version, job or log offset `number` and awaits the store's reply.
+    /// The leader has sent the write for row version, job or log offset `number` and awaits the store's reply. For a
+    /// scheduler job, `finishes` says whether the write marks the job's end rather than its start.
     AwaitingAck { number: u64, finishes: bool },
     /// The store rejected the token, so the leader stops writing with it.
     Fenced,

@@ -29,7 +29,8 @@ pub enum Purpose {
     Candidacy,
     /// A request, other than a bid for leadership, that the receiver can reject or ignore.
     Request,
-    /// The message always rejects a request. Responses that can go either way have `granted` or `success`.
+    /// The message always rejects a request. A response that can either accept or reject has a `granted` or `success`
+    /// field instead.
     Rejection,
     /// Names the sender's choice of leader. The message is drawn as a ballot.
     Vote,

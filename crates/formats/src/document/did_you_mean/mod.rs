@@ -5,7 +5,8 @@ pub(crate) mod synonyms;
 
 use conclave_text::t;
 
-/// The error message for an unknown name, with a "did you mean" suggestion if it looks like a typo.
+/// The error message for an unknown `name`, with a "did you mean" suggestion if it looks like a typo of one in `known`.
+/// `kind` says what was being named, such as an action.
 pub fn unknown_name_message<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str> + Clone) -> String {
     format_unknown_name(kind, name, closest_name(name, known.clone()), known)
 }
@@ -18,7 +19,8 @@ pub fn closest_name<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Opt
     closest.filter(|closest| edit_distance(&name, closest) <= 1 + name.len() / 5)
 }
 
-/// The error message for an unknown name. It offers `suggestion` if there is one, and lists the known names otherwise.
+/// The error message for an unknown `name`. `kind` says what was being named, such as an action. The message offers
+/// `suggestion` if there is one, and lists the known names otherwise.
 pub fn format_unknown_name<'a>(
     kind: &str,
     name: &str,

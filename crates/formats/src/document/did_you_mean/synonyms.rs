@@ -134,7 +134,8 @@ pub fn names_message_type(name: &str, id: &str) -> bool {
     lookup(name, MESSAGE_TYPES).map_or_else(|| to_lookup_key(name) == to_lookup_key(id), |known| known == id)
 }
 
-/// The role that `name` is a synonym of, or the number in a name such as `node 3`.
+/// Suggests a valid target for the unrecognized action target `name`: the role (such as `leader`) that it is a synonym
+/// of, or the number in a name such as `node 3`.
 pub fn suggest_role(name: &str) -> Option<&str> {
     let normalized = normalize_name(name);
     let digits = name.trim_start_matches(|c: char| !c.is_ascii_digit());

@@ -18,17 +18,19 @@ use conclave_text::{Words, fallback_name, sentence_case, t};
 /// An algorithm id and a preset id.
 pub type AlgorithmPreset = (String, String);
 
-/// Number of client writes in a run: four per second, from one second before the fault until about the end.
+/// Number of client writes in each trial of a custom lab experiment: four per second, from one second before the fault
+/// until about the end.
 const CLIENT_WRITES: u64 = 60;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CustomExperiment {
     pub a: AlgorithmPreset,
-    /// An optional second algorithm and preset to compare with `a`.
+    /// An optional second algorithm and preset, which the experiment compares with the first one (`a`).
     pub b: Option<AlgorithmPreset>,
     pub nodes: u8,
     pub fault: String,
-    /// The parameter to vary: `nothing`, `nodes`, `fault` or the path of a setting.
+    /// The parameter that the experiment varies along the x-axis: `nothing`, `nodes` (the cluster size), `fault` (when
+    /// the fault is injected) or the path of a setting.
     pub vary: String,
     pub from: String,
     pub to: String,
@@ -126,7 +128,7 @@ impl CustomExperiment {
         self.variable_parameters().into_iter().find(|(path, ..)| *path == self.vary).map(|(.., kind)| kind)
     }
 
-    /// Sets `from` and `to` to a sensible range for the varied parameter.
+    /// Resets `from` and `to`, the ends of the experiment's x-axis, to a sensible range for the parameter being varied.
     pub fn reset_range(&mut self) {
         let owned = |text: &str| text.to_owned();
         (self.from, self.to) = match self.varied_kind() {
@@ -160,10 +162,10 @@ impl CustomExperiment {
         }
     }
 
-    /// Generates the experiment file as JSON.
+    /// Generates the JSON experiment file that runs this custom experiment in the lab.
     ///
     /// # Errors
-    /// `from` or `to` is invalid.
+    /// Fails if `from` or `to`, the bounds of the varied parameter, is invalid.
     pub fn to_document(&self) -> Result<String, BoundError> {
         let needs_workload = matches!(
             self.metric,
@@ -274,7 +276,8 @@ impl CustomExperiment {
         Ok((parse(&self.from).map_err(BoundError::From)?, parse(&self.to).map_err(BoundError::To)?))
     }
 
-    /// Up to `steps` evenly spaced values. Those between the bounds are rounded down to a multiple of `granularity`.
+    /// Up to `self.steps` evenly spaced x-axis values for the experiment, from `from` to `to`. Those between the bounds
+    /// are rounded down to a multiple of `granularity`.
     fn spaced_values(&self, (from, to): (u64, u64), granularity: u64) -> impl Iterator<Item = u64> {
         let steps = self.steps.max(1);
         let mut values: Vec<u64> = (0..steps)

@@ -182,7 +182,8 @@ fn resolve_variants(
     raw
 }
 
-/// Expands `"vary": { "nodes": [3, 5, 7] }` into a `points` list with one entry per value.
+/// Expands an experiment's `vary` shorthand, such as `"vary": { "nodes": [3, 5, 7] }`, into one x-axis point per value.
+/// Each point overrides that one parameter.
 fn expand_vary(vary: &Located<'_>, document: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<VariantDocument>> {
     if let Some(points) = document.child("points") {
         return errors.report(&points, t!("error-points-and-vary"));

@@ -166,7 +166,8 @@ fn report_missing_action(
     errors.report_key(input, member, message)
 }
 
-/// Parses each field of an action from its location in the entry. `None` if any field is invalid.
+/// Fills in the parameters of `action` from the script entry `entry`. `argument` is the value of the action's own key,
+/// like the 1 in `"crash": 1`. Returns `None` if any parameter is invalid.
 fn fill_fields(
     action: ActionDescription<'_>,
     entry: &Located<'_>,

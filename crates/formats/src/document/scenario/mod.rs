@@ -64,7 +64,8 @@ pub fn scenario_from_json(json: &Json) -> Result<Recording, Vec<DocumentError>> 
     recording.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
-/// Reports why the scenario can't start. Each attempt finds one error, so this removes the bad field and retries.
+/// Reports why the scenario can't start, beginning with the error `first`. Each attempt to start finds only one error,
+/// so if an initial disk field is at fault, this removes that field and retries.
 fn report_scenario_errors(mut scenario: Scenario, first: ScenarioError, input: &Located<'_>, errors: &mut ErrorList) {
     let mut next = Some(first);
     for _ in 0..MAX_ERRORS {

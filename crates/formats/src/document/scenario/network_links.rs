@@ -8,7 +8,7 @@ use crate::syntax::parser::Member;
 use conclave_engine::sim::{FieldKind, LinkConfig, NetworkConfig, Settings, Target, Topology, Value};
 use conclave_text::t;
 
-/// The source, the destination and whether the link is bidirectional.
+/// The two ends of a network link in a scenario file, as (source, destination, whether both directions are meant).
 pub type Endpoints = (Target, Target, bool);
 
 pub const ENDPOINT_FIELDS: &[&str] = &["from", "to", "one_way"];

@@ -123,7 +123,8 @@ pub fn condition_to_string(condition: Condition) -> String {
     }
 }
 
-/// Parses a list of user actions such as `{ "at": "1.5s", "after_steps": 2, "crash": 3 }`.
+/// Parses a list of recorded user actions such as `{ "at": "1.5s", "after_steps": 2, "crash": 3 }`. `after_steps` is
+/// the number of simulation steps at that instant that precede the action.
 pub fn parse_user_actions(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Vec<UserAction> {
     let mut user_actions: Vec<UserAction> = Vec::new();
     for input in expect_list(input, errors).unwrap_or_default() {

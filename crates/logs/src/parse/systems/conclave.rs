@@ -89,7 +89,8 @@ fn parse(cx: &mut ParseContext) {
     }
 }
 
-/// Parses `"numbers":[5,2,"x"]`: index 5 holds the value x from term 2. The ballot of a chosen Paxos value is ignored.
+/// Records a `Committed` event from a trace line's `"numbers":[5,2,"x"]`: index 5 holds the value x from term 2. If
+/// `has_term` is false, the second number is ignored, as it is the ballot of a chosen Paxos value.
 fn parse_commit(cx: &mut ParseContext, has_term: bool) {
     let Some((_, numbers)) = cx.line.text.split_once("\"numbers\":") else { return };
     let Some(Ok(numbers)) = Deserializer::from_str(numbers).into_iter::<Vec<Value>>().next() else { return };
@@ -111,7 +112,8 @@ fn value_digest(value: &Value) -> u64 {
     }
 }
 
-/// Parses a granted or refused vote, as found in traces of logs and of users' own programs.
+/// Records a vote that `writer` granted or refused, if `event_name` is `voted` or `refused_vote`. Such events appear in
+/// traces converted from logs and in those written by users' own programs.
 fn parse_vote(cx: &mut ParseContext, event_name: Option<&str>, writer: MemberId, term: Option<u64>) {
     let text = cx.line.text;
     let Some(peer) = field_value("peer", text) else { return };
@@ -131,7 +133,7 @@ fn parse_vote(cx: &mut ParseContext, event_name: Option<&str>, writer: MemberId,
     }
 }
 
-/// The id of a member that is referred to by name or by node number.
+/// The member id for `name`, which is a member's name or node number in a trace. The id is created on first use.
 fn intern_member(cx: &mut ParseContext, name: &str) -> MemberId {
     match name.bytes().all(|byte| byte.is_ascii_digit()) {
         true => cx.names.intern(name),

@@ -192,7 +192,8 @@ fn parse_voters(cx: &mut ParseContext, text: &str) {
     }
 }
 
-/// Emits a join or leave, except during startup, when etcd replays all past membership changes.
+/// Records that the member `id` joined the cluster, or left it if `joins` is false. Does nothing during startup, when
+/// etcd replays all past membership changes.
 fn emit_membership_change(cx: &mut ParseContext, id: &str, joins: bool) {
     if cx.source.is_caught_up {
         let member = cx.names.intern(id);

@@ -322,7 +322,8 @@ fn record_peer(cx: &mut ParseContext, peer: &str) -> MemberId {
     peer
 }
 
-/// Links ids to addresses in `{Suffrage:Voter ID:n1 Address:127.0.0.1:26801}` or `{Voter n1 127.0.0.1:26801}`.
+/// Records that a server id and an address belong to the same member, for each peer that `text` lists as
+/// `{Suffrage:Voter ID:n1 Address:127.0.0.1:26801}` or `{Voter n1 127.0.0.1:26801}`.
 fn parse_peers(cx: &mut ParseContext, text: &str) {
     for part in text.split('{').skip(1) {
         let found = match_pattern("Suffrage:{} ID:{} Address:{}", part)

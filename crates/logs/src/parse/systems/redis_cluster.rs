@@ -130,7 +130,8 @@ fn strip_node_names(text: &str) -> Cow<'_, str> {
     if out.is_empty() { Cow::Borrowed(text) } else { Cow::Owned(out + rest) }
 }
 
-/// The only node that failed in the last 30 s. In a log that starts mid-run, this is the master being replaced.
+/// The master that is being replaced, guessed for a log that starts mid-run: the only node that failed in the last
+/// 30 s. `None` if no node failed, or several did.
 fn recently_failed_master(cx: &ParseContext) -> Option<MemberId> {
     let mut failed = cx.source.lost_peers.iter().filter(|(_, (at, _))| cx.at - at < 30 * SECOND).map(|(&id, _)| id);
     failed.next().filter(|_| failed.next().is_none())

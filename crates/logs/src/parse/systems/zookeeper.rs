@@ -115,7 +115,8 @@ fn shutdown_reason(text: &str) -> StepDownReason {
     if lacks_followers { StepDownReason::LostQuorum } else { StepDownReason::Unknown }
 }
 
-/// Parses a received vote notification, which may be the server's own.
+/// Parses a ZooKeeper `Notification:` line, which logs a received leader election vote. The vote may be the server's
+/// own.
 fn parse_notification(cx: &mut ParseContext, text: &str) {
     let pattern =
         "Notification: my state:{}; n.sid:{}, n.state:{}, n.leader:{}, n.round:{}, n.peerEpoch:{}, n.zxid:{},";

@@ -36,7 +36,8 @@ pub struct StageConfig {
 }
 
 impl StageConfig {
-    /// Whether to omit log strips, captions and the legend, as on phones and in small embeds.
+    /// Whether to use the compact layout, as on phones and in small embeds. It omits the log entries and captions next
+    /// to the nodes, and the legend.
     pub(crate) fn is_compact(&self) -> bool {
         self.force_compact || self.width < COMPACT_BREAKPOINT_PX || self.height < 340.0
     }
@@ -47,7 +48,8 @@ impl StageConfig {
         self.headline && !self.force_compact && self.width >= MARGINS_BREAKPOINT_PX && self.height >= 430.0
     }
 
-    /// Whether the stage is short for its width and shows no node state, so that the ring can use the full width.
+    /// Whether the stage is over twice as wide as it is high and shows no log entries or state boxes next to the nodes,
+    /// so that the ring of nodes can use the full width.
     pub(crate) fn is_short(&self) -> bool {
         let is_constrained = self.headline || self.is_compact();
         is_constrained && self.width > 2.0 * self.height && !self.shows_node_state() && !self.has_margins()
@@ -69,7 +71,7 @@ impl StageConfig {
     }
 }
 
-/// The side of a node on which its caption and log strip are drawn.
+/// The side of a node on which its caption and its row of recent log entries are drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Side {
     Below,
@@ -106,7 +108,7 @@ impl NodeSpot {
         self.radius + RING_MARGIN_PX
     }
 
-    /// The distance from the center at which message tracks start and end.
+    /// The distance in pixels from the node's center at which the paths of its messages start and end.
     pub(crate) fn message_radius(&self) -> f64 {
         self.radius + 12.0
     }
@@ -198,7 +200,8 @@ impl Layout {
         best
     }
 
-    /// Moves each node by its offset, keeping it on the stage.
+    /// Moves the nodes that the user has dragged, keeping them on the stage. `offsets` holds each node's displacement
+    /// in pixels, by node index.
     pub fn with_offsets(mut self, offsets: &[Point]) -> Layout {
         if offsets.is_empty() {
             return self;
@@ -252,7 +255,8 @@ impl Layout {
         }
     }
 
-    /// Computes a layout that leaves `inset` free at the left and top for the headline.
+    /// Computes a layout with nodes enlarged by `scale`, leaving `inset.x` pixels free at the left and `inset.y` at the
+    /// top for the headline.
     fn arrange(config: StageConfig, scale: f64, inset: Point) -> Layout {
         let side_width = side_column_width(&config);
         let area_width = config.width - side_width;

@@ -31,7 +31,8 @@ impl History {
         (first != (node, incarnation)).then_some(first)
     }
 
-    /// Records a log entry. Returns a node that had the same index and term but a different log up to that entry.
+    /// Records that `node` has an entry with this `index` and `term`. `digest` is a hash of its log up to that entry.
+    /// Returns a node that had the same index and term but a different digest, which violates Log Matching.
     pub(crate) fn record_entry(
         &mut self,
         index: u64,

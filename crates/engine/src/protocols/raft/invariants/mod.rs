@@ -129,7 +129,8 @@ impl InvariantChecker<Raft> for Invariants {
 }
 
 impl Invariants {
-    /// Checks that a server votes once per term and that its term never decreases, even across crashes.
+    /// Checks that the server at process index `slot` votes once per term and that its term never decreases, even
+    /// across crashes. `incarnation` is the number of times that the server has started.
     fn check_terms_and_votes(&mut self, slot: usize, raft: &Raft, incarnation: u32, verdicts: &mut Verdicts) {
         let (node, observed) = (raft.me, &mut self.nodes[slot]);
         let min_term = if observed.incarnation == incarnation { observed.term } else { observed.durable_term };
@@ -153,7 +154,8 @@ impl Invariants {
         }
     }
 
-    /// Checks Leader Append-Only and Log Matching.
+    /// Checks the server at index `slot` for Leader Append-Only (a leader never removes entries) and Log Matching (logs
+    /// that share an entry agree up to it).
     fn check_log(&mut self, slot: usize, raft: &Raft, incarnation: u32, verdicts: &mut Verdicts) {
         let (node, observed) = (raft.me, &mut self.nodes[slot]);
         if observed.has_same_log(&raft.log) {

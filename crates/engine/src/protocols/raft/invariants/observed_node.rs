@@ -23,7 +23,8 @@ pub struct ObservedNode {
 }
 
 impl ObservedNode {
-    /// Whether this observation still matches `raft` in every field that the invariants depend on.
+    /// Whether the checker's copy of a server's state still matches `raft` in every field that the invariants depend
+    /// on. `incarnation` is the number of times that the server has started.
     pub(crate) fn is_up_to_date(&self, raft: &Raft, incarnation: u32) -> bool {
         self.incarnation == incarnation
             && self.term == raft.current_term

@@ -6,7 +6,7 @@ use crate::scenarios::builtin::ms;
 use crate::scenarios::{Condition, Entry, Scenario};
 use crate::sim::{DISABLED_RULES_KEY, Fault, MembershipChange, ProcessId, SettingScope, Target, Value};
 
-/// A cluster in which the first `members` nodes are the initial voters and N1 is elected first.
+/// A Raft scenario with `nodes` nodes, of which the first `members` are the initial voters. N1 is elected first.
 fn cluster_led_by_n1(nodes: u8, members: u64) -> Scenario {
     let mut scenario = raft();
     scenario.preset = "wide";

@@ -6,8 +6,8 @@ use crate::scenarios::builtin::ms;
 use crate::scenarios::{Condition, Entry, Scenario};
 use crate::sim::{Fault, SettingScope, ShortText, Target, Value};
 
-/// Options of the `READS` setting, which selects how Raft serves reads: via a quorum, under a lease or from local
-/// state.
+/// The option of Raft's `READS` setting in which the leader confirms its leadership with a quorum before serving a
+/// read. The other options serve reads under a lease or from local state.
 const QUORUM_READS: Value = Value::Choice(0);
 const LEASE_READS: Value = Value::Choice(1);
 const LOCAL_READS: Value = Value::Choice(2);

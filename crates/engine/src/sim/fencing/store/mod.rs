@@ -17,9 +17,11 @@ pub enum StoreMessage {
     Read { request: u64, token: Option<FencingToken> },
     /// Registers a token without writing data, so that lower tokens are rejected from now on (F-4).
     RaiseFence { request: u64, token: Option<FencingToken> },
-    /// Writes to the store. `number` is the row version that the writer read, the job number or the log offset.
+    /// Writes to the store. `number` is the row version that the writer read, the job number or the log offset. For a
+    /// scheduler job, `finishes` is false when the job starts and true when it ends.
     Write { request: u64, token: Option<FencingToken>, number: u64, finishes: bool },
-    /// The store's response to `Read`. `latest` is its current row version, job number or log offset.
+    /// The store's response to `Read`. `latest` is its current row version, job number or log offset. `granted` is the
+    /// fencing token that the store issued to the reader, if any.
     State { request: u64, latest: u64, granted: Option<FencingToken> },
     /// The response to a successful `RaiseFence` or `Write`.
     Accepted { request: u64, latest: u64 },
@@ -111,7 +113,8 @@ pub struct Store {
     /// The latest accepted write that had a stale token or clashed with another leader's work, preferring one with a
     /// known `conflict`.
     pub last_corruption: Option<LedgerEntry>,
-    /// Each distinct token and when it was first seen. Grows by one entry per term.
+    /// Each distinct fencing token that the store has seen, with the time it was first seen. Grows by one entry per
+    /// term.
     pub tokens: Vec<(Micros, FencingToken)>,
     /// The latest database row version, scheduler job number or log offset, depending on the workload.
     latest: u64,
@@ -208,8 +211,8 @@ impl Store {
         self.pending_writes.last().map(|&(due, ..)| due)
     }
 
-    /// Adds what only the simulator knows to the recorded writes from number `first_new` on: the current event and the
-    /// highest token issued to any leader.
+    /// Completes the ledger entries from number `first_new` on with what only the simulator knows: `event`, in which
+    /// the store handled them, and `issued`, the highest fencing token issued to any leader.
     pub fn annotate(&mut self, first_new: u64, event: EventId, issued: Option<FencingToken>) {
         let new_count = (self.entry_count - first_new).min(self.ledger.len() as u64) as usize;
         let old_count = self.ledger.len() - new_count;
