@@ -40,7 +40,7 @@ pub struct GradeArgs {
     output: Output,
 }
 
-/// Why the answers can't be graded. The lists are formatted with `list`.
+/// The reason that the file of student answers can't be graded. Any list in a variant is already formatted with `list`.
 #[derive(Debug, thiserror::Error)]
 enum AnswersError {
     #[error(transparent)]
@@ -78,7 +78,8 @@ pub fn grade(args: &GradeArgs) -> ExitCode {
     }
 }
 
-/// Returns the exercise's index in the library. An existing file takes precedence over a built-in id.
+/// Loads the exercise that `argument` names (a file, link or built-in id) and returns its index in `library`. An
+/// existing file takes precedence over a built-in id.
 fn load_exercise(argument: &str, library: &mut Library) -> Result<usize, Vec<FileError>> {
     let fail = |error: &dyn Display| vec![FileError::new(argument, error)];
     if argument != "-" && !Path::new(argument).is_file() {

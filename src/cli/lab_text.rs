@@ -22,7 +22,8 @@ pub fn format_results(experiment: &Experiment, samples: &Samples) -> String {
     text
 }
 
-/// One row per case. The last two columns appear only if some run timed out or never started measuring.
+/// Formats the statistics of `metric` as a text table with one row per case. The "Over limit" and "Not started" columns
+/// appear only if some run timed out or never started measuring.
 fn metric_table(experiment: &Experiment, metric: Metric, summaries: &[Summary]) -> String {
     let headings: &[&str] =
         if metric.unit() == Unit::Boolean { &["Share", "95% CI"] } else { &["Mean", "Median", "p90", "p99", "Max"] };

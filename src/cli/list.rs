@@ -48,7 +48,8 @@ impl Kind {
         }
     }
 
-    /// One row per item. Each starts with the name that commands and files accept.
+    /// The table rows that `conclave-cli list` prints for this kind, one per item. Each starts with the name that
+    /// commands and files accept.
     fn rows(self) -> Vec<Vec<String>> {
         let words = |algorithm: Algorithm| Words::for_algorithm(algorithm.id());
         match self {

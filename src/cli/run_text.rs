@@ -18,7 +18,7 @@ use conclave_text::{
 };
 use std::collections::VecDeque;
 
-/// A longer timeline keeps this many lines from its start and as many from its end.
+/// Number of lines that a long timeline keeps from its start, and again from its end. The middle is omitted.
 const LINES_PER_END: usize = 20;
 
 /// Simulates the run up to `until`, and returns the report and the final simulation.
@@ -51,10 +51,11 @@ struct Timeline {
     first: Vec<String>,
     last: VecDeque<String>,
     omitted: u64,
-    /// The candidacies since the last line, which become a single line.
+    /// The election attempts since the timeline's last line, which are merged into a single line.
     campaign: Option<Campaign>,
     ledger_entries_seen: u64,
-    /// The writer of the last store line and whether it was rejected. Repeats of that line are skipped.
+    /// The writer in the timeline's last line about a store write, and whether that write was rejected. Used to skip
+    /// repeats of that line.
     last_store_line: Option<(ProcessId, bool)>,
 }
 

@@ -14,9 +14,10 @@ const MAX_SIZE: u8 = CLUSTER_SIZES[CLUSTER_SIZES.len() - 1];
 
 /// The way to give a cluster one more node.
 pub enum ClusterGrowth {
-    /// A node on the stage is not a member yet, and this action adds it to the current run.
+    /// The cluster already has a node that is not a member. Holds the action that makes it one in the current run.
     Join(Fault),
-    /// The same run at the same time, with an extra node that the leader has just started to add.
+    /// Holds a replacement for the current run, at the same time, with an extra node that the leader has just started
+    /// to add.
     Extend(Box<Player>),
     /// The algorithm has no membership changes, so a new run must start with this larger setup.
     Restart(Box<Setup>),

@@ -149,7 +149,8 @@ impl Setup {
         setup
     }
 
-    /// Whether the script is like the one from `with_leader_writes`, which suits any cluster size and preset.
+    /// Whether the script only sends one client write to each new leader, like the one from `with_leader_writes`. Such
+    /// a script suits any cluster size and preset.
     pub fn has_leader_writes(&self) -> bool {
         let is_write = |entry: &Entry| {
             matches!(

@@ -15,7 +15,7 @@ pub struct Figure {
     /// Names the algorithm and the cluster size. It never describes the outcome.
     pub label: String,
     pub table: NodeTable,
-    /// One sentence per fact, such as "Fencing is off."
+    /// Sentences to print with the picture that give details it doesn't show, such as "Fencing is off."
     pub facts: Vec<String>,
 }
 

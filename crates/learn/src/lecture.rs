@@ -41,7 +41,7 @@ pub struct Slide {
     pub title: String,
     /// Caption template, with the same placeholders as in a lesson.
     caption: String,
-    /// What the caption says about the run, in a form that can be checked.
+    /// Assertions that restate what the caption says about the run, so that it can be checked against the simulation.
     #[serde(deserialize_with = "claims")]
     claims: Vec<Claim>,
     /// Speaker notes.

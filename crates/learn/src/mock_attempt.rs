@@ -13,7 +13,7 @@ pub struct MockAttempt {
     part: usize,
     /// For each answered prompt, the indexes of the rubric points that the candidate checked.
     covered: Vec<BTreeSet<usize>>,
-    /// When the countdown for the first unanswered prompt started.
+    /// The wall-clock time, in seconds, at which the countdown for the first unanswered prompt started.
     started_s: u64,
     pub(crate) updated_s: u64,
 }
@@ -39,8 +39,8 @@ impl MockAttempt {
         }
     }
 
-    /// Moves to the next phase, or back to the intro from the summary. On reaching the summary, records the results
-    /// in `progress`.
+    /// Moves the mock interview to its next phase, or back to the intro from the summary. On reaching the summary,
+    /// records the results in `progress`. `now` is the wall-clock time in seconds.
     pub fn advance(&mut self, mock: &MockInterview, progress: &mut TrainerProgress, now: u64) {
         match self.phase(mock) {
             MockPhase::Answering(index) => self.covered.resize(index + 1, BTreeSet::new()),
@@ -62,7 +62,7 @@ impl MockAttempt {
         }
     }
 
-    /// The time left to answer `prompt`, which must be the open one.
+    /// The seconds left to answer `prompt`, which must be the open one. `now` is the wall-clock time in seconds.
     pub fn seconds_left(&self, prompt: &Prompt, now: u64) -> u64 {
         prompt.seconds.saturating_sub(now.saturating_sub(self.started_s))
     }
@@ -90,7 +90,8 @@ impl MockAttempt {
         missed
     }
 
-    /// Records one answer for each interview question behind the prompts: a miss if any of its points is unchecked.
+    /// Records in `progress` one result for each interview question that the prompts are based on. A question counts as
+    /// missed if any of its rubric points is unchecked.
     fn record_results(&self, mock: &MockInterview, progress: &mut TrainerProgress, now: u64) {
         let missed = self.missed_points(mock);
         let card_ids: BTreeSet<&str> = mock.prompts.iter().map(|prompt| prompt.card_id.as_str()).collect();

@@ -11,7 +11,7 @@ use conclave_engine::sim::{Changes, Flight, FlightState, MILLISECOND, Micros, Pr
 use conclave_text::Words;
 use conclave_text::headline::reachable_voters;
 
-/// Real time that an election message of average latency takes to arrive.
+/// In slow motion, the real time that an election message of average latency takes to arrive.
 pub const ROUND_DURATION: Micros = 1_200 * MILLISECOND;
 /// Most real time spent in slow motion per fault, so that endless elections return to the normal speed.
 pub const MAX_SLOW_TIME: Micros = 30 * SECOND;
@@ -33,9 +33,10 @@ enum Election {
 #[derive(Clone, Debug)]
 pub struct ElectionPacer {
     needs_quorum: bool,
-    /// Real time of slow motion that remains, indexed by `Election`.
+    /// The remaining budget of real time for slow motion, for elections without a quorum and for winnable ones. Indexed
+    /// by `Election`.
     allowance: [Micros; 2],
-    /// The numbers of faults and of leader tenures when the allowance was last renewed.
+    /// The (number of faults, number of leader tenures) in the run when the slow-motion budget was last refilled.
     renewed_at: (usize, usize),
     /// Simulated time at the end of the previous frame. An earlier time means that the user rewound.
     played_until: Micros,
@@ -105,7 +106,8 @@ impl ElectionPacer {
         }
     }
 
-    /// The election in progress, if it still has an allowance of slow motion.
+    /// Whether the election in progress is winnable or lacks a quorum. `None` if there is no election, or if its
+    /// slow-motion budget is used up.
     fn election_to_slow(&self, sim: &dyn Simulation) -> Option<Election> {
         let kernel = sim.kernel();
         let classify = |flight: &Flight| {

@@ -5,7 +5,8 @@ use conclave_engine::sim::{Micros, ProcessId, SECOND, Simulation, StoreMessage, 
 
 /// How much longer than one cycle of the workload to wait for a write. This covers a lost message and its retry.
 const WAIT_MARGIN: Micros = 2 * SECOND;
-/// Limits the wait in a run with very many events.
+/// The maximum number of simulation steps to wait for the leader's next write. This bounds the work in a run with very
+/// many events.
 const MAX_STEPS: usize = 20_000;
 
 /// Whether `node` has decided on its next write but hasn't sent it. A write that only marks a scheduler job as finished

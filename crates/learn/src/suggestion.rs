@@ -18,11 +18,13 @@ pub enum Suggestion {
     Restart,
     /// Suggest that the user have the leader write to the store, so that split brain has visible consequences.
     StartWorkload,
-    /// Suggest pausing the leader. The pause must follow `stale_write::advance_to_next_write`.
+    /// Suggest pausing the leader. Call `stale_write::advance_to_next_write` before the pause, so that it holds back a
+    /// write.
     Pause,
     /// Suggest resuming the paused old leader, whose pending write will corrupt the store or be rejected.
     Resume,
-    /// Suggest resuming the paused old leader only to start over, because it holds no such write.
+    /// Suggest resuming the paused old leader and trying again, because it has no pending write that would corrupt the
+    /// store or be rejected.
     ResumeAndRetry,
     /// Suggest that the user repeat the split-brain demonstration with fencing enabled.
     EnableFencing,

@@ -13,7 +13,8 @@ const DAY_S: u64 = 86_400;
 const REVIEW_INTERVALS_S: [u64; 4] = [10 * MINUTE_S, DAY_S, 3 * DAY_S, 7 * DAY_S];
 /// The `kind` field that identifies a progress file.
 const FILE_KIND: &str = "conclave-trainer";
-/// The item that holds practice answers known only from the separate score that earlier releases kept.
+/// The ID of a placeholder progress item that holds the answer counts imported from the separate practice score of
+/// earlier releases.
 const LEGACY_SCORE_ID: &str = "practice/earlier-score";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -50,7 +51,8 @@ impl TrainerProgress {
         self.get(id).is_some_and(|entry| entry.finished)
     }
 
-    /// Records that the learner is at the one-based step `position` of a lesson.
+    /// Records that the learner is at the one-based step `position` of the lesson `id`. `now` is the wall-clock time in
+    /// seconds.
     pub fn record_position(&mut self, id: &str, position: usize, now: u64) {
         self.touch(id, now).position = position;
     }

@@ -29,17 +29,20 @@ pub struct WorksheetPlans {
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 struct Plan {
-    /// The lesson's ID.
+    /// The ID of the lesson that this worksheet reviews. The worksheet is looked up by the same ID.
     id: String,
     /// IDs of prediction questions, such as `raft-crash/winner`.
     predictions: Vec<String>,
-    /// Indexes of those questions in the lesson's teacher notes that make sense without the lesson's run.
+    /// The discussion questions to put on the worksheet, as indexes into those in the lesson's teacher notes. Lists
+    /// only questions that make sense without the lesson's run.
     discussion: Vec<usize>,
-    /// Further open questions and their answers.
+    /// Additional questions for students to answer in writing, as (question, model answer).
     #[serde(default, deserialize_with = "qa_pairs")]
     questions: Vec<(String, String)>,
 }
 
+/// Parses `lessons/worksheets`, which lists the questions on each lesson's worksheet.
+///
 /// # Errors
 /// The file is malformed.
 pub fn parse_plans(text: &str) -> Result<WorksheetPlans, ContentError> {
@@ -67,7 +70,8 @@ pub struct PredictionTask {
 }
 
 impl PredictionTask {
-    /// Whether this picture happens to show the node that `other` asks for as elected, which would look like a hint.
+    /// Whether the node shown as elected in this question's picture happens to be the answer to the question `other`,
+    /// which would look like a hint.
     fn seems_to_answer(&self, other: &PredictionTask) -> bool {
         self.elected.is_some_and(|node| node.to_string() == other.question.answer().label)
     }

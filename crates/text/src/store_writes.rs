@@ -50,8 +50,9 @@ pub fn display_number(workload: Job, row_number: u64) -> u64 {
     if workload == Job::Database { row_number + 1 } else { row_number }
 }
 
-/// The last corrupting write, until the user's next action. In a scripted run, the next scripted fault also ends it, so
-/// that the headline can follow the script, but never within a second of the write.
+/// The last write that corrupted the store, for as long as the headline should report it: until the user's next action.
+/// The next scripted fault also ends that, so that the headline can follow the script, but never within a second of the
+/// write.
 pub fn recent_corruption(kernel: &Kernel) -> Option<LedgerEntry> {
     let write = kernel.store.last_corruption?;
     let is_old = write.at + SECOND < kernel.now;

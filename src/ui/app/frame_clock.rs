@@ -10,7 +10,8 @@ const PANEL_INTERVAL_TENTHS: u64 = 5;
 /// The tenth of a second that the frame being rendered falls in, or 0 between frames.
 static FRAME_TENTH: AtomicU64 = AtomicU64::new(0);
 
-/// Scales wall-clock time without rounding drift, and decides how much of the UI each frame refreshes.
+/// Playback state kept between animation frames. It limits how often text and panels are redrawn, and carries over the
+/// rounding remainder when a frame's wall-clock time is converted to simulated time.
 #[derive(Default)]
 pub struct FrameThrottle {
     remainder: u64,

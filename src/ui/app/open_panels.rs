@@ -104,7 +104,8 @@ impl OpenPanels {
         self.0.with(|open| open.iter().any(|panel| *panel != Panel::Pseudocode))
     }
 
-    /// Closes all panels if `any_open`, and otherwise opens all but the pseudocode, which would crowd them out.
+    /// Closes all panels if any other than the pseudocode is open. Otherwise opens all but the pseudocode, which would
+    /// crowd them out.
     pub fn toggle_all(&self) {
         let opens = !untrack(|| self.any_open());
         self.0.set(Panel::ALL.into_iter().filter(|panel| opens && *panel != Panel::Pseudocode).collect());

@@ -80,7 +80,8 @@ impl SessionPair {
         (pair, notices)
     }
 
-    /// Says whether a side runs with a rule disabled or enabled, if the two runs differ in their rules.
+    /// A label that says whether the run on `side` (0 is left, 1 is right) has a rule disabled or enabled. `None` if
+    /// both runs have the same rules.
     pub fn rule_label(&self, side: usize) -> Option<&'static str> {
         let mask = |side: usize| self.sides[side].setup.with(|setup| setup.scenario.disabled_rule_mask());
         let (own, other) = (mask(side), mask(1 - side));

@@ -101,7 +101,8 @@ fn MenuPopup(session: Session, selection: Selection, position: Option<(i32, i32)
     .into_any()
 }
 
-/// The menu items for a node: `first_actions`, or the rest once `expanded`. `close` closes the menu and restores focus.
+/// The context menu's items for a node: `first_actions`, or the remaining actions once `expanded` is set. `close`
+/// closes the menu and restores focus.
 fn node_items(
     session: Session,
     process: ProcessId,

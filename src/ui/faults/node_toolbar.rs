@@ -19,7 +19,8 @@ use leptos::prelude::*;
 
 /// The toolbar's (width, height) in pixels with one row and with two rows of buttons, large enough for any label.
 const LEADER_SIZES: &[(f64, f64)] = &[(440.0, 44.0), (330.0, 96.0)];
-/// The sizes for a selected node, which has a membership button too. The last is a single column.
+/// The toolbar's possible (width, height) in pixels for a selected node, which also has a membership button. The last
+/// size is a single column.
 const SELECTED_SIZES: &[(f64, f64)] = &[(590.0, 44.0), (330.0, 96.0), (190.0, 200.0)];
 /// Extra toolbar width, in pixels, when a button acts on the old leader instead of the toolbar's node.
 const OLD_LEADER_WIDTH: f64 = 64.0;

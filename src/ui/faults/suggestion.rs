@@ -28,7 +28,8 @@ pub fn next_suggestion(session: Session) -> Suggestion {
     if session.has_future_actions() { Suggestion::Watch } else { next }
 }
 
-/// Sets whether the page shows suggestions. Only then is the suggested pause timed for the user.
+/// Sets whether the page suggests what the user should do next. Only then does a suggested pause wait for the leader's
+/// next write.
 pub fn set_guiding(is_guiding: bool) {
     IS_GUIDING.set(is_guiding);
 }

@@ -5,8 +5,9 @@ use crate::ui::pseudocode::{LazyPseudocode, PseudocodeAccess};
 use conclave_formats::url::LearnPage;
 use leptos::prelude::*;
 
-/// In a walkthrough, using a line or a switch starts free play. Exercises and practice questions have no stops. They
-/// offer no switches, and a practice question offers no jumps that would reveal its answer.
+/// The pseudocode panel on Learn pages. In a walkthrough, clicking a line or disabling a rule starts free play.
+/// Exercises and practice questions have no walkthrough steps and don't allow disabling rules. A practice question also
+/// allows no jumps to a line that would reveal its answer.
 #[component]
 pub fn LearnPseudocode(guide: Guide, locked: bool, location: Memo<LearnPage>) -> impl IntoView {
     let is_open = PseudocodeAccess::on_play_page(locked).is_shown;

@@ -13,8 +13,8 @@ pub struct StageCollapse {
 }
 
 impl StageCollapse {
-    /// Interview questions start with the stage collapsed. Incidents and real systems start with it expanded, and other
-    /// pages can't collapse it.
+    /// Creates and provides the context that tracks whether the stage is collapsed. Interview questions start with it
+    /// collapsed. Incidents and real systems start with it expanded, and other pages can't collapse it.
     pub fn provide(page: Memo<LearnPage>) -> StageCollapse {
         let is_question = move || page.with(|page| matches!(page, LearnPage::Question(_)));
         let is_available = Memo::new(move |_| {

@@ -129,7 +129,8 @@ fn keep_highlight_in_view(session: Session, trace: Trace, list: NodeRef<html::Ol
     });
 }
 
-/// On a touch screen, `:hover` sticks to the last element that was touched.
+/// Whether the device has a pointer that can hover. On a touch screen, `:hover` sticks to the last element that was
+/// touched.
 fn has_mouse() -> bool {
     window().match_media("(hover:hover)").ok().flatten().is_some_and(|query| query.matches())
 }

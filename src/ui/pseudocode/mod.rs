@@ -38,7 +38,8 @@ impl PseudocodeAccess {
         }
     }
 
-    /// The embed's author decides whether the panel is shown, so the reader's saved panels play no part.
+    /// The pseudocode panel's permissions in an embed. `locked` prevents disabling rules, and seeking needs full
+    /// `controls`. The embed's author, not the reader's saved panels, decides whether it is shown.
     pub fn in_embed(locked: bool, controls: Controls) -> PseudocodeAccess {
         PseudocodeAccess {
             is_shown: Signal::stored(true),

@@ -67,7 +67,8 @@ pub fn PseudocodePanel(session: Session, access: PseudocodeAccess) -> impl IntoV
     }
 }
 
-/// Chooses the process to show by selecting it, so that the stage and the panel always agree.
+/// A drop-down list that chooses whose pseudocode to show. It also selects that process on the stage, so that the stage
+/// and the panel always agree.
 #[component]
 fn NodePicker(session: Session, trace: Trace) -> impl IntoView {
     let processes = Memo::new(move |_| {

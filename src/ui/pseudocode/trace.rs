@@ -10,10 +10,10 @@ use conclave_learn::pseudocode::{Activity, NextExecution, Tracer};
 use conclave_text::{format_duration, format_instant, t};
 use leptos::prelude::*;
 
-/// A move of the run to a line that the user clicked.
+/// Records a seek to the next execution of a pseudocode line that the user clicked.
 #[derive(Clone, Copy)]
 struct Jump {
-    /// The number of steps that the run had executed on arrival.
+    /// The number of simulation steps that the run had executed at the jump's destination.
     steps: u64,
     process: ProcessId,
     line: usize,
@@ -33,7 +33,8 @@ pub struct Trace {
     pub activity: RwSignal<Activity>,
     /// One bit per disabled rule, in the order of `Simulation::switches`.
     pub disabled_rules: RwSignal<u64>,
-    /// The line that the user last clicked, and why the run didn't move to it.
+    /// The index of the pseudocode line that the user last clicked, and a message that explains why playback couldn't
+    /// jump to it.
     pub not_found: RwSignal<Option<(usize, String)>>,
 }
 
@@ -95,7 +96,8 @@ impl Trace {
         }
     }
 
-    /// Moves the run to the next execution of the line with this index, or explains why it stays where it is.
+    /// Seeks to the next execution of the pseudocode line at `index`, or tells the user why it can't. `is_disabled`
+    /// means that the line's rule is disabled, so it never runs.
     pub fn run_to(&self, index: usize, is_disabled: bool) {
         let (session, line) = (self.session, index + 1);
         if is_disabled {

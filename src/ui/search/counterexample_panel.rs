@@ -35,7 +35,8 @@ pub fn CounterexamplePanel(session: Session, dialog: SearchDialogState) -> impl 
     move || dialog.counterexample.get().map(|result| view! { <CounterexampleView session dialog result/> })
 }
 
-/// Moves playback through a counterexample. Step `report.steps.len()` is the outcome.
+/// Moves playback between the listed steps of a counterexample. The index one past the last of `report.steps` stands
+/// for the outcome.
 #[derive(Clone, Copy)]
 struct Walkthrough {
     session: Session,
@@ -193,7 +194,8 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, result: Searc
     }
 }
 
-/// Says until when the outcome was avoidable, with a chart of its likelihood.
+/// Shows the last time at which the counterexample's outcome was still avoidable, with a chart of its likelihood up to
+/// time `end`.
 #[component]
 fn TurningPoint(likelihoods: Vec<Likelihood>, end: Micros) -> impl IntoView {
     let turn = turning_point(&likelihoods);

@@ -17,7 +17,8 @@ use leptos::prelude::*;
 use web_sys::Storage;
 
 const STORAGE_KEY: &str = "conclave.tale";
-/// Takes the place of the search goal for a built-in example. The reply is then the bit mask of the example's rule.
+/// Saved in place of the search goal when the result is a built-in example. The saved worker reply is then the bit mask
+/// of the example's disabled rule.
 pub const EXAMPLE_GOAL: &str = "built-in example";
 
 /// The reason that a search worker's reply can't be opened as a counterexample run.
@@ -33,7 +34,8 @@ pub enum ReplyError {
     Example(#[from] ExampleError),
 }
 
-/// Replaces the current run with the counterexample in `reply`, paused at its outcome, and opens its panel.
+/// Replaces the current run with the counterexample in `reply`, a search worker's result for `goal`. Pauses it at its
+/// outcome and opens its panel.
 pub fn open_result(session: Session, dialog: SearchDialogState, goal: &str, reply: &str) -> Result<(), ReplyError> {
     let result = parse_result(session.setup.with_untracked(|setup| setup.algorithm()), goal, reply)?;
     let (recording, outcome) = (result.report.recording.clone(), SeekTarget::At(result.report.end));
@@ -53,7 +55,8 @@ fn parse_result(algorithm: Algorithm, goal: &str, reply: &str) -> Result<SearchR
     Ok(SearchResult { report, likelihoods })
 }
 
-/// Parses a reply from the worker's `run_round`.
+/// Parses a search worker's reply from `run_round` into the counterexample for `goal` and the likelihood of its outcome
+/// over time.
 fn parse_worker_reply(goal: &str, reply: &str) -> Result<(Counterexample, Vec<Likelihood>), ReplyError> {
     let goal = parse_search_goal(goal).map_err(|_| ReplyError::Malformed)?;
     let (numbers, document) = reply.split_once('\n').unwrap_or_default();

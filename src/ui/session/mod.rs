@@ -34,7 +34,8 @@ type UndoHook = fn(Session);
 /// Called after every update with the simulation and what changed.
 type Subscriber = Box<dyn Fn(&dyn Simulation, Changes)>;
 
-/// Plays one frame in place of the constant speed, given the frame's real duration and that speed.
+/// A function that advances playback by one frame and may slow it down. It receives the frame's real duration and the
+/// normal speed as (numerator, denominator).
 type Pacer = Box<dyn FnMut(&mut Player, Micros, (u32, u32)) -> Changes>;
 
 /// A handle to the current run, which lives as long as the page. It is pointer-sized because so many closures capture

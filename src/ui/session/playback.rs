@@ -131,7 +131,8 @@ impl Session {
         self.is_speed_fixed.get_untracked().then(|| self.speed.get_untracked())
     }
 
-    /// Slows the current run during elections, unless the speed is fixed. `is_slowed` follows the result.
+    /// Slows playback of the current run during elections, unless the user fixed the speed. Keeps `is_slowed` true
+    /// while playback is slowed.
     pub fn pace_elections(&self, is_slowed: RwSignal<bool>) {
         let mut pacer = self.setup.with_untracked(|setup| ElectionPacer::new(&setup.scenario));
         self.pacer.set_value(Some(Box::new(move |player, wall_time, speed| {

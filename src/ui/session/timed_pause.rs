@@ -7,7 +7,8 @@ use conclave_learn::stale_write::advance_to_next_write;
 use conclave_text::t;
 
 impl Session {
-    /// Applies a button's action. If that is the suggested pause, first plays on until the leader is about to write.
+    /// Applies the action of a clicked button. If it is the leader pause that the app is suggesting, first advances the
+    /// run until the leader is about to write to the store.
     pub fn apply_button_action(&self, fault: Fault) {
         let mut paused_before_write = None;
         if let Fault::Pause(Target::Process(node)) = fault

@@ -4,7 +4,8 @@ use crate::ui::session::Session;
 use conclave_engine::sim::{Fault, SettingScope, Value};
 use leptos::prelude::*;
 
-/// Toggles the `sequencer` setting from the current time on. Shown only if the algorithm has that setting.
+/// A switch that makes the lease holder send its lease number as a fencing token (the `sequencer` setting) from the
+/// current time on. Shown only if the algorithm has that setting. `locked` disables it.
 #[component]
 pub fn SequencerSwitch(session: Session, locked: bool) -> impl IntoView {
     let key = Memo::new(move |_| {

@@ -27,7 +27,8 @@ const SMALL_CLUSTER: u8 = 3;
 const TOURNAMENT_SIZE: usize = 8;
 /// Probability, in parts per million, that the search keeps a state whose hash it has already seen.
 const KEEP_DUPLICATE_PPM: u32 = 30_000;
-/// Number of initial rounds that accept only the preferred goal, if the search has one.
+/// Number of initial search rounds that accept only the preferred goal (a special case of the goal that makes a clearer
+/// counterexample), if the search has one.
 const PREFERRED_ROUNDS: u64 = 30;
 
 /// The configuration of a search for `goal`, starting from `scenario`.
@@ -35,7 +36,8 @@ const PREFERRED_ROUNDS: u64 = 30;
 pub struct Search {
     scenario: Scenario,
     goal: Goal,
-    /// A special case of `goal` that makes a clearer counterexample.
+    /// A special case of `goal`, such as the violation of one particular invariant, that the search tries to reach
+    /// first because it makes a clearer counterexample.
     preferred: Option<Goal>,
     allowed: Vec<&'static str>,
     seed: u64,
@@ -89,7 +91,7 @@ impl Search {
         self.preferred.filter(|&goal| time_to_goal(counterexample, goal, until).is_some()).unwrap_or(self.goal)
     }
 
-    /// The same search for exactly this goal.
+    /// A copy of this search that looks only for `goal`, with no preferred special case.
     pub(super) fn with_goal(&self, goal: Goal) -> Search {
         Search { goal, preferred: None, ..self.clone() }
     }

@@ -23,7 +23,7 @@ impl Changes {
         Changes { slots: u64::MAX, network: true, role_states: true, leadership: true, verdicts: true, steps: 0 }
     }
 
-    /// Adds the changes of later steps to these.
+    /// Adds `other`, the record of what later simulation steps changed, to this record.
     pub fn merge(&mut self, other: Changes) {
         self.slots |= other.slots;
         self.network |= other.network;

@@ -125,8 +125,8 @@ pub struct Inspection {
     pub log_start: u64,
     pub card: Vec<InspectorRow>,
     pub quorum: Option<QuorumCount>,
-    /// The leader that a Zab server proposes, until the server starts serving clients. It is `binding` once the server
-    /// has seen a quorum for it.
+    /// The node that a Zab server currently votes for as leader, until the server starts serving clients. The vote is
+    /// `binding` once the server has seen a quorum for it.
     pub proposed_leader: Option<CastVote>,
     /// The values with which a running Zab server would compete in an election.
     pub rank: Option<ServerRank>,

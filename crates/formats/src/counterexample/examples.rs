@@ -27,7 +27,7 @@ const FILES: [&str; 8] = [
     include_str!("examples/ring.yaml"),
 ];
 
-/// Every built-in example shows its harm within this much simulated time.
+/// Every built-in counterexample shows the harm of disabling its rule within this much simulated time.
 const MAX_DURATION: Micros = 10 * SECOND;
 
 /// The reason that there is no built-in example for a set of disabled rules.
@@ -35,12 +35,13 @@ const MAX_DURATION: Micros = 10 * SECOND;
 pub enum ExampleError {
     #[error("{}", t!("counterexample-needs-one-rule"))]
     NotOneRule,
-    /// Another part of the simulated protocol makes up for the rule.
+    /// Disabling the rule causes no failure, because another part of the simulated protocol makes up for it.
     #[error("{}", t!("counterexample-none-exists"))]
     NoHarm,
 }
 
-/// The built-in example for the one rule whose bit is set in `rules`. A violation is found by simulating the run.
+/// The built-in counterexample that shows what goes wrong without one rule. `rules` has one bit per entry of
+/// `Algorithm::switches`. A violation is found by simulating the run.
 ///
 /// # Errors
 /// `rules` isn't exactly one rule, or disabling that rule does no harm.

@@ -22,7 +22,7 @@ pub enum Symptom {
     NodeLeftOut,
     /// A node follows another that is stopped or doesn't consider itself elected.
     FollowsNonLeader,
-    /// The first leader lost its role.
+    /// The run's first leader lost its leadership.
     LeaderDeposed,
     /// Clients sent writes, and none has been acknowledged.
     WriteStalled,
@@ -62,7 +62,8 @@ const LEADERSHIP_INVARIANTS: [&str; 16] = [
 ];
 
 impl Harm {
-    /// The view that shows this harm. `violated` is the ID of the invariant that the run violates, if any.
+    /// Selects the part of the cluster's state, such as the votes, to display as evidence of this harm. `violated` is
+    /// the ID of the invariant that the run violates, if any.
     pub fn view(self, violated: Option<&str>) -> HarmView {
         match (self, violated) {
             (Harm::Symptom(Symptom::LeaderFenced), _) | (_, Some("store_tokens_never_go_back")) => HarmView::Store,

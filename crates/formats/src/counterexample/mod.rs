@@ -28,8 +28,8 @@ pub struct Counterexample {
     pub harm: Harm,
     /// The simulated time at which the harm is visible.
     pub end: Micros,
-    /// The disabled rules that the run is about, with one bit per entry of `Algorithm::switches`. The scenario may
-    /// disable others too.
+    /// The disabled rules whose purpose this counterexample demonstrates, with one bit per entry of
+    /// `Algorithm::switches`. The scenario may disable others too.
     pub rules: u64,
 }
 

@@ -25,13 +25,15 @@ pub struct RuleStep {
     pub trigger: EventLine,
     /// The IDs of the disabled rules that would have applied.
     pub rules: Vec<&'static str>,
-    /// What the step does only because the rule is disabled. `None` if the difference isn't visible as an event.
+    /// Describes what happens in this simulation step only because the rule is disabled. `None` if the difference isn't
+    /// visible as an event.
     pub without_rule: Option<String>,
-    /// What the step would have done instead. `None` if the difference isn't visible as an event.
+    /// Describes what would have happened in this simulation step with the rule enabled. `None` if the difference isn't
+    /// visible as an event.
     pub with_rule: Option<String>,
 }
 
-/// A run in progress whose rules can be enabled between two steps.
+/// A replay of a counterexample, in which disabled rules can be enabled between two simulation steps.
 struct Replay {
     sim: Box<dyn Simulation>,
     scheduler: Scheduler,
@@ -56,7 +58,8 @@ impl Replay {
 }
 
 impl Counterexample {
-    /// Whether the same faults do no such harm when the counterexample's rules are enabled.
+    /// Whether the disabled rules are to blame: with them enabled, the same faults no longer cause the counterexample's
+    /// harm.
     pub fn is_caused_by_rules(&self) -> bool {
         let enabled = self.with_rules_enabled();
         let is_harmless = || match self.harm {
@@ -103,14 +106,15 @@ impl Counterexample {
         self.compare_step(words, rules, first, &disabled, &with_rule.after_steps(step + 1))
     }
 
-    /// The run after `step` steps, with `rules` enabled from there on.
+    /// Replays the counterexample for `step` simulation steps, then enables the disabled rules in the bit mask `rules`.
     fn enabled_from(&self, rules: u64, step: u64) -> Option<Replay> {
         let mut run = Replay::new(&self.scenario)?.after_steps(step);
         run.sim.override_disabled_rules(self.scenario.disabled_rule_mask() & !rules);
         Some(run)
     }
 
-    /// Describes the step that starts with event `first` in both runs.
+    /// Describes how the simulation step that starts with event `first` differs between the replays `without` and
+    /// `with` the rules in the bit mask `rules`.
     fn compare_step(
         &self,
         words: &Words,
@@ -150,7 +154,7 @@ fn first_difference(one: &dyn Simulation, other: &dyn Simulation) -> Option<Even
 }
 
 /// Describes an effect that the step starting with event `first` has in `sim` but not in `other`. Prefers a change of
-/// state to a sent message, and returns whether it found one.
+/// state to a sent message. The `bool` is true for a change of state.
 fn distinct_effect(
     words: &Words,
     first: EventId,

@@ -92,7 +92,8 @@ impl CounterexampleReport {
         notes
     }
 
-    /// Says whether the same faults have this outcome with the rules enabled. `None` if no rule is disabled.
+    /// A sentence that says whether enabling the disabled rules prevents the counterexample's outcome under the same
+    /// faults. `None` if no rule is disabled.
     pub fn verdict(&self) -> Option<&'static str> {
         let verdict =
             if self.rule_step.is_some() { t!("counterexample-prevented") } else { t!("counterexample-not-prevented") };

@@ -28,8 +28,8 @@ pub enum LearnPage {
     },
     /// The form that creates an exercise from a run. Holds the run's share link payload.
     NewExercise(String),
-    /// The page that grades a class. A built-in exercise's id or an encoded custom exercise preselects the exercise.
-    /// Either may be empty.
+    /// The page on which a teacher grades a class's answers. `id` preselects a built-in exercise, and `payload` an
+    /// encoded custom one. Either may be empty.
     Grade {
         id: String,
         payload: String,

@@ -12,7 +12,8 @@ pub const MAX_DURATION: Micros = HOUR;
 /// The time at which a run is graded. It moves while the run is simulated, because the time of a script entry with an
 /// `after` or `when` trigger isn't known in advance.
 pub struct Deadline {
-    /// The exercise's `until` time, or the settling time after the latest known action if that is later.
+    /// The earliest time at which the run can be graded: the exercise's `until` time, or `SETTLE_TIME` after the latest
+    /// known action if that is later.
     settled_at: Micros,
     /// The longest delay that any script entry waits for after its predecessor.
     longest_delay: Micros,
@@ -22,7 +23,7 @@ pub struct Deadline {
 }
 
 impl Deadline {
-    /// The deadline of a run that hasn't started yet and must last at least until `until`.
+    /// Creates the grading deadline for a run that hasn't started yet and must last at least until `until`.
     pub fn new(until: Micros, run: &Recording) -> Deadline {
         let delays = run.scenario.script.iter().map(|entry| match entry.trigger {
             Trigger::After(_, delay) | Trigger::When(Condition::Quiet(delay)) => delay,
@@ -37,7 +38,8 @@ impl Deadline {
         }
     }
 
-    /// Accounts for the actions that ran since the last call, and returns whether there were any.
+    /// Postpones the grading deadline as needed for the actions that ran since the last call. Returns whether there
+    /// were any.
     pub fn update(&mut self, simulation: &dyn Simulation) -> bool {
         let new_actions = &simulation.history().actions[self.next_action..];
         for action in new_actions {

@@ -31,7 +31,8 @@ struct Disruption {
     /// Whether the cluster was available just before this fault, and so had recovered from the previous one.
     was_available: bool,
     crashed_node: Option<ProcessId>,
-    /// The impairments that the fault added. Empty if a repair can't undo the fault's effect.
+    /// The problems that the fault introduced, such as unreachable nodes. Empty if a repair can't undo the fault's
+    /// effect.
     added: Vec<Impairment>,
 }
 
@@ -40,7 +41,7 @@ struct Disruption {
 pub struct Disruptions {
     faults: Vec<Disruption>,
     impairments: BTreeSet<Impairment>,
-    /// The process statuses that `impairments` reflects.
+    /// Each process's status (such as up or down) when `impairments` was last computed.
     statuses: Vec<Status>,
     /// The setting changes and message filters that are in force, so that repeating one doesn't count.
     standing_faults: Vec<Fault>,
@@ -91,7 +92,7 @@ impl Disruptions {
         self.faults.iter().filter_map(|fault| fault.crashed_node).collect::<BTreeSet<_>>().len() as u64
     }
 
-    /// Recomputes the impairments and returns the previous ones.
+    /// Recomputes the cluster's current problems, such as unreachable nodes, and returns the previous set.
     fn refresh(&mut self, kernel: &Kernel) -> BTreeSet<Impairment> {
         self.statuses.clone_from(&kernel.statuses);
         std::mem::replace(&mut self.impairments, find_impairments(kernel))
@@ -107,7 +108,8 @@ impl Disruptions {
         });
     }
 
-    /// Whether a fault that adds no impairment affects the cluster anyway, as a dropped message does.
+    /// Whether a fault affects the cluster even though it leaves no lasting impairment, as a dropped message does.
+    /// `caused_events` says whether any process reacted to it.
     fn has_other_effect(&mut self, fault: &Fault, caused_events: bool) -> bool {
         match *fault {
             Fault::ChangeSetting(SettingScope::Store | SettingScope::Workload, ..) => false,
@@ -127,7 +129,7 @@ impl Disruptions {
         }
     }
 
-    /// Records a fault that stays in force, and returns false if it already was.
+    /// Records a fault that stays in force, such as a setting change. Returns false if it was already in force.
     fn add_standing_fault(&mut self, fault: &Fault) -> bool {
         let is_new = !self.standing_faults.contains(fault);
         self.standing_faults.extend(is_new.then(|| fault.clone()));

@@ -34,7 +34,7 @@ pub struct ProgressTracker(Option<Attempt>);
 
 struct Attempt {
     evaluator: GoalEvaluator,
-    /// The grader's verdict on the whole run. It is computed the first time that playback meets the goal.
+    /// The grader's verdict on the whole run, computed when playback first meets the exercise's goal.
     grade: Option<Grade>,
 }
 

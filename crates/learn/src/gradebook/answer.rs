@@ -11,11 +11,11 @@ use conclave_text::t;
 
 /// Text that marks a word as a link to the web app, in lowercase. Mail gateways percent-encode the `#`.
 const LINK_MARKERS: [&str; 9] = ["#/", "#s=", "%23/", "%23%2f", "%23s", "%2523", "?s=1.", "&s=1.", "answer=1."];
-/// Limit on the links that are opened in one cell.
+/// The maximum number of links that the grader decodes in one spreadsheet cell.
 const MAX_LINKS_PER_CELL: usize = 30;
-/// Limit on the lines that a wrapped link is reassembled from.
+/// The maximum number of lines to join when reassembling a link that an email client wrapped.
 const MAX_WRAPPED_LINES: usize = 100;
-/// A word shorter than this can only be the last line of a wrapped link.
+/// When a link that was wrapped across lines is reassembled, a piece shorter than this is taken to be its last line.
 const MIN_WRAPPED_LINE_CHARS: usize = 12;
 
 /// The exercise that a link names.
@@ -46,7 +46,7 @@ pub(super) enum Content {
     Text,
     /// A link or scenario that doesn't open.
     Unreadable(Box<AnswerError>),
-    /// One or more different runs.
+    /// The cell holds one or more distinct runs that a student submitted.
     Runs(Vec<Answer>),
 }
 
@@ -71,14 +71,15 @@ impl Content {
         if let Content::Runs(runs) = self { runs } else { &[] }
     }
 
-    /// Whether the cell is meant as a run, even if the run doesn't open.
+    /// Whether the student meant this cell as an answer: it holds a link or scenario, even one that can't be decoded.
     pub fn is_answer(&self) -> bool {
         matches!(self, Content::Runs(_) | Content::Unreadable(_))
     }
 }
 
 impl Answer {
-    /// Whether anything is done in the run. If not, it may just be the starting point of an exercise.
+    /// Whether the submitted run has any user or scripted actions. If not, it may just be the starting point of an
+    /// exercise.
     pub fn has_actions(&self) -> bool {
         !self.run.actions.is_empty() || !self.run.scenario.script.is_empty()
     }

@@ -6,7 +6,7 @@ use super::library::{Library, Origin};
 use super::sheet::Sheet;
 use crate::exercise::diff_setup;
 
-/// Number of answers that are examined to rate a column.
+/// Number of answers that are sampled to judge how well a spreadsheet column matches an exercise.
 const SAMPLE_ANSWERS: usize = 100;
 
 /// The evidence that an answer or a column belongs to an exercise, from weakest to strongest.
@@ -14,7 +14,7 @@ const SAMPLE_ANSWERS: usize = 100;
 pub enum Fit {
     Unrelated,
     SameAlgorithm,
-    /// The cluster is the exercise's, but a setting differs or the link names another exercise.
+    /// The answer uses the same cluster as the exercise, but a setting differs or its link names another exercise.
     SameCluster,
     /// The run starts from the exercise's scenario. Several exercises can share a scenario.
     SameScenario,
@@ -22,10 +22,11 @@ pub enum Fit {
     Named,
 }
 
-/// The columns that hold answers, from left to right.
+/// The indexes of the columns that hold students' answers, from left to right.
 ///
-/// If no cell opens as a run, falls back to the columns with damaged links, then to the headers, and then to the last
-/// column of a simple list. That way, a class in which nobody submitted a valid run still gets its reasons.
+/// If no cell holds a valid run, falls back to the columns with damaged links, then to the headers, and then to the
+/// last column of a simple list. That way, the teacher still sees why each answer failed if nobody submitted a valid
+/// run.
 pub(super) fn answer_columns(sheet: &Sheet) -> Vec<usize> {
     let with_runs = columns_with_runs(sheet);
     if !with_runs.is_empty() {
@@ -80,7 +81,8 @@ pub fn sheets_with_answers(sheets: &[Sheet]) -> Vec<usize> {
     if found.is_empty() { vec![sheets.iter().position(|sheet| sheet.student_count() > 0).unwrap_or(0)] } else { found }
 }
 
-/// The answer columns that fit an exercise best, and how well. If there are several, the sheet is ambiguous.
+/// The answer columns that best match the exercise at index `exercise` in `library`, and how well they match. If there
+/// are several, the sheet is ambiguous.
 pub fn best_columns(sheet: &Sheet, library: &Library, exercise: usize) -> (Vec<usize>, Fit) {
     let rated: Vec<(usize, Fit)> = answer_columns(sheet)
         .into_iter()
@@ -94,7 +96,8 @@ pub(super) fn runs(sheet: &Sheet, column: usize) -> impl Iterator<Item = &Answer
     sheet.students().flat_map(move |row| row.content(column).runs())
 }
 
-/// The fit that at least half of a column's answers reach.
+/// How well a column matches the library's `exercise`: `Named` if its header names it, and otherwise the fit that at
+/// least half of its sampled answers reach.
 pub(super) fn column_fit(sheet: &Sheet, column: usize, library: &Library, exercise: usize) -> Fit {
     let mut fits: Vec<Fit> =
         runs(sheet, column).take(SAMPLE_ANSWERS).map(|answer| answer_fit(answer, library, exercise)).collect();

@@ -7,16 +7,19 @@ use super::sheet::Sheet;
 use super::table::most_common;
 use conclave_engine::sim::{Micros, SECOND};
 
-/// Number of answers that are graded to tell apart exercises that start from the same scenario.
+/// Number of a column's answers to grade as a sample when detecting its exercise. The sample tells apart exercises that
+/// start from the same scenario.
 const TRIAL_ANSWERS: usize = 7;
-/// Longer runs are left out of that trial, which keeps it quick.
+/// The longest run, in simulated time, that is graded as a sample when detecting which exercise a column answers.
+/// Skipping longer runs keeps the detection quick.
 const MAX_TRIAL_DURATION: Micros = 120 * SECOND;
 
 /// An answer column and the exercise that it is graded against.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Assignment {
     pub column: usize,
-    /// `None` until the teacher decides.
+    /// The exercise to grade the column against. `None` if it couldn't be detected and the teacher hasn't chosen one
+    /// yet.
     pub target: Option<Target>,
     pub basis: Basis,
     /// The exercises that fit the column's answers, as indexes into the library.
@@ -31,14 +34,14 @@ pub enum Target {
     PerLink,
 }
 
-/// Why a column has its target, or why it has none.
+/// How an answer column's exercise was determined, or why it couldn't be.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Basis {
     Teacher,
     Header,
-    /// The exercises that the answer links name.
+    /// The column's exercise was inferred from the exercises that its answer links name.
     Links,
-    /// The scenario that the runs start from, and the goal that they reach.
+    /// The column's exercise was inferred from the scenario that its runs start from and the goal that they reach.
     Runs,
     /// The teacher's exercise fits this column and another one equally well.
     Contested,

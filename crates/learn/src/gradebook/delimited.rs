@@ -8,6 +8,8 @@ const DELIMITERS: [u8; 6] = *b"\t,;|^~";
 /// Number of rows that are examined to choose the delimiter.
 const SAMPLE_ROWS: usize = 200;
 
+/// Parses CSV, TSV or a pasted list of links into a table, detecting the delimiter.
+///
 /// # Errors
 /// The text has an unclosed quotation mark, or too many rows, columns or cells.
 pub(super) fn read_table(text: &str) -> Result<Table, TableError> {
@@ -70,7 +72,8 @@ fn detect_delimiter(text: &str) -> Option<u8> {
     present.filter_map(score).max_by_key(|&(percent, _)| percent).map(|(_, delimiter)| delimiter)
 }
 
-/// The rows that aren't blank, each with whether its multi-line cells are quoted correctly.
+/// Parses delimited text into its non-blank rows. Each row's `bool` says whether its multi-line cells are quoted
+/// correctly.
 fn records(text: &str, delimiter: u8) -> impl Iterator<Item = (Row, bool)> {
     let mut reader =
         csv::ReaderBuilder::new().has_headers(false).flexible(true).delimiter(delimiter).from_reader(text.as_bytes());

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// Remembers a value for each distinct run. Two runs are identical if they have the same scenario, the same seed and
 /// the same actions at the same times. The title and description are ignored, so that renaming doesn't hide a copy.
 pub(super) struct DistinctRuns<T> {
-    /// The runs, grouped by their encoding.
+    /// Each distinct run seen so far with its stored value, grouped by the run's encoded form.
     seen: BTreeMap<String, Vec<(Recording, T)>>,
 }
 
@@ -18,7 +18,8 @@ impl<T> Default for DistinctRuns<T> {
 }
 
 impl<T> DistinctRuns<T> {
-    /// The value of the first run that is identical to `run`. If there is none, stores the result of `compute`.
+    /// Returns the value stored for an earlier run that is identical to `run`. If there is none, stores and returns the
+    /// result of `compute`.
     pub fn first_or_insert_with(&mut self, run: &Recording, compute: impl FnOnce() -> T) -> &T {
         let mut run = run.clone();
         run.scenario.title.clear();

@@ -17,7 +17,8 @@ use std::fmt;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct GradedAnswer {
     pub student: Student,
-    /// The exercise's index in the library, or `None` if it was to be taken from a link that names none.
+    /// The library index of the exercise that the answer was graded against. `None` if the answer's link was supposed
+    /// to name the exercise but doesn't.
     pub exercise: Option<usize>,
     pub outcome: Outcome,
     /// The number of faults that the run uses, if there is a run.
@@ -33,7 +34,7 @@ pub struct GradedAnswer {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Student {
-    /// Empty if the sheet doesn't identify the student.
+    /// The student's name, or an empty string if the sheet doesn't identify the student.
     pub name: String,
     /// The student's position in the sheet, starting at 1.
     pub position: usize,
@@ -51,13 +52,14 @@ pub enum Outcome {
 /// Something that the teacher should check. It doesn't affect the outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Note {
-    /// The answer link names another exercise, with this title, than the one that it was graded against.
+    /// The answer link names a different exercise than the one that it was graded against. Holds the linked exercise's
+    /// title.
     OtherExercise(String),
     /// The answer link contains an unknown exercise, or an altered copy of the right one.
     AlteredExercise,
     /// The cell contains this many different runs.
     SeveralRuns(usize),
-    /// The answer cell has no run, but the column with this description does.
+    /// The student's answer cell has no run, but another column in the row does. Holds that column's description.
     RunInOtherColumn(String),
     /// An earlier row has the same name. This is the student's nth answer to the exercise.
     Resubmission(usize),
@@ -83,13 +85,14 @@ impl fmt::Display for Note {
 }
 
 impl Student {
-    /// The name, or a numbered placeholder.
+    /// The student's name for display, or a numbered placeholder if the name is unknown.
     pub fn label(&self) -> String {
         if self.name.is_empty() { t!("gradebook-unnamed", number = self.position) } else { self.name.clone() }
     }
 }
 
-/// Grades lazily, yielding the results of one student at a time. Assignments without a target are skipped.
+/// Grades the sheet's answers lazily, yielding the results of one student at a time. Skips answer columns that have no
+/// exercise assigned.
 pub fn grade_rows<'a>(
     sheet: &'a Sheet,
     library: &'a Library,
@@ -115,7 +118,8 @@ pub fn grade_rows<'a>(
     })
 }
 
-/// The trusted exercises that a cell's links name, or a single `None` if there are none.
+/// The library indexes of the built-in or teacher-supplied exercises that a cell's links name, or a single `None` if
+/// there are none.
 fn linked_exercises(content: &Content, library: &Library) -> Vec<Option<usize>> {
     let linked = content.runs().iter().filter_map(|answer| library.find(answer.exercise.as_ref()?));
     let mut exercises: Vec<_> = linked.filter(|&it| library.entries()[it].origin != Origin::Sheet).map(Some).collect();
@@ -166,7 +170,8 @@ impl Grader<'_> {
         result
     }
 
-    /// Grades the first of the runs in a cell that fit the exercise best.
+    /// Grades one of the runs in a student's cell (`answers`): the first that best matches the exercise at library
+    /// index `exercise`.
     fn grade_runs(&mut self, student: &Student, answers: &[Answer], exercise: usize) -> GradedAnswer {
         let (library, entry) = (self.library, &self.library.entries()[exercise]);
         let rank = |answer: &Answer| (answer.has_actions(), answer_fit(answer, library, exercise));

@@ -5,7 +5,8 @@
 /// What a column holds, according to its header.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Label {
-    /// "Name". Next to a column of first or last names, it holds the other half.
+    /// The header says just "Name". Next to a column of first or last names, this column holds the other half of the
+    /// name.
     Name,
     FullName,
     FirstName,
@@ -28,7 +29,8 @@ const NAME: &str = "name,names,name1,name2,nom,nombre,nome,naam,namn,navn,nimi,n
 const FULL_NAME: &str = "full name,fullname,student name,display name,user full name,vollständiger name,nom complet,\
     nombre completo,nome completo,volledige naam,fullständigt namn,ad soyad,adı soyadı,họ và tên,фио,піб,姓名,氏名,성명,\
     ονοματεπώνυμο";
-/// Words for the student. They label a column of names only when they are the whole header.
+/// Comma-separated words for "student" in several languages. They mark a column of names only when they are the whole
+/// header.
 const PERSON: &str = "student,students,participant,learner,pupil,candidate,respondent,author,who,who are you,schüler,\
     schülerin,schüler in,teilnehmer,teilnehmer in,studierende,wie heißt du,wie heißen sie,étudiant,étudiante,élève,\
     alumno,estudiante,aluno,studente";
@@ -78,7 +80,7 @@ const VOCABULARIES: [(Label, &str); 12] = [
     (Label::ResponseId, RESPONSE_ID),
 ];
 
-/// The label of a header that consists of nothing but a known phrase, such as `Your name:`.
+/// Classifies a column whose header consists of nothing but a known phrase, such as `Your name:`.
 pub(super) fn exact_label(header: &str) -> Option<Label> {
     let header = normalize(header);
     let phrase = QUESTION_PREFIXES.split(',').fold(header.as_str(), |rest, prefix| {
@@ -89,7 +91,7 @@ pub(super) fn exact_label(header: &str) -> Option<Label> {
     label.or_else(|| is_in(PERSON).then_some(Label::FullName))
 }
 
-/// The label of any header that mentions a known phrase, such as `Name (as on your student card)`.
+/// Classifies a column by a known phrase anywhere in its header, as in `Name (as on your student card)`.
 pub(super) fn label(header: &str) -> Option<Label> {
     if let Some(label) = exact_label(header) {
         return Some(label);
@@ -117,7 +119,7 @@ fn contains_phrase(text: &str, phrase: &str) -> bool {
         .any(|(at, _)| is_unspaced || text[..at].ends_with(' ') && text[at + phrase.len()..].starts_with(' '))
 }
 
-/// Lowercase words, separated by single spaces.
+/// Converts `text` to lowercase words separated by single spaces, for comparing headers.
 pub(super) fn normalize(text: &str) -> String {
     let lowercase = text.to_lowercase();
     lowercase.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")

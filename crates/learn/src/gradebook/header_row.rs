@@ -8,7 +8,7 @@ use super::table::most_common;
 /// How many leading rows may be the header, which can follow a title or other notes.
 pub(super) const MAX_HEADER_ROWS: usize = 20;
 
-/// The kinds of value that can be recognized in any language.
+/// The kind of value in a cell, such as an email address or a number, which can be recognized in any language.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Shape {
     Text,

@@ -11,11 +11,13 @@ use conclave_formats::url::Url;
 use conclave_text::t;
 use std::collections::BTreeMap;
 
-/// Exercises are identified by their index, which never changes.
+/// The exercises that answers can be graded against: built in, supplied by the teacher or linked in the sheet. Each is
+/// identified by its index, which never changes.
 #[derive(Clone, Debug, Default)]
 pub struct Library {
     entries: Vec<LibraryEntry>,
-    /// The entry for each encoded exercise that was found in a sheet, or `None` if it doesn't decode.
+    /// Maps each encoded exercise that was found in a sheet to its index in `entries`, or to `None` if it can't be
+    /// decoded.
     linked: BTreeMap<String, Option<usize>>,
 }
 
@@ -25,7 +27,7 @@ pub struct LibraryEntry {
     pub origin: Origin,
     /// The URL fragment that opens the exercise.
     fragment: String,
-    /// Everything about the exercise that affects a grade, in a form that can be compared.
+    /// The parts of the exercise that affect a grade, serialized so that two exercises can be checked for equivalence.
     task: String,
 }
 
@@ -33,9 +35,9 @@ pub struct LibraryEntry {
 pub enum Origin {
     /// The built-in exercise with this id.
     Builtin(String),
-    /// A link or file that the teacher supplied.
+    /// The exercise came from a link or file that the teacher supplied.
     Teacher,
-    /// A link in the sheet, which a student may have altered.
+    /// The exercise came from a link in the answer sheet, so a student may have altered it.
     Sheet,
 }
 
@@ -131,7 +133,8 @@ impl Library {
         }
     }
 
-    /// Whether a link names the exercise at `index`, or one that differs only in its wording, seed or par.
+    /// Whether a link names the exercise at `index`, or one that differs only in its wording, seed or par (target
+    /// number of faults).
     pub(super) fn is_link_to(&self, link: &ExerciseLink, index: usize) -> bool {
         self.find(link).is_some_and(|linked| self.entries[linked].task == self.entries[index].task)
     }
@@ -165,7 +168,7 @@ impl LibraryEntry {
         self.exercise.evaluate(&self.exercise.baseline_run(self.exercise.base.seed)).is_ok()
     }
 
-    /// The goal in words.
+    /// A readable description of the exercise's goal.
     pub fn goal(&self) -> String {
         let clauses = self.exercise.goal.0.iter().map(|clause| Criterion::describe_alternatives(clause));
         clauses.collect::<Vec<_>>().join("; ")

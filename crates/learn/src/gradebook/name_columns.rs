@@ -17,17 +17,18 @@ pub enum NameColumns {
     Ambiguous(Vec<usize>),
 }
 
-/// A column that holds neither answers nor times nor URLs.
+/// A column that might identify the students, because it holds no answers, times or URLs.
 struct Candidate<'a> {
     column: usize,
     label: Option<Label>,
-    /// The header consists of nothing but the label.
+    /// Whether the column's header is exactly a known phrase, such as "Name", rather than just containing one.
     is_exact: bool,
     shape: Shape,
     values: Vec<&'a str>,
 }
 
-/// Prefers real names, then email addresses, student numbers, usernames and groups.
+/// Finds the columns that identify the students. Prefers real names, then email addresses, student numbers, usernames
+/// and groups.
 pub fn detect_name_columns(sheet: &Sheet) -> NameColumns {
     let all = candidates(sheet);
     let filled: Vec<&Candidate> = all.iter().filter(|it| 2 * it.values.len() >= sheet.student_count()).collect();

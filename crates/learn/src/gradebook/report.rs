@@ -55,7 +55,8 @@ pub fn grades_csv(answers: &[GradedAnswer]) -> String {
     write_csv(&GRADE_FIELDS, rows)
 }
 
-/// The web app's download. It adds the exercise, the notes and a replay link, which starts with `app_url`.
+/// Formats the grades as the CSV file that the web app downloads. Besides the fields of `grades_csv`, it has the
+/// exercise, the notes and a replay link, which starts with `app_url`.
 pub fn detailed_csv(answers: &[GradedAnswer], library: &Library, app_url: &str) -> String {
     let row = |answer: &GradedAnswer| {
         let mut fields = grade_fields(answer, answer.student.label(), Student::label);

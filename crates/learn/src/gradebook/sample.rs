@@ -8,11 +8,11 @@ use conclave_text::t;
 
 #[derive(Clone, Copy)]
 enum Attempt {
-    /// The exercise's own solution, delayed by this many milliseconds.
+    /// A sample student submits the exercise's own solution, delayed by this many milliseconds.
     Solution(u64),
-    /// The solution with each fault replaced by the isolation of a follower.
+    /// A sample student submits the solution with each fault replaced by the isolation of a follower.
     WrongFault,
-    /// The solution without its last action.
+    /// A sample student submits the solution without its last action.
     Unfinished,
     TruncatedLink,
     Skipped,

@@ -22,7 +22,7 @@ pub(super) struct SheetRow {
     /// The row number that a spreadsheet shows, starting at 1.
     pub number: usize,
     pub cells: Vec<Cell>,
-    /// What each of the cells contains.
+    /// Each cell's classification for grading, such as plain text, a run or a damaged link.
     pub contents: Vec<Content>,
 }
 
@@ -38,7 +38,7 @@ impl SheetReader {
         SheetReader { name: table.name, unread: table.rows.into_iter(), rows: Vec::new() }
     }
 
-    /// Opens the cells of the next row. Returns false if no row is left.
+    /// Reads the next row and decodes any runs in its cells. Returns false if no row is left.
     pub fn read_row(&mut self) -> bool {
         let Some(row) = self.unread.next() else { return false };
         let contents = row.cells.iter().map(Content::read).collect();
@@ -91,7 +91,7 @@ impl Sheet {
         self.students.len()
     }
 
-    /// Whether any student's cell opens as a run.
+    /// Whether any cell in the students' rows holds a valid run, as a link or a scenario.
     pub fn has_runs(&self) -> bool {
         self.students().flat_map(|row| &row.contents).any(|content| !content.runs().is_empty())
     }

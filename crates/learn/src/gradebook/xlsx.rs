@@ -14,7 +14,7 @@ impl From<XlsxError> for TableError {
     }
 }
 
-/// The rows, the cells and the bytes of text that the workbook may still contain.
+/// How many more rows, cells and bytes of text can be read from a workbook before it exceeds the size limits.
 struct Budget {
     rows: usize,
     cells: usize,
@@ -28,6 +28,8 @@ impl Budget {
     }
 }
 
+/// Reads an xlsx workbook into one table per visible worksheet.
+///
 /// # Errors
 /// The file is not an intact xlsx workbook, or it exceeds a limit.
 pub(super) fn read_workbook(bytes: &[u8]) -> Result<Vec<Table>, TableError> {
@@ -50,7 +52,8 @@ fn unpacked_size(bytes: &[u8]) -> Option<u64> {
     (0..archive.len()).try_fold(0u64, |sum, index| Some(sum.saturating_add(archive.by_index_raw(index).ok()?.size())))
 }
 
-/// Reads cell by cell, because one stray cell far from the others would make a rectangular range huge.
+/// Reads the worksheet `name` into a table and deducts its size from `budget`. Reads cell by cell, because one stray
+/// cell far from the others would make a rectangular range huge.
 fn read_sheet(workbook: &mut Workbook<'_>, name: &str, budget: &mut Budget) -> Result<Table, TableError> {
     let hyperlinks = workbook.hyperlinks_by_sheet_name(name)?;
     let mut reader = workbook.worksheet_cells_reader(name)?;
@@ -99,7 +102,8 @@ fn read_sheet(workbook: &mut Workbook<'_>, name: &str, budget: &mut Budget) -> R
     Ok(Table { name: single_line(name), rows: rows.into_iter().map(to_row).collect() })
 }
 
-/// Excel stores the part of a URL after the `#` separately, and that is the part that holds the run.
+/// The full URL of a cell's hyperlink. Excel stores the part after the `#` separately, and that is the part that holds
+/// the run.
 fn hyperlink_url(hyperlink: &Hyperlink) -> Option<String> {
     let target = hyperlink.target.as_ref()?;
     Some(match &hyperlink.location {

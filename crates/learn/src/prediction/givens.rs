@@ -27,8 +27,8 @@ const TIMING_SETTINGS: &[&str] = &[
 /// Settings that determine whether a node may become or remain the leader.
 const LEADERSHIP_SETTINGS: &[&str] = &["pre_vote", "check_quorum", "unclean"];
 
-/// The facts for a question of this kind, as sentences. `before` is the run when the question is asked, and `after`
-/// is the same run once the answer is known.
+/// Sentences with the background, such as timeout settings, that a learner needs for a prediction question of this
+/// `kind`. `before` is the run when the question is asked, and `after` is the same run once the answer is known.
 pub fn question_facts(before: &dyn Simulation, after: &Fork, kind: &str) -> Vec<String> {
     let words = &after.words;
     let mut facts = disabled_rules(words, before);

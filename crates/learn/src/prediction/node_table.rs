@@ -6,12 +6,14 @@ use conclave_engine::sim::{DisplayValue, Inspection, ProcessId, Simulation, Stat
 use conclave_text::inspector::format_value;
 use conclave_text::{Words, format_duration, role_title, t};
 
-/// The inspector rows that decide an election, one set per kind of algorithm. The first complete set applies.
+/// The IDs of the node inspector's rows whose values decide an election, one set per kind of algorithm. The first set
+/// whose rows all exist applies.
 const DECIDING_ROWS: [&[&str]; 4] =
     [&["znode", "watches"], &["epoch", "zxid"], &["promised", "accepted"], &["term", "vote", "log", "commit"]];
 const EMPTY_CELL: &str = "–";
 
-/// One row per node. The first cell of each row is the node's name.
+/// A table of the nodes' state that accompanies a prediction question. It has one row per node, whose first cell is the
+/// node's name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct NodeTable {
     pub headers: Vec<String>,
@@ -67,7 +69,8 @@ pub(super) fn deciding_rows(nodes: &[Inspection]) -> &'static [&'static str] {
     DECIDING_ROWS.into_iter().find(|ids| ids.iter().all(has_row)).unwrap_or_default()
 }
 
-/// The value that a node is acting on, which may not be on disk yet. `None` if the row is missing or empty.
+/// Formats the node inspector's row `id` for a table cell. Prefers the value in memory, which the node acts on but may
+/// not be on disk yet. `None` if the row is missing or empty.
 pub(super) fn format_row(words: &Words, inspection: &Inspection, id: &str) -> Option<String> {
     let find = |id: &str| inspection.rows.iter().find(|row| row.id == id);
     match &find(&format!("{id}_in_memory")).or_else(|| find(id))?.value {

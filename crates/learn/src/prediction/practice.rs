@@ -29,7 +29,7 @@ pub struct Situation {
     pub recording: Recording,
     #[serde(rename = "once", deserialize_with = "claims")]
     stop_when: Vec<Claim>,
-    /// What the intro says about the run. Seeds for which a claim is false are skipped.
+    /// Assertions that restate what the question's intro says about the run. Seeds for which one is false are skipped.
     #[serde(default, deserialize_with = "claims")]
     claims: Vec<Claim>,
     #[serde(default)]

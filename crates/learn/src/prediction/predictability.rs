@@ -13,13 +13,15 @@ use conclave_engine::sim::{DisplayValue, FencingMode, MILLISECOND, Micros, Proce
 
 /// Number of alternative seeds to try when testing whether a question's answer depends on randomness.
 const RESEED_COUNT: u64 = 16;
-/// The number to try instead if nothing happens for a long time. Such runs are slow to simulate and rarely differ.
+/// Number of alternative seeds to try, in place of `RESEED_COUNT`, if nothing happens for a long time after the
+/// question. Such runs are slow to simulate and rarely differ.
 const STALLED_RESEED_COUNT: u64 = 3;
-/// Two times are clearly different if they are at least this many percent apart.
+/// For a prediction question to be fair, two times that the learner must compare have to be at least this many percent
+/// apart.
 const MARGIN_PERCENT: u64 = 15;
-/// The smallest clear difference between two timeouts, however short they are.
+/// The smallest difference between two timeouts that a learner is expected to notice, however short they are.
 const MIN_TIMEOUT_GAP: Micros = 20 * MILLISECOND;
-/// The smallest clear difference between the arrival times of two messages.
+/// The smallest difference between the arrival times of two messages that a learner is expected to notice.
 const MIN_ARRIVAL_GAP: Micros = 3 * MILLISECOND;
 
 /// Whether reseeding the RNG at `moment` changes the correct answer.
@@ -106,7 +108,8 @@ fn arrives_clearly_first(sim: &dyn Simulation, question: &Question) -> bool {
         && is_clearly_less(first.arrives_at - sim.now(), second.arrives_at - sim.now(), MIN_ARRIVAL_GAP)
 }
 
-/// Whether the time until the next leader, and the countdown shown with the question, are well inside one range.
+/// Whether the time until the next leader (`elapsed`), and the countdown shown with the question, are both well inside
+/// the time range of the correct choice.
 fn is_clearly_in_range(before: &dyn Simulation, after: &Fork, elapsed: Micros) -> bool {
     let (low, high) = bucket_bounds(elapsed);
     let is_inside = |time: Micros| is_clearly_less(low, time, 0) && is_clearly_less(time, high, 0);
@@ -124,7 +127,8 @@ fn has_steady_leader_count(after: &Fork, delay: Micros) -> bool {
     !fork.run_until(delay + margin, |sim| count(sim) != expected)
 }
 
-/// Whether the store's response follows from the write's token, the highest token so far and the fencing setting.
+/// Whether a learner can deduce the store's response to a write from its fencing token, the highest token so far and
+/// the fencing setting.
 fn follows_from_tokens(before: &dyn Simulation, after: &Fork) -> bool {
     let Some(write) = after.sim.kernel().store.ledger.back() else { return false };
     let is_stale = write.token < highest_token(before);

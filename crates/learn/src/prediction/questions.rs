@@ -308,7 +308,8 @@ fn bucket_of(elapsed: Micros) -> usize {
     BUCKET_BOUNDS[1..].partition_point(|&bound| bound <= elapsed).min(BUCKET_BOUNDS.len() - 2)
 }
 
-/// The range that is the correct answer if the next leader is elected after `elapsed`.
+/// The (low, high) bounds of the correct choice in a "how long" question, if the next leader is elected after
+/// `elapsed`.
 pub(super) fn bucket_bounds(elapsed: Micros) -> (Micros, Micros) {
     let bucket = bucket_of(elapsed);
     (BUCKET_BOUNDS[bucket], BUCKET_BOUNDS[bucket + 1])

@@ -36,7 +36,8 @@ pub fn running_timeouts(sim: &dyn Simulation) -> Vec<Timeout> {
     kernel.topology.nodes().filter_map(timeout).collect()
 }
 
-/// Whether `timeout` expired when it was due in the finished run `after`, without being reset first.
+/// Whether `timeout` expired when it was due, without being reset first. `after` is a copy of the run that was
+/// simulated until the question's answer was known.
 pub fn expires_as_shown(timeout: &Timeout, after: &Fork) -> bool {
     after.new_events().any(|event| {
         (event.process, event.at) == (timeout.node, after.moment.at + timeout.remaining)
@@ -44,7 +45,8 @@ pub fn expires_as_shown(timeout: &Timeout, after: &Fork) -> bool {
     })
 }
 
-/// The time from `before` until the first timeout that really expires in the finished run `after`.
+/// The time from a prediction question (`before`) until the first running timeout that expires without being reset.
+/// `after` is the same run once the answer is known.
 pub fn first_expiring_timeout(before: &dyn Simulation, after: &Fork) -> Option<Micros> {
     let expiring = running_timeouts(before).into_iter().filter(|timeout| expires_as_shown(timeout, after));
     expiring.map(|timeout| timeout.remaining).min()

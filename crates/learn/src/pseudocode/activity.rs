@@ -5,15 +5,16 @@ use super::step::Step;
 use conclave_engine::sim::{EventId, Micros};
 use std::collections::BTreeMap;
 
-/// The lines that a process ran in one simulation step.
+/// The lines of pseudocode that a process ran in one simulation step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Execution {
     pub at: Micros,
     /// The event that triggered the step.
     pub event: EventId,
-    /// Each line's index in the listing, with its deciding values, such as `lastLogTerm 2 < 3: reject`.
+    /// Each executed line's index in the pseudocode listing, with the values that decided it, such as `lastLogTerm 2 <
+    /// 3: reject`.
     pub lines: Vec<(usize, Option<String>)>,
-    /// The line that best sums up the step, to show first if not all lines fit on the screen.
+    /// The index of the pseudocode line that best sums up the step, to show first if not all lines fit on the screen.
     pub outcome: usize,
 }
 
@@ -27,9 +28,11 @@ impl Execution {
 pub struct Activity {
     /// The latest step that decided something. Routine work, such as a heartbeat, doesn't replace it.
     pub decision: Option<Execution>,
-    /// The latest routine step, if there has been one since `decision`.
+    /// The latest step that did only routine work, such as handling a heartbeat, if there has been one since
+    /// `decision`.
     pub routine: Option<Execution>,
-    /// The latest deciding values of each line in the current or last election, by line index.
+    /// The values to show next to each pseudocode line, such as `lastLogTerm 2 < 3: reject`, by line index. They come
+    /// from the line's latest execution in the current or last election.
     pub values: BTreeMap<usize, String>,
 }
 

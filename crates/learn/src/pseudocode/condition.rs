@@ -3,7 +3,8 @@
 use super::step::Step;
 use conclave_engine::sim;
 
-/// A fact about one step of one process. A string lists alternative IDs, separated by spaces.
+/// A test on one simulation step of one process, which determines whether a line of pseudocode ran. A variant's string
+/// lists alternative IDs, separated by spaces.
 #[derive(Clone, Copy)]
 pub(super) enum Condition {
     /// The process received a message of this kind.
@@ -18,7 +19,7 @@ pub(super) enum Condition {
     Reason(&'static str),
     /// The process neither ignored nor rejected the event.
     NoReason,
-    /// The protocol recorded this note.
+    /// The protocol recorded a `Note` (a notable event, such as a commit) with this ID.
     Note(&'static str),
     /// The process sent a message of this kind without waiting for its disk.
     Sent(&'static str),

@@ -41,7 +41,8 @@ impl Listing {
     }
 }
 
-/// Formats the values that decided a line, or returns `None` if they aren't known.
+/// A function that formats the values to show next to a pseudocode line that ran, such as the terms that it compared.
+/// It returns `None` if they aren't known.
 type Values = fn(&Step<'_>) -> Option<String>;
 
 #[derive(Clone, Copy)]
@@ -51,7 +52,8 @@ pub struct Line {
     pub rules: &'static str,
     /// The ID of the switch (`DisableableRule`) that removes this line from the algorithm.
     pub switch: Option<&'static str>,
-    /// The line runs if all of these hold, or all of `alternative`.
+    /// The pseudocode line counts as executed in a step that meets all of these conditions, or all of those in
+    /// `alternative`.
     conditions: &'static [Condition],
     alternative: Option<&'static [Condition]>,
     pub(super) values: Values,
@@ -61,7 +63,8 @@ pub struct Line {
     pub(super) begins_election: bool,
 }
 
-/// A line that runs whenever its heading applies. Indent `source` by two spaces per level.
+/// Creates a pseudocode line with no conditions of its own, so it runs whenever its heading applies. Indent `source` by
+/// two spaces per level.
 pub(super) const fn line(source: &'static str) -> Line {
     Line {
         source,

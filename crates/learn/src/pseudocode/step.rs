@@ -11,7 +11,8 @@ use conclave_engine::sim::{
 #[derive(Default)]
 pub(super) struct State {
     pub inspection: Inspection,
-    /// When the last disk write that had begun by then completes. Until that time, durable rows lag behind memory.
+    /// When the last disk write that was pending in this snapshot completes. Until then, the inspector rows that show
+    /// the disk lag behind memory.
     disk_idle_at: Micros,
 }
 
@@ -64,7 +65,7 @@ impl State {
         }
     }
 
-    /// The voters that count toward the process's quorum, plus `extra`: `N1, N3 (2 of 5)`.
+    /// Formats the voters that count toward the process's quorum, plus those in `extra`, as in `N1, N3 (2 of 5)`.
     pub fn tally(&self, extra: &[ProcessId]) -> Option<String> {
         let voters = &self.inspection.quorum.as_ref()?.voters;
         let counted = voters.iter().filter(|(voter, status)| *status == VoterStatus::Counted || extra.contains(voter));
@@ -93,7 +94,7 @@ pub(super) struct Step<'a> {
     pub events: &'a [&'a Event],
     pub before: &'a State,
     pub after: &'a State,
-    /// The state just after the process last ran a line that begins an election.
+    /// The process's state just after it last ran a pseudocode line that begins an election.
     pub at_election_start: Option<&'a State>,
 }
 
@@ -120,7 +121,7 @@ impl Step<'_> {
         self.delivery().map(|(_, message)| message.from)
     }
 
-    /// A field of the received message.
+    /// The value of the field `name` in the message that the process received in this step, if any.
     pub fn field(&self, name: &str) -> Option<u64> {
         self.delivery().and_then(|message| read_field(message, name))
     }
@@ -132,7 +133,8 @@ impl Step<'_> {
         })
     }
 
-    /// A field of the first sent message of this kind.
+    /// Finds the first message of type `kind` that the process sent in this simulation step, and returns the value of
+    /// its field `name`.
     pub fn sent_field(&self, kind: &str, name: &str) -> Option<u64> {
         self.sent().find(|(sent, _)| sent.id == kind).and_then(|message| read_field(message, name))
     }
@@ -182,12 +184,13 @@ impl Step<'_> {
         })
     }
 
-    /// The numbers of the first note with this ID.
+    /// The values attached to the step's first `Note` (a notable protocol event, such as a commit) with this ID.
     pub fn note(&self, id: &str) -> Option<[u64; 3]> {
         self.notes().find(|(noted, _)| *noted == id).map(|(_, numbers)| numbers)
     }
 
-    /// The state before the step, if its durable rows are sure to match what was in memory.
+    /// The process's state before the step. `None` if a disk write may have been pending, so that the values on disk
+    /// could differ from those in memory.
     pub fn durable_before(&self) -> Option<&State> {
         (self.before.disk_idle_at < self.sim.now() || self.before.disk_idle_at == 0).then_some(self.before)
     }
@@ -197,7 +200,7 @@ impl Step<'_> {
         Some(self.sim.setting(self.me, field.key))
     }
 
-    /// A setting that is a duration, formatted in milliseconds.
+    /// The process's value for the duration setting `id`, formatted as in `150 ms`.
     pub fn duration_setting(&self, id: &str) -> Option<String> {
         let Value::Duration(duration) = self.setting(id)? else { return None };
         Some(milliseconds(duration))
@@ -208,7 +211,7 @@ impl Step<'_> {
         mask != 0 && disabled_rule_ids(self.sim.switches(), mask).any(|id| id == switch)
     }
 
-    /// Whether the process now takes another process, or none, to be the leader.
+    /// Whether this step changed which node, if any, the process considers the leader.
     pub fn has_leader_changed(&self) -> bool {
         self.before.role().leader != self.after.role().leader
     }

@@ -10,14 +10,15 @@ use conclave_engine::playback::{Recording, Scheduler, UserAction, headless, is_o
 use conclave_engine::sim::{Event, EventId, EventKind, MINUTE, Micros, ProcessId, Simulation};
 use std::rc::Rc;
 
-/// The events that the replay retains, which must cover the largest single step.
+/// Number of events that the tracer's replay keeps in its history. It must cover the largest single simulation step.
 const HISTORY_CAPACITY: usize = 8_192;
 /// The initial number of steps between checkpoints. It doubles whenever there are more than `MAX_CHECKPOINTS`.
 const CHECKPOINT_INTERVAL: u64 = 500;
 const MAX_CHECKPOINTS: usize = 48;
 /// After a long jump, only this many steps before the destination are traced.
 const MAX_TRACED_STEPS: u64 = 50_000;
-/// A search for a line's next execution stops at whichever of these two limits it reaches first.
+/// How far ahead, in simulated time, to search for a pseudocode line's next execution. The search also stops after
+/// `MAX_LOOKAHEAD_STEPS` steps.
 const MAX_LOOKAHEAD: Micros = 2 * MINUTE;
 const MAX_LOOKAHEAD_STEPS: u64 = 50_000;
 
@@ -97,14 +98,15 @@ impl Tracer {
         }
     }
 
-    /// What `process` has run recently, or `None` if it isn't a node or server of this run.
+    /// The pseudocode lines that `process` has run recently, or `None` if it isn't a node or server of this run.
     pub fn activity(&self, process: ProcessId) -> Option<&Activity> {
         let topology = self.replay.sim.kernel().topology;
         let slot = topology.contains(process).then(|| topology.slot(process))?;
         self.replay.processes.get(slot).map(|traced| &traced.activity)
     }
 
-    /// The process that made the latest decision.
+    /// The process that most recently ran a pseudocode line that is a decision, as opposed to routine work such as a
+    /// heartbeat.
     pub fn last_decider(&self) -> Option<ProcessId> {
         self.replay.last_decider
     }
@@ -145,7 +147,7 @@ struct Replay {
     /// Indexed by the process's slot in the topology.
     processes: Vec<TracedProcess>,
     last_decider: Option<ProcessId>,
-    /// The process and the lines of the latest step, if it ran any.
+    /// The process that handled the latest step and the indexes of the pseudocode lines that it ran, if it ran any.
     last_run: Option<(ProcessId, Vec<usize>)>,
 }
 

@@ -38,7 +38,8 @@ pub enum Attribution {
     Process(u32),
     /// The line belongs to the member that the log last named as its writer. Holds that member's unique number.
     Member(u32),
-    /// Only a leader logs this line, so it belongs to the latest election winner. Holds the election's number.
+    /// The line names no writer, but only a leader logs it, so it is attributed to the winner of the latest election in
+    /// the log. Holds a counter that numbers those winners from 1.
     CurrentLeader(u32),
     /// The line's writer is unknown: several members share the log, and no line has named its writer yet.
     Unknown,

@@ -8,10 +8,11 @@ use crate::stage::{SVG_DEFS, fmt_num};
 use crate::theme::Theme;
 use conclave_engine::sim::Simulation;
 
-/// 9 pt in CSS pixels.
+/// The smallest font size in a printed image: 9 pt, in CSS pixels.
 const MIN_FONT_SIZE_PX: f64 = 12.0;
 
-/// With more messages in flight than this, they would hide the nodes, so none is drawn.
+/// The most in-flight messages that a printed image shows. If there are more, none is drawn, because they would hide
+/// the nodes.
 const MAX_MESSAGES: usize = 8;
 
 /// Replaces every color token with a gray. Shapes and numbers already tell roles and terms apart.

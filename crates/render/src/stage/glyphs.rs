@@ -31,7 +31,8 @@ pub fn render_glyph(shape: Shape, term: Option<Term>, from: ProcessId, to: Proce
 /// The dot that stands for a vote whose label would crowd the stage.
 pub const MINOR_VOTE_GLYPH: &str = "<circle class=\"beat\" r=\"3.5\"/>";
 
-/// Draws a message that names a candidate, as a slip with that node's name.
+/// Draws a message that names the candidate `node` as a small box with that node's name. The box is filled if `shape`
+/// is `Grant`.
 pub fn render_nominee(node: ProcessId, shape: Shape, term: Option<Term>) -> String {
     let class = if shape == Shape::Grant { "full" } else { "outlined" };
     render_slip(Rect::from_center(Point::default(), 30.0, 19.0), &node.to_string(), term, class)

@@ -22,7 +22,8 @@ pub struct MessageSprite {
     pub remaining_path: String,
     /// SVG markup for the message's icon or speech bubble, centered on the origin.
     pub glyph: String,
-    /// Whether the message is one of many, so that its trail is drawn faintly.
+    /// Whether to draw the message's trail faintly. Set for a broadcast vote without a speech bubble, since many are in
+    /// flight at once.
     pub is_quiet: bool,
     /// The marker left where the message is lost. Empty if it arrives.
     pub lost_glyph: &'static str,

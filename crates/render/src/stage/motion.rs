@@ -16,9 +16,11 @@ pub struct VisibleMessage {
     /// Numbers the copies of a message that the network duplicated, starting at 0.
     pub copy: u8,
     pub kind: u8,
-    /// The value of the message's first field, which in some kinds names a candidate.
+    /// The value of the message's first payload field. In some kinds of message, such as a Zab vote, it identifies a
+    /// candidate.
     pub first_field: u64,
-    /// Whether the sender has since sent the same receiver a request with another first field, such as a better vote.
+    /// Whether the message is outdated: its sender has since sent the same receiver one of the same kind with a
+    /// different `first_field`, such as a better vote.
     pub is_superseded: bool,
     pub shape: Shape,
     pub term: Option<Term>,
@@ -121,7 +123,8 @@ pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<Visi
     }
 }
 
-/// Marks the older of two requests of one kind on one link, if they differ in their first field.
+/// Compares `message` with each of `others` that has the same kind, sender and receiver. If their first fields differ,
+/// as after a changed vote, marks the older one as superseded.
 fn mark_superseded(message: &mut VisibleMessage, others: &mut [VisibleMessage]) {
     for other in others {
         let is_same_route = (other.id.from, other.id.to, other.kind) == (message.id.from, message.id.to, message.kind);

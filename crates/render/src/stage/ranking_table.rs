@@ -13,14 +13,14 @@ const ROW_HEIGHT_PX: f64 = 18.0;
 const WIDTH_PX: f64 = 164.0;
 /// The right edges of the epoch, zxid and server ID columns, measured from the table's left edge.
 const COLUMN_ENDS_PX: [f64; 3] = [72.0, 128.0, 158.0];
-/// The title and the column headings.
+/// Number of rows above the servers in Zab's ranking table: the title and the column headings.
 const HEADER_ROWS: usize = 2;
 /// The table is enlarged by this factor in the margin of a wide stage.
 const MARGIN_SCALE: f64 = 1.3;
 /// The height to keep free for the headline and the hint below it.
 const HEADLINE_HEIGHT_PX: f64 = 240.0;
 
-/// The functions that build and draw the table.
+/// Pointers to the functions that rank the servers in a Zab election and draw the ranking as a table.
 #[derive(Clone, Copy)]
 pub(super) struct RankingTable {
     pub rank: fn(&dyn Simulation, &[Inspection]) -> Vec<ServerRank>,
@@ -29,7 +29,8 @@ pub(super) struct RankingTable {
 
 static REGISTERED: OnceLock<RankingTable> = OnceLock::new();
 
-/// Enables the table. The web app calls this from Zab's chunk, which keeps the code out of the other downloads.
+/// Enables the table that ranks the servers in a Zab election. The web app calls this from Zab's chunk, which keeps the
+/// code out of the other downloads.
 pub fn register() {
     REGISTERED.get_or_init(table);
 }

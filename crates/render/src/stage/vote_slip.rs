@@ -28,7 +28,8 @@ pub fn render_slip(rect: Rect, text: &str, term: Option<Term>, class: &str) -> S
     )
 }
 
-/// Draws a node's current vote on its top edge, relative to its center. The slip is filled once the vote has a quorum.
+/// Draws a label with a node's current vote on the node's top edge, relative to its center. `radius` is the node's
+/// radius. The label is filled once the vote has a quorum.
 pub fn render_proposed_leader(vote: CastVote, radius: f64) -> String {
     let is_small = radius < 20.0;
     let text = if is_small { vote.candidate.to_string() } else { t!("stage-vote-for", node = vote.candidate) };

@@ -25,7 +25,7 @@ use win::Win;
 pub struct Narrator {
     /// Says why a node won. `None` if the retained history does not show it.
     win_reason: fn(&Win<'_>) -> Option<String>,
-    /// Describes an election in progress, if the common vote count would not explain it.
+    /// Builds the headline for an election in progress, if the generic headline with a vote count would not explain it.
     pub(crate) election: fn(&dyn Simulation) -> Option<Headline>,
     /// The nodes behind the given leader, if they wait in a queue instead of following it.
     pub(crate) queue: fn(&dyn Simulation, ProcessId) -> Option<Vec<ProcessId>>,
@@ -42,7 +42,8 @@ macro_rules! define_lookup {
      $($id:ident $key:literal $module:ident::$process:ident;)*) => {
         const LAZY_ALGORITHMS: [&str; [$($key),*].len()] = [$(stringify!($id)),*];
 
-        /// The narrator of the algorithm with this id. `None` until its chunk has registered it.
+        /// The functions that describe the elections of the algorithm with this id. `None` until its chunk has
+        /// registered them.
         pub(crate) fn find(algorithm: &str) -> Option<Narrator> {
             match algorithm {
                 stringify!($first) => Some($first_module::narrator()),

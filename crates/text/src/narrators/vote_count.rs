@@ -17,7 +17,8 @@ pub(super) struct VoteCount {
 }
 
 impl VoteCount {
-    /// Counts the replies of kind `reply` whose first two fields equal `fields`. `timer` is the election timer's id.
+    /// Counts the votes that won the election `win`: the replies of kind `reply` whose first two fields equal `fields`,
+    /// such as the winning Paxos ballot. `timer` is the election timer's id.
     pub fn of(win: &Win<'_>, reply: &str, fields: [u64; 2], timer: &str) -> Option<VoteCount> {
         let members = win.sim.kernel().members;
         let mut voters = NodeSet::from(win.node);

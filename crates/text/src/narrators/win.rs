@@ -17,7 +17,8 @@ pub(super) struct Win<'a> {
 }
 
 impl<'a> Win<'a> {
-    /// The latest win, unless a rule has been disabled or an action other than a client request has followed it.
+    /// The latest election win. `None` if a rule has been disabled, or if an action other than a client request has
+    /// followed the win.
     pub fn latest(sim: &'a dyn Simulation) -> Option<Win<'a>> {
         let (tenure, earlier) = sim.kernel().metrics.tenures.split_last()?;
         let history = sim.history();
@@ -84,7 +85,7 @@ impl<'a> Win<'a> {
     }
 }
 
-/// The numbers of the protocol note that `event` records, if the note has this id.
+/// The values attached to `event` if it is a `Note` (a notable protocol event, such as a commit) with this id.
 pub(super) fn note(event: &Event, id: &str) -> Option<[u64; 3]> {
     match event.kind {
         EventKind::Note(note) if note.id == id => Some(note.numbers),

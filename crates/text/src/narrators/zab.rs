@@ -12,7 +12,7 @@ pub fn narrator() -> Narrator {
     Narrator { election, ..Narrator::new(win_reason) }
 }
 
-/// The field that decides between two votes.
+/// The field (epoch, zxid or server ID) that decides which of two Zab votes wins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DecidingField {
     Epoch,

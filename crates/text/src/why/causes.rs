@@ -160,7 +160,7 @@ impl<'a> Explainer<'a> {
         self.add_if_found(action);
     }
 
-    /// Adds the partition or outage because of which `process` had lost its connection to `peer` at event `end`.
+    /// Adds to the explanation the partition or outage that had disconnected `process` from `peer` at event `end`.
     fn add_disconnect_cause(&mut self, process: ProcessId, peer: ProcessId, end: EventId) {
         match self.last_partition(process, peer, end).or_else(|| self.last_partition(peer, process, end)) {
             Some(cut) => self.add_event(cut.id),

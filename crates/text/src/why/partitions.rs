@@ -5,13 +5,14 @@ use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::{Action, Event, EventId, EventKind, Fault, ProcessId, Target};
 
 impl<'a> Explainer<'a> {
-    /// The action because of which the link from `from` to `to` was cut just before event `end`, if it was.
+    /// The action that cut the link from `from` to `to`, if the link was still cut just before event `end`.
     pub(super) fn last_partition(&self, from: ProcessId, to: ProcessId, end: EventId) -> Option<&'a Event> {
         let change = self.find_last_before(end, |event| self.cuts_link(event, from, to).is_some())?;
         (self.cuts_link(change, from, to) == Some(true)).then_some(change)
     }
 
-    /// The latest action because of which some link to or from `process` was cut just before event `end`.
+    /// The latest action that cut a link to or from `process`, among the links that were still cut just before event
+    /// `end`.
     pub(super) fn last_partition_around(&self, process: ProcessId, end: EventId) -> Option<&'a Event> {
         let topology = self.sim.kernel().topology;
         let others = (0..topology.process_count()).map(|slot| topology.process_at(slot));

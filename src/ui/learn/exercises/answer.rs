@@ -10,7 +10,7 @@ use conclave_learn::exercise::{ClauseState, Exercise, decode_answer};
 use conclave_text::{describe_fault, format_duration, t};
 use leptos::prelude::*;
 
-/// The list of actions shows at most this many.
+/// The maximum number of a student's actions that the answer page lists.
 const MAX_LISTED_ACTIONS: usize = 50;
 
 #[component]
@@ -20,7 +20,7 @@ pub fn AnswerView(
     exercise: Exercise,
     /// The seed that was assigned to the student, if any.
     seed: Option<u64>,
-    /// The encoded run.
+    /// The student's run, encoded as in the answer link.
     answer: String,
     guide: Guide,
 ) -> impl IntoView {

@@ -30,7 +30,8 @@ pub fn Feedback(progress: RwSignal<Progress>, par: Option<u32>, answer_url: Sign
     }
 }
 
-/// Confirms a solution, reveals par and offers the answer link.
+/// A card that confirms that the exercise is solved, compares the number of `faults` used with the target number
+/// (`par`), and offers the link to hand in.
 #[component]
 fn SolvedCard(faults: u32, par: Option<u32>, answer_url: Signal<String>) -> impl IntoView {
     let card: NodeRef<html::Section> = NodeRef::new();

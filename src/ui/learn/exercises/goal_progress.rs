@@ -31,7 +31,8 @@ pub fn track_progress(session: Session, exercise: StoredValue<Exercise>) -> RwSi
 pub fn GoalList(
     exercise: StoredValue<Exercise>,
     states: Signal<Vec<ClauseState>>,
-    /// The run is over, so a clause that was missed is simply not met.
+    /// Whether the run is over. If so, every unmet part of the goal is shown as "not met" rather than as open or
+    /// missed.
     #[prop(optional)]
     is_final: bool,
 ) -> impl IntoView {

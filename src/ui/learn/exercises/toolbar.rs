@@ -16,7 +16,8 @@ use conclave_learn::exercise::Exercise;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// An exercise that allows more kinds of node actions than this leaves the rest to the More menu.
+/// The maximum number of node actions, such as Crash, that get a button in an exercise's toolbar. The rest are left to
+/// the More menu.
 const MAX_NODE_BUTTONS: usize = 5;
 
 /// The exercise that the student is working on, if any. The exercise page shares it with the stage through the context.
@@ -45,7 +46,7 @@ pub fn ExerciseStageButtons(session: Session, signals: StageSignals) -> impl Int
     view! { <Show when=move || active.with(Option::is_some)><RecoveryButtons session signals/></Show> }
 }
 
-/// Renders nothing unless an exercise is active.
+/// The toolbar with the actions that the active exercise allows. Renders nothing unless an exercise is active.
 #[component]
 pub fn ExerciseToolbar(session: Session) -> impl IntoView {
     let ActiveExercise(active) = expect_context();
@@ -93,7 +94,8 @@ fn render_toolbar(session: Session, overlays: Overlays, exercise: &Exercise) -> 
     .into_any()
 }
 
-/// The node buttons that the exercise calls for, in menu order.
+/// The node actions, such as Crash, that get a toolbar button because students can use them in this exercise, in menu
+/// order.
 fn node_actions(exercise: &Exercise) -> Vec<ButtonAction> {
     let is_called_for = |action: &ButtonAction| {
         let mut variants =

@@ -8,7 +8,8 @@ use conclave_learn::gradebook::{Assignment, Basis, Library, NameColumns, Origin,
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Number of exercises that a question names. The list offers all of them.
+/// The maximum number of matching exercises to name when asking the teacher which one a column answers. The drop-down
+/// list offers all of them.
 const MAX_NAMED_CANDIDATES: usize = 6;
 
 #[component]

@@ -11,7 +11,8 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use web_sys::{ClipboardEvent, DataTransfer, DragEvent, Event};
 
-/// Listens until the page is left. Returns whether a file is being dragged over the page.
+/// Opens files and text that are dropped or pasted on the grading page, until the page is left. Returns a signal that
+/// is true while a file is being dragged over the page.
 pub fn listen(state: GradeState) -> RwSignal<bool> {
     let is_dragging = RwSignal::new(false);
     let dragged_files = |event: &Event| event.unchecked_ref::<DragEvent>().data_transfer().filter(has_files);

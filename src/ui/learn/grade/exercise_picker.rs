@@ -9,8 +9,8 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use web_sys::File;
 
-/// The exercises to choose from, starting with the `candidates`. Exercises from students' links are offered only if
-/// they are candidates.
+/// The options for the exercise drop-down list, starting with `candidates`, the library indexes of the exercises that
+/// match the answers. Exercises from students' links are offered only if they are candidates.
 pub fn exercise_choices(library: &Library, candidates: &[usize]) -> Vec<Choice> {
     let choice = |group, index: usize| Choice { group, value: Some(index), label: library.entries()[index].title() };
     let others = || (0..library.entries().len()).filter(|index| !candidates.contains(index));
@@ -33,7 +33,7 @@ pub fn render_goal(entry: &LibraryEntry) -> AnyView {
         .into_any()
 }
 
-/// Selects the exercise before any answers are open.
+/// A drop-down list in which the teacher can choose the exercise to grade before opening any answers.
 #[component]
 pub fn TeacherExercise(state: GradeState) -> impl IntoView {
     let choices = Signal::derive(move || {

@@ -22,7 +22,8 @@ chunk! { grade:
     }
 }
 
-/// `id` preselects a built-in exercise, and `payload` an encoded custom one. Either may be empty.
+/// The page on which a teacher grades a class's answers, loaded on demand. `id` preselects a built-in exercise, and
+/// `payload` an encoded custom one. Either may be empty.
 #[component]
 pub fn LazyGradePage(session: Session, id: String, payload: String) -> impl IntoView {
     let load = move || load_page(id.clone(), payload.clone());

@@ -9,7 +9,8 @@ use web_sys::{File, HtmlInputElement};
 pub struct Choice {
     /// The heading under which this option and its neighbors are listed, or an empty string.
     pub group: &'static str,
-    /// `None` stands for the option that isn't a column, row or exercise, such as "None".
+    /// The index or number of the item that this option selects, such as a column, row or exercise. `None` for a
+    /// special option, such as "None".
     pub value: Option<usize>,
     pub label: String,
 }

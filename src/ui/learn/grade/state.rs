@@ -24,7 +24,8 @@ pub struct GradeState {
     pub sheet: RwSignal<Option<(usize, Arc<Sheet>)>>,
     pub names: RwSignal<NameColumns>,
     pub assignments: RwSignal<Vec<Assignment>>,
-    /// `None` while grading is in progress or a question is open.
+    /// The graded answers. `None` while grading is in progress or the teacher has yet to make a choice, such as a
+    /// column's exercise.
     pub results: RwSignal<Option<Arc<Vec<GradedAnswer>>>>,
     pub reading: RwSignal<Option<Progress>>,
     pub grading: RwSignal<Option<Progress>>,
@@ -39,7 +40,8 @@ pub struct Source {
     pub name: String,
     pub sheets: Vec<Sheet>,
     pub is_legacy_encoding: bool,
-    /// The sample has exercises of its own, so the teacher's exercise isn't applied to it.
+    /// Whether these are the built-in sample answers. They have exercises of their own, so the teacher's exercise isn't
+    /// applied to them.
     is_sample: bool,
 }
 
@@ -122,7 +124,8 @@ impl GradeState {
         });
     }
 
-    /// Returns `None` if the job is cancelled.
+    /// Decodes the answers in `tables`, pausing regularly so that the page stays responsive. Returns `None` if `job` is
+    /// canceled.
     async fn read_sheets(self, tables: Vec<Table>, job: &mut Job) -> Option<Vec<Sheet>> {
         let mut progress = Progress { done: 0, total: tables.iter().map(Table::row_count).sum() };
         let mut sheets = Vec::new();
@@ -231,6 +234,8 @@ impl GradeState {
     }
 }
 
+/// Reads the bytes of a file that the teacher chose.
+///
 /// # Errors
 /// The file is too large, which is checked before reading it, or the browser can't read it.
 pub async fn read_file(file: &File) -> Result<Vec<u8>, OpenError> {

@@ -4,7 +4,7 @@ use js_sys::{Date, Promise};
 use leptos::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
-/// How long to compute between pauses.
+/// How long a long-running job computes before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 40.0;
 
 /// Runs one job at a time. Starting a job cancels the previous one, and so does leaving the page.
@@ -37,7 +37,7 @@ impl Job {
         self.slot.0.try_get_value() != Some(self.id)
     }
 
-    /// Whether the job should pause now.
+    /// Whether the job has used up its time slice and should yield to the browser.
     pub fn is_slice_over(&self) -> bool {
         Date::now() - self.slice_start >= SLICE_MS
     }

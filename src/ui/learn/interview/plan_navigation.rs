@@ -40,7 +40,7 @@ impl PlanPosition {
     }
 }
 
-/// The context that tells the pages of a study plan where they stand.
+/// A context that holds the open page's position in a study plan, or `None` outside a plan.
 #[derive(Clone, Copy)]
 pub struct ActivePlan(Memo<Option<PlanPosition>>);
 

@@ -26,7 +26,7 @@ pub enum AppendError {
     StorageUnavailable,
 }
 
-/// Saves `scenes` after the user's own. The saved scenes are unchanged if this fails.
+/// Appends `scenes` to the user's saved scenes. The saved scenes are unchanged if this fails.
 pub fn append(scenes: &Scenes) -> Result<(), AppendError> {
     let all = merge_scenes(&load().unwrap_or_default(), scenes)?;
     if save(&all.to_json()) { Ok(()) } else { Err(AppendError::StorageUnavailable) }

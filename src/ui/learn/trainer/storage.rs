@@ -39,7 +39,7 @@ pub fn watch() -> TrainerProgress {
     load()
 }
 
-/// Applies `change` to the saved progress. Its second argument is the current time.
+/// Applies `change` to the learner's progress and saves the result. `change` also receives the current time in seconds.
 pub fn update(change: impl FnOnce(&mut TrainerProgress, u64)) {
     let mut progress = load();
     change(&mut progress, now_s());

@@ -2,8 +2,8 @@
 
 use crate::sim::{EventId, Micros, ProcessId, RequestId, Response};
 
-/// Identifies a client write, as (its term or request ID, its value). Tells apart different writes at the same log
-/// index.
+/// A fingerprint of one client write: (the term, epoch or request ID that the protocol stored with it, the written
+/// value). Checks compare fingerprints to tell whether a log index still holds the same write.
 pub type WriteDigest = (u64, u64);
 
 /// The outcome of a request from the client's point of view.

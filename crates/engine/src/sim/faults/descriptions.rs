@@ -7,7 +7,8 @@ use super::slow_disk::DiskConfig;
 use super::{Fault, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
 use crate::sim::{MILLISECOND, MembershipChange, Micros, NodeSet, ShortText, Value};
 
-/// A uniform view of a `Fault` for parsing and serializing it: its IDs and mutable references to its fields.
+/// Describes any action (`Fault`), such as a crash, by its IDs and a list of mutable references to its parameters. This
+/// lets scenario files and URLs read and write every kind of action with the same code.
 #[derive(PartialEq, Eq, Debug)]
 pub struct ActionDescription<'a> {
     /// The action's stable number, used in shareable URLs. Never reuse a number.

@@ -145,7 +145,7 @@ impl<P: Protocol> Simulation for World<P> {
     }
 }
 
-/// The running timer that expires first.
+/// Whichever of two timers expires first. `None` stands for a timer that isn't running.
 fn earlier(one: Option<TimerProgress>, other: Option<TimerProgress>) -> Option<TimerProgress> {
     one.filter(|one| other.is_none_or(|other| one.due_at <= other.due_at)).or(other)
 }

@@ -105,7 +105,8 @@ const LINES: &[Line] = &[
         .shows(|s| s.note("too_few").map(|[present, quorum, _]| format!("present {present} < quorum {quorum}"))),
 ];
 
-/// The messages and the timers whose handlers start an election in lines of their own.
+/// The message kinds (and, in `RETRIES`, the timers) whose handlers have their own pseudocode lines for starting an
+/// election, so the general line doesn't apply to them.
 const CLAIMS: &str = "election coordinator heartbeat";
 const RETRIES: &str = "answer coordinator quorum";
 

@@ -87,7 +87,8 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("high watermark ← {}", s.after.number("commit")?))),
 ];
 
-/// The notes with which the controller records the result of an election.
+/// The space-separated IDs of the protocol events (`Note`s) with which the controller records the result of an
+/// election.
 const ELECTED: &str = "appointed appointed_nobody";
 
 fn expired_leader(s: &Step<'_>) -> Option<String> {

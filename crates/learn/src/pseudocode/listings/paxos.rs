@@ -125,7 +125,8 @@ fn ballot(state: &State, row: &str) -> Option<Term> {
     }
 }
 
-/// The ballot in the received message's fields for a round and a proposer.
+/// Reads a ballot from the message that step `s` received. `round` and `proposer` name the message fields that hold its
+/// two parts.
 fn received_ballot(s: &Step<'_>, [round, proposer]: [&str; 2]) -> Option<Term> {
     Some(Term { number: s.field(round)?, node: s.field(proposer)? as u8 })
 }
@@ -179,7 +180,8 @@ fn count_promise(s: &Step<'_>) -> Option<String> {
     Some(format!("promises from {}", s.before.tally(&[s.sender().unwrap_or(s.me)])?))
 }
 
-/// The slots that the notes with this ID refer to.
+/// Formats the Paxos log slots named in the step's protocol events with the ID `note`, such as `slot 3` or `2 slots
+/// from slot 3 on`.
 fn slots(s: &Step<'_>, note: &str) -> Option<String> {
     let slots: Vec<u64> = s.notes().filter(|(id, _)| *id == note).map(|(_, [slot, ..])| slot).collect();
     Some(match slots[..] {

@@ -156,7 +156,8 @@ fn voted_for_another(s: &Step<'_>) -> Option<String> {
     Some(format!("votedFor {} ≠ {}: reject", vote.candidate, s.sender()?))
 }
 
-/// The comparison of the candidate's last entry with the voter's that led to the given verdict.
+/// Formats the comparison of the candidate's last log entry with the voter's, such as `lastLogTerm 2 < 3`.
+/// `is_up_to_date` says whether the candidate's log passed the check.
 fn compare_logs(s: &Step<'_>, is_up_to_date: bool) -> Option<String> {
     let (term, index, own_index) = (s.field("last_term")?, s.field("last_index")?, s.before.number("last_index")?);
     let indexes = format!("lastLogIndex {index} {} {own_index}", if is_up_to_date { '≥' } else { '<' });

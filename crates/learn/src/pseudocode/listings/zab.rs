@@ -178,7 +178,8 @@ fn own_vote(s: &Step<'_>) -> Option<String> {
     Some(format!("round {}: epoch {epoch}, zxid {zxid}, sid {sid}", s.after.number("round")?))
 }
 
-/// The fields of the received vote against those of the server's own, up to the first that differs.
+/// Formats how the received vote compares with the server's own, field by field (such as epoch, zxid and server ID) up
+/// to the first that differs.
 fn compare_votes(s: &Step<'_>) -> Option<String> {
     let is_reset = joined_round(s) && !s.is_disabled("keep_old_vote");
     let (theirs, mine) = (received_vote(s)?, vote_of(if is_reset { s.at_election_start? } else { s.before })?);
