@@ -1,4 +1,4 @@
-//! Embeds the built-in exercises in the CLI, and makes the linker keep the relocations that scripts/parts.mjs needs to
+//! Embeds the built-in exercises and experiments in the CLI, and makes the linker keep the relocations that scripts/parts.mjs needs to
 //! split the wasm module into chunks.
 
 #![allow(clippy::disallowed_methods, reason = "Cargo passes the enabled features in the environment")]
@@ -12,23 +12,24 @@ fn main() -> io::Result<()> {
         println!("cargo:rustc-link-arg-bins=--emit-relocs");
     }
     if env::var_os("CARGO_FEATURE_CLI").is_some() {
-        write_exercise_list()?;
+        write_file_list("exercises", ".en.json")?;
+        write_file_list("lab", ".json")?;
     }
     Ok(())
 }
 
-/// Writes the list of (id, file contents) that src/cli/builtin.rs includes.
-fn write_exercise_list() -> io::Result<()> {
-    println!("cargo:rerun-if-changed=assets/exercises");
+/// Writes the list of (id, file contents) for a folder in `assets`, which src/cli/builtin.rs includes.
+fn write_file_list(folder: &str, suffix: &str) -> io::Result<()> {
+    println!("cargo:rerun-if-changed=assets/{folder}");
     let mut items = Vec::new();
-    for file in fs::read_dir("assets/exercises")? {
+    for file in fs::read_dir(format!("assets/{folder}"))? {
         let name = file?.file_name().to_string_lossy().into_owned();
-        if let Some(id) = name.strip_suffix(".en.json").filter(|&id| id != "index") {
-            let path = format!("concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/assets/exercises/{name}\")");
+        if let Some(id) = name.strip_suffix(suffix).filter(|&id| id != "index") {
+            let path = format!("concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/assets/{folder}/{name}\")");
             items.push(format!("({id:?}, include_str!({path}))"));
         }
     }
     items.sort();
     let directory = env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR");
-    fs::write(Path::new(&directory).join("exercises.rs"), format!("&[{}]", items.join(",\n")))
+    fs::write(Path::new(&directory).join(format!("{folder}.rs")), format!("&[{}]", items.join(",\n")))
 }

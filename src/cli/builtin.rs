@@ -4,27 +4,8 @@ use conclave_formats::document::closest_name;
 use conclave_learn::exercise::parse_exercise;
 use conclave_learn::gradebook::Library;
 
-macro_rules! experiments {
-    ($($id:literal),*) => { &[$(($id, include_str!(concat!("../../assets/lab/", $id, ".json")))),*] };
-}
-
-/// The name and file contents of each experiment in `assets/lab`.
-pub const EXPERIMENTS: &[(&str, &str)] = experiments![
-    "figure-16",
-    "figure-16-range",
-    "wide-area",
-    "split-votes",
-    "trade-off",
-    "messages",
-    "approaches",
-    "lost-majority",
-    "cheat-sheet",
-    "one-page",
-    "etcd",
-    "etcd-fast",
-    "zookeeper",
-    "recipe"
-];
+/// The name and file contents of each experiment in `assets/lab`, as listed by `build.rs`.
+pub const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lab.rs"));
 
 /// The name and file contents of each exercise in `assets/exercises`, as listed by `build.rs`.
 const EXERCISES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));

@@ -8,6 +8,7 @@ use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dom;
+use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::sim::{ProcessId, Status};
 use conclave_learn::pseudocode::Listing;
 use conclave_text::{format_instant, t};
@@ -55,7 +56,7 @@ pub fn PseudocodePanel(session: Session, access: PseudocodeAccess) -> impl IntoV
                 <NodePicker session trace/>
                 {access.can_close.then(|| view! {
                     <button class="linkish" data-act="ClosePseudocode" aria-label=t!("panel-close", panel = Panel::Pseudocode.label()) on:click=close>
-                        {t!("controls-close")}
+                        <Icon glyph=Glyph::Close/>
                     </button>
                 })}
             </div>
