@@ -131,9 +131,11 @@ gradebook-done =
     }
 gradebook-no-exercise = Keine Aufgabe
 gradebook-summary-solved = { $solved } von { $total } gelöst
+gradebook-summary-rest = Der Rest: { $list }
 gradebook-summary-not-solved = { $count } nicht gelöst
 gradebook-summary-unreadable = { $count } nicht lesbar
 gradebook-summary-missing = { $count } ohne Antwort
+gradebook-summary-flagged = Oben mitgezählt, aber bitte prüfen: { $list }
 gradebook-summary-identical = { $count } identisch mit einer anderen
 gradebook-summary-mismatched = { $count } mit Link zu einer anderen Aufgabe
 gradebook-download = CSV herunterladen

@@ -131,9 +131,11 @@ gradebook-done =
     }
 gradebook-no-exercise = No exercise
 gradebook-summary-solved = { $solved } of { $total } solved
+gradebook-summary-rest = The rest: { $list }
 gradebook-summary-not-solved = { $count } not solved
 gradebook-summary-unreadable = { $count } unreadable
 gradebook-summary-missing = { $count } missing
+gradebook-summary-flagged = Counted above, but worth checking: { $list }
 gradebook-summary-identical = { $count } identical to another
 gradebook-summary-mismatched = { $count } linked to a different exercise
 gradebook-download = Download CSV

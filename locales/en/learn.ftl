@@ -330,9 +330,12 @@ exercise-missed = A goal can no longer be met. Undo your last action or start ov
 exercise-undo-hint = Undo that action or start over.
 exercise-fault-rules = A fault counts only if it affects a working part of the cluster and isn't repaired right away.
 exercise-starts-paused = This run has scripted events, so it starts paused. Press Play when you're ready.
-exercise-showing-solution = This is the reference solution. Start over to find your own.
+exercise-showing-solution = This is the reference solution.
+exercise-find-own = Start over to find your own.
+exercise-own-run-kept = Your own run is kept. Choose “Back to my run” to return to it and its answer link.
 exercise-start-over = Start over
 exercise-show-solution = Show solution
+exercise-back-to-own-run = Back to my run
 exercise-next = Next exercise
 exercise-more = More exercises
 exercise-after-last = Next: interview prep
@@ -365,6 +368,7 @@ exercise-answer-damaged-help = Ask the student to copy the whole answer link and
 exercise-allowed-label = Allowed actions:{" "}
 exercise-allowed-all = inject any fault.
 exercise-allowed-none = repairs and writes only.
+exercise-repairs-allowed = You can always undo a fault, for example by restarting a node.
 exercise-allowed-list = { $rest } and { $last }.
 exercise-allowed-limit =
     { $action } ({ $limit ->
@@ -577,7 +581,7 @@ grade-action-over-limit =
         [one] once
        *[other] { $count } times
     }, but the limit is { $limit }.
-grade-goal-not-met = Goal not met: { $goal }.
+grade-goal-not-met = The run doesn't meet the goal “{ $goal }”.
 grade-trivial-seed = With seed { $seed }, the goal is met without any action, so the answer doesn't count.
 
 ## Scenes
@@ -591,7 +595,7 @@ scenes-first-add = Open the menu and choose “Add this moment to My scenes”.
 scenes-go-to-play = Go to Play
 scenes-add-more-hint = To add another scene, open the menu on the Play page and choose “Add this moment to My scenes”.
 scenes-lesson-title = Lesson title
-scenes-caption = Caption
+scenes-caption = Caption (a short first line becomes the slide title)
 scenes-question = Question for the class
 scenes-unlock-controls = Let students use the controls
 scenes-present = Present
@@ -599,6 +603,7 @@ scenes-present-hint = Use Page Down and Page Up, or a presentation remote, to mo
 scenes-handout = Printable handout
 scenes-open-in-play = Open in Play
 scenes-number = Scene { $number }
+scenes-position = { $lesson }, scene { $number } of { $total }
 scenes-move-up = Move scene { $number } up
 scenes-move-down = Move scene { $number } down
 scenes-remove = Remove

@@ -27,6 +27,10 @@ test("Exercises: solving shows par, an answer link and the next exercise", { at:
   assert.equal(await action(page, "NextExercise").getAttribute("href"), "#/learn/exercises/bully-takes-over");
   const link = await page.locator(".verdict-card textarea").inputValue();
   assert.match(link, /#\/learn\/exercises\/no-majority\?seed=17&answer=1\./);
+  await action(page, "Solution").click();
+  await page.locator(".feedback", { hasText: "This is the reference solution. Your own run is kept." }).waitFor();
+  await page.getByRole("button", { name: "Back to my run" }).click();
+  assert.equal(await page.locator(".verdict-card textarea").inputValue(), link);
   await open(page, link);
   await page.locator('.answer .verdict-card[data-right="true"]', { hasText: "3 faults and seed 17" }).waitFor();
   assert.equal(await page.locator(".answer-actions li").count(), 3);
@@ -39,7 +43,7 @@ test("Exercises: an answer link shows its verdict and leaves the viewer's progre
   await expectAccessible(page);
   await open(page, recordedLink("custom, not solved"));
   await page.locator("h1", { hasText: "For class 4b" }).waitFor();
-  await page.locator('.verdict-card[data-right="false"]', { hasText: "Goal not met: two nodes act as leader at once." }).waitFor();
+  await page.locator('.verdict-card[data-right="false"]', { hasText: "The run doesn't meet the goal “two nodes act as leader at once”." }).waitFor();
   assert.doesNotMatch(await savedProgress(page), /exercise\//);
 });
 

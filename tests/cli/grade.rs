@@ -60,7 +60,7 @@ fn every_answer_gets_a_row_and_a_reason() {
         ("Cleo", url_for(&reseeded), "Cleo,yes,1,,"),
         ("Dan", crash, "Dan,no,1,\"The answer uses the action “crash nodes”, which isn't allowed.\","),
         ("Eva", over_limit, "Eva,no,2,\"The answer uses the action “isolate nodes” 2 times, but the limit is 1.\","),
-        ("Fay", goal_not_met, "Fay,no,1,Goal not met: two nodes act as leader at once.,"),
+        ("Fay", goal_not_met, "Fay,no,1,The run doesn't meet the goal “two nodes act as leader at once”.,"),
         ("Gus", url_for(&resized), "Gus,no,0,\"The answer has 3 nodes, but the exercise has 5.\","),
         ("Hal", url_for(&run_with(&[])), "Hal,no,0,\"The answer is the original exercise, with no actions added.\","),
         ("Ida", "no idea".into(), "Ida,no,,The answer isn't a link to a run.,"),

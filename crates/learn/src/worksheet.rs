@@ -33,6 +33,9 @@ struct Plan {
     id: String,
     /// IDs of prediction questions, such as `raft-crash/winner`.
     predictions: Vec<String>,
+    /// The answer key's explanation for each of `predictions`, based only on what the sheet prints. `{answer}` stands
+    /// for the correct choice.
+    explanations: Vec<String>,
     /// The discussion questions to put on the worksheet, as indexes into those in the lesson's teacher notes. Lists
     /// only questions that make sense without the lesson's run.
     discussion: Vec<usize>,
@@ -63,6 +66,8 @@ pub struct PredictionTask {
     pub intro: String,
     pub figure: Figure,
     pub question: Question,
+    /// The fact that decides the question, for the answer key.
+    pub explanation: String,
     /// Opens the run at the moment of the question, so that a class can watch the answer.
     pub link: ShareLink,
     /// The winner of the latest election in the picture, or its only candidate.
@@ -105,8 +110,9 @@ impl WorksheetPlans {
         let base = id.bytes().fold(0_u64, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
         let mut predictions: Vec<PredictionTask> = Vec::new();
         let mut numbers = (0..).map(|offset| base.wrapping_add(offset));
-        for id in &plan.predictions {
-            let mut attempts = numbers.by_ref().take(MAX_ATTEMPTS).map(|n| task(&situations, id, n, sheets));
+        for (index, id) in plan.predictions.iter().enumerate() {
+            let why = plan.explanations.get(index).ok_or_else(|| WorksheetError::NoQuestion { id: id.clone() })?;
+            let mut attempts = numbers.by_ref().take(MAX_ATTEMPTS).map(|n| task(&situations, id, why, n, sheets));
             let is_independent = |new: &PredictionTask| {
                 predictions.iter().all(|other| !new.seems_to_answer(other) && !other.seems_to_answer(new))
             };
@@ -119,7 +125,13 @@ impl WorksheetPlans {
     }
 }
 
-fn task(situations: &[Situation], id: &str, n: u64, sheets: Stylesheets<'_>) -> Result<PredictionTask, WorksheetError> {
+fn task(
+    situations: &[Situation],
+    id: &str,
+    explanation: &str,
+    n: u64,
+    sheets: Stylesheets<'_>,
+) -> Result<PredictionTask, WorksheetError> {
     let generated = regenerate(situations, id, n).ok_or_else(|| WorksheetError::NoQuestion { id: id.into() })?;
     let moment = Moment { at: generated.moment.at, steps: generated.done };
     let player = replay_until(&generated.recording, SeekTarget::Moment(moment))?;
@@ -139,12 +151,29 @@ fn task(situations: &[Situation], id: &str, n: u64, sheets: Stylesheets<'_>) -> 
             choice.detail.clear();
         }
     }
+    for choice in &mut question.choices {
+        choice.detail = keep_units_together(&choice.detail);
+    }
+    let explanation = explanation.replace("{answer}", &question.answer().label);
     let link = ShareLink::from_player(&player, None);
     let elected = match nodes_with_role(player.sim(), Role::Candidate).collect::<Vec<_>>()[..] {
         [candidate] => Some(candidate),
         _ => player.sim().kernel().metrics.tenures.last().map(|tenure| tenure.process),
     };
-    Ok(PredictionTask { recording: generated.recording, intro: generated.intro, figure, question, link, elected })
+    Ok(PredictionTask {
+        recording: generated.recording,
+        intro: generated.intro,
+        figure,
+        question,
+        explanation,
+        link,
+        elected,
+    })
+}
+
+/// Joins each number to the word after it with a no-break space, so that "120 s" stays on one line.
+fn keep_units_together(text: &str) -> String {
+    ('0'..='9').fold(text.to_owned(), |text, digit| text.replace(&format!("{digit} "), &format!("{digit}\u{a0}")))
 }
 
 /// Replaces each Markdown link with its label.

@@ -6,6 +6,7 @@ use crate::ui::share::style_sheets::AppStyles;
 use conclave_learn::Figure;
 use conclave_text::t;
 use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
 use std::sync::Arc;
 
 /// Loads the style sheets that figures are drawn with.
@@ -19,11 +20,22 @@ pub fn load_styles() -> RwSignal<LoadState<Arc<AppStyles>>> {
 
 #[component]
 pub fn SheetHeading(title: String) -> impl IntoView {
+    set_footer_title(&title);
     view! {
         <header class="sheet-heading">
             <h1>{title}</h1>
             <p class="name-line">{t!("worksheet-name-and-date")}</p>
         </header>
+    }
+}
+
+/// Sets the title that the style sheet prints at the bottom of each page of a worksheet or handout.
+fn set_footer_title(title: &str) {
+    // Escaping every character keeps a teacher's own title from ending the CSS string.
+    let escaped: String = title.chars().flat_map(char::escape_unicode).filter(|c| !"u{".contains(*c)).collect();
+    if let Some(root) = document().document_element().and_then(|root| root.dyn_into::<web_sys::HtmlElement>().ok()) {
+        let value = format!("\"{}\"", escaped.replace('}', " "));
+        let _ = web_sys::HtmlElement::style(&root).set_property("--sheet-title", &value);
     }
 }
 

@@ -28,7 +28,11 @@ pub fn StepCaption(guide: Guide, signals: StageSignals) -> impl IntoView {
     };
     let position = move || {
         let (lesson, number, total) = (guide.title.get(), guide.step.get() + 1, guide.last_step() + 1);
-        t!("learn-lesson-step", lesson, number, total) + &guide.session.disabled_rules_suffix()
+        let position = match guide.has_scenes() {
+            true => t!("scenes-position", lesson, number, total),
+            false => t!("learn-lesson-step", lesson, number, total),
+        };
+        position + &guide.session.disabled_rules_suffix()
     };
     view! {
         <HeadlineBox layout=signals.layout aria_hidden=true>

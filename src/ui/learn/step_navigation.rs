@@ -26,7 +26,10 @@ pub fn StepDots(guide: Guide) -> impl IntoView {
             std::cmp::Ordering::Greater => "dot",
         };
         let current = move || (guide.step.get() == index).then_some("step");
-        let label = t!("learn-step-name", number = index + 1, title = stop.title);
+        let label = match guide.has_scenes() {
+            true => t!("lecture-scene", number = index + 1, title = stop.title),
+            false => t!("learn-step-name", number = index + 1, title = stop.title),
+        };
         view! {
             <li><button class=class aria-label=label aria-current=current title=stop.title.clone() on:click=move |_| guide.jump(index)>{index + 1}</button></li>
         }

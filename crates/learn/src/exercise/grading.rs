@@ -139,6 +139,17 @@ impl Exercise {
         is_fault(fault) && self.allow.as_ref().is_none_or(|allow| allow.iter().any(is_allowed))
     }
 
+    /// Whether students may undo faults as often as they like. An exercise can limit a repair by listing it in `allow`.
+    pub fn allows_unlimited_repairs(&self) -> bool {
+        let is_repair = |name: &str| {
+            use Fault::{Heal, HealLink, Rejoin, Restart, Resume};
+            let mut faults = ACTIONS.iter().map(|action| &action.fault);
+            faults
+                .any(|it| it.id() == name && matches!(it, Restart(_) | Resume(..) | HealLink { .. } | Rejoin(_) | Heal))
+        };
+        !self.allow.iter().flatten().any(|allowance| allowance.max.is_some() && is_repair(&allowance.name))
+    }
+
     /// Whether students may change any setting.
     pub fn allows_settings(&self) -> bool {
         self.allow.iter().flatten().any(|allowance| is_setting(&allowance.name))

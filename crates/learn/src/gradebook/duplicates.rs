@@ -1,5 +1,6 @@
 //! Detects identical answers, and students who submitted more than once.
 
+use super::grader::GradedAnswer;
 use conclave_engine::playback::Recording;
 use conclave_formats::link::ShareLink;
 use std::collections::BTreeMap;
@@ -30,6 +31,20 @@ impl<T> DistinctRuns<T> {
             group.len() - 1
         });
         &group[index].1
+    }
+}
+
+/// Flags the first of each group of identical answers too, by pointing its `same_as` at the second. The order of
+/// submission doesn't show who copied from whom.
+pub fn flag_first_of_identical(answers: &mut [GradedAnswer]) {
+    let mut seconds = BTreeMap::new();
+    for answer in answers.iter() {
+        if let Some(first) = &answer.same_as {
+            seconds.entry((answer.exercise, first.position)).or_insert_with(|| answer.student.clone());
+        }
+    }
+    for answer in answers.iter_mut().filter(|answer| answer.same_as.is_none() && answer.replay.is_some()) {
+        answer.same_as = seconds.get(&(answer.exercise, answer.student.position)).cloned();
     }
 }
 

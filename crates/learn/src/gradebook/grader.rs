@@ -25,7 +25,8 @@ pub struct GradedAnswer {
     pub faults: Option<u32>,
     /// Why the exercise isn't solved. Empty if it is.
     pub problem: String,
-    /// The first student who submitted an identical run for this exercise.
+    /// The first student who submitted an identical run for this exercise. That student's own answer has `None`,
+    /// unless `flag_first_of_identical` has been applied.
     pub same_as: Option<Student>,
     pub notes: Vec<Note>,
     /// The URL fragment that replays the run with its verdict.

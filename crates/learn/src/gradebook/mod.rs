@@ -5,7 +5,7 @@
 //! | Read the file into tables of text | `table`, `delimited`, `xlsx` |
 //! | Find the runs in each cell, and the header row | `answer`, `sheet`, `header_row`, `header_labels` |
 //! | Choose the columns and their exercises | `name_columns`, `answer_columns`, `assignment`, `library` |
-//! | Grade and report | `grader`, `duplicates`, `report` |
+//! | Grade and report | `grader`, `duplicates`, `identity_columns`, `report` |
 //!
 //! A step that finds several equally good choices returns them all, so that the caller can ask the teacher.
 
@@ -17,6 +17,7 @@ mod duplicates;
 mod grader;
 mod header_labels;
 mod header_row;
+mod identity_columns;
 mod library;
 mod name_columns;
 mod report;
@@ -28,6 +29,7 @@ mod xlsx;
 pub use answer::{ExerciseLink, find_exercise_link};
 pub use answer_columns::{Fit, best_columns, sheets_with_answers};
 pub use assignment::{Assignment, Basis, Target, assign_exercise, detect_assignments};
+pub use duplicates::flag_first_of_identical;
 pub use grader::{GradedAnswer, Note, Outcome, Student, grade_rows};
 pub use library::{ExerciseError, Library, LibraryEntry, Origin};
 pub use name_columns::{NameColumns, detect_name_columns};

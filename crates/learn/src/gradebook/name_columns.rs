@@ -145,7 +145,8 @@ fn looks_like_name(text: &str) -> bool {
         && [words.first(), words.last()].into_iter().flatten().all(is_capitalized)
 }
 
-fn is_brief(text: &str) -> bool {
+/// Whether the text is short enough to be a name or an ID rather than a sentence.
+pub(super) fn is_brief(text: &str) -> bool {
     text.split_whitespace().count() <= 5 && text.chars().count() <= 60
 }
 

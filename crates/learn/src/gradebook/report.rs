@@ -1,11 +1,14 @@
 //! Summarizes graded answers and writes them as CSV.
 
 use super::grader::{GradedAnswer, Outcome, Student};
+use super::identity_columns::identity_columns;
 use super::library::Library;
+use super::sheet::{Sheet, SheetRow, column_letter};
+use super::table::single_line;
 use conclave_text::messages::exercise_goals::row_label;
 
 const GRADE_FIELDS: [&str; 5] = ["name", "solved", "faults", "problem", "same_as"];
-const DETAIL_FIELDS: [&str; 3] = ["exercise", "notes", "replay"];
+const DETAIL_FIELDS: [&str; 4] = ["exercise", "notes", "replay", "status"];
 
 /// The totals for one exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -17,7 +20,7 @@ pub struct Summary {
     pub not_solved: usize,
     pub unreadable: usize,
     pub missing: usize,
-    /// The answers that are identical to an earlier one.
+    /// The answers that are flagged as identical to another, whatever their outcome.
     pub identical: usize,
     /// The answers whose link names a different exercise.
     pub mismatched: usize,
@@ -56,19 +59,45 @@ pub fn grades_csv(answers: &[GradedAnswer]) -> String {
 }
 
 /// Formats the grades as the CSV file that the web app downloads. Besides the fields of `grades_csv`, it has the
-/// exercise, the notes and a replay link, which starts with `app_url`.
-pub fn detailed_csv(answers: &[GradedAnswer], library: &Library, app_url: &str) -> String {
+/// exercise, the notes, a replay link that starts with `app_url`, the status, and the identifying columns of `sheet`,
+/// which must be the sheet that `answers` came from.
+pub fn detailed_csv(answers: &[GradedAnswer], sheet: &Sheet, library: &Library, app_url: &str) -> String {
+    let rows: Vec<&SheetRow> = sheet.students().collect();
+    let cell = |answer: &GradedAnswer, column: usize| {
+        rows.get(answer.student.position - 1).map_or_else(String::new, |row| single_line(row.text(column)))
+    };
+    let adds_to_name = |&column: &usize| {
+        answers.iter().any(|answer| !["", answer.student.name.as_str()].contains(&cell(answer, column).as_str()))
+    };
+    let columns: Vec<usize> = identity_columns(sheet).into_iter().filter(adds_to_name).collect();
+    let mut header: Vec<String> = GRADE_FIELDS.into_iter().chain(DETAIL_FIELDS).map(String::from).collect();
+    for &column in &columns {
+        let name = single_line(sheet.header(column));
+        let is_taken = name.is_empty() || header.iter().any(|other| other.eq_ignore_ascii_case(&name));
+        header.push(if is_taken { format!("{name} ({})", column_letter(column)).trim().to_owned() } else { name });
+    }
     let row = |answer: &GradedAnswer| {
         let mut fields = grade_fields(answer, answer.student.label(), Student::label);
         fields.extend([
             answer.exercise.map(|index| library.entries()[index].title()).unwrap_or_default(),
             answer.notes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "),
             answer.replay.as_ref().map(|fragment| format!("{app_url}{fragment}")).unwrap_or_default(),
+            status(answer.outcome).into(),
         ]);
+        fields.extend(columns.iter().map(|&column| cell(answer, column)));
         fields
     };
     // Without a byte order mark, Excel reads the file in a legacy encoding.
-    format!("\u{feff}{}", write_csv(&[&GRADE_FIELDS[..], &DETAIL_FIELDS].concat(), answers.iter().map(row)))
+    format!("\u{feff}{}", write_csv(&header, answers.iter().map(row)))
+}
+
+fn status(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Solved => "solved",
+        Outcome::NotSolved => "not_solved",
+        Outcome::Unreadable => "unreadable",
+        Outcome::Missing => "missing",
+    }
 }
 
 fn grade_fields(answer: &GradedAnswer, name: String, refer_to: impl Fn(&Student) -> String) -> Vec<String> {
@@ -81,9 +110,9 @@ fn grade_fields(answer: &GradedAnswer, name: String, refer_to: impl Fn(&Student)
     ]
 }
 
-fn write_csv(header: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
+fn write_csv(header: &[impl AsRef<str>], rows: impl Iterator<Item = Vec<String>>) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
-    writer.write_record(header).expect("writing to memory succeeds");
+    writer.write_record(header.iter().map(|name| escape_formula(name.as_ref()))).expect("writing to memory succeeds");
     for row in rows {
         writer.write_record(row.iter().map(|cell| escape_formula(cell))).expect("writing to memory succeeds");
     }

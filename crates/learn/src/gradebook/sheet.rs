@@ -187,7 +187,7 @@ impl SheetRow {
 }
 
 /// A column's name in a spreadsheet: A to Z, then AA.
-fn column_letter(column: usize) -> String {
+pub(super) fn column_letter(column: usize) -> String {
     let last = char::from(b'A' + (column % 26) as u8);
     if column < 26 { last.into() } else { format!("{}{last}", column_letter(column / 26 - 1)) }
 }

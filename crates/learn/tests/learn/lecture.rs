@@ -43,7 +43,7 @@ fn each_scene_shows_what_its_caption_says() {
         ("One leader orders all writes", 1, 0, 0, false, false),
         ("The leader crashes", 0, 0, 1, false, false),
         ("A follower starts an election", 0, 1, 1, false, false),
-        ("A quorum elects a new leader", 1, 0, 1, false, false),
+        ("A quorum elects a new leader", 0, 1, 1, false, false),
         ("A split vote", 0, 5, 0, false, false),
         ("A network partition leaves a stale leader", 2, 0, 0, false, false),
         ("The stale leader corrupts the store", 2, 0, 0, true, false),

@@ -53,7 +53,7 @@ fn every_lesson_has_predictions_and_open_questions_in_plain_text() {
     for (id, sheet) in WORKSHEETS.iter() {
         assert!(sheet.predictions.len() >= 2 && !sheet.open_questions.is_empty(), "{id}");
         let open = sheet.open_questions.iter().map(|(question, answer)| format!("{question} {answer}"));
-        let keys = sheet.predictions.iter().map(|task| task.question.answer().feedback.clone());
+        let keys = sheet.predictions.iter().map(|task| task.explanation.clone());
         for text in open.chain(keys).chain(sheet.predictions.iter().map(printed_text)) {
             assert!(
                 !["](", "\"\"", "http", "{", "**", "predict-"].iter().any(|raw| text.contains(raw)),
@@ -75,6 +75,7 @@ fn options_are_distinct_and_pictures_are_printable() {
         if std::env::var("SHOW").is_ok() {
             let (table, answer) = (&task.figure.table, task.question.answer());
             println!("{id}: {}\n  {:?}\n  => {} | {}", printed_text(task), table.rows, answer.label, answer.feedback);
+            println!("  Key: {}", task.explanation);
         }
         let labels: BTreeSet<&String> = task.question.choices.iter().map(|choice| &choice.label).collect();
         assert_eq!(labels.len(), task.question.choices.len(), "{id}: {labels:?}");
@@ -109,6 +110,18 @@ fn each_question_prints_what_decides_it() {
         assert_eq!(printed.contains("A rule is disabled"), !task.recording.disabled_rules().is_empty(), "{id}");
     }
     assert_eq!(checked.len(), 9);
+}
+
+#[test]
+fn a_key_that_cites_the_shortest_timer_agrees_with_the_table() {
+    let citing: Vec<_> = tasks().filter(|(_, task)| task.explanation.contains("has the shortest timer")).collect();
+    assert!(citing.len() >= 5);
+    for (id, task) in citing {
+        let timer = |row: &Vec<String>| row.last()?.replace(|c: char| !c.is_ascii_digit(), "").parse::<u32>().ok();
+        let timers = task.figure.table.rows.iter().filter_map(|row| Some((timer(row)?, &row[0])));
+        let (_, node) = timers.min().expect("a running timer");
+        assert!(task.explanation.starts_with(&format!("{node} has the shortest timer")), "{id}: {}", task.explanation);
+    }
 }
 
 fn leaders_in_picture(task: &PredictionTask) -> usize {

@@ -13,7 +13,7 @@ use crate::stage::{
     tally_rects, wrap_text,
 };
 use crate::stage::{has_ring, render_timer_ring};
-use conclave_engine::sim::Simulation;
+use conclave_engine::sim::{ProcessId, Simulation};
 use conclave_text::headline::{Headline, Severity, headline};
 use conclave_text::messages::captions::timestamp;
 use std::fmt::Write;
@@ -52,6 +52,10 @@ pub(super) fn render_stage(sim: &dyn Simulation, context: &ExportContext, top: f
     let _ = writeln!(body, "{}{}", render_background(&scene, &layout), render_countdown(&scene.service, &layout, now));
     let mut in_flight: Vec<VisibleMessage> = Vec::new();
     collect_visible_messages(sim.kernel(), now, &mut in_flight);
+    if context.image_size == ImageSize::Print {
+        // A printed picture has no store, so these arrows would point at nothing.
+        in_flight.retain(|message| message.id.from != ProcessId::Store && message.id.to != ProcessId::Store);
+    }
     let mut occupied: Vec<Rect> = Vec::new();
     // Draw speech bubbles last so that other messages do not cover them.
     let mut bubbles = String::new();

@@ -8,17 +8,19 @@ use leptos::html;
 use leptos::prelude::*;
 
 #[component]
-pub fn Feedback(progress: RwSignal<Progress>, par: Option<u32>, answer_url: Signal<String>) -> impl IntoView {
+pub fn Feedback(
+    progress: RwSignal<Progress>,
+    par: Option<u32>,
+    answer_url: Signal<String>,
+    has_own_run: Signal<bool>,
+) -> impl IntoView {
     let problem = |first: String, second: String| {
         view! { <p class="feedback" data-right="false" role="status"><b>{first}</b>" "{second}</p> }.into_any()
     };
     move || {
         let Progress { states, faults, outcome, is_reference_solution } = progress.get();
         match outcome {
-            Outcome::Solved if is_reference_solution => {
-                view! { <p class="feedback" data-right="true" role="status"><b>{t!("exercise-showing-solution")}</b></p> }
-                    .into_any()
-            }
+            _ if is_reference_solution => view! { <SolutionNote has_own_run/> }.into_any(),
             Outcome::Solved => view! { <SolvedCard faults par answer_url/> }.into_any(),
             Outcome::Rejected(reason) => view! { <Rejection reason/> }.into_any(),
             Outcome::WillFail(reason) => problem(t!("exercise-will-fail").into(), reason),
@@ -43,6 +45,17 @@ fn SolvedCard(faults: u32, par: Option<u32>, answer_url: Signal<String>) -> impl
             <h3>{t!("exercise-hand-in")}</h3>
             <HandIn answer_url/>
         </section>
+    }
+}
+
+/// Says that the run on the stage is the reference solution, and how to return to the student's own run.
+#[component]
+fn SolutionNote(has_own_run: Signal<bool>) -> impl IntoView {
+    let note: NodeRef<html::P> = NodeRef::new();
+    Effect::new(move |_| note.get().map(|note| reveal(&note)));
+    let way_back = move || if has_own_run.get() { t!("exercise-own-run-kept") } else { t!("exercise-find-own") };
+    view! {
+        <p class="feedback" data-right="true" role="status" node_ref=note><b>{t!("exercise-showing-solution")}</b>" "{way_back}</p>
     }
 }
 

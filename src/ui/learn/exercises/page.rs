@@ -90,7 +90,11 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, guide: G
         let end = exercise.with_value(|exercise| exercise.end_time(&run));
         start_free_play(guide, run, end);
     };
+    // The student's run and how far it had played, set aside while the solution is shown.
+    let own_run = RwSignal::new(None::<(Recording, Micros)>);
+    let has_own_run = move || own_run.with(Option::is_some);
     let restart = move || {
+        own_run.set(None);
         play(exercise.with_value(|exercise| exercise.baseline_run(seed)));
         if starts_paused {
             session.playing.set(false);
@@ -108,11 +112,22 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, guide: G
             storage::record_answer(key, true);
         }
     });
-    let show_solution = move |_| {
-        if let Some(run) = exercise.with_value(Exercise::solution_run) {
-            play(run);
+    let toggle_solution = move |_| {
+        if let Some((run, played_until)) = own_run.get_untracked() {
+            if session.open_recording(run, SeekTarget::At(played_until)).is_ok() {
+                session.playing.set(false);
+                own_run.set(None);
+            }
+        } else if let Some(solution) = exercise.with_value(Exercise::solution_run) {
+            let run = session.recording();
+            if !run.actions.is_empty() && !is_reference.get_untracked() {
+                own_run.set(Some((run, session.latest_time.get_untracked())));
+            }
+            play(solution);
         }
     };
+    let solution_label =
+        move || if has_own_run() { t!("exercise-back-to-own-run") } else { t!("exercise-show-solution") };
     let answer_url: Signal<String> = Memo::new(move |_| {
         session.panel_tick.track();
         session.generation.track();
@@ -129,7 +144,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, guide: G
             <GoalList exercise states/>
             {allowed}
             <Show when=move || is_waiting.get()><p class="feedback">{t!("exercise-starts-paused")}</p></Show>
-            <Feedback progress par answer_url/>
+            <Feedback progress par answer_url has_own_run=Signal::derive(has_own_run)/>
             {hints.into_iter().enumerate().map(hint).collect_view()}
             <div class="exercise-extras">
                 <Show when=move || !is_solved.get() && !is_reference.get()>
@@ -140,7 +155,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, guide: G
         </article>
         <nav class="pager" aria-label=t!("exercise-list-title")>
             <button class="btn" data-act="Begin" on:click=move |_| restart()>{t!("exercise-start-over")}</button>
-            {has_solution.then(|| view! { <button class="btn quiet" data-act="Solution" on:click=show_solution>{t!("exercise-show-solution")}</button> })}
+            {has_solution.then(|| view! { <button class="btn quiet" data-act="Solution" on:click=toggle_solution>{solution_label}</button> })}
             <span class="pager-count" role="status">{move || t!("exercise-fault-count", count = progress.with(|progress| progress.faults))}</span>
             <NextStep id is_solved/>
         </nav>
@@ -161,10 +176,12 @@ fn render_allowed(exercise: &Exercise) -> impl IntoView + use<> {
         Some(allowances) => exercise_page::allowed_actions(&allowances.iter().map(describe).collect::<Vec<_>>()),
         None => t!("exercise-allowed-all").into(),
     };
+    let lists_faults = exercise.allow.as_ref().is_some_and(|allow| !allow.is_empty());
+    let repairs = (lists_faults && exercise.allows_unlimited_repairs()).then_some(t!("exercise-repairs-allowed"));
     let counts_faults = exercise.goal.0.iter().flatten().any(|goal| matches!(goal, Criterion::SurvivesFaults(_)));
     view! {
         <p class="allowed">
-            <b>{t!("exercise-allowed-label")}</b>{allowed}" "{counts_faults.then_some(t!("exercise-fault-rules"))}
+            <b>{t!("exercise-allowed-label")}</b>{allowed}" "{repairs}" "{counts_faults.then_some(t!("exercise-fault-rules"))}
         </p>
     }
 }

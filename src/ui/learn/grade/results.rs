@@ -6,7 +6,7 @@ use super::state::GradeState;
 use crate::ui::files::export::download;
 use crate::ui::share::common::app_base_url;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_learn::gradebook::{GradedAnswer, Library, Outcome, Summary, detailed_csv, summarize};
+use conclave_learn::gradebook::{GradedAnswer, Library, Outcome, Sheet, Summary, detailed_csv, summarize};
 use conclave_text::t;
 use leptos::prelude::*;
 use std::sync::Arc;
@@ -33,7 +33,8 @@ pub fn Results(state: GradeState) -> impl IntoView {
     };
     let report = move || {
         let answers = state.results.get()?;
-        Some(view! { <Report answers library=state.library.get_untracked()/> })
+        let (_, sheet) = state.sheet.get_untracked()?;
+        Some(view! { <Report answers sheet library=state.library.get_untracked()/> })
     };
     view! {
         <section class="grade-results">
@@ -46,7 +47,7 @@ pub fn Results(state: GradeState) -> impl IntoView {
 }
 
 #[component]
-fn Report(answers: Arc<Vec<GradedAnswer>>, library: Arc<Library>) -> impl IntoView {
+fn Report(answers: Arc<Vec<GradedAnswer>>, sheet: Arc<Sheet>, library: Arc<Library>) -> impl IntoView {
     let summaries = summarize(&answers);
     let has_several = summaries.len() > 1;
     let totals = summaries.iter().map(|summary| render_summary(summary, &library)).collect_view();
@@ -62,7 +63,7 @@ fn Report(answers: Arc<Vec<GradedAnswer>>, library: Arc<Library>) -> impl IntoVi
     let choices = (0..).zip(filters()).map(|(index, (label, _))| Choice::new(Some(index), label)).collect();
     let on_change = Callback::new(move |index: Option<usize>| filter.set(index.unwrap_or(0)));
     let save = move |_| {
-        let csv = detailed_csv(&answers.get_value(), &library.get_value(), &app_base_url());
+        let csv = detailed_csv(&answers.get_value(), &sheet, &library.get_value(), &app_base_url());
         let _ = download("conclave-grades.csv", &csv, "text/csv");
     };
     view! {
@@ -94,20 +95,28 @@ fn title(exercise: Option<usize>, library: &Library) -> String {
 
 fn render_summary(summary: &Summary, library: &Library) -> AnyView {
     let Summary { exercise, total, solved, not_solved, unreadable, missing, identical, mismatched } = *summary;
-    let counts = [
+    let outcomes = [
         (not_solved, t!("gradebook-summary-not-solved", count = not_solved)),
         (unreadable, t!("gradebook-summary-unreadable", count = unreadable)),
         (missing, t!("gradebook-summary-missing", count = missing)),
+    ];
+    let flags = [
         (identical, t!("gradebook-summary-identical", count = identical)),
         (mismatched, t!("gradebook-summary-mismatched", count = mismatched)),
     ];
-    let details: Vec<String> = counts.into_iter().filter(|&(count, _)| count > 0).map(|(_, text)| text).collect();
+    let list = |counts: &[(usize, String)]| {
+        let texts: Vec<&str> = counts.iter().filter(|(count, _)| *count > 0).map(|(_, text)| text.as_str()).collect();
+        (!texts.is_empty()).then(|| texts.join(" · "))
+    };
+    let rest = list(&outcomes).map(|list| t!("gradebook-summary-rest", list));
+    let flagged = list(&flags).map(|list| t!("gradebook-summary-flagged", list));
     view! {
         <li>
             <span>{title(exercise, library)}</span>
             <b>{t!("gradebook-summary-solved", solved, total)}</b>
             <span class="grade-bar"><span style:width=format!("{}%", 100 * solved / total.max(1))></span></span>
-            <small>{details.join(" · ")}</small>
+            {rest.map(|text| view! { <small>{text}</small> })}
+            {flagged.map(|text| view! { <small class="grade-flagged">{text}</small> })}
         </li>
     }
     .into_any()

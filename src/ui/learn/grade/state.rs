@@ -4,8 +4,8 @@ use super::time_slice::{Job, JobSlot};
 use crate::ui::share::common::app_base_url;
 use conclave_learn::gradebook::{
     Assignment, ExerciseError, GradedAnswer, Library, MAX_FILE_BYTES, NameColumns, Sheet, SheetReader, Table,
-    TableError, assign_exercise, detect_assignments, detect_name_columns, grade_rows, read_tables, sample_csv,
-    sheets_with_answers,
+    TableError, assign_exercise, detect_assignments, detect_name_columns, flag_first_of_identical, grade_rows,
+    read_tables, sample_csv, sheets_with_answers,
 };
 use conclave_text::t;
 use leptos::prelude::*;
@@ -227,6 +227,7 @@ impl GradeState {
                 }
             }
             if !job.is_cancelled() {
+                flag_first_of_identical(&mut results);
                 self.grading.set(None);
                 self.results.set(Some(Arc::new(results)));
             }

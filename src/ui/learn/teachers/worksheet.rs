@@ -78,12 +78,12 @@ fn PredictionItem(task: PredictionTask) -> impl IntoView {
 
 #[component]
 fn AnswerKey(title: String, sheet: Worksheet) -> impl IntoView {
-    let render_prediction = |PredictionTask { question, link, .. }| {
-        let Choice { label, feedback, .. } = question.answer().clone();
+    let render_prediction = |PredictionTask { question, explanation, link, .. }| {
+        let label = question.answer().label.clone();
         view! {
             <li>
                 <p>{question.prompt}</p>
-                <p><b>{LETTERS[question.correct]}". "{label}"."</b>" "{feedback}" "{question.rule.map(|rule| rule.text)}</p>
+                <p><b>{LETTERS[question.correct]}". "{label}"."</b>" "{explanation}</p>
                 <p class="no-print"><a href=format!("#/play?s={}", link.encode())>{t!("worksheet-watch")}</a></p>
             </li>
         }

@@ -5,7 +5,7 @@ use conclave_formats::link::ShareLink;
 use conclave_learn::exercise::parse_exercise;
 use conclave_learn::gradebook::{
     Assignment, Basis, ExerciseLink, GradedAnswer, Library, Note, Origin, Sheet, Target, assign_exercise, detailed_csv,
-    detect_assignments, grade_rows, grades_csv, sample_csv, summarize,
+    detect_assignments, flag_first_of_identical, grade_rows, grades_csv, sample_csv, summarize,
 };
 
 fn builtin(library: &Library, id: &str) -> usize {
@@ -131,7 +131,8 @@ fn an_exercise_link_without_a_run_gets_its_own_reason() {
 
 #[test]
 fn copies_and_resubmissions_are_reported_and_cells_stay_text() {
-    let answers = grade(&sheet("name,link\n=A1,@right\n\"x;+1\",@right\n=A1,@also\n\u{1b}[2JCy,"));
+    let sheet = sheet("name,link\n=A1,@right\n\"x;+1\",@right\n=A1,@also\n\u{1b}[2JCy,");
+    let answers = grade(&sheet);
     assert_eq!(answers[2].notes, [Note::Resubmission(2)]);
     let expected = "name,solved,faults,problem,same_as
 '=A1,yes,1,,
@@ -140,12 +141,41 @@ x;'+1,yes,1,,'=A1
 [2JCy,no,,No answer was submitted.,
 ";
     assert_eq!(grades_csv(&answers), expected);
-    let download = detailed_csv(&answers, &own_library(), "https://example.org/");
-    let first_row = format!("'=A1,yes,1,,,Depose the leader,,{}", custom_link(EXERCISE, RIGHT));
+    let download = detailed_csv(&answers, &sheet, &own_library(), "https://example.org/");
+    let first_row = format!("'=A1,yes,1,,,Depose the leader,,{},solved", custom_link(EXERCISE, RIGHT));
     assert_eq!(
         download.lines().take(2).collect::<Vec<_>>(),
-        ["\u{feff}name,solved,faults,problem,same_as,exercise,notes,replay", &first_row]
+        ["\u{feff}name,solved,faults,problem,same_as,exercise,notes,replay,status", &first_row]
     );
+}
+
+#[test]
+fn the_download_has_a_status_and_the_identifying_columns() {
+    let sheet = sheet(
+        "Timestamp,Email,Name,=UNI,Status,Link,Comments
+2026-12-18 09:00,ann@example.org,Ann,007,late,@right,Fun
+2026-12-18 09:01,ben@example.org,Ben,=1+1,,@wrong,
+2026-12-18 09:02,cy@example.org,Cy,c3,,no idea,
+2026-12-18 09:03,di@example.org,Di,d4,,,",
+    );
+    let download = detailed_csv(&grade(&sheet), &sheet, &own_library(), "https://example.org/");
+    let endings = [
+        ",replay,status,Timestamp,Email,'=UNI,Status (E)",
+        ",solved,2026-12-18 09:00,ann@example.org,007,late",
+        ",not_solved,2026-12-18 09:01,ben@example.org,'=1+1,",
+        ",unreadable,2026-12-18 09:02,cy@example.org,c3,",
+        ",missing,2026-12-18 09:03,di@example.org,d4,",
+    ];
+    assert_eq!(download.lines().count(), endings.len());
+    assert!(download.lines().zip(endings).all(|(line, ending)| line.ends_with(ending)), "{download}");
+}
+
+#[test]
+fn the_first_of_several_identical_answers_can_be_flagged_too() {
+    let mut answers = grade(&sheet("name,link\nAnn,@right\nBen,@also\nCy,@right\nDi,@right"));
+    flag_first_of_identical(&mut answers);
+    let others: Vec<_> = answers.iter().map(|it| it.same_as.as_ref().map(|other| other.name.as_str())).collect();
+    assert_eq!(others, [Some("Cy"), None, Some("Ann"), Some("Ann")]);
 }
 
 #[test]
