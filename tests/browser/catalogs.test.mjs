@@ -42,7 +42,7 @@ test("Catalogs: an untouched visit skips the lazy catalogs, and opening Learn fe
   assert.deepEqual(fetched.filter((name) => ["learn", "lab", "logs", "paxos"].includes(name)), []);
 
   await page.locator(".pages a", { hasText: "Learn" }).click();
-  await waitForText(page, ".learn-text", "Each lesson plays a live simulation");
+  await waitForText(page, ".learn-text", "Learn leader election in short lessons");
   assert.ok(catalogNames(requests).includes("learn"));
 });
 

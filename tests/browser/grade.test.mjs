@@ -41,7 +41,8 @@ test("Grade: a dropped export is graded in place, with replay links and a downlo
   await becomes(() => results(page), ["=Ann: Solved", "<b>Ben</b>: Not solved", "Cy: Solved"]);
   assert.deepEqual([await selected(page, "NameColumn"), await selected(page, "AnswerColumn")], ["B (Name)", "C (Link)"]);
   assert.equal(await page.locator(".grade-replay a").nth(1).getAttribute("href"), `#/learn/exercises/two-leaders?answer=${WRONG}`);
-  assert.deepEqual(requests.slice(requestsBefore).filter((request) => !/\.woff2/.test(request)), []);
+  // Nothing is uploaded: the only requests are for the app's own files.
+  assert.deepEqual(requests.slice(requestsBefore).filter((request) => !/\.(woff2|wasm|css|txt)$/.test(request)), []);
   const [download] = await Promise.all([page.waitForEvent("download"), act(page, "Download").click()]);
   assert.match(readFileSync(await download.path(), "utf8"), /\nCy,yes,1,,'=Ann,/);
   await act(page, "Filter").selectOption({ label: "Not solved" });
