@@ -188,13 +188,17 @@ paxos-row-accepted = Akzeptiert
 ## Safety properties. The names stay in English; each "broken" message describes a violation.
 
 paxos-property-one_value_chosen = Agreement
-paxos-property-one_value_chosen-violated = Für Slot { $n0 } wurden zwei verschiedene Werte gewählt, mit den Ballots { $n1 } und { $n2 }. Beteiligt waren { $a } und { $b }.
+paxos-property-one_value_chosen-violated = Für Slot { $n0 } wurden zwei verschiedene Werte gewählt. Jeden hat eine Mehrheit akzeptiert.
 paxos-property-promises_survive_crashes = Durable promises
-paxos-property-promises_survive_crashes-violated = { $a } ist auf Ballot { $n0 } zurückgefallen, obwohl er Ballot { $n1 } zugesagt hatte.
+paxos-property-promises_survive_crashes-violated = { $a } ist auf einen niedrigeren Ballot zurückgefallen, als er zugesagt hatte.
 paxos-property-accepted_is_safe = Safe proposals
-paxos-property-accepted_is_safe-violated = { $b } hat mit Ballot { $n2 } einen neuen Wert für Slot { $n0 } akzeptiert, obwohl der Wert von { $a } aus Ballot { $n1 } noch gewählt werden konnte.
+paxos-property-accepted_is_safe-violated = { $b } hat einen neuen Wert für Slot { $n0 } akzeptiert, obwohl der Wert von { $a } aus einem niedrigeren Ballot noch gewählt werden konnte.
 paxos-property-one_value_per_ballot = One value per ballot
-paxos-property-one_value_per_ballot-violated = { $a } und { $b } haben mit Ballot { $n1 } unterschiedliche Werte für Slot { $n0 } akzeptiert.
+paxos-property-one_value_per_ballot-violated =
+    { $nodes ->
+        [one] { $a } hat mit Ballot { $n1 } zwei verschiedene Werte für Slot { $n0 } akzeptiert.
+       *[other] { $a } und { $b } haben mit Ballot { $n1 } unterschiedliche Werte für Slot { $n0 } akzeptiert.
+    }
 paxos-property-chosen_was_asked_for = Validity
 paxos-property-chosen_was_asked_for-violated = Slot { $n0 } enthält einen Wert, den kein Client vorgeschlagen hat.
 paxos-property-learned_is_chosen = Learner safety

@@ -216,7 +216,11 @@ raft-row-reads_pending = Offene Leseanfragen
 ## Safety properties. The names stay in English; each "broken" message describes a violation.
 
 raft-property-one_leader_per_term = Election Safety
-raft-property-one_leader_per_term-violated = { $a } und { $b } wurden beide in Term { $n0 } zum Leader gewählt.
+raft-property-one_leader_per_term-violated =
+    { $nodes ->
+        [one] { $a } wurde in Term { $n0 } zweimal zum Leader gewählt.
+       *[other] { $a } und { $b } wurden beide in Term { $n0 } zum Leader gewählt.
+    }
 raft-property-leader_append_only = Leader Append-Only
 raft-property-leader_append_only-violated = { $a } hat als Leader von Term { $n0 } Eintrag { $n1 } im eigenen Log überschrieben oder gelöscht.
 raft-property-logs_agree = Log Matching

@@ -188,13 +188,17 @@ paxos-row-accepted = Accepted
 ## Safety properties. The names stay in English; each "broken" message describes a violation.
 
 paxos-property-one_value_chosen = Agreement
-paxos-property-one_value_chosen-violated = Two different values were chosen for slot { $n0 }, in ballots { $n1 } and { $n2 }. The conflict involves { $a } and { $b }.
+paxos-property-one_value_chosen-violated = Two different values were chosen for slot { $n0 }. Each was accepted by a majority.
 paxos-property-promises_survive_crashes = Durable promises
-paxos-property-promises_survive_crashes-violated = { $a } reverted to ballot { $n0 } after promising ballot { $n1 }.
+paxos-property-promises_survive_crashes-violated = { $a } fell back to a lower ballot than it had promised.
 paxos-property-accepted_is_safe = Safe proposals
-paxos-property-accepted_is_safe-violated = { $b } accepted a new value for slot { $n0 } in ballot { $n2 }, although { $a }'s value from ballot { $n1 } could still be chosen.
+paxos-property-accepted_is_safe-violated = { $b } accepted a new value for slot { $n0 }, although { $a }'s value from a lower ballot could still be chosen.
 paxos-property-one_value_per_ballot = One value per ballot
-paxos-property-one_value_per_ballot-violated = { $a } and { $b } accepted different values for slot { $n0 } in ballot { $n1 }.
+paxos-property-one_value_per_ballot-violated =
+    { $nodes ->
+        [one] { $a } accepted two different values for slot { $n0 } in ballot { $n1 }.
+       *[other] { $a } and { $b } accepted different values for slot { $n0 } in ballot { $n1 }.
+    }
 paxos-property-chosen_was_asked_for = Validity
 paxos-property-chosen_was_asked_for-violated = Slot { $n0 } holds a value that no client proposed.
 paxos-property-learned_is_chosen = Learner safety

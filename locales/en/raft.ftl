@@ -216,7 +216,11 @@ raft-row-reads_pending = Pending reads
 ## Safety properties. The names stay in English; each "broken" message describes a violation.
 
 raft-property-one_leader_per_term = Election Safety
-raft-property-one_leader_per_term-violated = { $a } and { $b } were both elected leader in term { $n0 }.
+raft-property-one_leader_per_term-violated =
+    { $nodes ->
+        [one] { $a } was elected leader twice in term { $n0 }.
+       *[other] { $a } and { $b } were both elected leader in term { $n0 }.
+    }
 raft-property-leader_append_only = Leader Append-Only
 raft-property-leader_append_only-violated = { $a } overwrote or deleted entry { $n1 } in its own log while it was the leader of term { $n0 }.
 raft-property-logs_agree = Log Matching

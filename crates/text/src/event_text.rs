@@ -246,6 +246,11 @@ pub fn numbered_argument(process: ProcessId, numbers: &[u64; 3], key: &str) -> O
 }
 
 fn describe_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, verb: &str) -> String {
+    // If ballots aren't unique to a proposer, their proposer field is 0, which is not a node.
+    format_message(words, sim, message, verb).replace("·N0", "")
+}
+
+fn format_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, verb: &str) -> String {
     let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
     let field = |key: &str| format_field(kind.fields, &message.values, key);
     let value = |key: &str| match key {

@@ -2,6 +2,7 @@
 
 pub mod actions;
 pub mod results_table;
+mod rule_effect;
 pub mod session_pair;
 pub mod side_view;
 pub mod url_sync;

@@ -1,5 +1,6 @@
 //! Two sessions on a shared clock: advancing or seeking one also moves the other.
 
+use super::rule_effect::play_past_earlier_violations;
 use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::reactive::SetIfChanged;
 use crate::ui::routing::{browser_url, navigation};
@@ -67,6 +68,9 @@ impl SessionPair {
         }
         if let Some(stop) = request.view.stop {
             navigation::pause_at(left, stop);
+            if untrack(|| pair.rule_label(0)).is_some() {
+                play_past_earlier_violations(left, stop);
+            }
         }
         if request.view.autoplay && !prefers_reduced_motion() {
             left.play();

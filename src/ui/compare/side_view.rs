@@ -1,6 +1,7 @@
 //! One side of a comparison: its algorithm picker, headline, stage and timeline.
 
 use super::actions::SelectedMessageActions;
+use super::rule_effect::RuleEffect;
 use super::session_pair::SessionPair;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
@@ -79,6 +80,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                 </HeadlineBox>
                 <SessionStage session signals mode=StageMode::ReadOnly id=stage_id/>
             </div>
+            {(side == 1).then(|| view! { <RuleEffect pair/> })}
             <p class="lane-note" role="status">{move || note.get()}</p>
             <SelectedMessageActions session/>
             <Show when=move || panels.is_open(Panel::Messages)>

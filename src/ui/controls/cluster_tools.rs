@@ -55,7 +55,7 @@ pub fn ClusterTools(session: Session, signals: StageSignals) -> impl IntoView {
             >
                 <Icon glyph=Glyph::Log/>{t!("tools-replicated-logs")}
             </button>
-            <PseudocodeButton/>
+            <PseudocodeButton with_icon=true/>
         </div>
     }
 }

@@ -50,7 +50,11 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     // A shared link can bring its own faults instead of a preset schedule.
     let custom_option = move || {
         let is_custom = pair.comparison.with(|comparison| comparison.schedule.is_none());
-        is_custom.then(|| view! { <option value="">{t!("compare-scenario-from-link")}</option> })
+        let label = match pair.rule_label(0) {
+            Some(_) => t!("counterexample-scenario"),
+            None => t!("compare-scenario-from-link"),
+        };
+        is_custom.then(|| view! { <option value="">{label}</option> })
     };
     let option = |&FaultSchedule { id, .. }| view! { <option value=id>{compare_page::scenario_label(id)}</option> };
     let panels = Overlays::from_context().panels;

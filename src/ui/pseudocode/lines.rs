@@ -1,6 +1,8 @@
 //! The listing: one row per line, with its highlight, its deciding values and the switch for its rule.
 
 use super::trace::Trace;
+use crate::ui::search::dialog_state::SearchDialogState;
+use crate::ui::search::saved_result::open_example;
 use crate::ui::session::Session;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::roving_focus::move_roving_focus;
@@ -8,6 +10,7 @@ use conclave_learn::pseudocode::{Execution, Line, Listing};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
@@ -60,10 +63,21 @@ fn Row(session: Session, trace: Trace, index: usize, line: &'static Line, tab_st
             ></button>
         })
     };
+    let search = SearchDialogState::from_context();
     let effect = move || {
-        let (id, _) = switch.filter(|_| is_disabled.get())?;
+        let (id, position) = switch.filter(|_| is_disabled.get())?;
         let text = t!("pseudocode-disabled", effect = session.words().name("without", id));
-        Some(view! { <p class="code-notice">{text}</p> })
+        let example_button = search.filter(|_| trace.access.can_disable_rules.get()).map(|search| {
+            let on_click = move |_| {
+                spawn_local(async move {
+                    if open_example(session, search, 1 << position).await.is_err() {
+                        session.show_notice(t!("notice-load-failed").into());
+                    }
+                });
+            };
+            view! { <button class="btn" data-act="FindFromLine" on:click=on_click>{t!("pseudocode-find-counterexample")}</button> }
+        });
+        Some(view! { <p class="code-notice">{text}{example_button}</p> })
     };
     view! {
         <li

@@ -9,6 +9,7 @@ use crate::ui::app::overlays::Overlays;
 use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
+use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_formats::url::Controls;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -53,7 +54,7 @@ impl PseudocodeAccess {
 
 /// A button that opens and closes the pseudocode panel.
 #[component]
-pub fn PseudocodeButton() -> impl IntoView {
+pub fn PseudocodeButton(#[prop(optional)] with_icon: bool) -> impl IntoView {
     let panels = Overlays::from_context().panels;
     view! {
         <button
@@ -62,6 +63,7 @@ pub fn PseudocodeButton() -> impl IntoView {
             aria-pressed=move || panels.is_open(Panel::Pseudocode).to_string()
             on:click=move |_| panels.toggle(Panel::Pseudocode)
         >
+            {with_icon.then(|| view! { <Icon glyph=Glyph::Code/> })}
             {t!("menu-pseudocode")}
         </button>
     }

@@ -9,7 +9,7 @@ use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_engine::sim::{ProcessId, Status};
+use conclave_engine::sim::{DISABLED_RULES_KEY, Fault, ProcessId, Status};
 use conclave_learn::pseudocode::Listing;
 use conclave_text::{format_instant, t};
 use leptos::prelude::*;
@@ -105,12 +105,17 @@ fn describe_decision(session: Session, trace: Trace) -> String {
         let kernel = sim.kernel();
         kernel.topology.contains(process).then(|| kernel.statuses[kernel.topology.slot(process)])
     });
-    match status {
+    let decision = match status {
         Some(Status::Down) => t!("pseudocode-decided-down", node, time),
         Some(Status::Paused) => t!("pseudocode-decided-paused", node, time),
         _ if trace.selected().is_some() || trace.clicked_line.get().is_some() => t!("pseudocode-decided", node, time),
         _ => t!("pseudocode-following", node, time),
-    }
+    };
+    let have_rules_changed = session.with_sim(|sim| {
+        let mut later_actions = sim.history().actions.iter().rev().take_while(|action| action.at >= at);
+        later_actions.any(|action| matches!(action.fault, Fault::ChangeSetting(_, DISABLED_RULES_KEY, _)))
+    });
+    if have_rules_changed { t!("pseudocode-before-rule-change", decision) } else { decision }
 }
 
 /// Describes the routine work that the process has done since its decision, such as handling a heartbeat.

@@ -3,6 +3,8 @@
 use super::dialog_state::{SearchDialogState, SearchResult};
 use super::harm_view::HarmTable;
 use super::saved_result::clear_result;
+use crate::ui::app::open_panels::Panel;
+use crate::ui::app::overlays::Overlays;
 use crate::ui::autosave;
 use crate::ui::session::Session;
 use crate::ui::widgets::dom;
@@ -21,6 +23,8 @@ use std::fmt::Write;
 
 /// Approximate wall-clock duration of a replay from the start to the outcome.
 const REPLAY_DURATION: Micros = 12 * SECOND;
+/// Matches a window that is too narrow for both this panel and the pseudocode. style/pseudocode.css has the same query.
+const ONE_PANEL_QUERY: &str = "(max-width:99.9em)";
 
 #[component]
 pub fn CounterexamplePanel(session: Session, dialog: SearchDialogState) -> impl IntoView {
@@ -134,11 +138,21 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, result: Searc
     let SearchResult { report, likelihoods } = result;
     let walkthrough = Walkthrough::new(session, report.clone());
     let title: NodeRef<html::H2> = NodeRef::new();
+    let panels = Overlays::from_context().panels;
     Effect::new(move |_| {
-        if let Some(title) = title.get() {
-            let _ = title.focus();
-            reveal(".tale-cause");
+        let Some(title) = title.get() else { return };
+        if window().match_media(ONE_PANEL_QUERY).ok().flatten().is_some_and(|query| query.matches()) {
+            panels.set_open(Panel::Pseudocode, false);
         }
+        // The panel is hidden until the pseudocode is gone.
+        request_animation_frame(move || {
+            let _ = title.focus();
+            // On a narrow screen, the panel is below the page.
+            if let Some(panel) = dom::query(".tale") {
+                panel.scroll_into_view();
+            }
+        });
+        reveal(".tale-cause");
     });
     let close = move |_| {
         clear_result();
@@ -152,7 +166,7 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, result: Searc
         view! {
             <li class:tale-cause=!notes.is_empty() class:tale-end=index == walkthrough.outcome()>
                 <button class="why-step" aria-current=is_current on:click=move |_| walkthrough.go_to(index)>
-                    <span class="ev-at">{format_instant(at)}</span>
+                    <span class="ev-at">{t!("counterexample-step-time", ms = format_instant(at))}</span>
                     <span>{text.to_owned()}</span>
                 </button>
                 {notes.clone().into_iter().map(|note| view! { <p>{note}</p> }).collect_view()}
@@ -177,6 +191,7 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, result: Searc
             </div>
             <div class="tale-facts">
                 {report.property.clone().map(|property| view! { <p class="tale-property">{t!("counterexample-property", property)}</p> })}
+                <p class="tale-outcome">{report.outcome.clone()}</p>
                 {report.recording.disabled_rules().into_iter().map(disabled_rule).collect_view()}
             </div>
             <HarmTable session kind=report.view/>

@@ -2,7 +2,7 @@
 
 use crate::ui::panels::replicated_logs::LogComparison;
 use crate::ui::session::Session;
-use conclave_engine::sim::{ProcessId, Simulation, Status, WorkerStage};
+use conclave_engine::sim::{DisplayValue, ProcessId, Simulation, Status, WorkerStage};
 use conclave_formats::counterexample::HarmView;
 use conclave_render::stage::build_log_table;
 use conclave_text::{Words, role_title, sentence_case, t};
@@ -18,6 +18,7 @@ pub fn HarmTable(session: Session, kind: HarmView) -> impl IntoView {
     // While the nodes have no logs to compare, the table shows their roles.
     let heading = move || match kind {
         HarmView::Store => t!("counterexample-view-store"),
+        HarmView::Values => t!("counterexample-view-values"),
         _ if logs.with(Option::is_some) => t!("counterexample-view-logs"),
         _ => t!("counterexample-view-votes"),
     };
@@ -42,7 +43,7 @@ fn render_columns(columns: Vec<Column>) -> impl IntoView {
     view! { <table><thead><tr>{headings}</tr></thead><tbody>{rows}</tbody></table> }
 }
 
-/// The nodes' roles, with their votes or their fencing tokens. Omits columns that are empty for every node.
+/// The nodes' roles, with their votes, accepted values or fencing tokens. Omits columns that are empty for every node.
 fn node_columns(words: &Words, sim: &dyn Simulation, kind: HarmView) -> Vec<Column> {
     let kernel = sim.kernel();
     let column = |heading: &str, cell: &dyn Fn(ProcessId, usize) -> Option<String>| {
@@ -70,6 +71,14 @@ fn node_columns(words: &Words, sim: &dyn Simulation, kind: HarmView) -> Vec<Colu
         columns
             .push(column(t!("counterexample-column-token"), &|_, slot| Some(kernel.workers[slot].token?.to_string())));
         columns.push(column(t!("counterexample-column-store"), &store_verdict));
+    } else if kind == HarmView::Values {
+        let accepted = |node, _| {
+            sim.inspect(node).rows.into_iter().find_map(|row| match row.value {
+                DisplayValue::Text(text) if row.id == "accepted" => Some(text),
+                _ => None,
+            })
+        };
+        columns.push(column(t!("counterexample-column-accepted"), &accepted));
     } else {
         let vote = |node, _| Some(sim.inspect(node).vote.filter(|vote| vote.binding)?.candidate.to_string());
         columns.push(column(&sentence_case(words.term_word()), &|_, slot| {

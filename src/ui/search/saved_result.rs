@@ -106,3 +106,12 @@ chunk! { search:
         }
     }
 }
+
+chunk! { search:
+    /// Opens the built-in example for the one rule in the bit mask `rule`, or shows a notice that says why it has none.
+    pub fn open_example(session: Session, dialog: SearchDialogState, rule: u64) -> () {
+        if let Err(error) = open_result(session, dialog, EXAMPLE_GOAL, &rule.to_string()) {
+            session.show_notice(error.to_string());
+        }
+    }
+}

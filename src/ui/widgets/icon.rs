@@ -69,6 +69,7 @@ impl Glyph {
     pub const SwitchOff: Glyph =
         Glyph("<rect x='2' y='5.5' width='16' height='9' rx='4.5'/><circle class='solid' cx='6.6' cy='10' r='2.2'/>");
     pub const Log: Glyph = Glyph("<path d='M2.5 4h15v4.5h-15zM7.5 4v4.5M12.5 4v4.5M2.5 11.5h10V16h-10zM7.5 11.5V16'/>");
+    pub const Code: Glyph = Glyph("<path d='M6 6l-4 4 4 4M14 6l4 4-4 4M11.3 4.5l-2.6 11'/>");
     pub const Search: Glyph = Glyph("<circle cx='8.8' cy='8.8' r='5.4'/><path d='M12.8 12.8l4.2 4.2'/>");
     pub const Menu: Glyph = Glyph("<path d='M3 5.5h14M3 10h14M3 14.5h14'/>");
 }

@@ -38,6 +38,8 @@ pub enum HarmView {
     /// Each node's role, term and vote.
     Votes,
     Logs,
+    /// The value that each acceptor has accepted in each slot.
+    Values,
     Store,
 }
 
@@ -61,6 +63,10 @@ const LEADERSHIP_INVARIANTS: [&str; 16] = [
     "watches_fire",
 ];
 
+/// The invariants that are violated by conflicting values, which a table of ballots or terms can't show.
+const VALUE_INVARIANTS: [&str; 4] =
+    ["one_value_chosen", "one_value_per_ballot", "accepted_is_safe", "learned_is_chosen"];
+
 impl Harm {
     /// Selects the part of the cluster's state, such as the votes, to display as evidence of this harm. `violated` is
     /// the ID of the invariant that the run violates, if any.
@@ -69,6 +75,7 @@ impl Harm {
             (Harm::Symptom(Symptom::LeaderFenced), _) | (_, Some("store_tokens_never_go_back")) => HarmView::Store,
             (Harm::Goal(goal), _) if goal.needs_workload() => HarmView::Store,
             (Harm::Symptom(Symptom::WriteStalled) | Harm::Goal(Goal::LostWrite | Goal::StaleRead), _) => HarmView::Logs,
+            (_, Some(id)) if VALUE_INVARIANTS.contains(&id) => HarmView::Values,
             (_, Some(id)) if !LEADERSHIP_INVARIANTS.contains(&id) => HarmView::Logs,
             _ => HarmView::Votes,
         }

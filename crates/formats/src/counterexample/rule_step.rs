@@ -33,6 +33,20 @@ pub struct RuleStep {
     pub with_rule: Option<String>,
 }
 
+impl RuleStep {
+    /// The first step, up to time `until`, at which two runs differ. `enabled` is the scenario `disabled` with some of
+    /// its disabled rules enabled. `None` if it enables no rule, or if the runs don't differ.
+    pub fn first_between(words: &Words, disabled: &Scenario, enabled: &Scenario, until: Micros) -> Option<RuleStep> {
+        let rules = disabled.disabled_rule_mask() & !enabled.disabled_rule_mask();
+        if rules == 0 || disabled.algorithm != enabled.algorithm {
+            return None;
+        }
+        let (without, with) = (Replay::new(disabled)?.at_time(until), Replay::new(enabled)?.at_time(until));
+        let first = first_difference(without.sim.as_ref(), with.sim.as_ref())?;
+        compare_step(words, rules, first, &without, &with)
+    }
+}
+
 /// A replay of a counterexample, in which disabled rules can be enabled between two simulation steps.
 struct Replay {
     sim: Box<dyn Simulation>,
@@ -92,7 +106,7 @@ impl Counterexample {
         if !is_in_time(self.rules, 0) {
             // The rule took effect when the processes started, before the first step.
             let first = first_difference(disabled.sim.as_ref(), enabled.sim.as_ref())?;
-            return self.compare_step(words, self.rules, first, &disabled, &enabled);
+            return compare_step(words, self.rules, first, &disabled, &enabled);
         }
         let (mut step, mut too_late) = (0, disabled.scheduler.steps);
         while step + 1 < too_late {
@@ -103,7 +117,7 @@ impl Counterexample {
         let rules = single_rules.into_iter().find(|&rule| is_in_time(rule, step)).unwrap_or(self.rules);
         let with_rule = self.enabled_from(rules, step)?;
         let first = with_rule.sim.event_count();
-        self.compare_step(words, rules, first, &disabled, &with_rule.after_steps(step + 1))
+        compare_step(words, rules, first, &disabled, &with_rule.after_steps(step + 1))
     }
 
     /// Replays the counterexample for `step` simulation steps, then enables the disabled rules in the bit mask `rules`.
@@ -112,34 +126,27 @@ impl Counterexample {
         run.sim.override_disabled_rules(self.scenario.disabled_rule_mask() & !rules);
         Some(run)
     }
+}
 
-    /// Describes how the simulation step that starts with event `first` differs between the replays `without` and
-    /// `with` the rules in the bit mask `rules`.
-    fn compare_step(
-        &self,
-        words: &Words,
-        rules: u64,
-        first: EventId,
-        without: &Replay,
-        with: &Replay,
-    ) -> Option<RuleStep> {
-        let (without, with) = (without.sim.as_ref(), with.sim.as_ref());
-        let (instead, changes_state) = distinct_effect(words, first, with, without).unzip();
-        // A process can log a reason and still act. Then the reason isn't about the rule.
-        let reason = |sim: &dyn Simulation| sim.history().event(first)?.reason;
-        let reason = reason(with).filter(|&own| Some(own) != reason(without) && changes_state != Some(true));
-        let with_rule = match (instead, reason.map(|reason| words.name("reason", reason.0))) {
-            (Some(event), Some(reason)) => Some(t!("counterexample-event-because", event, reason)),
-            (None, Some(reason)) => Some(t!("counterexample-nothing-because", reason)),
-            (event, None) => event,
-        };
-        Some(RuleStep {
-            trigger: describe_event(words, without, without.history().event(first)?),
-            rules: disabled_rule_ids(self.scenario.algorithm.switches(), rules).collect(),
-            without_rule: distinct_effect(words, first, without, with).map(|(text, _)| text),
-            with_rule,
-        })
-    }
+/// Describes how the simulation step that starts with event `first` differs between the replays `without` and
+/// `with` the rules in the bit mask `rules`.
+fn compare_step(words: &Words, rules: u64, first: EventId, without: &Replay, with: &Replay) -> Option<RuleStep> {
+    let (without, with) = (without.sim.as_ref(), with.sim.as_ref());
+    let (instead, changes_state) = distinct_effect(words, first, with, without).unzip();
+    // A process can log a reason and still act. Then the reason isn't about the rule.
+    let reason = |sim: &dyn Simulation| sim.history().event(first)?.reason;
+    let reason = reason(with).filter(|&own| Some(own) != reason(without) && changes_state != Some(true));
+    let with_rule = match (instead, reason.map(|reason| words.name("reason", reason.0))) {
+        (Some(event), Some(reason)) => Some(t!("counterexample-event-because", event, reason)),
+        (None, Some(reason)) => Some(t!("counterexample-nothing-because", reason)),
+        (event, None) => event,
+    };
+    Some(RuleStep {
+        trigger: describe_event(words, without, without.history().event(first)?),
+        rules: disabled_rule_ids(without.switches(), rules).collect(),
+        without_rule: distinct_effect(words, first, without, with).map(|(text, _)| text),
+        with_rule,
+    })
 }
 
 fn is_violated(sim: &dyn Simulation, id: &str) -> bool {

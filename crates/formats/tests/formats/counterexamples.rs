@@ -6,7 +6,9 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::search::{Goal, Search, reported_violation};
 use conclave_engine::sim::{DEFAULT_CAPACITY, SECOND, Simulation};
 use conclave_formats::RunSource;
-use conclave_formats::counterexample::{Counterexample, ExampleError, Harm, HarmView, builtin_example, preferred_goal};
+use conclave_formats::counterexample::{
+    Counterexample, ExampleError, Harm, HarmView, RuleStep, builtin_example, preferred_goal,
+};
 use conclave_formats::document::{find_rule_mask, format_scenario_json, parse_scenario};
 use conclave_formats::report::{CounterexampleReport, replay_to};
 use conclave_text::Words;
@@ -145,4 +147,26 @@ fn saved_counterexample_runs_past_the_default_duration_to_its_violation() {
     };
     assert!(end("same_epoch") > 12 * SECOND);
     assert_eq!(end("no_truncation"), 10 * SECOND, "a run without a violation keeps the default duration");
+}
+
+#[test]
+fn a_violation_does_not_set_a_node_or_a_ballot_against_itself() {
+    let twice = example_report("raft", "lead_before_writing");
+    assert_eq!(twice.outcome, "Election Safety violated: N1 was elected leader twice in term 1.");
+    assert!(example_report("raft", "plurality").outcome.contains("N3 and N1 were both elected"));
+    let two_values = example_report("paxos", "promises_forgotten");
+    assert!(two_values.outcome.ends_with("chosen for slot 1. Each was accepted by a majority."));
+    assert_eq!(two_values.view, HarmView::Values);
+    assert!(!to_text(&example_report("paxos", "ballots_shared")).contains("N0"));
+}
+
+#[test]
+fn a_comparison_diverges_where_the_enabled_rule_rejects_the_vote() {
+    let algorithm = Algorithm::by_id("raft").expect("an algorithm");
+    let rule = find_rule_mask("no_log_check", algorithm).expect("a rule");
+    let example = builtin_example(algorithm, rule).expect("an example");
+    let (words, enabled) = (Words::for_algorithm("raft"), example.with_rules_enabled());
+    let step = RuleStep::first_between(&words, &example.scenario, &enabled, example.end).expect("a difference");
+    assert!(step.with_rule.is_some_and(|text| text.starts_with("N2 rejects N3's RequestVote")));
+    assert!(RuleStep::first_between(&words, &enabled, &enabled, example.end).is_none());
 }

@@ -377,6 +377,7 @@ fn violation_details(words: &Words, invariant: &InvariantStatus, violation: Viol
     Some(message.format(|key| match key {
         "a" => process(0),
         "b" => process(1),
+        "nodes" => Some(if process(0) == process(1) { "1" } else { "2" }.into()),
         _ => numbered_argument(violation.processes[0].unwrap_or(ProcessId::Store), &violation.numbers, key),
     }))
 }

@@ -20,7 +20,7 @@ const LINES: &[Line] = &[
         .rules("R-4")
         .begins_election()
         .shows(|s| Some(format!("currentTerm {} → {}", s.before.term()?, s.after.term()?))),
-    line("  after TimeoutNow: tell voters to ignore their leader")
+    line("  in a leadership transfer: ask voters to skip line 13")
         .rules("R-24")
         .switch("no_force")
         .when(&[Received("timeout_now")]),
@@ -57,10 +57,7 @@ const LINES: &[Line] = &[
         .switch("compare_length_only")
         .when(&[Reason("log_not_up_to_date"), If(|s| !s.is_disabled("no_log_check"))]),
     line("  if I have a higher priority and as long a log: reject").rules("R-5b").when(&[Rule("R-5b")]),
-    line("  grant; unless it is a PreVote, votedFor ← candidateId")
-        .rules("R-5 R-6 R-18 R-19")
-        .when(&[NoReason])
-        .shows(grant),
+    line("  otherwise grant; for RequestVote, set votedFor").rules("R-5 R-6 R-18 R-19").when(&[NoReason]).shows(grant),
     line("    reset the election timer only in this case")
         .rules("R-4")
         .switch("restart_timer_anyway")
