@@ -136,6 +136,7 @@ learn-mock-resume-at = Weiter bei Teil { $number } von { $total }
 learn-mock-how = Beantworte jeden Teil laut, bevor die Zeit abläuft. Lies dann die Musterantwort und hake ab, welche Punkte du genannt hast. Dein Stand wird gespeichert, du kannst also jederzeit unterbrechen.
 learn-mock-answer-aloud = Antworte laut, bevor du dir die Musterantwort ansiehst.
 learn-mock-model-answer = Musterantwort
+learn-mock-model-answers = Musterantworten
 learn-mock-key-points = Hake ab, welche Punkte du genannt hast
 learn-mock-related-question = Mehr dazu, mit Simulation
 learn-mock-start = Starten
@@ -166,7 +167,7 @@ plan-activity-read = Musterantwort und Simulation
 plan-activity-answer = Laut antworten, dann vergleichen
 plan-activity-mock = Probeinterview mit Musterantworten
 plan-activity-sheet = Zusammenfassung auf einer Seite lesen
-plan-time-note = Die Zeiten gelten für etwa 200 gelesene Wörter pro Minute, ohne die Anschlussfragen. Dein Fortschritt wird in diesem Browser gespeichert. Ein Schritt, der in beiden Plänen vorkommt, zählt für beide.
+plan-time-note = Die Zeiten gelten für etwa 200 gelesene Wörter pro Minute, ohne die Anschlussfragen. Dein Fortschritt wird in diesem Browser gespeichert. Eine beantwortete Frage gilt auch als gelesen, eine gelesene aber nicht als beantwortet.
 
 ## Teacher notes
 
@@ -236,10 +237,13 @@ cheat-sheet-column-paused = Externer Store ohne Fencing beschädigt (Pause)
 cheat-sheet-column-token = Fencing-Token
 cheat-sheet-column-used-by = Im Einsatz bei
 cheat-sheet-damage-note = Die Spalten „beschädigt“ betreffen einen externen Store ohne Fencing, nicht die Daten des Algorithmus. Die Leader-Wahl allein schützt ihn nicht.
+cheat-sheet-skip-table = Tabelle überspringen
+cheat-sheet-scroll-hint = Scrolle die Tabelle seitwärts, um alle Spalten zu sehen →
 cheat-sheet-unfenced = Läufen ohne Fencing
 cheat-sheet-myth = Irrtum:
 cheat-sheet-fact = Richtig:
 cheat-sheet-method = Die beiden Spalten „beschädigt“ zählen Läufe, in denen ein veralteter Leader neuere Daten in einem Store ohne Fencing überschrieben hat. Im einen Fall erreicht der Leader nur noch den Store. Im anderen pausiert er 4 s mitten im Schreiben. Fencing verhindert beides, sofern der Algorithmus ein Token liefert. Failover-Dauer und Nachrichten (ohne Heartbeats) sind Mediane vom Absturz bis zum neuen Leader. Alle Läufe nutzen fünf Knoten, 10 bis 20 ms Latenz, 1 s Timeout zur Ausfallerkennung und dieselben 100 Seeds. Jede Zahl verlinkt einen Lauf in diesem Simulator.
+cheat-sheet-outliers = Zab ist schneller, weil ein Absturz die Verbindungen des Leaders schließt und die Follower nicht auf den Timeout warten. Bei einer Partition tritt ein ZooKeeper-Client nach zwei Dritteln des Session-Timeouts zurück, bevor ein Nachfolger beginnt. Ein Raft-Leader braucht dafür bis zu zwei Election-Timeouts und überlappt oft mit dem Nachfolger.
 cheat-sheet-reproduce = Zahlen selbst nachmessen
 cheat-sheet-further-reading = Zum Weiterlesen
 
@@ -672,6 +676,8 @@ predict-facts = Was du weißt
 predict-fact-value = { $name }: { $value }.
 predict-fact-rule-disabled = Eine Regel ist abgeschaltet. { $effect }
 predict-fact-first-timeout = Der erste Timeout läuft in { $span } ab.
+predict-fact-node-timeout = Bei { $who } läuft der Timeout in { $span } ab.
+predict-fact-node-state = { $who } läuft ebenfalls. { $detail }
 predict-fact-lease-expiry = Die Lease des Leaders läuft frühestens in { $span } ab.
 predict-fact-session-expiry = Die Session des Leaders läuft in { $span } ab.
 predict-fact-fencing-on = Der Store prüft Fencing-Tokens.

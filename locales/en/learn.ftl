@@ -136,6 +136,7 @@ learn-mock-resume-at = Continue at part { $number } of { $total }
 learn-mock-how = Answer each part out loud before the timer runs out. Then read the model answer and check off the points you covered. Your place is saved, so you can leave and come back.
 learn-mock-answer-aloud = Answer out loud before you look at the model answer.
 learn-mock-model-answer = Model answer
+learn-mock-model-answers = Model answers
 learn-mock-key-points = Check off the points you covered
 learn-mock-related-question = Read more and see it simulated
 learn-mock-start = Start
@@ -166,7 +167,7 @@ plan-activity-read = Model answer and simulation
 plan-activity-answer = Answer out loud, then compare
 plan-activity-mock = Mock interview with model answers
 plan-activity-sheet = Read the one-page summary
-plan-time-note = Times assume that you read about 200 words per minute and skip the follow-up questions. Your progress is saved in this browser, and a step that is in both plans counts for both.
+plan-time-note = Times assume that you read about 200 words per minute and skip the follow-up questions. Your progress is saved in this browser. Answering a question also counts as reading it, but reading doesn't count as answering.
 
 ## Teacher notes
 
@@ -236,10 +237,13 @@ cheat-sheet-column-paused = Unfenced external store corrupted (pause)
 cheat-sheet-column-token = Fencing token
 cheat-sheet-column-used-by = Used by
 cheat-sheet-damage-note = The “corrupted” columns describe an external store with fencing off, not the algorithm's own data. Leader election alone doesn't protect such a store.
+cheat-sheet-skip-table = Skip the table
+cheat-sheet-scroll-hint = Scroll the table sideways to see all columns →
 cheat-sheet-unfenced = runs without fencing
 cheat-sheet-myth = Myth:
 cheat-sheet-fact = Fact:
 cheat-sheet-method = The two “corrupted” columns count runs in which a stale leader overwrote newer data in a store with fencing off. In the partition column, the leader is partitioned from everything but the store. In the pause column, the leader pauses for 4 s in the middle of a write. Fencing prevents corruption in both cases, provided the algorithm supplies a token. Failover times and message counts (excluding heartbeats) are medians, measured from the crash until a new leader is elected. All runs use five nodes, 10 to 20 ms latency, a 1 s failure detection timeout and the same 100 seeds. Each number links to a run in this simulator.
+cheat-sheet-outliers = Zab fails over sooner because a crash closes the leader's connections, so its followers don't wait for the timeout. In a partition, a ZooKeeper client stops leading after two thirds of its session timeout, before a successor can start. A Raft leader can take two election timeouts to step down, so it often overlaps with its successor.
 cheat-sheet-reproduce = Reproduce these numbers
 cheat-sheet-further-reading = Further reading
 
@@ -694,6 +698,9 @@ predict-facts = What you know
 predict-fact-value = { $name }: { $value }.
 predict-fact-rule-disabled = A rule is disabled. { $effect }
 predict-fact-first-timeout = The first node times out in { $span }.
+predict-fact-node-timeout = { $who } times out in { $span }.
+# $detail is one or more sentences about the node's state.
+predict-fact-node-state = { $who } is also running. { $detail }
 predict-fact-lease-expiry = The leader's lease can expire in { $span } at the earliest.
 predict-fact-session-expiry = The leader's session expires in { $span }.
 predict-fact-fencing-on = The store checks fencing tokens.

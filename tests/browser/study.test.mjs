@@ -45,7 +45,7 @@ test("Study: progress from before the course is kept", { at: "#/learn", before: 
 test("Study: the 15-minute plan leads from page to page and keeps its progress", { at: "#/learn/interview", seconds: 90 }, async ({ page }) => {
   await action(page, "Continue").click();
   await heading(page, "How would you elect a leader");
-  await page.locator(".plan-next a", { hasText: "split brain" }).click();
+  await action(page, "NextInPlan").click();
   await heading(page, "split brain");
   await page.reload();
   await page.locator(".plan-position", { hasText: "Step 2 of 5" }).click();
@@ -68,13 +68,15 @@ test("Study: a mock interview survives Back and reload", { at: "#/learn/intervie
   await action(page, "Phase").click();
   assert.match(await page.locator(".aloud").textContent(), /RPO of zero and an RTO of thirty seconds/);
   await page.locator(".point input").last().check();
-  await page.locator('.prompt a[href^="#/learn/interview/"]').click();
-  await heading(page, "two data centers");
-  await page.goBack();
-  await becomes(checked, [false, true]);
   await action(page, "Phase").click();
   await page.reload();
   await page.locator(".prompt", { hasText: "Part 2 of 5" }).locator(".countdown").waitFor();
+  await action(page, "Phase").click();
+  await page.locator(".point input").first().check();
+  await page.locator('.prompt a[href^="#/learn/interview/"]').click();
+  await heading(page, "heartbeat interval");
+  await page.goBack();
+  await becomes(checked, [true, false]);
   await action(page, "Previous").click();
   await becomes(checked, [false, true]);
   await expectAccessible(page);

@@ -26,7 +26,7 @@ pub struct InterviewCard {
     /// Checklist of points that an answer should cover.
     #[serde(default)]
     pub points: Vec<String>,
-    /// A complete answer that takes about 90 seconds to say.
+    /// A complete answer that takes about 90 seconds to say. Blank lines separate its paragraphs.
     #[serde(rename = "aloud")]
     pub model_answer: String,
     #[serde(rename = "strong")]
@@ -63,7 +63,7 @@ pub struct Prompt {
     #[serde(rename = "say")]
     pub text: String,
     pub seconds: u64,
-    /// A complete answer to say out loud.
+    /// A complete answer to say out loud. Blank lines separate its paragraphs.
     #[serde(rename = "aloud")]
     pub model_answer: String,
     /// Points that the interviewer listens for.
@@ -72,6 +72,16 @@ pub struct Prompt {
     /// Id of an interview practice question (card) that covers the topic in depth, or empty.
     #[serde(default, rename = "see")]
     pub card_id: String,
+    /// For each point of `rubric`, the id of the card that covers it, or an empty string if no card does.
+    #[serde(default, rename = "see_points")]
+    pub point_card_ids: Vec<String>,
+}
+
+impl Prompt {
+    /// The id of the interview question (card) that covers the rubric point with the index `point`, if any.
+    pub fn card_for_point(&self, point: usize) -> Option<&str> {
+        self.point_card_ids.get(point).map(String::as_str).filter(|id| !id.is_empty())
+    }
 }
 
 /// One leader election approach in the interview cheat sheet's comparison table. A test generates the measured columns

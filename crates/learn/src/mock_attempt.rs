@@ -80,23 +80,24 @@ impl MockAttempt {
         }
     }
 
-    /// The rubric points that the candidate didn't check, each with its prompt.
-    pub fn missed_points<'a>(&self, mock: &'a MockInterview) -> Vec<(&'a Prompt, &'a str)> {
+    /// The rubric points that the candidate didn't check, each with the id of the card that covers it, if any.
+    pub fn missed_points<'a>(&self, mock: &'a MockInterview) -> Vec<(&'a str, Option<&'a str>)> {
         let mut missed = Vec::new();
         for (index, prompt) in mock.prompts.iter().enumerate() {
             let unchecked = prompt.rubric.iter().enumerate().filter(|&(point, _)| !self.is_covered(index, point));
-            missed.extend(unchecked.map(|(_, text)| (prompt, text.as_str())));
+            missed.extend(unchecked.map(|(point, text)| (text.as_str(), prompt.card_for_point(point))));
         }
         missed
     }
 
-    /// Records in `progress` one result for each interview question that the prompts are based on. A question counts as
-    /// missed if any of its rubric points is unchecked.
+    /// Records in `progress` one result for each interview question that covers a rubric point. A question counts as
+    /// missed if any of the points that it covers is unchecked.
     fn record_results(&self, mock: &MockInterview, progress: &mut TrainerProgress, now: u64) {
         let missed = self.missed_points(mock);
-        let card_ids: BTreeSet<&str> = mock.prompts.iter().map(|prompt| prompt.card_id.as_str()).collect();
+        let card_ids: BTreeSet<&str> =
+            mock.prompts.iter().flat_map(|prompt| &prompt.point_card_ids).map(String::as_str).collect();
         for card_id in card_ids.into_iter().filter(|id| !id.is_empty()) {
-            let is_correct = missed.iter().all(|(prompt, _)| prompt.card_id != card_id);
+            let is_correct = missed.iter().all(|&(_, missed_card)| missed_card != Some(card_id));
             progress.record_answer(&card_key(card_id), is_correct, now);
         }
         progress.record_finished(&mock_key(&mock.id), now);

@@ -39,18 +39,45 @@ pub fn card_key(card_id: &str) -> String {
     format!("interview/{card_id}")
 }
 
+/// The id under which `TrainerProgress` stores whether an interview question was answered out loud, not just read.
+fn answer_key(card_id: &str) -> String {
+    format!("answered/{card_id}")
+}
+
+/// Records that the candidate has read an interview question's model answer and, if `has_answered`, answered the
+/// question first. `now` is the wall-clock time in seconds.
+pub fn finish_card(progress: &mut TrainerProgress, card_id: &str, has_answered: bool, now: u64) {
+    progress.record_finished(&card_key(card_id), now);
+    if has_answered {
+        progress.record_finished(&answer_key(card_id), now);
+    }
+}
+
 /// The id under which `TrainerProgress` stores whether a mock interview was ever finished.
 pub(crate) fn mock_key(mock_id: &str) -> String {
     format!("mock/{mock_id}")
 }
 
 impl PlanStep {
-    /// The id under which `TrainerProgress` stores this step. Plans share progress on the pages they have in common.
+    /// The id under which `TrainerProgress` stores this step. Plans share progress on the steps they have in common.
     pub fn key(&self) -> String {
         match self.activity {
-            Activity::Read | Activity::Answer => card_key(&self.id),
+            Activity::Read => card_key(&self.id),
+            Activity::Answer => answer_key(&self.id),
             Activity::Mock => mock_key(&self.id),
             Activity::CheatSheet => self.id.clone(),
+        }
+    }
+
+    /// Records that the candidate has moved on to the next step. This finishes any step but a mock interview, which
+    /// counts only after its last part. `now` is the wall-clock time in seconds.
+    pub fn leave(&self, progress: &mut TrainerProgress, now: u64) {
+        match self.activity {
+            Activity::Read | Activity::Answer => {
+                finish_card(progress, &self.id, self.activity == Activity::Answer, now)
+            }
+            Activity::CheatSheet => progress.record_finished(&self.key(), now),
+            Activity::Mock => {}
         }
     }
 

@@ -7,6 +7,7 @@ use super::teacher_notes::print;
 use conclave_learn::interview::{Measurement, Myth, TradeOffRow, parse_index, parse_trade_offs};
 use conclave_text::messages::cheat_sheet;
 use conclave_text::t;
+use leptos::html;
 use leptos::prelude::*;
 
 #[component]
@@ -67,15 +68,25 @@ pub fn CheatSheetPage() -> impl IntoView {
         }
         .into_any()
     });
+    let below_table: NodeRef<html::Div> = NodeRef::new();
+    let skip_table = move |_| {
+        if let Some(element) = below_table.get_untracked() {
+            let _ = element.focus();
+            element.scroll_into_view_with_bool(true);
+        }
+    };
     view! {
         <article class="learn-paper sheet">
             <p class="crumb no-print"><a href="#/learn">{t!("learn-all-lessons")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
             <h1>{t!("cheat-sheet-title")}</h1>
             <StepGoal/>
+            <p class="go sheet-skip no-print"><button class="btn" data-act="SkipTable" on:click=skip_table>{t!("cheat-sheet-skip-table")}</button></p>
             <p class="sheet-note">{t!("cheat-sheet-damage-note")}</p>
+            <p class="sheet-note sheet-scroll-hint no-print">{t!("cheat-sheet-scroll-hint")}</p>
             {table}
             <p class="src">{t!("cheat-sheet-method")}" "<a class="no-print" href=cheat_sheet::EXPERIMENT_URL>{t!("cheat-sheet-reproduce")}</a></p>
-            {facts}
+            <p class="src">{t!("cheat-sheet-outliers")}</p>
+            <div class="sheet-facts" tabindex="-1" node_ref=below_table>{facts}</div>
             <NextStepButton/>
         </article>
     }

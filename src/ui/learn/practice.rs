@@ -65,8 +65,8 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
         None => ().into_any(),
         Some(Ok(question)) => view! {
             {storage::load().needs_review(&format!("practice/{}", question.id)).then(|| view! { <p class="aside-line">{t!("learn-practice-review")}</p> })}
-            <p class="caption">{question.intro.clone()}</p>
-            <Prediction guide question=question.question.clone() on_answer=Some(on_answer)/>
+            <p class="caption"><b>{algorithm_name(question.recording.scenario.algorithm.id())}":"</b>" "{question.intro.clone()}</p>
+            <Prediction guide question=question.with_node_facts() on_answer=Some(on_answer)/>
         }
         .into_any(),
         Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
@@ -74,6 +74,13 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     };
     let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
     let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
+    let on_main_button = move |_| match untrack(|| guide.is_answer_pending()) {
+        true => guide.reveal_answer(),
+        false => seed.update(|seed| *seed += 1),
+    };
+    let main_label =
+        move || if guide.is_answer_pending() { t!("learn-show-answer") } else { t!("learn-next-question") };
+    let is_answered = move || guide.is_answer_pending() || guide.revealed.get();
     let score_text = move || match storage::watch().practice_score() {
         (_, 0) => t!("learn-no-answers-yet").into(),
         (correct, total) => t!("learn-score", correct, total = total),
@@ -88,7 +95,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
                     <select class="pick" data-act="Family" on:change=on_algorithm_change>
                         <option value="">{t!("learn-any")}</option>
                         {algorithms.into_iter().map(|id| {
-                            let name = Words::for_algorithm(&id).algorithm_name(&id);
+                            let name = algorithm_name(&id);
                             view! { <option value=id>{name}</option> }
                         }).collect_view()}
                     </select>
@@ -106,10 +113,14 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
             {render_question}
         </article>
         <nav class="pager" aria-label=t!("learn-practice")>
-            <button class="btn primary" data-act="Deal" on:click=move |_| seed.update(|seed| *seed += 1)>{t!("learn-next-question")}</button>
+            <button class="btn" class:primary=is_answered data-act="Deal" on:click=on_main_button>{main_label}</button>
             <span class="pager-count" role="status">{score_text}</span>
         </nav>
     }
+}
+
+fn algorithm_name(id: &str) -> String {
+    Words::for_algorithm(id).algorithm_name(id)
 }
 
 /// Picks a practice question: one answered incorrectly that is due for review, or else a new one from the templates in

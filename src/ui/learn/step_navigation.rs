@@ -69,18 +69,20 @@ pub fn StepQuestion(guide: Guide) -> impl IntoView {
 }
 
 /// The walkthrough's Back and Next buttons, around `children`. With `show_questions`, Next becomes Skip while the
-/// step's question is unanswered.
+/// step's question is unanswered, and Show answer while the run plays toward the result.
 #[component]
 pub fn Pager(guide: Guide, #[prop(default = false)] show_questions: bool, children: Children) -> impl IntoView {
     let at_start = move || guide.step.get() == 0 && guide.mode.get() == GuideMode::Held && !guide.revealed.get();
-    let at_end = move || guide.step.get() >= guide.last_step();
+    let at_end = move || guide.step.get() >= guide.last_step() && !guide.is_answer_pending();
     let is_question_open = move || {
         guide.stops.track();
         show_questions
             && !guide.revealed.get()
+            && !guide.is_answer_pending()
             && guide.step_definition(guide.step.get()).is_some_and(|step| step.question_kind.is_some())
     };
     let next_label = move || match guide.mode.get() {
+        _ if guide.is_answer_pending() => t!("learn-show-answer"),
         GuideMode::Running => t!("learn-skip-ahead"),
         _ if is_question_open() => t!("learn-skip"),
         _ => t!("learn-next"),

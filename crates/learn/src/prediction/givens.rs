@@ -1,13 +1,14 @@
 //! Lists the facts that a learner needs to answer a question but can't read from the picture of the cluster.
 
+use super::Choice;
 use super::fork::Fork;
-use super::node_choices::format_message;
+use super::node_choices::{format_message, node_detail};
 use super::questions::highest_token;
-use super::timeouts::{first_expiring_timeout, has_setting, leader_expiry};
-use crate::facts::floor_to_ms;
+use super::timeouts::{first_expiring_timeout, has_setting, is_timeout_race, leader_expiry, running_timeouts};
+use crate::facts::{floor_to_ms, status};
 use conclave_engine::sim::{
-    Action, DISABLED_RULES_KEY, FencingMode, Field, Job, Micros, NetworkConfig, ProcessId, Settings, Simulation, Value,
-    disabled_rule_ids,
+    Action, DISABLED_RULES_KEY, FencingMode, Field, Job, Micros, NetworkConfig, ProcessId, Settings, Simulation,
+    Status, Value, disabled_rule_ids,
 };
 use conclave_text::{Words, describe_fault, format_duration, format_setting, t};
 
@@ -53,6 +54,25 @@ pub fn question_facts(before: &dyn Simulation, after: &Fork, kind: &str) -> Vec<
     let upcoming = upcoming.filter(|action| action.fault.id() != "read");
     facts.extend(upcoming.map(|action| describe_upcoming(after, action)));
     facts
+}
+
+/// For a question that asks which node times out or wins, describes the running nodes that aren't among its `choices`.
+/// `fork` is the run when the question is asked.
+pub fn unlisted_nodes(fork: &Fork, kind: &str, choices: &[Choice]) -> Vec<String> {
+    if !matches!(kind, "first" | "winner") {
+        return Vec::new();
+    }
+    let sim = fork.sim.as_ref();
+    let is_unlisted = |node: ProcessId| choices.iter().all(|choice| choice.label != node.to_string());
+    if kind == "first" || is_timeout_race(sim) {
+        let timeouts = running_timeouts(sim).into_iter().filter(|timeout| is_unlisted(timeout.node));
+        let spans = timeouts.map(|timeout| (timeout.node.to_string(), format_duration(floor_to_ms(timeout.remaining))));
+        return spans.map(|(who, span)| t!("predict-fact-node-timeout", who, span)).collect();
+    }
+    let nodes = sim.kernel().topology.nodes().filter(|&node| is_unlisted(node) && status(sim, node) == Status::Up);
+    let details = nodes.map(|node| (node.to_string(), node_detail(fork, node, false)));
+    let details = details.filter(|(_, detail)| !detail.is_empty());
+    details.map(|(who, detail)| t!("predict-fact-node-state", who, detail)).collect()
 }
 
 /// The facts that a printed picture of a run leaves out: disabled rules and the state of the store.

@@ -1,5 +1,7 @@
 //! Generates practice questions by running template situations with new seeds.
 
+use super::fork::Fork;
+use super::givens::unlisted_nodes;
 use super::{Moment, Question};
 use crate::content::{ContentError, parse_list};
 use crate::facts::{Claim, Fact, claims};
@@ -71,6 +73,17 @@ pub struct PracticeQuestion {
     pub done: u64,
     pub intro: String,
     pub question: Question,
+}
+
+impl PracticeQuestion {
+    /// The question for a page that has no table of the nodes. Its facts also cover the nodes that aren't choices.
+    pub fn with_node_facts(&self) -> Question {
+        let mut question = self.question.clone();
+        if let (Some((_, kind)), Ok(fork)) = (self.id.split_once('/'), Fork::at(&self.recording, self.moment)) {
+            question.facts.extend(unlisted_nodes(&fork, kind, &question.choices));
+        }
+        question
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

@@ -66,6 +66,21 @@ fn a_race_is_won_by_the_clearly_shortest_time_shown() {
 }
 
 #[test]
+fn practice_gives_the_state_of_every_node_that_could_win() {
+    let expected = [
+        ("raft-start/first", "times out in", 5),
+        ("raft-crash/winner", "times out in", 4),
+        ("paxos-crash/winner", "times out in", 4),
+        ("zab-start/winner", "Last zxid", 5),
+    ];
+    for (id, fact, running) in expected {
+        let question = regenerate(&situations(), id, 1).expect("a question").with_node_facts();
+        let shown = question.facts.iter().chain(question.choices.iter().map(|choice| &choice.detail));
+        assert_eq!(shown.filter(|text| text.contains(fact)).count(), running, "{id}");
+    }
+}
+
+#[test]
 fn the_timeout_shown_is_when_the_winner_starts_its_election() {
     for each in QUESTIONS.iter() {
         let answer = each.question.answer();

@@ -43,6 +43,16 @@ fn there_are_at_least_25_cards_and_each_is_complete() {
 }
 
 #[test]
+fn model_answers_are_split_into_short_paragraphs() {
+    let index = load_index();
+    let cards = index.questions.iter().map(|summary| load_card(&summary.id).model_answer);
+    let prompts = index.mocks.iter().flat_map(|mock| &mock.prompts).map(|prompt| prompt.model_answer.clone());
+    for answer in cards.chain(prompts) {
+        assert!(answer.split("\n\n").all(|paragraph| paragraph.split_whitespace().count() <= 90), "{answer}");
+    }
+}
+
+#[test]
 fn every_card_claim_holds_in_its_run() {
     let verbose = std::env::var("SHOW").is_ok();
     let mut problems = Vec::new();
@@ -95,11 +105,10 @@ fn mock_interview_prompts_have_time_limits_and_link_to_existing_cards() {
         assert!(mock.prompts.len() >= 4, "{}", mock.id);
         for prompt in &mock.prompts {
             assert!((60..=600).contains(&prompt.seconds) && !prompt.rubric.is_empty());
-            assert!(
-                prompt.card_id.is_empty() || index.questions.iter().any(|summary| summary.id == prompt.card_id),
-                "{}",
-                prompt.card_id
-            );
+            assert_eq!(prompt.point_card_ids.len(), prompt.rubric.len(), "{}", prompt.text);
+            for id in prompt.point_card_ids.iter().chain([&prompt.card_id]) {
+                assert!(id.is_empty() || index.questions.iter().any(|summary| summary.id == *id), "{id}");
+            }
         }
     }
 }

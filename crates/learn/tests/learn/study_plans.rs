@@ -61,6 +61,23 @@ fn plans_start_with_the_essentials_and_add_up_to_their_names() {
 }
 
 #[test]
+fn answering_a_question_counts_as_reading_it_but_not_the_reverse() {
+    let index = load_index();
+    let [short, long] = ["15-minutes", "60-minutes"].map(|id| index.plan(id).expect("a plan"));
+    let mut progress = TrainerProgress::default();
+    short.steps.iter().for_each(|step| step.leave(&mut progress, 1_000));
+    assert_eq!(short.current(&progress), None);
+    let finished: Vec<&str> =
+        long.steps.iter().filter(|step| step.is_finished(&progress)).map(|step| step.id.as_str()).collect();
+    assert_eq!(finished, ["sheet"]);
+
+    let mut progress = TrainerProgress::default();
+    long.steps.iter().for_each(|step| step.leave(&mut progress, 1_000));
+    assert_eq!(short.current(&progress), None);
+    assert_eq!(long.current(&progress).map(|step| step.activity), Some(Activity::Mock));
+}
+
+#[test]
 fn every_step_fits_into_its_stated_time() {
     let index = load_index();
     for step in index.plans.iter().flat_map(|plan| &plan.steps) {
@@ -117,9 +134,9 @@ fn a_mock_interview_keeps_its_answers_and_records_each_question_once() {
         attempt.advance(&mock, &mut progress, 1_000);
     }
     assert_eq!(attempt.phase(&mock), MockPhase::Summary);
-    assert_eq!(attempt.missed_points(&mock).len(), 1);
+    assert!(matches!(attempt.missed_points(&mock)[..], [(_, Some("gc-pause"))]));
     assert!(progress.is_finished("mock/scheduler") && progress.needs_review("interview/gc-pause"));
-    assert_eq!(progress.totals("interview/"), (4, 3, 1));
+    assert_eq!(progress.totals("interview/"), (5, 4, 1));
     attempt.advance(&mock, &mut progress, 1_000);
     assert_eq!(attempt, MockAttempt::default());
 }

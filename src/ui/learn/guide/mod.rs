@@ -149,6 +149,7 @@ impl Guide {
     pub fn open_paused(&self, recording: Recording, at: SeekTarget) {
         if self.session.open_recording(recording, at).is_ok() {
             self.record_action_count();
+            self.destination.set_value(None);
             self.mode.set(GuideMode::Held);
             self.revealed.set(false);
         }
@@ -196,8 +197,12 @@ impl Guide {
         self.pause_at(step);
     }
 
-    /// Plays on to the next step, or jumps there if playback is already under way.
+    /// Plays on to the next step, or jumps there if playback is already under way. If the user is waiting for the
+    /// answer to a question, reveals it instead.
     pub fn next(&self) {
+        if untrack(|| self.is_answer_pending()) {
+            return self.reveal_answer();
+        }
         let next = self.step.get_untracked() + 1;
         let Some(stop) = self.stop(next) else { return };
         let now = self.session.now.get_untracked();
@@ -226,6 +231,28 @@ impl Guide {
             return self.on_arrival();
         }
         self.play_to(destination, question.resolved_at - now);
+    }
+
+    /// Whether the user has answered a prediction question and hasn't seen the result yet.
+    pub fn is_answer_pending(&self) -> bool {
+        self.session.undoable_action.track();
+        let is_under_way = matches!(self.mode.get(), GuideMode::Running | GuideMode::Free);
+        // A lesson hides its question once the user changes the run.
+        let is_hidden = self.is_modified() && self.stops.with(|stops| !stops.is_empty());
+        !self.revealed.get()
+            && is_under_way
+            && !is_hidden
+            && matches!(self.destination.get_value(), Some(Destination::Outcome(..)))
+    }
+
+    /// Shows the result of the pending prediction question without waiting for playback.
+    pub fn reveal_answer(&self) {
+        if self.is_modified() {
+            // The deciding event may no longer be part of this run.
+            self.revealed.set(true);
+        } else {
+            self.on_arrival();
+        }
     }
 
     /// Replays from the previous step, or from the question to its answer if one was just revealed.

@@ -1,11 +1,10 @@
 //! An interview question: two minutes to answer, then a model answer next to a run that demonstrates it.
 
 use super::countdown::Countdown;
-use super::plan_navigation::NextStepButton;
 use super::self_rating::SelfRating;
 use crate::ui::learn::content_loader::{fetch, render_loaded};
 use crate::ui::learn::guide::Guide;
-use crate::ui::learn::linked_text::render_linked;
+use crate::ui::learn::linked_text::{render_linked, render_paragraphs};
 use crate::ui::learn::step_navigation::{Pager, StepPanel};
 use crate::ui::routing::browser_url;
 use conclave_learn::interview::{InterviewCard, THINKING_TIME_S, parse_card};
@@ -72,7 +71,7 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
             let render_follow_up = |(q, a): (String, String)| view! { <dt>{q}</dt><dd>{render_linked(&a)}</dd> };
             view! {
                 <h2>{t!("trainer-model-answer")}</h2>
-                <blockquote class="aloud">{render_linked(&question.model_answer)}</blockquote>
+                <blockquote class="aloud">{render_paragraphs(&question.model_answer)}</blockquote>
                 <h2>{t!("learn-key-points")}</h2>
                 <ul class="points">{question.points.clone().into_iter().map(point).collect_view()}</ul>
                 <SelfRating card_id=id.clone() has_answered=!skip_question/>
@@ -84,7 +83,6 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
                     <p><a href=format!("#/learn/{}/1", question.lesson)>{t!("learn-related-lesson")}</a></p>
                 })}
                 {(!question.lab.is_empty()).then(|| view! { <p><a href=format!("#/lab/{}", question.lab)>{t!("incident-compare-recovery")}</a></p> })}
-                <NextStepButton/>
                 <h2>{t!("learn-follow-ups")}</h2>
                 <dl class="qa">{question.follow_ups.clone().into_iter().map(render_follow_up).collect_view()}</dl>
                 <p class="src">{t!("learn-sources-label")}{render_linked(&question.sources)}</p>

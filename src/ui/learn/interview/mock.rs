@@ -4,10 +4,10 @@ use super::countdown::Countdown;
 use super::plan_navigation::NextStepButton;
 use super::rubric::{RubricChecklist, render_results};
 use crate::ui::learn::content_loader::{fetch, render_loaded, render_not_found};
-use crate::ui::learn::linked_text::render_linked;
+use crate::ui::learn::linked_text::render_paragraphs;
 use crate::ui::learn::trainer::storage;
 use conclave_learn::TrainerProgress;
-use conclave_learn::interview::{MockInterview, parse_index};
+use conclave_learn::interview::{MockInterview, Prompt, parse_index};
 use conclave_learn::mock_attempt::{MockAttempt, MockPhase};
 use conclave_text::t;
 use leptos::html;
@@ -51,7 +51,7 @@ fn MockInterviewView(mock: MockInterview) -> impl IntoView {
             MockPhase::Answering(index) => render_prompt(mock, index, render_countdown(mock, index)),
             MockPhase::Reviewing(index) => render_prompt(mock, index, render_review(mock, index)),
             MockPhase::Summary => {
-                view! { <p class="lead">{t!("learn-mock-over")}</p>{render_results(mock)}<NextStepButton/> }.into_any()
+                view! { <p class="lead">{t!("learn-mock-over")}</p>{render_results(mock)}{render_model_answers(mock)}<NextStepButton/> }.into_any()
             }
         })
     };
@@ -91,6 +91,16 @@ fn render_prompt(mock: &MockInterview, index: usize, body: AnyView) -> AnyView {
     view! { <section class="prompt"><h2>{heading}</h2><p class="question">{text}</p>{body}</section> }.into_any()
 }
 
+/// Lists all prompts, each of which expands to show its model answer.
+fn render_model_answers(mock: &MockInterview) -> AnyView {
+    let render_answer = |prompt: &Prompt| {
+        let (text, answer) = (prompt.text.clone(), render_paragraphs(&prompt.model_answer));
+        view! { <details class="hint-box mock-answer"><summary>{text}</summary><blockquote class="aloud">{answer}</blockquote></details> }
+    };
+    let answers = mock.prompts.iter().map(render_answer).collect_view();
+    view! { <h2>{t!("learn-mock-model-answers")}</h2>{answers} }.into_any()
+}
+
 fn render_countdown(mock: &MockInterview, index: usize) -> AnyView {
     let seconds = storage::load().mock_attempt(&mock.id).seconds_left(&mock.prompts[index], storage::now_s());
     view! { <Countdown seconds/><p class="aside-line">{t!("learn-mock-answer-aloud")}</p> }.into_any()
@@ -101,7 +111,7 @@ fn render_review(mock: &MockInterview, index: usize) -> AnyView {
     let href = format!("#/learn/interview/{}?ask=0", prompt.card_id);
     let link =
         (!prompt.card_id.is_empty()).then(|| view! { <p><a href=href>{t!("learn-mock-related-question")}</a></p> });
-    let answer = render_linked(&prompt.model_answer);
+    let answer = render_paragraphs(&prompt.model_answer);
     view! {
         <h3>{t!("learn-mock-model-answer")}</h3>
         <blockquote class="aloud">{answer}</blockquote>

@@ -32,11 +32,8 @@ impl PlanPosition {
         self.next.as_ref().map_or_else(|| self.plan.url(), |(next, _)| next.url(&self.plan.id))
     }
 
-    /// Marks the step as finished. A mock interview counts only once the candidate has been through all its parts.
     fn leave(&self) {
-        if self.step.activity != Activity::Mock {
-            storage::record_finished(&self.step.key());
-        }
+        storage::update(|progress, now| self.step.leave(progress, now));
     }
 }
 

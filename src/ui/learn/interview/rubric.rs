@@ -1,7 +1,7 @@
 //! The rubric checklist of a mock interview, and the summary of missed points.
 
 use crate::ui::learn::trainer::storage;
-use conclave_learn::interview::{MockInterview, Prompt};
+use conclave_learn::interview::MockInterview;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -32,9 +32,9 @@ pub fn render_results(mock: &MockInterview) -> AnyView {
     }
     let total: usize = mock.prompts.iter().map(|prompt| prompt.rubric.len()).sum();
     let result = t!("learn-mock-result", covered = total - missed.len(), total);
-    let render_point = |(prompt, point): (&Prompt, &str)| {
-        let href = format!("#/learn/interview/{}?ask=0", prompt.card_id);
-        let link = (!prompt.card_id.is_empty()).then(|| view! { " "<a href=href>{t!("trainer-read-more")}</a> });
+    let render_point = |(point, card_id): (&str, Option<&str>)| {
+        let href = card_id.map(|card_id| format!("#/learn/interview/{card_id}?ask=0"));
+        let link = href.map(|href| view! { " "<a href=href>{t!("trainer-read-more")}</a> });
         view! { <li>{point.to_owned()}{link}</li> }
     };
     let points = missed.into_iter().map(render_point).collect_view();

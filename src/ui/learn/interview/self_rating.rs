@@ -1,7 +1,7 @@
 //! Lets candidates rate themselves after they have read the model answer to an interview question.
 
 use crate::ui::learn::trainer::storage;
-use conclave_learn::study_plan::card_key;
+use conclave_learn::study_plan::{card_key, finish_card};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -12,12 +12,14 @@ pub fn SelfRating(
     has_answered: bool,
 ) -> impl IntoView {
     let rating = RwSignal::new(None::<bool>);
-    let key = StoredValue::new(card_key(&card_id));
+    let card_id = StoredValue::new(card_id);
     let rate = move |is_correct: bool| {
         rating.set(Some(is_correct));
-        let key = key.get_value();
-        storage::record_answer(&key, is_correct);
-        storage::record_finished(&key);
+        let card_id = card_id.get_value();
+        storage::update(|progress, now| {
+            progress.record_answer(&card_key(&card_id), is_correct, now);
+            finish_card(progress, &card_id, has_answered, now);
+        });
     };
     let status = move || {
         rating.get().map(|is_correct| if is_correct { t!("trainer-saved-correct") } else { t!("trainer-saved-missed") })

@@ -63,10 +63,6 @@ pub fn record_answer(id: &str, is_correct: bool) {
     update(|progress, now| progress.record_answer(id, is_correct, now));
 }
 
-pub fn record_finished(id: &str) {
-    update(|progress, now| progress.record_finished(id, now));
-}
-
 /// The number of interview and practice questions that are due for review now.
 pub fn due_count(progress: &TrainerProgress) -> usize {
     ["interview/", "practice/"].into_iter().map(|prefix| progress.due(prefix, now_s()).len()).sum()
