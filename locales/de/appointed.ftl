@@ -38,6 +38,7 @@ appointed-algorithm-assumes = Ein Controller ernennt den Leader. Die Wahl des Co
 appointed-headline-waits = Der Controller wird einen der Broker ernennen, die ihm Heartbeats senden.
 appointed-headline-runs = Der Controller ernennt einen neuen Leader, sobald die Session des alten abläuft.
 appointed-headline-before = Der Controller ernennt einen Leader aus den In-Sync-Replikas (ISR).
+appointed-handover = Der Controller hat { $node } für Epoche { $epoch } ernannt. { $node } übernimmt, sobald LeaderAndIsr ankommt.
 appointed-won-first_in_sync = Der Controller wählte { $node }, den ersten laufenden Broker unter den In-Sync-Replikas (ISR).
 appointed-won-after-expiry = Die Session von { $previous } lief ab. Der Controller wählte { $node }, den ersten laufenden Broker unter den In-Sync-Replikas (ISR).
 appointed-won-unclean = Kein In-Sync-Replikat lief mehr. Der Controller wählte per Unclean Election { $node }, den ersten laufenden Broker.

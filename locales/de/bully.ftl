@@ -33,6 +33,16 @@ bully-rule_on-running = B-1
 bully-algorithm-no_majority = Der Leader braucht keine Mehrheit der Knoten.
 bully-algorithm-assumes = Bully setzt voraus, dass Nachrichten nie verspätet ankommen oder verloren gehen und Knoten nie pausieren. Andernfalls garantiert der Algorithmus nichts.
 bully-headline-before = Der Knoten, dessen Timeout zuerst abläuft, sendet Election an alle Knoten mit höherer ID.
+bully-answered =
+    { $count ->
+        [one] { $nodes } hat ein OK erhalten und wartet auf den Gewinner.
+       *[other] { $nodes } haben ein OK erhalten und warten auf den Gewinner.
+    }
+bully-unanswered =
+    { $count ->
+        [one] { $nodes } hat noch kein OK.
+       *[other] { $nodes } haben noch kein OK.
+    }
 bully-headline-during = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet.
 bully-won-highest = { $node } hat gewonnen, weil er die höchste ID im Cluster hat.
 bully-won-highest-running =

@@ -31,6 +31,11 @@ ring-rule_on-running = C-1
 ring-algorithm-no_majority = Der Leader braucht keine Mehrheit der Knoten.
 ring-algorithm-assumes = Der Ringalgorithmus setzt voraus, dass Nachrichten nie verspätet ankommen oder verloren gehen und Knoten nie pausieren. Andernfalls garantiert er nichts.
 ring-headline-before = Der Knoten, dessen Timeout zuerst abläuft, schickt seine ID um den Ring.
+ring-participants =
+    { $count ->
+        [one] { $nodes } ist Teilnehmer.
+       *[other] { $nodes } sind Teilnehmer.
+    }
 ring-headline-during = Die höchste ID wird weitergegeben, bis sie zu ihrem Knoten zurückkehrt.
 ring-won-highest = { $node } hat die höchste ID, deshalb lief sie einmal um den ganzen Ring.
 ring-won-highest-running = Nach dem Ausfall von { $higher } hat { $node } die höchste ID, deshalb lief sie einmal um den ganzen Ring.

@@ -382,6 +382,7 @@ stage-unit-promised = Acks
 stage-unit-accepts = Accepted
 stage-unit-synced = synchron
 stage-tally = { $count } von { $needed } { $unit }
+stage-tally-needed = { $count } von { $needed } nötigen { $unit }
 stage-tally-of-node = { $node }: { $tally }
 stage-tally-old = alt
 stage-tally-new = neu
@@ -461,7 +462,7 @@ stage-controller-isr = ISR
 stage-controller-brokers = { $count } Broker
 stage-countdown-renew = Die Lease endet in{" "}
 stage-countdown-heartbeat = Session von { $node } endet in{" "}
-stage-countdown-successor = , dann übernimmt { $node }
+stage-countdown-unless-renewed = , falls nicht erneuert
 stage-lease-expired = Die Lease von { $node } ist abgelaufen
 stage-service-unavailable = Antwortet nicht
 

@@ -39,8 +39,15 @@ zookeeper-algorithm-assumes = Das ZooKeeper-Ensemble aus drei Servern wird mitsi
 zookeeper-headline-waits = Der Client mit dem niedrigsten Znode wird Leader.
 zookeeper-headline-runs = Der nächste Client in der Warteschlange übernimmt, sobald die Session des alten Leaders abläuft.
 zookeeper-headline-before = Jeder Client legt einen ephemeren sequenziellen Znode an. Der Client mit der niedrigsten Nummer wird Leader.
+zookeeper-handover-expired = Die Session von { $previous } lief ab, also hat ZooKeeper den Znode gelöscht. Ein Watch-Event wird { $node } benachrichtigen.
+zookeeper-handover-deleted = Der Znode von { $previous } wurde gelöscht. Ein Watch-Event wird { $node } benachrichtigen.
+zookeeper-handover-listing = Der Watch von { $node } hat ausgelöst. { $node } prüft mit getChildren, ob sein Znode jetzt der niedrigste ist.
+zookeeper-handover-first = Der Znode von { $previous } ist gelöscht. { $node } übernimmt, sobald er sieht, dass sein Znode der niedrigste ist.
+zookeeper-split-brain = Die Session von { $node } ist abgelaufen und sein Znode gelöscht, aber { $node } weiß das noch nicht (Split Brain).
+zookeeper-split-brain-paused = { $node } ist pausiert und weiß nicht, dass seine Session abgelaufen und sein Znode gelöscht ist (Split Brain).
+zookeeper-token = Fencing-Token { $token } ist die zxid, mit der der Znode angelegt wurde.
 zookeeper-won = Der Znode von { $node } hat die niedrigste Sequenznummer ({ $sequence }).
-zookeeper-won-after-watch = { $node } beobachtete Znode { $deleted }, der gelöscht wurde. Sein eigener Znode hat jetzt die niedrigste Sequenznummer ({ $sequence }).
+zookeeper-won-after-watch = Znode { $deleted } wurde gelöscht, also hat { $node } jetzt die niedrigste Sequenznummer ({ $sequence }).
 
 ## Client requests
 

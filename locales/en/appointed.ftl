@@ -38,6 +38,7 @@ appointed-algorithm-assumes = A controller appoints the leader. The controller's
 appointed-headline-waits = The controller will appoint one of the brokers that are sending it heartbeats.
 appointed-headline-runs = The controller will appoint a new leader when the old leader's session times out.
 appointed-headline-before = The controller appoints a leader from the in-sync replicas (ISR).
+appointed-handover = The controller has appointed { $node } for epoch { $epoch }. { $node } starts leading when it receives LeaderAndIsr.
 appointed-won-first_in_sync = The controller picked { $node }, the first live broker among the in-sync replicas (ISR).
 appointed-won-after-expiry = { $previous }'s session expired, so the controller picked { $node }, the first live broker among the in-sync replicas (ISR).
 appointed-won-unclean = No in-sync replica was alive, so the controller picked { $node }, the first live broker, in an unclean election.

@@ -33,6 +33,16 @@ bully-rule_on-running = B-1
 bully-algorithm-no_majority = Leadership does not depend on a majority of the nodes.
 bully-algorithm-assumes = Bully assumes that messages are never delayed or lost and that nodes never pause. If these assumptions don't hold, the algorithm provides no guarantees.
 bully-headline-before = The first node to time out sends an Election message to every node with a higher ID.
+bully-answered =
+    { $count ->
+        [one] { $nodes } got an OK and awaits the winner.
+       *[other] { $nodes } got an OK and await the winner.
+    }
+bully-unanswered =
+    { $count ->
+        [one] { $nodes } has no OK yet.
+       *[other] { $nodes } have no OK yet.
+    }
 bully-headline-during = A candidate wins if no higher ID answers with OK.
 bully-won-highest = { $node } won because it has the highest ID in the cluster.
 bully-won-highest-running =

@@ -31,6 +31,11 @@ ring-rule_on-running = C-1
 ring-algorithm-no_majority = Leadership does not depend on a majority of the nodes.
 ring-algorithm-assumes = The ring algorithm assumes that messages are never delayed or lost and that nodes never pause. If these assumptions fail, the algorithm provides no guarantees.
 ring-headline-before = The first node to time out sends its ID around the ring.
+ring-participants =
+    { $count ->
+        [one] { $nodes } is a participant.
+       *[other] { $nodes } are participants.
+    }
 ring-headline-during = The highest ID is passed on until it returns to its owner.
 ring-won-highest = { $node } has the highest ID, so its ID went all the way around the ring.
 ring-won-highest-running = With { $higher } down, { $node } has the highest ID, so its ID went all the way around the ring.

@@ -396,6 +396,7 @@ stage-unit-promised = acks
 stage-unit-accepts = accepted
 stage-unit-synced = in sync
 stage-tally = { $count } of { $needed } { $unit }
+stage-tally-needed = { $count } of { $needed } { $unit } needed
 stage-tally-of-node = { $node }: { $tally }
 # Joint consensus counts the old and the new configuration separately.
 stage-tally-old = old
@@ -479,7 +480,7 @@ stage-controller-brokers = { $count } brokers
 # The remaining time follows each of the next two messages: "The lease expires in 5.9 s".
 stage-countdown-renew = The lease expires in{" "}
 stage-countdown-heartbeat = { $node }'s session expires in{" "}
-stage-countdown-successor = , then { $node } takes over
+stage-countdown-unless-renewed = {" "}unless renewed
 stage-lease-expired = { $node }'s lease has expired
 stage-service-unavailable = Not responding
 

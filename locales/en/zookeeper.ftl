@@ -39,8 +39,15 @@ zookeeper-algorithm-assumes = The three-server ZooKeeper ensemble is also simula
 zookeeper-headline-waits = The client with the lowest-numbered znode becomes leader.
 zookeeper-headline-runs = The next client in the queue will take over when the old leader's session expires.
 zookeeper-headline-before = Each client creates an ephemeral sequential znode. The client with the lowest sequence number becomes leader.
+zookeeper-handover-expired = { $previous }'s session expired, so ZooKeeper deleted its znode. A watch event will notify { $node }.
+zookeeper-handover-deleted = { $previous }'s znode has been deleted. A watch event will notify { $node }.
+zookeeper-handover-listing = { $node }'s watch fired. { $node } lists the znodes (getChildren) to check that its own is now the lowest.
+zookeeper-handover-first = { $previous }'s znode is gone. { $node } takes over once it sees that its own znode is the lowest.
+zookeeper-split-brain = { $node }'s session expired and its znode was deleted, but { $node } doesn't know that yet (split brain).
+zookeeper-split-brain-paused = { $node } is paused, so it doesn't know that its session expired and its znode was deleted (split brain).
+zookeeper-token = Fencing token { $token } is the znode's creation zxid.
 zookeeper-won = { $node }'s znode has the lowest sequence number ({ $sequence }).
-zookeeper-won-after-watch = { $node } was watching znode { $deleted }, which was deleted. Its own znode now has the lowest sequence number ({ $sequence }).
+zookeeper-won-after-watch = Znode { $deleted } was deleted, so { $node } now has the lowest sequence number ({ $sequence }).
 
 ## Client requests
 

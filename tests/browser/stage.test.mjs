@@ -5,7 +5,7 @@ import { becomes, test, testLooks } from "./harness.mjs";
 const headline = (page, text) => page.locator(".headline", { hasText: text }).waitFor({ timeout: 40_000 });
 
 testLooks("a Zab election shows each vote, each zxid and the comparison", { at: "#/play/zab?seed=1&t=150", calm: true, viewports: ["desktop", "phone"], themes: ["light"] }, async ({ page }) => {
-  await headline(page, /Election phase.*so ID decides: N5 beats N4\./);
+  await headline(page, /Election phase.*N5 and N4 tied on .*so the higher server ID wins\./);
   await becomes(() => page.locator(".node .proposes").allTextContents(), Array(5).fill("for N5"));
   await becomes(() => page.locator(".node .sub").allTextContents(), Array(5).fill("zxid (0,0)"));
   if (page.viewportSize().width > 1200) await becomes(() => page.locator(".ranking .decides").textContent(), "5");

@@ -38,6 +38,11 @@ pub fn render_nominee(node: ProcessId, shape: Shape, term: Option<Term>) -> Stri
     render_slip(Rect::from_center(Point::default(), 30.0, 19.0), &node.to_string(), term, class)
 }
 
+/// Draws Bully's OK reply. It ends the receiver's candidacy, but a rejection's cross would suggest a failure.
+pub fn render_ok() -> String {
+    render_slip(Rect::from_center(Point::default(), 30.0, 19.0), "OK", None, "outlined")
+}
+
 fn render_fenced_write() -> String {
     "<rect class=\"page fenced\" x=\"-12\" y=\"-12\" width=\"24\" height=\"24\" rx=\"3\"/><path class=\"fenced-x\" d=\"M-5-5l10 10M5-5l-10 10\"/>"
         .to_owned()

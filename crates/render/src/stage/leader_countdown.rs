@@ -3,8 +3,8 @@
 use super::geometry::{Point, fmt_num};
 use super::labels::term_class;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::{DisplayValue, Inspection, Micros, ProcessId, Simulation, Status};
-use conclave_text::messages::captions::{countdown, successor_suffix};
+use conclave_engine::sim::{DisplayValue, Inspection, Micros, ProcessId, Status};
+use conclave_text::messages::captions::countdown;
 use conclave_text::t;
 use std::fmt::Write;
 
@@ -17,8 +17,6 @@ pub struct LeaderCountdown {
     pub expires_at: Micros,
     /// Whether the leader must renew a lease. Otherwise, heartbeats are enough.
     pub is_lease: bool,
-    /// The node that the Kafka controller will appoint as leader when the countdown expires, if that is certain.
-    pub successor: Option<ProcessId>,
 }
 
 /// A process with its status and its inspected state.
@@ -32,11 +30,12 @@ pub(super) fn row_value<'a>(inspection: &'a Inspection, id: &str) -> Option<&'a 
 /// The start and end of the timeout after which the leader is replaced, as tracked by the running nodes and by
 /// `service_leader`, the server that leads the service. `newest` is the service state with the latest leader record.
 /// Only a process that has seen that record can take over, so the earliest of their deadlines counts. If none has seen
-/// it, the latest deadline is used.
+/// it, the timeout has not started yet, so all of it remains at `now`.
 pub fn leader_deadline(
     processes: &[ProcessState<'_>],
     newest: &Inspection,
     service_leader: Option<ProcessId>,
+    now: Micros,
 ) -> Option<(Micros, Micros)> {
     let is_current = |inspection: &Inspection| row_value(inspection, "version") == row_value(newest, "version");
     let deadlines = || {
@@ -46,7 +45,8 @@ pub fn leader_deadline(
         up.filter_map(|(_, _, inspection)| Some((inspection.leader_expiry?, is_current(inspection))))
     };
     let earliest_informed = deadlines().filter(|&(_, is_current)| is_current).min_by_key(|&((_, end), _)| end);
-    earliest_informed.or_else(|| deadlines().max_by_key(|&((_, end), _)| end)).map(|(interval, _)| interval)
+    let not_started = || deadlines().next().map(|((start, end), _)| (now, now + end.saturating_sub(start)));
+    earliest_informed.map(|(interval, _)| interval).or_else(not_started)
 }
 
 /// The lease holder or appointed leader that a service has on record, its term, and whether it holds a lease.
@@ -58,27 +58,6 @@ pub fn recorded_leader(inspection: &Inspection) -> Option<(ProcessId, Option<Ter
         (_, Some(DisplayValue::Process(leader))) => Some((*leader, number("epoch"), false)),
         _ => None,
     }
-}
-
-/// The node that the controller would appoint if `leader` failed now: the first other in-sync replica. `None` until
-/// that node agrees that it is in sync, since it may be down or its previous incarnation may still be registered.
-pub fn predict_successor(
-    sim: &dyn Simulation,
-    processes: &[ProcessState<'_>],
-    newest: &Inspection,
-    leader: ProcessId,
-) -> Option<ProcessId> {
-    let Some(DisplayValue::Processes(in_sync)) = row_value(newest, "in_sync") else {
-        return None;
-    };
-    let kernel = sim.kernel();
-    let first = *in_sync.iter().find(|&&process| process != leader)?;
-    let service = ProcessId::Server(1);
-    let is_connected = !kernel.network.is_cut(first, service) && !kernel.network.is_cut(service, first);
-    let confirms_in_sync = |(process, status, inspection): &ProcessState<'_>| {
-        *process == first && *status == Status::Up && inspection.role_state.label_id == "in_sync"
-    };
-    (is_connected && kernel.disabled_rules == 0 && processes.iter().any(confirms_in_sync)).then_some(first)
 }
 
 impl LeaderCountdown {
@@ -104,10 +83,14 @@ impl LeaderCountdown {
             0 if self.is_lease => (t!("stage-lease-expired", node = self.leader), String::new()),
             _ => countdown(self.leader, remaining, self.is_lease),
         };
-        let suffix = self.successor.map(successor_suffix).unwrap_or_default();
         // Reserve a fixed six characters for the time so that the bar keeps its width.
-        let chars = 6 + prefix.chars().count() + suffix.chars().count();
-        let width = width.min(available - (0.8 + 0.52 * chars as f64) * font_size).max(0.0);
+        let room_for_bar = |suffix: &str| {
+            let chars = 6 + prefix.chars().count() + suffix.chars().count();
+            available - (0.8 + 0.52 * chars as f64) * font_size
+        };
+        let condition = t!("stage-countdown-unless-renewed");
+        let suffix = if remaining > 0 && room_for_bar(condition) >= font_size { condition } else { "" };
+        let width = width.min(room_for_bar(suffix)).max(0.0);
         let mut svg = format!("<g class=\"{}\"><g class=\"country\">{}</g>", term_class(self.term), bar(width));
         if remaining > 0 {
             let _ = write!(svg, "<g class=\"cell\">{}</g>", bar(width * fraction));
@@ -137,7 +120,6 @@ mod tests {
             renewed_at: 1_000,
             expires_at: 4_000,
             is_lease: true,
-            successor: None,
         };
         assert_eq!(
             [0, 1_000, 1_059, 1_060, 3_999, 4_000].map(|now| bar.last_step_at(now)),
@@ -183,35 +165,23 @@ mod tests {
     }
 
     #[test]
-    fn predicted_successor_becomes_leader() {
-        let mut predictions = 0;
-        for seed in 1..=12 {
-            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id("appointed").expect("a known protocol")) };
+    fn lease_of_a_healthy_holder_is_never_shown_as_expired() {
+        for seed in 1..=4 {
+            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id("lease").expect("a known protocol")) };
             let mut sim = scenario.open().expect("opens");
-            let first = ProcessId::Node(2 + (seed % 3) as u8);
-            let fault = match seed % 4 {
-                0 => Fault::Crash(Target::Process(first)),
-                1 => Fault::Isolate(Target::Process(first)),
-                2 => Fault::Pause(Target::Process(first)),
-                _ => Fault::Heal,
-            };
             sim.run_until(5 * SECOND);
-            sim.inject(Initiator::User, &fault);
-            // The node may restart before the controller declares it dead.
-            sim.run_until(sim.now() + seed * SECOND / 4);
-            sim.inject(Initiator::User, &Fault::Restart(Target::Process(first)));
-            sim.run_until(sim.now() + seed * SECOND / 8);
-            let countdown = Scene::from_sim(sim.as_ref()).service.countdown;
-            let Some(LeaderCountdown { leader, successor: Some(next), .. }) = countdown else { continue };
-            predictions += 1;
-            sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
-            while Scene::from_sim(sim.as_ref()).service.countdown.is_none_or(|countdown| countdown.leader == leader) {
-                assert!(sim.now() < 60 * SECOND, "seed {seed}: no successor to {leader}");
+            let old = sim.kernel().resolve(Target::Leader).expect("a leader");
+            sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
+            let mut checked = 0;
+            while sim.now() < 12 * SECOND {
                 sim.step();
+                let countdown = Scene::from_sim(sim.as_ref()).service.countdown;
+                let Some(bar) = countdown.filter(|bar| bar.leader != old) else { continue };
+                let label = bar.render(Point::default(), (100.0, 600.0), 16.0, sim.now());
+                assert!(label.contains("unless renewed"), "seed {seed}: {label}");
+                checked += 1;
             }
-            let countdown = Scene::from_sim(sim.as_ref()).service.countdown;
-            assert_eq!(countdown.map(|countdown| countdown.leader), Some(next), "seed {seed}");
+            assert!(checked > 0, "seed {seed}: no successor");
         }
-        assert!(predictions > 6, "{predictions} times");
     }
 }

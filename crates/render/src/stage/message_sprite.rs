@@ -1,7 +1,7 @@
 //! Draws one in-flight message: its track, its glyph or speech bubble, and its label.
 
 use super::geometry::{Point, Rect, Track, atan2_degrees, clamp, fmt_num};
-use super::glyphs::{MINOR_VOTE_GLYPH, loss_marker, render_glyph, render_nominee};
+use super::glyphs::{MINOR_VOTE_GLYPH, loss_marker, render_glyph, render_nominee, render_ok};
 use super::labels::{escape_xml, loss_label, stage_label};
 use super::layout::Layout;
 use super::links::{BARRIER_FRACTION, render_arrowhead};
@@ -82,6 +82,7 @@ impl MessageSprite {
                 (Some(text), _) => render_bubble(&text, message, layout),
                 _ if is_minor => MINOR_VOTE_GLYPH.to_owned(),
                 (None, Some(node)) => render_nominee(node, message.shape, message.term),
+                (None, None) if kind_id(kinds, message.kind) == "ok" => render_ok(),
                 (None, None) => render_glyph(message.shape, message.term, message.id.from, message.id.to),
             },
             is_quiet,

@@ -21,7 +21,8 @@ struct SeatRow {
 /// One way to draw a vote tally, as (must be near its node, has a marker per voter, index of the label to use). A label
 /// without markers must be near its node unless it names the node, as distant joint consensus labels do.
 type Variant = (bool, bool, Option<usize>);
-const SINGLE_VARIANTS: [Variant; 3] = [(false, true, Some(0)), (false, true, None), (true, false, Some(0))];
+const SINGLE_VARIANTS: [Variant; 4] =
+    [(false, true, Some(1)), (false, true, Some(0)), (false, true, None), (true, false, Some(0))];
 const JOINT_VARIANTS: [Variant; 7] = [
     (true, true, Some(0)),
     (true, true, Some(1)),
@@ -126,7 +127,9 @@ pub fn place_tallies<'a>(
                     .any(|other| own.intersects_circle(other.center, other.outer_radius() + NODE_GAP_PX + 4.0))
             };
             let is_blocked = |rect: &Rect| overlaps(rect) || is_near_other_node(rect);
-            let rect = find_free_rect(layout, spot, (width, height), near, tallies.items.len() > 2, is_blocked)?;
+            // The longer label is not worth a place in the center.
+            let avoids_center = tallies.items.len() > 2 || rows.len() == 1 && label_index == Some(1);
+            let rect = find_free_rect(layout, spot, (width, height), near, avoids_center, is_blocked)?;
             Some((has_seats, labels, rect))
         };
         let variants: &[Variant] = if rows.len() > 1 { &JOINT_VARIANTS } else { &SINGLE_VARIANTS };
@@ -140,7 +143,12 @@ pub fn place_tallies<'a>(
 fn seat_rows(tally: &Tally) -> Vec<SeatRow> {
     let row = |(index, (seats, needed)): (usize, (Vec<(ProcessId, SeatState)>, u8))| {
         let labels = match tally.joint_voters {
-            None => vec![tally_label(tally)],
+            // "Needed" fits neither a leader nor the two units that are not nouns.
+            None if tally.is_leader || matches!(tally.unit, "accepts" | "synced") => vec![tally_label(tally); 2],
+            None => vec![
+                tally_label(tally),
+                t!("stage-tally-needed", count = tally.granted(), needed, unit = stage_label("unit", tally.unit)),
+            ],
             Some(_) => {
                 let granted = count_granted(&seats).min(needed.into());
                 stage::joint_tally(index == 0, granted, needed, &stage_label("unit", tally.unit)).into()
@@ -180,7 +188,7 @@ fn find_free_rect(
     spot: &NodeSpot,
     (width, height): (f64, f64),
     near: bool,
-    has_many_tallies: bool,
+    avoids_center: bool,
     is_blocked: impl Fn(&Rect) -> bool,
 ) -> Option<Rect> {
     let distance = spot.outer_radius() + NODE_GAP_PX;
@@ -208,8 +216,8 @@ fn find_free_rect(
         true => beside(side).offset(0.0, f64::from(step) * height / 4.0),
         false => layout.center.offset(0.0, f64::from(step) * (height + 6.0)),
     };
-    // With many tallies, keep the center free so that messages stay readable.
-    let max_candidates = if has_many_tallies && !near { 5 } else { 10 };
+    // A free center keeps messages readable.
+    let max_candidates = if avoids_center && !near { 5 } else { 10 };
     let mut candidates =
         positions.into_iter().chain([1, -1, 2, -2].map(fallback)).take(max_candidates).map(clamped_rect);
     candidates.find(|rect| layout.is_free(*rect, None) && !is_blocked(rect))

@@ -3,9 +3,7 @@
 use super::geometry::{Point, Rect, clamp, fmt_num};
 use super::labels::{escape_xml, term_class};
 use super::layout::Layout;
-use super::leader_countdown::{
-    LeaderCountdown, ProcessState, leader_deadline, predict_successor, recorded_leader, row_value,
-};
+use super::leader_countdown::{LeaderCountdown, ProcessState, leader_deadline, recorded_leader, row_value};
 use super::links::render_arrowhead;
 use super::service_record::{self, ServiceRecord, render_record, service_record};
 use conclave_engine::sim::cluster::term_and_role::Term;
@@ -71,9 +69,9 @@ pub fn service_model(sim: &dyn Simulation, processes: &[ProcessState<'_>]) -> Se
     let first = znodes.first().map(|znode| (znode.owner, Some(znode.term), false));
     let timer = inspection.timer_progress.filter(|_| record.is_some()).map(|ring| (ring.set_at, ring.due_at));
     let countdown = on_record.or(first).filter(|_| service_leader.is_some()).and_then(|(leader, term, is_lease)| {
-        let (renewed_at, expires_at) = timer.or_else(|| leader_deadline(processes, inspection, service_leader))?;
-        let successor = predict_successor(sim, processes, inspection, leader);
-        Some(LeaderCountdown { leader, term, renewed_at, expires_at, is_lease, successor })
+        let (renewed_at, expires_at) =
+            timer.or_else(|| leader_deadline(processes, inspection, service_leader, sim.now()))?;
+        Some(LeaderCountdown { leader, term, renewed_at, expires_at, is_lease })
     });
     ServiceModel {
         znodes,
@@ -141,7 +139,8 @@ pub fn render_countdown(service: &ServiceModel, layout: &Layout, now: Micros) ->
     let (centers, half_width) = znode_positions(service.znodes.len(), layout, rect);
     let Some(first) = centers.first() else { return String::new() };
     let y = (top + height + rect.bottom()) / 2.0;
-    countdown.render(Point::new(first - half_width, y), (2.0 * half_width, f64::MAX), 0.85 * font_size.max(14.0), now)
+    let x = first - half_width;
+    countdown.render(Point::new(x, y), (2.0 * half_width, rect.right() - x), 0.85 * font_size.max(14.0), now)
 }
 
 /// Draws the contents of the service box: ZooKeeper's znode queue, or the state of a lease store or controller. The

@@ -81,7 +81,10 @@ impl ClusterView<'_> {
         };
         let how_it_works = self.words.find("headline.during").unwrap_or_default();
         let Some(tally) = &inspection.quorum else {
-            let mut details = t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len());
+            let described = self.words.narrator().and_then(|narrator| (narrator.candidates)(self.sim, contenders));
+            let mut details = described.unwrap_or_else(|| {
+                t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len())
+            });
             append_sentence(&mut details, how_it_works);
             return Some(normal_headline(&title, &details));
         };

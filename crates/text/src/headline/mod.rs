@@ -157,7 +157,8 @@ impl<'a> ClusterView<'a> {
         }
         let title =
             t!("headline-multiple-leaders", count = spell_count(leaders.len()), leaders = format_nodes(&leaders));
-        let mut details = self.describe_quorums(&leaders);
+        let cause = self.words.narrator().and_then(|narrator| (narrator.split_brain)(self.sim, &leaders));
+        let mut details = cause.unwrap_or_else(|| self.describe_quorums(&leaders));
         append_sentence(&mut details, &self.describe_store_risk(&leaders));
         Some(Headline { severity: Severity::SplitBrain, title, details })
     }
@@ -197,7 +198,7 @@ impl<'a> ClusterView<'a> {
         let role_state = self.inspection(leader).role_state;
         let default_title = self.words.describe_leader(leader, role_state.term);
         if self.status(leader) == Status::Paused {
-            let details = t!("headline-leader-paused", next = self.next_timeout());
+            let details = t!("headline-leader-paused", next = self.handover().unwrap_or_else(|| self.next_timeout()));
             return Some(normal_headline(&default_title, details.trim_end()));
         }
         let reachable = reachable_voters(self.sim, leader);
@@ -294,7 +295,8 @@ impl<'a> ClusterView<'a> {
         let last = self.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
         if let Some(crashed) = followed.filter(|&crashed| self.status(crashed) == Status::Down && last == Some(crashed))
         {
-            let details = t!("headline-crash-undetected", next = self.next_timeout());
+            let details =
+                self.handover().unwrap_or_else(|| t!("headline-crash-undetected", next = self.next_timeout()));
             return normal_headline(&t!("headline-leader-crashed", leader = crashed), details.trim_end());
         }
         let had_leader = !self.sim.kernel().metrics.tenures.is_empty();
@@ -302,8 +304,13 @@ impl<'a> ClusterView<'a> {
             true => t!("headline-no-leader").into(),
             false => t!("headline-no-leader-yet", count = spell_count(self.nodes.len())),
         };
-        let details = self.next_timeout();
+        let details = self.handover().unwrap_or_else(|| self.next_timeout());
         normal_headline(&title, if details.is_empty() { t!("headline-no-timers") } else { &details })
+    }
+
+    /// Describes the current step of a handover through a service, if one is in progress.
+    fn handover(&self) -> Option<String> {
+        (self.words.narrator()?.handover)(self.sim)
     }
 
     /// Describes the next timeout among the running nodes. Empty if no timer is pending.

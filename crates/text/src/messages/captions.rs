@@ -6,10 +6,6 @@ use crate::lookup::Words;
 use crate::t;
 use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND};
 
-pub fn successor_suffix(node: ProcessId) -> String {
-    t!("stage-countdown-successor", node)
-}
-
 /// The attribution on an exported image: `Conclave, Raft, seed 4127`, followed by a note on disabled rules.
 pub fn signature(algorithm: &str, disabled: &[&str], seed: u64) -> String {
     let words = Words::for_algorithm(algorithm);

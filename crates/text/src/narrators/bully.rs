@@ -1,10 +1,12 @@
-//! Says why a Bully node became coordinator.
+//! Says which Bully candidates can still win, and why a node became coordinator.
 
 use super::{Narrator, Win};
+use crate::headline::append_sentence;
 use crate::{format_nodes, t};
+use conclave_engine::sim::{ProcessId, Simulation};
 
 pub fn narrator() -> Narrator {
-    Narrator::new(|win| Some(win_reason(win)))
+    Narrator { candidates, ..Narrator::new(|win| Some(win_reason(win))) }
 }
 
 fn win_reason(win: &Win<'_>) -> String {
@@ -14,4 +16,21 @@ fn win_reason(win: &Win<'_>) -> String {
         (count, true) => t!("bully-won-highest-running", node, higher = format_nodes(&higher), count),
         (_, false) => t!("bully-won-unanswered", node, higher = format_nodes(&higher)),
     }
+}
+
+/// Separates the candidates that have received an OK from those that can still win. `None` until the first OK arrives.
+fn candidates(sim: &dyn Simulation, nodes: &[ProcessId]) -> Option<String> {
+    let (unanswered, answered): (Vec<ProcessId>, Vec<ProcessId>) =
+        nodes.iter().partition(|&&node| sim.inspect(node).waits_for.is_empty());
+    if answered.is_empty() {
+        return None;
+    }
+    let mut text = t!("bully-answered", nodes = format_nodes(&answered), count = answered.len());
+    if !unanswered.is_empty() {
+        append_sentence(
+            &mut text,
+            &t!("bully-unanswered", nodes = format_nodes(&unanswered), count = unanswered.len()),
+        );
+    }
+    Some(text)
 }

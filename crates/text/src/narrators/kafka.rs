@@ -1,12 +1,13 @@
 //! Says why the Kafka controller appointed a broker.
 
+use super::state::{SERVICE, has_yet_to_lead, row_number, row_process, status};
 use super::win::note;
 use super::{Narrator, Win};
 use crate::t;
-use conclave_engine::sim::{Event, EventKind, ProcessId};
+use conclave_engine::sim::{Event, EventKind, ProcessId, Simulation, Status};
 
 pub fn narrator() -> Narrator {
-    Narrator::new(win_reason)
+    Narrator { handover, ..Narrator::new(win_reason) }
 }
 
 fn win_reason(win: &Win<'_>) -> Option<String> {
@@ -30,4 +31,12 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
         Some(previous) if win.is_timeout(trigger, "beat") => t!("appointed-won-after-expiry", node, previous),
         _ => t!("appointed-won-first_in_sync", node),
     })
+}
+
+/// Describes an appointment that has not reached the broker yet.
+fn handover(sim: &dyn Simulation) -> Option<String> {
+    let controller = sim.inspect(SERVICE);
+    let (node, epoch) = (row_process(&controller, "leader")?, row_number(&controller, "epoch")?);
+    let is_pending = status(sim, SERVICE) == Status::Up && has_yet_to_lead(sim, node, epoch);
+    is_pending.then(|| t!("appointed-handover", node, epoch))
 }

@@ -1,12 +1,13 @@
-//! Says why a candidate acquired the lease.
+//! Describes an attempt to acquire the lease, and says why a candidate acquired it.
 
+use super::state::{SERVICE, has_yet_to_lead, recent_events, row_number, row_process, status};
 use super::win::note;
 use super::{Narrator, Win};
 use crate::t;
-use conclave_engine::sim::ProcessId;
+use conclave_engine::sim::{EventKind, ProcessId, Simulation, Status};
 
 pub fn narrator() -> Narrator {
-    Narrator::new(win_reason)
+    Narrator { handover, ..Narrator::new(win_reason) }
 }
 
 fn win_reason(win: &Win<'_>) -> Option<String> {
@@ -26,5 +27,31 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
         None => t!("lease-won-free", node),
         Some(previous) if previous == node => t!("lease-won-again", node),
         Some(previous) => t!("lease-won-expired", node, previous),
+    })
+}
+
+/// Describes a compare-and-set that would acquire the lease, from when it is sent until its reply arrives.
+fn handover(sim: &dyn Simulation) -> Option<String> {
+    if status(sim, SERVICE) != Status::Up {
+        return None;
+    }
+    let record = sim.inspect(SERVICE);
+    let (version, transitions) = (row_number(&record, "version")?, row_number(&record, "transitions")?);
+    let holder = row_process(&record, "holder");
+    if let Some(node) = holder.filter(|&node| has_yet_to_lead(sim, node, transitions)) {
+        let is_unaware = row_number(&sim.inspect(node), "version")? < version;
+        return is_unaware.then(|| t!("lease-handover-granted", node));
+    }
+    let attempts = recent_events(sim).filter_map(|event| {
+        let EventKind::Sent { message, .. } = event.kind else { return None };
+        let is_write = sim.message_kinds().get(usize::from(message.kind))?.id == "put";
+        let acquires = is_write && message.values[1..3] == [version + 1, transitions + 1];
+        (acquires && status(sim, message.from) == Status::Up).then_some(message.from)
+    });
+    let node = attempts.last()?;
+    // With a rule disabled, a candidate may not have waited for the lease to expire.
+    Some(match holder.filter(|&previous| previous != node && sim.kernel().disabled_rules == 0) {
+        Some(previous) => t!("lease-handover-expired", node, previous),
+        None => t!("lease-handover-trying", node),
     })
 }

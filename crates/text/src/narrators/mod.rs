@@ -9,6 +9,7 @@ pub mod lease;
 pub mod paxos;
 pub mod raft;
 pub mod ring;
+mod state;
 mod vote_count;
 mod win;
 pub mod zab;
@@ -29,11 +30,24 @@ pub struct Narrator {
     pub(crate) election: fn(&dyn Simulation) -> Option<Headline>,
     /// The nodes behind the given leader, if they wait in a queue instead of following it.
     pub(crate) queue: fn(&dyn Simulation, ProcessId) -> Option<Vec<ProcessId>>,
+    /// Describes the current step of a handover through a service, before the next leader knows that it leads.
+    pub(crate) handover: fn(&dyn Simulation) -> Option<String>,
+    /// Describes the given candidates of an election without a vote count, if a list of them would not be enough.
+    pub(crate) candidates: fn(&dyn Simulation, &[ProcessId]) -> Option<String>,
+    /// Says why the given nodes all act as leader, if the cause is specific to the algorithm.
+    pub(crate) split_brain: fn(&dyn Simulation, &[ProcessId]) -> Option<String>,
 }
 
 impl Narrator {
     fn new(win_reason: fn(&Win<'_>) -> Option<String>) -> Narrator {
-        Narrator { win_reason, election: |_| None, queue: |_, _| None }
+        Narrator {
+            win_reason,
+            election: |_| None,
+            queue: |_, _| None,
+            handover: |_| None,
+            candidates: |_, _| None,
+            split_brain: |_, _| None,
+        }
     }
 }
 

@@ -1,10 +1,13 @@
-//! Says why a node won the ring election.
+//! Names the participants in a ring election, and says why a node won.
 
 use super::{Narrator, Win};
 use crate::{format_nodes, t};
 
 pub fn narrator() -> Narrator {
-    Narrator::new(win_reason)
+    Narrator {
+        candidates: |_, nodes| Some(t!("ring-participants", nodes = format_nodes(nodes), count = nodes.len())),
+        ..Narrator::new(win_reason)
+    }
 }
 
 fn win_reason(win: &Win<'_>) -> Option<String> {

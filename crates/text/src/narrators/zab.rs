@@ -130,6 +130,6 @@ fn compare(better: &ServerRank, worse: &ServerRank) -> String {
     match DecidingField::between(better, worse) {
         DecidingField::Epoch => t!("zab-beats-by-epoch", node, rival, epoch, rival_epoch = worse.epoch),
         DecidingField::Zxid => t!("zab-beats-by-zxid", node, rival, epoch, zxid, rival_zxid = format_zxid(worse)),
-        DecidingField::ServerId => t!("zab-beats-by-id", node, rival, epoch, zxid),
+        DecidingField::ServerId => t!("zab-beats-by-id", node, rival),
     }
 }

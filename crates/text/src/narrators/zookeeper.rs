@@ -1,12 +1,14 @@
-//! Says why a client of the ZooKeeper recipe leads, and which clients are queued behind it.
+//! Says why a client of the ZooKeeper recipe leads, which clients are queued behind it, and how one takes over.
 
+use super::state::{recent_events, row_number, row_value, status};
 use super::win::note;
 use super::{Narrator, Win};
+use crate::headline::append_sentence;
 use crate::t;
 use conclave_engine::sim::{DisplayValue, Inspection, ProcessId, Simulation, Status};
 
 pub fn narrator() -> Narrator {
-    Narrator { queue: queued_behind, ..Narrator::new(win_reason) }
+    Narrator { queue: queued_behind, handover, split_brain, ..Narrator::new(win_reason) }
 }
 
 fn win_reason(win: &Win<'_>) -> Option<String> {
@@ -17,29 +19,63 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
     let own_events = win.earlier_events().filter(|event| event.process == node);
     let deleted =
         own_events.take_while(|event| note(event, "entered").is_none()).find_map(|event| note(event, "watch_fired"));
-    Some(match deleted {
+    let mut text = match deleted {
         Some([deleted, ..]) => t!("zookeeper-won-after-watch", node, sequence, deleted),
         None => t!("zookeeper-won", node, sequence),
-    })
+    };
+    append_sentence(&mut text, &t!("zookeeper-token", token = win.term?));
+    Some(text)
 }
 
-/// The clients queued behind the leader, according to the most up-to-date live server.
-fn queued_behind(sim: &dyn Simulation, leader: ProcessId) -> Option<Vec<ProcessId>> {
+/// The state of the most up-to-date live server.
+fn newest_server(sim: &dyn Simulation) -> Option<Inspection> {
     let kernel = sim.kernel();
     let servers = usize::from(kernel.topology.nodes)..kernel.topology.process_count();
     let up = servers.filter(|&slot| kernel.statuses[slot] != Status::Down);
-    let read_queue = |slot| {
-        let server = sim.inspect(kernel.topology.process_at(slot));
-        match (row_value(&server, "zxid")?, row_value(&server, "queue")?) {
-            (DisplayValue::Number(zxid), DisplayValue::Processes(queue)) => Some((*zxid, queue.clone())),
-            _ => None,
-        }
-    };
-    let (_, queue) = up.filter_map(read_queue).max_by_key(|(zxid, _)| *zxid)?;
-    let position = queue.iter().position(|&client| client == leader).unwrap_or(queue.len());
-    Some(queue.into_iter().skip(position + 1).collect())
+    up.map(|slot| sim.inspect(kernel.topology.process_at(slot))).max_by_key(|server| row_number(server, "zxid"))
 }
 
-fn row_value<'a>(inspection: &'a Inspection, id: &str) -> Option<&'a DisplayValue> {
-    inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value)
+/// The owners of the znodes that `server` has, lowest sequence number first.
+fn queue(server: &Inspection) -> Option<&[ProcessId]> {
+    if let DisplayValue::Processes(queue) = row_value(server, "queue")? { Some(queue) } else { None }
+}
+
+/// The clients queued behind the leader.
+fn queued_behind(sim: &dyn Simulation, leader: ProcessId) -> Option<Vec<ProcessId>> {
+    let server = newest_server(sim)?;
+    Some(queue(&server)?.iter().copied().skip_while(|&client| client != leader).skip(1).collect())
+}
+
+/// Describes the steps between the deletion of the last leader's znode and its successor taking over.
+fn handover(sim: &dyn Simulation) -> Option<String> {
+    let (tenure, server) = (sim.kernel().metrics.tenures.last()?, newest_server(sim)?);
+    let (previous, node) = (tenure.process, *queue(&server)?.first()?);
+    if server.log.iter().any(|znode| Some(znode.term) == tenure.term) || status(sim, node) != Status::Up {
+        return None;
+    }
+    let is_watching = !sim.inspect(node).waits_for.is_empty();
+    let was_notified = || recent_events(sim).any(|event| event.process == node && note(event, "watch_fired").is_some());
+    let has_expired = || recent_events(sim).any(|event| note(event, "session_expired").is_some());
+    Some(match is_watching {
+        true if status(sim, previous) != Status::Up && has_expired() => {
+            t!("zookeeper-handover-expired", node, previous)
+        }
+        true => t!("zookeeper-handover-deleted", node, previous),
+        false if was_notified() => t!("zookeeper-handover-listing", node),
+        false => t!("zookeeper-handover-first", node, previous),
+    })
+}
+
+/// Names the leader whose session has expired without its knowledge.
+fn split_brain(sim: &dyn Simulation, leaders: &[ProcessId]) -> Option<String> {
+    let server = newest_server(sim)?;
+    let DisplayValue::Numbers(sessions) = row_value(&server, "sessions")? else { return None };
+    let has_expired = |&leader: &ProcessId| {
+        row_number(&sim.inspect(leader), "session").is_some_and(|session| !sessions.contains(&session))
+    };
+    let node = leaders.iter().copied().find(has_expired)?;
+    Some(match status(sim, node) {
+        Status::Paused => t!("zookeeper-split-brain-paused", node),
+        _ => t!("zookeeper-split-brain", node),
+    })
 }

@@ -1,6 +1,7 @@
 //! Tests of headlines, explanations and the glossary.
 
 mod glossary;
+mod handover;
 mod headline;
 mod routine_events;
 mod why {

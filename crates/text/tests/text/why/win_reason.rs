@@ -70,7 +70,9 @@ fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) ->
         ("raft", Some(rival)) => format!("{rival} started an election first, but {new} got the majority: {majority}"),
         ("paxos", None) => format!("{new} timed out first and got {majority} promises"),
         ("paxos", Some(rival)) => format!("{rival} sent Prepare first, but {new} got the majority: {majority}"),
-        ("zab", _) => format!("so ID decides: {} beats {}.", running[running.len() - 1], running[running.len() - 2]),
+        ("zab", _) => {
+            format!("{} and {} tied on previous epoch", running[running.len() - 1], running[running.len() - 2])
+        }
         ("bully", _) => format!("{} won because it has the highest ID among the live", running[running.len() - 1]),
         ("ring", _) => format!("down, {} has the highest ID", running[running.len() - 1]),
         ("lease", _) => format!("{old}'s lease expired, and {new}'s compare-and-set was the first"),
@@ -147,7 +149,7 @@ fn zab_names_the_zxid_when_it_outranks_the_server_id() {
     for fault in [Fault::Crash(node(5)), Fault::Crash(node(1)), Fault::Restart(node(3)), Fault::Restart(node(4))] {
         inject(sim.as_mut(), fault);
     }
-    let comparison = "Epoch 1 is tied, so zxid decides: N2's (1,1) beats N4's";
+    let comparison = "The previous epoch (1) is a tie, so the last zxid decides: N2's (1,1) beats N4's";
     let mut titles: Vec<String> = Vec::new();
     while leader(sim.as_ref()).is_none() {
         let current = headline(&Words::for_algorithm("zab"), sim.as_ref());
@@ -158,7 +160,7 @@ fn zab_names_the_zxid_when_it_outranks_the_server_id() {
     titles.dedup();
     assert_eq!(titles, ["Election phase", "Discovery phase", "Synchronization phase"]);
     let actual = details(sim.as_ref(), "zab");
-    assert!(actual.starts_with("N2 won with the highest") && actual.contains(comparison), "{actual}");
+    assert!(actual.starts_with("N2 ranked highest") && actual.contains(comparison), "{actual}");
 }
 
 #[test]
