@@ -231,10 +231,13 @@ fn captions_make_no_claims_about_real_systems() {
 }
 
 #[test]
-fn every_mock_interview_prompt_links_to_a_card() {
+fn mock_interviews_link_only_to_existing_cards() {
     let index = parse_index(&read_asset("interview/index")).expect("the index");
     for prompt in index.mocks.into_iter().flat_map(|mock| mock.prompts) {
-        assert!(index.questions.iter().any(|card| card.id == prompt.card_id), "{}", prompt.text);
+        assert_eq!(prompt.point_card_ids.len(), prompt.rubric.len(), "{}", prompt.text);
+        for id in prompt.point_card_ids.iter().chain([&prompt.card_id]).filter(|id| !id.is_empty()) {
+            assert!(index.questions.iter().any(|card| card.id == *id), "{id} in {}", prompt.text);
+        }
     }
 }
 
