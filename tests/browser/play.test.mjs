@@ -451,8 +451,9 @@ test("at 375 px fingers reach everything", { viewport: "phone" }, async ({ page 
   await settled(page);
   for (const tab of ["events", "promises", "timeline", "node"]) await page.locator(`[data-tab="${tab}"][role=tab]`).click();
   await page.locator("[data-pick=N2]").click();
+  // WCAG exempts targets inside a sentence, such as glossary terms.
   const small = await page.evaluate(() =>
-    [...document.querySelectorAll("button,select,input")]
+    [...document.querySelectorAll("button:not(.word),select,input")]
       .map((element) => ({ text: element.outerHTML.slice(0, 80), box: element.getBoundingClientRect() }))
       .filter(({ box }) => box.width > 1 && (box.height < 43.5 || box.width < 43.5))
       .map(({ text }) => text),
