@@ -7,8 +7,10 @@ const headline = (page, text) => page.locator(".headline", { hasText: text }).wa
 testLooks("a Zab election shows each vote, each zxid and the comparison", { at: "#/play/zab?seed=1&t=150", calm: true, viewports: ["desktop", "phone"], themes: ["light"] }, async ({ page }) => {
   await headline(page, /Election phase.*N5 and N4 tied on .*so the higher server ID wins\./);
   await becomes(() => page.locator(".node .proposes").allTextContents(), Array(5).fill("for N5"));
-  await becomes(() => page.locator(".node .sub").allTextContents(), Array(5).fill("zxid (0,0)"));
-  if (page.viewportSize().width > 1200) await becomes(() => page.locator(".ranking .decides").textContent(), "5");
+  // A phone's smaller nodes have room for the value only.
+  const isWide = page.viewportSize().width > 1200;
+  await becomes(() => page.locator(".node .sub").allTextContents(), Array(5).fill(isWide ? "zxid (0,0)" : "(0,0)"));
+  if (isWide) await becomes(() => page.locator(".ranking .decides").textContent(), "5");
 });
 
 test("a fresh Paxos run shows both phases after a failover", { at: "#/play/paxos", seconds: 90 }, async ({ page }) => {
