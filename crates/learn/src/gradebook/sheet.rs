@@ -26,7 +26,8 @@ pub(super) struct SheetRow {
     pub contents: Vec<Content>,
 }
 
-/// Builds a `Sheet` row by row, so that the web app can stay responsive in between.
+/// Finds the students' answer links in an uploaded spreadsheet, which turns a `Table` of text into a `Sheet`. It works
+/// row by row, so that the web app can stay responsive in between.
 pub struct SheetReader {
     name: String,
     unread: std::vec::IntoIter<super::table::Row>,

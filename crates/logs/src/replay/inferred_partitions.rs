@@ -55,7 +55,8 @@ impl UnresponsiveLeader {
     }
 }
 
-/// What is known so far about one member's connections.
+/// The evidence that one member is partitioned: the links to it that were reported lost, and when it and its peers
+/// were active. It is updated as the trace is read.
 #[derive(Default)]
 struct Connectivity {
     /// The peers that the member lost, and when. `lost_by` has the peers that lost the member.
