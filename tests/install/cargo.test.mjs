@@ -1,7 +1,7 @@
 // Installs the CLI with the two documented commands and runs it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -21,7 +21,7 @@ function snapshot() {
   const repository = join(ROOT, "target/install-source");
   rmSync(repository, { recursive: true, force: true });
   for (const file of projectFiles()) cpSync(join(ROOT, file), join(repository, file));
-  // With fixed dates, the same files give the same commit, and Cargo reuses its build.
+  // With fixed dates, the same files give the same commit, so Cargo keeps only one checkout.
   const env = { ...process.env, GIT_AUTHOR_DATE: "2000-01-01T00:00:00Z", GIT_COMMITTER_DATE: "2000-01-01T00:00:00Z" };
   const config = ["user.name=Test", "user.email=test@example.com", "commit.gpgSign=false"].flatMap((setting) => ["-c", setting]);
   const git = (...args) => execFileSync("git", [...config, ...args], { cwd: repository, env, stdio: "pipe" });
@@ -31,7 +31,15 @@ function snapshot() {
   return pathToFileURL(repository).href;
 }
 
+/** Cargo assumes that crates from Git never change, so it would reuse the workspace's crates from an older snapshot. */
+function forgetWorkspaceBuilds() {
+  const fingerprints = join(FAST_BUILD.CARGO_TARGET_DIR, "release/.fingerprint");
+  const names = existsSync(fingerprints) ? readdirSync(fingerprints) : [];
+  for (const name of names.filter((name) => name.startsWith("conclave-"))) rmSync(join(fingerprints, name), { recursive: true });
+}
+
 function installAndRun(t, ...source) {
+  forgetWorkspaceBuilds();
   const root = mkdtempSync(join(tmpdir(), "conclave-"));
   t.after(() => rmSync(root, { recursive: true }));
   execFileSync("cargo", ["install", "--quiet", ...source, "--root", root], { cwd: ROOT, env: { ...process.env, ...FAST_BUILD }, stdio: "pipe" });
