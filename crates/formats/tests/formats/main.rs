@@ -6,6 +6,7 @@ mod counterexamples;
 mod disabled_rules;
 mod handwritten_files;
 mod leader_writes;
+mod link_compatibility;
 mod scenario_errors;
 mod scenario_files;
 mod share_links;
