@@ -3,4 +3,5 @@
 mod headline_consistency;
 mod stage_overlap;
 mod timeline;
+mod timeline_zoom;
 mod zab_stage;
