@@ -5,7 +5,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{END_OF_TIME, Micros};
 use conclave_formats::document::DocumentError;
 use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::report::{export_json_lines, replay_to};
+use conclave_formats::report::{export_json_lines_up_to, replay_to};
 use conclave_formats::syntax::to_json_line;
 use conclave_formats::{RunSource, RunSourceError};
 use conclave_render::Theme;
@@ -47,14 +47,16 @@ impl Run {
     /// Parses the text of a scenario file (not its path), a link, a URL of the web app, or the name of a built-in scenario
     /// such as `raft-split-vote`. For a comparison link, returns the first run.
     ///
-    /// The run ends at the time given in the link or URL, or else after ten seconds.
+    /// The run ends at the time given in the link, the URL or the file's `until` field, or else after ten seconds.
     ///
     /// # Errors
-    /// The text is in none of these formats, or the scenario is invalid.
+    /// The text is in none of these formats, the scenario is invalid, or the URL names an event that the
+    /// run doesn't reach.
     pub fn read(text: &str) -> Result<Run, Error> {
         let source = RunSource::parse(text).map_err(Error::new)?;
         let recording = source.recordings[0].clone();
-        Ok(Run { until: source.end_moment(&recording), url: source.url, recording })
+        let until = source.end_moment(&recording).map_err(|error| Error(vec![Problem::in_url(error.to_string())]))?;
+        Ok(Run { until, url: source.checked_url().unwrap_or_default().to_owned(), recording })
     }
 
     /// Sets the random seed.
@@ -74,9 +76,10 @@ impl Run {
         self
     }
 
-    /// The first million events, one JSON object per line, as printed by `conclave-cli run --events`.
+    /// All events, one JSON object per line, as printed by `conclave-cli run --events`. A million events take about
+    /// 200 MB.
     pub fn events(&self) -> String {
-        export_json_lines(&self.recording, self.until).expect(CHECKED).text
+        export_json_lines_up_to(&self.recording, self.until, u64::MAX).expect(CHECKED).text
     }
 
     /// The JSON summary that `conclave-cli run` prints, without the wall-clock time. It covers leaders, leaderless time,
@@ -116,10 +119,9 @@ impl Error {
     // Not a `From` impl, which would expose an internal type in the public API.
     fn new(error: RunSourceError) -> Error {
         let in_document = |DocumentError { line, path, message }| Problem { line: Some(line), path, message };
-        let in_url = |message| Problem { line: None, path: String::new(), message };
         Error(match error {
             RunSourceError::Document(errors) => errors.into_iter().map(in_document).collect(),
-            other => other.messages().into_iter().map(in_url).collect(),
+            other => other.messages().into_iter().map(Problem::in_url).collect(),
         })
     }
 }
@@ -147,6 +149,10 @@ impl Problem {
     /// What is wrong, without the line and field path. The wording may change between releases.
     pub fn message(&self) -> &str {
         &self.message
+    }
+
+    fn in_url(message: String) -> Problem {
+        Problem { line: None, path: String::new(), message }
     }
 }
 

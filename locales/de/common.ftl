@@ -86,6 +86,7 @@ common-event-became = { $at } ist jetzt { $title }{ $in_term }.
 common-event-applies = { $at } führt den zuvor geprüften Schreibzugriff aus.
 common-event-asked_write = Ein Client sendet eine Schreibanfrage für „{ $value }“ an { $at }.
 common-event-asked_read = Ein Client sendet eine Leseanfrage für „{ $value }“ an { $at }.
+common-event-asked_read_any = Ein Client fragt { $at } nach dem neuesten Wert.
 common-event-written = { $at } meldet dem Client, dass sein Schreibzugriff an Index { $index } committet ist.
 common-event-read = { $at } beantwortet die Leseanfrage auf dem Stand von Commit-Index { $index }.
 common-event-found = { $at } beantwortet die Leseanfrage auf dem Stand von Commit-Index { $index }: { $found }.
@@ -183,6 +184,7 @@ common-action-requests =
        *[other] { $times } Schreibanfragen an { $who } gesendet
     }
 common-action-read = eine Leseanfrage für „{ $value }“ an { $who } gesendet
+common-action-read_any = { $who } nach dem neuesten Wert gefragt
 common-action-timeout_now = für { $who } einen Timeout ausgelöst
 common-action-transfer = { $who } angewiesen, die Leader-Rolle an { $to } zu übergeben
 common-action-resign = { $who } zum Rücktritt aufgefordert

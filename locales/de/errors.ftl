@@ -26,7 +26,8 @@ error-short-unicode-escape = auf \u müssen vier Hexadezimalziffern folgen
 error-unpaired-surrogate = der \u-Sequenz fehlt die andere Hälfte des Surrogatpaars
 error-duplicate-field = das Feld "{ $name }" kommt doppelt vor
 error-yaml-comment = YAML-Kommentare beginnen mit #; falls // zu einem String gehört, setze ihn in Anführungszeichen
-error-yaml-merge-key = YAML 1.2 unterstützt den Merge-Key << nicht; schreibe die Felder aus oder übernimm einen ganzen Wert mit *name
+error-yaml-merge-key = der Merge-Key << erwartet ein Objekt oder eine Liste von Objekten, etwa <<: *name
+error-yaml-alias-size = die Aliasse ergeben mehr als { $megabytes } MB Text
 error-yaml-trailing-comma = ein Komma am Zeilenende ist nur in Klammern erlaubt; entferne es oder setze den String in Anführungszeichen
 error-yaml-tabs = rücke mit Leerzeichen statt mit Tabs ein
 error-yaml-colon-space = setze ein Leerzeichen hinter den Doppelpunkt, etwa "nodes: 5"
@@ -121,7 +122,7 @@ error-preset-needs-object = muss ein Objekt sein; für ein Preset schreibe {"{"}
 error-expected-settings = muss ein Objekt wie {"{"} "pre_vote": true {"}"} sein
 error-no-settings = muss mindestens eine Einstellung enthalten
 error-setting-not-per-node = lässt sich nicht pro Knoten einstellen; entferne "of"
-error-run-length = ein Szenario legt die Dauer des Laufs nicht fest; übergib stattdessen --until 10s auf der Kommandozeile
+error-run-length = die Dauer des Laufs legst du mit dem Feld until fest, etwa until: 20s, oder mit --until auf der Kommandozeile
 error-rules-cannot-be-disabled = auf dieser Seite lassen sich keine Regeln deaktivieren; nutze für dieses Szenario "conclave-cli run"
 error-rule-of-other-algorithm = die Regel "{ $name }" erfordert "algorithm": "{ $algorithm }"
 error-stall-probability-missing = erfordert auch "{ $field }", den Anteil der Schreibzugriffe, die so lange dauern
@@ -151,6 +152,8 @@ error-nth-extra-field = "nth" lässt sich nur mit "from" und "to" kombinieren
 
 error-expected-script = muss eine Liste wie [{"{"} "at": "2s", "crash": "leader" {"}"}] sein, nicht { $found }
 error-script-too-long = überschreitet die Grenze von { $limit } Einträgen
+error-until-nested = ist nur auf der obersten Ebene einer Datei gültig; verschiebe das Feld dorthin oder entferne es
+error-until-zero = muss größer als null sein
 error-entry-missing-time = erfordert "at", "after" oder "when"
 error-entry-multiple-times = ein Eintrag darf nur eines der Felder "at", "after" und "when" haben
 error-entry-missing-at = das Feld "at" fehlt
@@ -206,9 +209,10 @@ error-path-trailing = "{ $path }" enthält unerwartete Zeichen nach ]
 ## Experiment results (CSV)
 
 error-results-empty = die Datei enthält keine Zeilen
+error-results-binary = dies ist { $format }; speichere die Zeilen als CSV
 error-results-columns = die Zeile passt nicht zu diesem Experiment; erwartet werden die Spalten { $header }
 error-results-order = erwartet wird die Zeile für Seed { $seed }, { $case }
-error-results-value = "{ $value }" ist kein gültiger Messwert
+error-results-value = "{ $value }" ist kein gültiger Seed oder Messwert; erwartet wird eine ganze Zahl ohne Tausendertrennzeichen
 error-results-incomplete = für den letzten Seed fehlen Zeilen
 
 ## Scenarios that cannot be run
@@ -261,14 +265,24 @@ error-initial-zookeeper-server-field = unbekanntes Feld; ein Server kennt "creat
 ## Shared links
 
 url-checksum-mismatch = Die Prüfsumme dieses Links stimmt nicht. Vielleicht wurde er beim Kopieren abgeschnitten.
-url-too-long = Dieser Link ist zu lang für einen gültigen Conclave-Link.
+url-too-long = Dieser Link ist zu lang. Ein Conclave-Link fasst höchstens { $limit } Zeichen.
+url-over-limit = Der Link hätte { $length } Zeichen, die Grenze liegt aber bei { $limit }. Teile stattdessen eine Datei.
+url-partition-too-large = In einem Link ist eine Netzwerkpartition auf { $limit } Gruppen mit je { $limit } Mitgliedern begrenzt. Teile stattdessen eine Datei.
 url-invalid-run = Der Link ist vollständig, aber sein Lauf lässt sich nicht öffnen: { $reason }.
 # Inserted as $reason above.
 url-undecodable = die Daten beschreiben keinen gültigen Lauf
 url-newer-format = Dieser Link stammt aus einer neueren Version von Conclave (Format { $format }). Diese Version unterstützt Format { $supported }.
 # Follows an error about a link.
 url-showing-default = Stattdessen wird das Standardszenario angezeigt.
-url-seek-too-far = Bis zu diesem Zeitpunkt zu rechnen würde zu lange dauern. Die Simulation hat deshalb vorher angehalten.
+url-seek-too-far = Bis zu diesem Zeitpunkt zu rechnen würde zu lange dauern. Die Simulation hat deshalb vorher angehalten. Die Grenze liegt bei etwa einer Million Schritten, bei einem langen Skript darunter.
+error-replay-too-far = der Lauf erreicht die gewünschte Stelle nicht innerhalb der Grenze von 1.000.000 Simulationsschritten (bei einem langen Skript weniger); wähle eine frühere Stelle
+error-replay-overloaded = der Lauf überschreitet die Grenze von 200.000 ausstehenden Nachrichten oder Timern; wähle eine frühere Stelle
+picture-range-too-long = dieser Zeitraum enthält mehr als { $limit } { $items } und überschreitet damit die Grenze für diesen Export; der Zeitraum von { $from } bis { $to } passt
+picture-range-too-dense = schon die erste Millisekunde dieses Zeitraums enthält mehr als { $limit } { $items } und überschreitet damit die Grenze für diesen Export; wähle einen späteren Anfang
+picture-limit-messages = Nachrichten
+picture-limit-events = Ereignisse
+picture-limit-rows = Zeilen
+picture-range-empty = das Ende des Zeitraums muss nach seinem Anfang liegen
 url-older-engine = Dieser Link wurde mit einer älteren Simulations-Engine erstellt (Revision { $created }; hier läuft Revision { $current }).
 url-newer-engine = Dieser Link wurde mit einer neueren Simulations-Engine erstellt (Revision { $created }; hier läuft Revision { $current }).
 url-history-mismatch = Die Wiedergabe stimmt nicht mit dem im Link gespeicherten Verlauf überein.

@@ -488,11 +488,6 @@ picture-events-omitted =
         [one] 1 Routineereignis ist ausgeblendet.
        *[other] { $count } Routineereignisse sind ausgeblendet.
     }
-picture-range-too-long = dieser Zeitraum enthält { $count } { $items }, ein Export fasst aber höchstens { $limit }. Wähle einen kürzeren Zeitraum
-picture-limit-messages = Nachrichten
-picture-limit-events = Ereignisse
-picture-limit-rows = Zeilen
-picture-range-empty = das Ende des Zeitraums muss nach seinem Anfang liegen
 picture-sent-earlier = früher
 picture-still-in-flight = , noch unterwegs
 picture-message-lost = { $message }, verloren: { $reason }

@@ -103,6 +103,7 @@ common-event-became =
 common-event-applies = { $at } applies the write. It checked the write's token earlier.
 common-event-asked_write = A client asks { $at } to write "{ $value }".
 common-event-asked_read = A client asks { $at } to read "{ $value }".
+common-event-asked_read_any = A client asks { $at } for the latest write.
 common-event-written = { $at } tells the client that the write is committed at index { $index }.
 common-event-read = { $at } serves the read as of commit index { $index }.
 common-event-found = { $at } serves the read as of commit index { $index }: { $found }.
@@ -200,6 +201,7 @@ common-action-requests =
        *[other] sent { $times } client writes to { $who }
     }
 common-action-read = asked { $who } to read "{ $value }"
+common-action-read_any = asked { $who } for the latest write
 common-action-timeout_now = forced { $who } to time out
 common-action-transfer = told { $who } to transfer leadership to { $to }
 common-action-resign = told { $who } to step down

@@ -26,7 +26,8 @@ error-short-unicode-escape = \u must be followed by four hexadecimal digits
 error-unpaired-surrogate = the \u escape is an unpaired surrogate
 error-duplicate-field = duplicate field "{ $name }"
 error-yaml-comment = YAML comments start with #; if // is part of a string, put the string in quotes
-error-yaml-merge-key = YAML 1.2 does not support the merge key <<; list the fields explicitly, or reuse a whole value with *name
+error-yaml-merge-key = the merge key << takes an object or a list of objects, as in <<: *name
+error-yaml-alias-size = aliases expand to more than { $megabytes } MB of text
 error-yaml-trailing-comma = trailing commas are allowed only inside brackets; remove the comma, or put the string in quotes
 error-yaml-tabs = use spaces for indentation, not tabs
 error-yaml-colon-space = add a space after the colon, as in "nodes: 5"
@@ -121,7 +122,7 @@ error-preset-needs-object = must be an object; to use a preset, write {"{"} "pre
 error-expected-settings = must be an object such as {"{"} "pre_vote": true {"}"}
 error-no-settings = must contain at least one setting
 error-setting-not-per-node = cannot be set per node; remove "of"
-error-run-length = the run length cannot be set in a scenario; pass --until 10s on the command line instead
+error-run-length = the run length is set with the field until, as in until: 20s, or with --until on the command line
 error-rules-cannot-be-disabled = rules cannot be disabled on this page; use "conclave-cli run" for this scenario
 error-rule-of-other-algorithm = the rule "{ $name }" requires "algorithm": "{ $algorithm }"
 error-stall-probability-missing = also requires "{ $field }", the fraction of writes that take this long
@@ -151,6 +152,8 @@ error-nth-extra-field = "nth" can be combined only with "from" and "to"
 
 error-expected-script = must be a list such as [{"{"} "at": "2s", "crash": "leader" {"}"}], not { $found }
 error-script-too-long = exceeds the limit of { $limit } entries
+error-until-nested = is valid only at the top level of a file; move it there or remove it
+error-until-zero = must be greater than zero
 error-entry-missing-time = requires one of "at", "after" or "when"
 error-entry-multiple-times = an entry can have only one of "at", "after" and "when"
 error-entry-missing-at = missing field "at"
@@ -206,9 +209,10 @@ error-path-trailing = "{ $path }" has unexpected characters after ]
 ## Experiment results (CSV)
 
 error-results-empty = the file contains no rows
+error-results-binary = this is { $format }; save the rows as CSV
 error-results-columns = the row does not match this experiment; expected the columns { $header }
 error-results-order = expected the row for seed { $seed }, { $case }
-error-results-value = "{ $value }" is not a valid measurement
+error-results-value = "{ $value }" is not a valid seed or measurement; expected a whole number without thousands separators
 error-results-incomplete = some rows for the last seed are missing
 
 ## Scenarios that cannot be run
@@ -261,14 +265,24 @@ error-initial-zookeeper-server-field = unknown field; a server accepts "created"
 ## Shared links
 
 url-checksum-mismatch = This link has an invalid checksum, so it may have been truncated when it was copied.
-url-too-long = This link is too long to be a valid Conclave link.
+url-too-long = This link is too long. A Conclave link holds at most { $limit } characters.
+url-over-limit = The link would have { $length } characters, but the limit is { $limit }. Share a file instead.
+url-partition-too-large = In a link, a network partition is limited to { $limit } groups of { $limit } members each. Share a file instead.
 url-invalid-run = This link is intact, but the run it contains cannot be opened: { $reason }.
 # Inserted as $reason above.
 url-undecodable = the data does not describe a valid run
 url-newer-format = This link was created by a newer version of Conclave (format { $format }). This version supports format { $supported }.
 # Follows an error about a link.
 url-showing-default = Showing the default scenario instead.
-url-seek-too-far = Reaching the requested time would take too long, so the simulation stopped early.
+url-seek-too-far = Reaching the requested time would take too long, so the simulation stopped early. A replay is limited to about a million steps, or fewer if the script is long.
+error-replay-too-far = the run doesn't reach the requested position within the replay limit of 1,000,000 simulation steps (fewer if the script is long); choose an earlier position
+error-replay-overloaded = the run exceeds the replay limit of 200,000 pending messages or timers; choose an earlier position
+picture-range-too-long = this time range has more than { $limit } { $items }, the limit for this export; the range from { $from } to { $to } fits
+picture-range-too-dense = the first millisecond of this time range already has more than { $limit } { $items }, the limit for this export; choose a later start
+picture-limit-messages = messages
+picture-limit-events = events
+picture-limit-rows = rows
+picture-range-empty = the end of the time range must be after its start
 url-older-engine = This link was created with an older simulation engine (revision { $created }; this is revision { $current }).
 url-newer-engine = This link was created with a newer simulation engine (revision { $created }; this is revision { $current }).
 url-history-mismatch = The replay does not match the history recorded in this link.

@@ -509,11 +509,6 @@ picture-events-omitted =
        *[other] { $count } routine events are not shown.
     }
 # $items is one of the next three messages.
-picture-range-too-long = this time range has { $count } { $items }, but an export is limited to { $limit }; choose a shorter range
-picture-limit-messages = messages
-picture-limit-events = events
-picture-limit-rows = rows
-picture-range-empty = the end of the time range must be after its start
 picture-sent-earlier = earlier
 picture-still-in-flight = , still in flight
 picture-message-lost = { $message }, lost: { $reason }

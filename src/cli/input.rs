@@ -50,17 +50,10 @@ pub fn read_bytes(file: &str) -> io::Result<Vec<u8>> {
     read_up_to(file, u64::MAX)
 }
 
-/// Reads a UTF-8 file of any size, such as saved lab measurements.
-pub fn read_utf8(file: &str) -> Result<String, ReadError> {
-    String::from_utf8(read_bytes(file)?).map_err(|_| ReadError::NotUtf8)
-}
-
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
     #[error(transparent)]
     Io(#[from] io::Error),
-    #[error("{}", t!("files-not-utf8"))]
-    NotUtf8,
     /// The input was read, but it is not text or exceeds the size limit.
     #[error(transparent)]
     Content(DocumentError),

@@ -1,13 +1,13 @@
 //! `conclave-cli lab`: runs an experiment on all cores and prints the measurements or their statistics.
 
 use crate::builtin::{EXPERIMENTS, not_found};
-use crate::input::{FileError, read_text, read_utf8, report_errors};
+use crate::input::{FileError, read_bytes, read_text, report_errors};
 use crate::lab_text::format_results;
 use crate::output::Output;
 use crate::progress::progress_bar;
 use conclave_engine::lab::{Experiment, MAX_TRIALS, Samples, TrialRunner, run_seeds};
 use conclave_formats::document::parse_experiment;
-use conclave_formats::report::{LabSummaryLine, csv_header, parse_csv, write_csv_rows};
+use conclave_formats::report::{LabSummaryLine, csv_header, decode_csv, parse_csv, write_csv_rows};
 use conclave_formats::syntax::to_json_line;
 use indicatif::ProgressBar;
 use rayon::prelude::*;
@@ -48,13 +48,13 @@ pub struct LabArgs {
 }
 
 #[derive(Debug, thiserror::Error)]
-#[error("expected a range of whole numbers from low to high, such as 1..1000")]
+#[error("expected a range of whole numbers from low to high, such as 1..1000, with at most {MAX_TRIALS} seeds")]
 struct SeedRangeError;
 
 fn parse_seeds(text: &str) -> Result<(u64, u64), SeedRangeError> {
     let bounds = text.split_once("..").map(|(first, last)| (first, last.trim_start_matches('=')));
     let bounds = bounds.and_then(|(first, last)| Some((first.parse::<u64>().ok()?, last.parse::<u64>().ok()?)));
-    bounds.filter(|&(first, last)| first <= last && last - first < MAX_TRIALS).ok_or(SeedRangeError)
+    bounds.filter(|&(first, last)| first <= last && last - first < MAX_TRIALS && last < u64::MAX).ok_or(SeedRangeError)
 }
 
 pub fn lab(args: &LabArgs) -> ExitCode {
@@ -129,8 +129,8 @@ fn run_trials(experiment: &Experiment, first: u64, trials: u64, progress: &Progr
 /// Merges the experiment's measurements from the file `first` and the files in `rest`, all saved with `--csv`.
 fn merge_csv_files(experiment: &Experiment, first: &str, rest: &[String]) -> Result<Samples, FileError> {
     let read_samples = |file: &str| {
-        let text = read_utf8(file).map_err(|error| FileError::new(file, error))?;
-        parse_csv(experiment, &text).map_err(|error| FileError::new(file, error))
+        let bytes = read_bytes(file).map_err(|error| FileError::new(file, error))?;
+        decode_csv(&bytes).and_then(|text| parse_csv(experiment, &text)).map_err(|error| FileError::new(file, error))
     };
     let mut merged = read_samples(first)?;
     for file in rest {

@@ -19,6 +19,7 @@ mod output;
 mod progress;
 mod run;
 mod run_text;
+mod schema;
 mod search;
 mod source;
 mod table;
@@ -55,7 +56,9 @@ enum Command {
     Search(search::SearchArgs),
     /// Validate files and report problems as FILE:LINE: path: message.
     Check(check::CheckArgs),
-    /// Print a URL that opens a scenario in the web app.
+    /// Print the JSON Schema for scenario files, which gives editors completion and validation.
+    Schema(schema::SchemaArgs),
+    /// Print a URL that opens a scenario, an exercise or an experiment in the web app.
     Link(link::LinkArgs),
     /// Print HTML that embeds a scenario, with a fallback image and text, for use by site generators.
     Html(html::HtmlArgs),
@@ -78,6 +81,7 @@ fn main() -> ExitCode {
         Command::Lab(args) => lab::lab(&args),
         Command::Search(args) => search::search(&args),
         Command::Check(args) => check::check(&args),
+        Command::Schema(args) => schema::schema(&args),
         Command::Link(args) => link::link(&args),
         Command::Html(args) => html::html(&args),
         Command::Mdbook(args) => mdbook::mdbook(&args),

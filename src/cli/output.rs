@@ -43,7 +43,7 @@ impl Output {
 
 /// Replaces the control characters in one line of user text, which a terminal would interpret.
 pub fn sanitize(line: &str) -> String {
-    line.replace(['\n', '\t'], " ").replace(char::is_control, "\u{fffd}")
+    conclave_text::printable(line)
 }
 
 /// Writes the text to standard output and returns the exit code.
@@ -63,7 +63,8 @@ fn exit_code(result: io::Result<()>) -> ExitCode {
     }
 }
 
-/// Writes a line to standard error, ignoring write errors.
-pub fn print_stderr(line: impl Display) {
-    let _ = writeln!(io::stderr(), "{line}");
+/// Writes a message to standard error, ignoring write errors. Messages quote the input, so each line is sanitized.
+pub fn print_stderr(message: impl Display) {
+    let lines: Vec<String> = message.to_string().split('\n').map(sanitize).collect();
+    let _ = writeln!(io::stderr(), "{}", lines.join("\n"));
 }

@@ -6,15 +6,18 @@ use crate::run_text::describe_run;
 use crate::source::load_source;
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
-use conclave_engine::scenarios::{ScenarioError, Trigger};
+use conclave_engine::scenarios::{Condition, ScenarioError, Trigger};
 use conclave_engine::sim::{Micros, Simulation};
 use conclave_formats::RunSource;
-use conclave_formats::document::{duration_to_string, format_scenario_json, parse_duration};
+use conclave_formats::document::{duration_to_string, format_scenario_json_until, parse_duration};
 use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::report::{DisabledRulesLine, EventLine, ShivizWriter, replay_events, replay_to};
+use conclave_formats::report::{
+    DisabledRulesLine, EventLine, MAX_SHIVIZ_EVENTS, ShivizWriter, replay_events, replay_to,
+};
 use conclave_formats::syntax::append_json_line;
+use conclave_render::export::ReplayError;
 use conclave_text::messages::describe_scenario_error;
-use conclave_text::{t, title_and_summary};
+use conclave_text::{format_duration, format_number, t, title_and_summary};
 use serde::Serialize;
 use std::io;
 use std::io::Write;
@@ -30,7 +33,8 @@ pub struct RunArgs {
     /// A scenario file (JSON or YAML), a link in quotes, or the name of a built-in scenario such as raft-split-vote.
     /// Use - for standard input.
     file: String,
-    /// Simulated time to stop at, such as 500ms, 10s or 2min. [default: the link's stop time or position, or 10s]
+    /// Simulated time to stop at, such as 500ms, 10s or 2min. [default: the file's until field, the link's stop time
+    /// or position, or 10s]
     #[arg(long, value_parser = parse_duration)]
     until: Option<Micros>,
     /// Override the scenario's random seed.
@@ -58,31 +62,55 @@ pub fn run(args: &RunArgs) -> ExitCode {
         Err(error) => return report_errors(&[error]),
     };
     source.warnings.iter().for_each(|problem| print_stderr(format_args!("warning: {}", problem.message)));
+    if args.document {
+        let format = |recording| format_scenario_json_until(&with_seed(recording, args), source.until_for_file());
+        return args.output.print(source.recordings.iter().map(format).collect::<String>());
+    }
+    let runs = match plan_runs(&source, args) {
+        Ok(runs) => runs,
+        Err(error) => return report_errors(&[error]),
+    };
     let mut invalid = None;
     let code = args.output.write_with(|out| {
-        invalid = print_runs(&source, args, &mut Printer { out, buffer: Vec::new() })?.err();
+        invalid = print_runs(&source, runs, args, &mut Printer { out, buffer: Vec::new() })?.err();
         Ok(())
     });
     invalid.map_or(code, |error| report_errors(&[describe_scenario_error(&error)]))
 }
 
-/// Prints the source's run, or both runs of a comparison.
+fn with_seed(recording: &Recording, args: &RunArgs) -> Recording {
+    let mut recording = recording.clone();
+    recording.scenario.seed = args.seed.unwrap_or(recording.scenario.seed);
+    recording
+}
+
+/// The source's run, or both runs of a comparison, each with the moment at which it ends.
+fn plan_runs(source: &RunSource, args: &RunArgs) -> Result<Vec<(Recording, Moment)>, ReplayError> {
+    let plan = |recording: &Recording| {
+        let recording = with_seed(recording, args);
+        let until =
+            args.until.map_or_else(|| source.end_moment(&recording), |at| Ok(Moment { at, steps: u64::MAX }))?;
+        Ok((recording, until))
+    };
+    source.recordings.iter().map(plan).collect()
+}
+
 fn print_runs(
     source: &RunSource,
+    runs: Vec<(Recording, Moment)>,
     args: &RunArgs,
     printer: &mut Printer<impl Write>,
 ) -> io::Result<Result<(), ScenarioError>> {
-    for (index, recording) in source.recordings.iter().enumerate() {
-        let until = args.until.map_or_else(|| source.end_moment(recording), |at| Moment { at, steps: u64::MAX });
-        let mut recording = recording.clone();
-        recording.scenario.seed = args.seed.unwrap_or(recording.scenario.seed);
+    for (index, (mut recording, until)) in runs.into_iter().enumerate() {
         if args.text {
             name_builtin(&args.file, &mut recording);
             write!(printer.out, "{}", if index > 0 { "\n" } else { "" })?;
         }
         match print_run(&recording, until, args, source.link.is_some(), printer)? {
             Ok(simulation) => {
-                warn_if_script_unfinished(source, &recording, until.at, args);
+                if args.until.is_none() && !source.has_end() {
+                    warn_if_actions_remain(&recording, until.at);
+                }
                 // A replay can only be compared with the shared run if it has the same seed and end.
                 let is_as_shared = source.view.stop.is_none() && args.until.is_none() && args.seed.is_none();
                 if is_as_shared
@@ -105,19 +133,25 @@ fn name_builtin(argument: &str, recording: &mut Recording) {
     }
 }
 
-/// Warns if the default duration ended the run before the script's last timed entry.
-fn warn_if_script_unfinished(source: &RunSource, recording: &Recording, end: Micros, args: &RunArgs) {
-    let is_intentional = args.until.is_some() || args.document || source.link.is_some() || source.view.stop.is_some();
-    let starts = recording.scenario.script.iter().map(|entry| match entry.trigger {
-        Trigger::At(from, _) => from,
-        _ => 0,
+/// Warns if the run ends before a script entry or a recorded user action is due.
+fn warn_if_actions_remain(recording: &Recording, end: Micros) {
+    // The earliest time at which each entry can run.
+    let scripted = recording.scenario.script.iter().scan(0, |previous: &mut Micros, entry| {
+        *previous = match entry.trigger {
+            Trigger::At(from, _) => from,
+            Trigger::After(delay, _) | Trigger::When(Condition::Quiet(delay)) => previous.saturating_add(delay),
+            Trigger::When(_) => *previous,
+        };
+        Some(*previous)
     });
-    if let Some(last) = starts.max().filter(|&last| last > end && !is_intentional) {
+    let last = scripted.chain(recording.actions.iter().map(|action| action.at)).max();
+    if let Some(last) = last.filter(|&last| last > end) {
         print_stderr(t!("notice-run-ends-early", end = duration_to_string(end), last = duration_to_string(last)));
     }
 }
 
-/// Simulates a run and prints it in the requested format. Returns the final simulation, or `None` for `--document`.
+/// Simulates a run and prints it in the requested format. Returns the final simulation, or `None` if the output reached
+/// its limit before the end of the run.
 #[allow(clippy::type_complexity, reason = "I/O errors and scenario errors are handled separately")]
 fn print_run(
     recording: &Recording,
@@ -126,11 +160,6 @@ fn print_run(
     is_link: bool,
     printer: &mut Printer<impl Write>,
 ) -> io::Result<Result<Option<Box<dyn Simulation>>, ScenarioError>> {
-    if args.document {
-        write!(printer.out, "{}", format_scenario_json(recording))?;
-        printer.out.flush()?;
-        return Ok(Ok(None));
-    }
     if args.text {
         return match describe_run(recording, until) {
             Ok((text, simulation)) => write!(printer.out, "{text}").map(|()| Ok(Some(simulation))),
@@ -139,7 +168,7 @@ fn print_run(
     }
     let start = Instant::now();
     let algorithm = recording.scenario.algorithm;
-    let mut write_result = Ok(());
+    let (mut write_result, mut is_complete) = (Ok(()), true);
     let simulation = if args.events || args.shiviz {
         let mut clocks = ShivizWriter::new(recording);
         if args.shiviz {
@@ -150,12 +179,12 @@ fn print_run(
         replay_events(recording, until, &mut |event, simulation| {
             write_result = if args.shiviz {
                 let mut text = String::new();
-                clocks.write_event(event, simulation, &mut text);
+                is_complete = clocks.write_event(event, simulation, &mut text);
                 write!(printer.out, "{text}")
             } else {
                 printer.print(&EventLine::new(event, simulation, algorithm))
             };
-            write_result.is_ok()
+            write_result.is_ok() && is_complete
         })
     } else {
         // Only a link needs the history, to verify its digest. Runs are faster without it.
@@ -171,7 +200,14 @@ fn print_run(
         printer.print(&RunSummary::new(simulation.as_ref(), algorithm, Some(wall_ms)))?;
     }
     printer.out.flush()?;
-    Ok(Ok(Some(simulation)))
+    if !is_complete {
+        let [at, end] = [simulation.now(), until.at].map(format_duration);
+        let limit = format_number(MAX_SHIVIZ_EVENTS);
+        print_stderr(format_args!(
+            "warning: a ShiViz log is limited to {limit} events, so it ends at {at} instead of {end}; --events has no limit"
+        ));
+    }
+    Ok(Ok(is_complete.then_some(simulation)))
 }
 
 struct Printer<W: Write> {

@@ -1,7 +1,7 @@
 //! `conclave-cli search`: finds a counterexample and minimizes it.
 
 use crate::input::{FileError, read_text, report_errors};
-use crate::output::{Output, print_stderr};
+use crate::output::{Output, print_stderr, sanitize};
 use crate::progress::progress_bar;
 use crate::source::{SourceError, load_source, load_source_and_faults};
 use conclave_engine::playback::Recording;
@@ -11,8 +11,7 @@ use conclave_engine::search::{Goal, MAX_RUN_TIME, Search, time_to_goal};
 use conclave_engine::sim::Micros;
 use conclave_formats::counterexample::{Counterexample, ExampleError, builtin_example, preferred_goal};
 use conclave_formats::document::{
-    SearchGoalError, find_rule_mask, format_scenario_json, parse_duration, parse_search_goal, unknown_rule_message,
-    why_unreachable,
+    SearchGoalError, find_rule_mask, parse_duration, parse_search_goal, unknown_rule_message, why_unreachable,
 };
 use conclave_formats::report::CounterexampleReport;
 use conclave_text::messages::{describe_scenario_error, search};
@@ -152,7 +151,7 @@ fn print_counterexample(
     match CounterexampleReport::new(counterexample, goal_text) {
         Ok(found) => {
             print_steps(&found, likelihoods);
-            output.print(format_scenario_json(&found.recording))
+            output.print(found.to_scenario_file())
         }
         Err(error) => report_errors(&[describe_scenario_error(&error)]),
     }
@@ -247,7 +246,7 @@ fn print_steps(found: &CounterexampleReport, likelihoods: &[Likelihood]) {
         if omitted > 0 {
             print_stderr(search::lines_omitted(std::mem::take(&mut omitted)));
         }
-        print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), line.text));
+        print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), sanitize(&line.text)));
         notes.iter().for_each(|note| print_stderr(format_args!("{:>13} {note}", ">>")));
     }
     print_stderr(format_args!("{:>9} ms  {}", format_instant(found.end), found.outcome));

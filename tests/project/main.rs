@@ -9,6 +9,7 @@ mod no_hardcoded_text;
 mod protocol_docs;
 mod protocol_text;
 mod public_api;
+mod scenario_schema;
 mod sentence_length;
 mod settings_docs;
 mod sources;

@@ -1,8 +1,8 @@
 //! Loads a run from any supported input: a scenario file, a share link, a URL or the id of a built-in scenario.
 
 use crate::counterexample::preferred_goal;
-use crate::document::{DocumentError, validate_scenario};
-use crate::link::ShareLink;
+use crate::document::{DocumentError, ScenarioFile, validate_scenario_file};
+use crate::link::{LinkLimitError, ShareLink};
 use crate::url::{AppRoute, LearnPage, Page, RouteError, RunSpec, Url, ViewOptions};
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::{Recording, SeekTarget};
@@ -13,8 +13,8 @@ use conclave_engine::sim::{Micros, SECOND};
 use conclave_render::export::{ReplayError, default_time, replay_until, safe_link};
 use conclave_text::t;
 
-/// How long to simulate if neither the caller nor the URL says when to stop. Scenario files don't specify a duration.
-const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
+/// How long to simulate if neither the caller nor the input says when to stop.
+pub(crate) const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
 /// How long after its last scripted fault a counterexample may take to violate a property.
 const VIOLATION_WAIT: Micros = 20 * SECOND;
 
@@ -26,7 +26,9 @@ pub struct RunSource {
     pub view: ViewOptions,
     /// The decoded share link, if the run was loaded from one.
     pub link: Option<ShareLink>,
-    /// A URL or fragment that opens the run in the web app.
+    /// The `until` field, if the run was loaded from a scenario file that has one.
+    pub until: Option<Micros>,
+    /// A URL or fragment that opens the run in the web app. Use `checked_url` before showing it to the user.
     pub url: String,
     /// Warnings about a scenario file that is valid but probably a mistake.
     pub warnings: Vec<DocumentError>,
@@ -72,12 +74,25 @@ impl RunSource {
         if Url::looks_like_url(text) {
             return parse_url(text);
         }
-        let (recording, warnings) = validate_scenario(text).map_err(RunSourceError::Document)?;
-        Ok(RunSource { warnings, ..RunSource::from_recording(recording) })
+        let ScenarioFile { recording, until, warnings } =
+            validate_scenario_file(text).map_err(RunSourceError::Document)?;
+        let url = share_url(&recording, until.unwrap_or(0));
+        Ok(RunSource { url, until, warnings, ..RunSource::new(vec![recording]) })
     }
 
     pub fn from_recording(recording: Recording) -> RunSource {
-        RunSource { url: share_url(&recording), ..RunSource::new(vec![recording]) }
+        RunSource { url: share_url(&recording, 0), ..RunSource::new(vec![recording]) }
+    }
+
+    /// The URL or fragment that opens the run in the web app.
+    ///
+    /// # Errors
+    /// The run doesn't fit in a link.
+    pub fn checked_url(&self) -> Result<&str, LinkLimitError> {
+        if self.link.is_none() {
+            ShareLink::from_recording(self.recordings[0].clone(), self.until.unwrap_or(0)).check_limits()?;
+        }
+        Ok(&self.url)
     }
 
     /// The run's URL in a web app that is hosted at `base`.
@@ -92,32 +107,69 @@ impl RunSource {
     }
 
     fn new(recordings: Vec<Recording>) -> RunSource {
-        RunSource { recordings, view: ViewOptions::default(), link: None, url: String::new(), warnings: Vec::new() }
-    }
-
-    /// Where to stop a run by default: at the URL's `stop` parameter, else at the position where the URL opens it, else
-    /// after 10 seconds. In the last case, a scenario with disabled rules runs on to its violation if that comes later.
-    pub fn end_moment(&self, recording: &Recording) -> Moment {
-        let at = |at| Moment { at, steps: u64::MAX };
-        match (self.view.stop, &self.link, self.view.start) {
-            (Some(stop), ..) => at(stop),
-            // A link that was generated from a scenario file has no meaningful position.
-            (None, Some(link), _) if link.moment.at > 0 || !link.replay_checks.is_empty() => link.moment,
-            // Stopping at the very start would produce no output.
-            (None, None, Some(position)) if position != SeekTarget::START => {
-                replay_until(recording, position).map_or(at(DEFAULT_RUN_DURATION), |player| player.moment())
-            }
-            _ => at(late_violation(recording).unwrap_or(DEFAULT_RUN_DURATION)),
+        RunSource {
+            recordings,
+            view: ViewOptions::default(),
+            link: None,
+            until: None,
+            url: String::new(),
+            warnings: Vec::new(),
         }
     }
 
-    /// A player positioned at `requested`, or else at the URL's start, the link's moment or a default preview time.
+    /// Where the input says to stop the run: at the URL's `stop` parameter, else at the position where the URL opens it,
+    /// else at the scenario file's `until` time.
+    fn requested_end(&self) -> Option<SeekTarget> {
+        match (self.view.stop, &self.link, self.view.start) {
+            (Some(stop), ..) => Some(SeekTarget::At(stop)),
+            // A link that was generated from a scenario file without `until` has no meaningful position.
+            (None, Some(link), _) if link.moment.at > 0 || !link.replay_checks.is_empty() => {
+                Some(SeekTarget::Moment(link.moment))
+            }
+            // Stopping at the very start would produce no output.
+            (None, _, Some(position)) if position != SeekTarget::START => Some(position),
+            _ => self.until.map(SeekTarget::At),
+        }
+    }
+
+    /// Whether the input says where the run ends. Otherwise `end_moment` chooses a default.
+    pub fn has_end(&self) -> bool {
+        self.requested_end().is_some()
+    }
+
+    /// Where to stop a run: where the input says, or else after 10 seconds. In the latter case, a scenario with disabled
+    /// rules runs on to its violation if that comes later.
+    ///
+    /// # Errors
+    /// The URL's position is an event or `end`, and finding its time exceeds the replay limit.
+    pub fn end_moment(&self, recording: &Recording) -> Result<Moment, ReplayError> {
+        let at = match self.requested_end() {
+            Some(SeekTarget::At(at)) => at,
+            Some(SeekTarget::Moment(moment)) => return Ok(moment),
+            Some(position) => return replay_until(recording, position).map(|player| player.moment()),
+            None => late_violation(recording).unwrap_or(DEFAULT_RUN_DURATION),
+        };
+        Ok(Moment { at, steps: u64::MAX })
+    }
+
+    /// The `until` field for a scenario file of this run: the original file's, or else the time at which the URL ends the
+    /// run if the default duration would stop short of it.
+    pub fn until_for_file(&self) -> Option<Micros> {
+        let is_late = |at: &Micros| *at > DEFAULT_RUN_DURATION;
+        self.until.or(match self.requested_end() {
+            Some(SeekTarget::At(at) | SeekTarget::Moment(Moment { at, .. })) => Some(at).filter(is_late),
+            _ => None,
+        })
+    }
+
+    /// A player positioned at `requested`, or else at the URL's start, the link's moment, the file's `until` time or a
+    /// default preview time.
     ///
     /// # Errors
     /// Fails if the position takes too long to reach.
     pub fn player_at(&self, recording: &Recording, requested: Option<Micros>) -> Result<Player, ReplayError> {
-        let link_position = self.link.as_ref().map(|link| SeekTarget::Moment(link.moment));
-        let position = match requested.map(SeekTarget::At).or(self.view.start).or(link_position) {
+        let saved = self.link.as_ref().map(|link| SeekTarget::Moment(link.moment)).or(self.until.map(SeekTarget::At));
+        let position = match requested.map(SeekTarget::At).or(self.view.start).or(saved) {
             Some(position) => position,
             None => SeekTarget::At(default_time(recording)?),
         };
@@ -126,7 +178,7 @@ impl RunSource {
 }
 
 /// The time of the first violation in a scenario with disabled rules, if that is after the default duration. This lets
-/// a saved counterexample replay as far as its violation.
+/// a counterexample without an `until` field replay as far as its violation.
 fn late_violation(recording: &Recording) -> Option<Micros> {
     let scenario = &recording.scenario;
     if scenario.disabled_rule_mask() == 0 || !recording.actions.is_empty() {
@@ -165,12 +217,12 @@ fn parse_url(text: &str) -> Result<RunSource, RunSourceError> {
         }
     };
     let is_usable_url = text.contains('#') && safe_link(text).is_some();
-    let url = if is_usable_url { text.trim().to_owned() } else { share_url(&recordings[0]) };
-    Ok(RunSource { recordings, view, link, url, warnings: Vec::new() })
+    let url = if is_usable_url { text.trim().to_owned() } else { share_url(&recordings[0], 0) };
+    Ok(RunSource { recordings, view, link, until: None, url, warnings: Vec::new() })
 }
 
-/// A URL fragment that encodes the whole recording: `#/play/raft?s=1...`.
-fn share_url(recording: &Recording) -> String {
-    let payload = ShareLink::from_recording(recording.clone(), 0).encode();
+/// A URL fragment that encodes the whole recording and opens it at time `at`: `#/play/raft?s=1...`.
+fn share_url(recording: &Recording, at: Micros) -> String {
+    let payload = ShareLink::from_recording(recording.clone(), at).encode();
     format!("#/play/{}?s={payload}", recording.scenario.algorithm.id())
 }

@@ -7,8 +7,8 @@ use crate::t;
 use conclave_engine::sim::faults::descriptions::FieldRef;
 use conclave_engine::sim::{
     Action, DISABLED_RULES_KEY, DiskConfig, Fault, Field, FieldKind, Initiator, LinkConfig, MembershipChange,
-    MessageSelector, NetworkConfig, PauseConfig, SettingScope, Settings, Simulation, StoreConfig, Target, Value,
-    WorkloadConfig, disabled_rule_ids,
+    MessageSelector, NetworkConfig, PauseConfig, SettingScope, Settings, ShortText, Simulation, StoreConfig, Target,
+    Value, WorkloadConfig, disabled_rule_ids,
 };
 
 /// Describes an action in one sentence: `You crashed N1.`
@@ -27,7 +27,8 @@ pub fn describe_fault(words: &Words, sim: &dyn Simulation, fault: &Fault, target
         return describe_disabled_rules(words, &disabled_rule_ids(sim.switches(), bits).collect::<Vec<_>>());
     }
     let value = |key: &str| format_argument(words, sim, fault, target, key);
-    let message = words.message(&format!("action.{}", fault.id()));
+    let reads_any_key = matches!(fault, Fault::Read(key, _) if *key == ShortText::default());
+    let message = words.message(&format!("action.{}", if reads_any_key { "read_any" } else { fault.id() }));
     message.map_or_else(|| t!("action-unnamed").into(), |message| message.format(value))
 }
 

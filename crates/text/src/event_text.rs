@@ -92,6 +92,7 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
         EventKind::WorkloadStep { number, stage } => {
             (Topic::Clients, true, describe_work(words, process, number, stage))
         }
+        EventKind::ClientRequest { is_read: true, value: 0, .. } => request("asked_read_any", 0),
         EventKind::ClientRequest { is_read: true, value, .. } => request("asked_read", value),
         EventKind::ClientRequest { value, .. } => request("asked_write", value),
         EventKind::ClientResponse { id, response } => {

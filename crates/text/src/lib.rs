@@ -20,6 +20,7 @@ pub mod narrators;
 mod rule_text;
 mod screen_reader;
 mod store_writes;
+mod user_text;
 pub mod why;
 
 pub use action_text::{
@@ -35,3 +36,4 @@ pub use lookup::{Words, fallback_name, fill_template, sentence_case};
 pub use rule_text::RuleText;
 pub use screen_reader::{merge_announcements, to_speech};
 pub use store_writes::{WriteStatus, display_number};
+pub use user_text::{printable, printable_char};

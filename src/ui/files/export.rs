@@ -3,7 +3,7 @@
 use crate::ui::session::Session;
 use conclave_formats::document::format_scenario_json;
 use conclave_formats::report::{EventLog, export_json_lines, export_shiviz};
-use conclave_text::t;
+use conclave_text::{format_number, t};
 use leptos::prelude::*;
 use std::time::Duration;
 use wasm_bindgen::{JsCast, JsValue};
@@ -29,10 +29,10 @@ pub fn export_history(session: Session, format: HistoryFormat) {
         HistoryFormat::ShiViz => (export_shiviz(&recording, until), "-shiviz.log"),
     };
     // This can't fail, because the same recording is already open.
-    let Ok(EventLog { text, is_complete }) = result else { return };
+    let Ok(EventLog { text, is_complete, limit }) = result else { return };
     save_file(session, &file_name(session, suffix), &text, "text/plain");
     if !is_complete {
-        session.show_notice(t!("files-history-truncated").into());
+        session.show_notice(t!("files-history-truncated", limit = format_number(limit)));
     }
 }
 

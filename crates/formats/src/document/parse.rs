@@ -16,7 +16,7 @@ pub fn parse_document_with<T>(
     text: &str,
     convert: impl Fn(&Json) -> Result<T, Vec<DocumentError>>,
 ) -> Result<T, Vec<DocumentError>> {
-    let ParseOutput { json, errors: syntax_errors } = parser::parse_with_recovery(text);
+    let ParseOutput { mut json, errors: syntax_errors } = parser::parse_with_recovery(text);
     let is_map = json.as_ref().is_some_and(|json| matches!(json.value, Value::Map(_)));
     // The document may be a code block in a pasted email or web page.
     if !is_map && let Some(inside) = extract_fenced_block(text) {
@@ -24,6 +24,7 @@ pub fn parse_document_with<T>(
     }
     let mut errors: Vec<DocumentError> =
         syntax_errors.into_iter().map(|error| DocumentError::at_line(error.line, error.message)).collect();
+    json.iter_mut().for_each(remove_extension_fields);
     match json.map(|json| expect_document(&json).and_then(|()| convert(&json))) {
         Some(Ok(value)) if errors.is_empty() => return Ok(value),
         Some(Err(more)) => errors.extend(more),
@@ -36,6 +37,18 @@ pub fn parse_document_with<T>(
     errors.dedup();
     errors.truncate(MAX_ERRORS);
     Err(errors)
+}
+
+/// Removes the fields that are meant for other tools or only hold YAML anchors: `$schema` and `x-...`, at any depth.
+fn remove_extension_fields(json: &mut Json) {
+    match &mut json.value {
+        Value::Map(members) => {
+            members.retain(|member| member.name != "$schema" && !member.name.starts_with("x-"));
+            members.iter_mut().for_each(|member| remove_extension_fields(&mut member.json));
+        }
+        Value::List(items) => items.iter_mut().for_each(remove_extension_fields),
+        _ => {}
+    }
 }
 
 /// Rejects unrelated files with a single error instead of one per field.

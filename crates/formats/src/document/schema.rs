@@ -19,6 +19,9 @@ pub struct ScenarioDocument {
     pub algorithm: Json,
     pub nodes: Option<BoundedInt<1, { MAX_NODES as u64 }>>,
     pub seed: Option<u64>,
+    /// Where the CLI stops the run, and where a link to it opens. It is not part of the `Recording`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub until: Option<DurationValue>,
     #[serde(default)]
     pub settings: Json,
     #[serde(default, skip_serializing_if = "is_default")]

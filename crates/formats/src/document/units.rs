@@ -6,7 +6,8 @@ use conclave_engine::sim::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECON
 use serde::{Deserialize, Serialize};
 
 /// The duration units and their lengths, largest first for formatting. The parser also accepts `µs`.
-const UNITS: &[(&str, Micros)] = &[("h", HOUR), ("min", MINUTE), ("s", SECOND), ("ms", MILLISECOND), ("us", 1)];
+pub(super) const UNITS: &[(&str, Micros)] =
+    &[("h", HOUR), ("min", MINUTE), ("s", SECOND), ("ms", MILLISECOND), ("us", 1)];
 
 /// A duration field in a document, such as `"150ms"`.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug, Deserialize, Serialize)]

@@ -17,6 +17,18 @@ use conclave_text::{Words, t};
 /// # Errors
 /// Fails if the document is invalid or isn't a scenario.
 pub fn validate_scenario(text: &str) -> Result<(Recording, Vec<DocumentError>), Vec<DocumentError>> {
+    validate_scenario_file(text).map(|file| (file.recording, file.warnings))
+}
+
+/// The contents of a valid scenario file.
+pub(crate) struct ScenarioFile {
+    pub recording: Recording,
+    /// The value of the `until` field.
+    pub until: Option<Micros>,
+    pub warnings: Vec<DocumentError>,
+}
+
+pub(crate) fn validate_scenario_file(text: &str) -> Result<ScenarioFile, Vec<DocumentError>> {
     parse_document_with(text, |json| {
         if let Some(kind) = DocumentKind::detect(json).filter(|&kind| kind != DocumentKind::Scenario) {
             if kind == DocumentKind::Experiment {
@@ -26,7 +38,8 @@ pub fn validate_scenario(text: &str) -> Result<(Recording, Vec<DocumentError>), 
         }
         let recording = scenario_from_json(json)?;
         let warnings = collect_warnings(&recording, json);
-        Ok((recording, warnings))
+        let until = json.member("until").and_then(|until| until.json.as_duration().ok());
+        Ok(ScenarioFile { recording, until, warnings })
     })
 }
 

@@ -13,7 +13,7 @@ use conclave_engine::sim::{
 };
 
 /// A link is invalid if a network partition in it has more groups, or a group more members, than this.
-const MAX_GROUP_LEN: usize = 64;
+pub const MAX_GROUP_LEN: usize = 64;
 
 const ALL_NODES_MASK: u64 = (1 << MAX_NODES) - 1;
 

@@ -17,9 +17,9 @@ use codec::{Decoder, Encoder};
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, Recording, UserAction, matches_until};
 use conclave_engine::scenarios::Scenario;
-use conclave_engine::sim::{END_OF_TIME, EventId, MessageId, Micros, ProcessId, Simulation};
+use conclave_engine::sim::{END_OF_TIME, EventId, Fault, MessageId, Micros, ProcessId, Simulation};
 use conclave_text::messages::{describe_scenario_error, links};
-use conclave_text::t;
+use conclave_text::{format_number, t};
 use values::{read_process, write_process};
 
 /// Longer input is rejected. The limit leaves room for a link of the maximum length that was percent-encoded three
@@ -77,11 +77,31 @@ pub enum LinkError {
     /// The link has a newer format version than this build supports.
     #[error("{}", t!("url-newer-format", format = *.0, supported = VERSION))]
     UnsupportedVersion(u32),
-    #[error("{}", t!("url-too-long"))]
+    #[error("{}", t!("url-too-long", limit = format_number(MAX_LINK_CHARS as u64)))]
     TooLong,
     /// The checksum matches, but the link doesn't describe a valid run.
     #[error("{}", t!("url-invalid-run", reason = .0))]
     InvalidRun(String),
+}
+
+/// A valid run or exercise doesn't fit in a link, so a link to it would not open.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum LinkLimitError {
+    #[error("{}", t!("url-over-limit", length = format_number(*length as u64), limit = format_number(*limit as u64)))]
+    TooLong { length: usize, limit: usize },
+    #[error("{}", t!("url-partition-too-large", limit = actions::MAX_GROUP_LEN))]
+    PartitionTooLarge,
+}
+
+impl LinkLimitError {
+    /// Checks the length of an encoded run or exercise, which is the value of a URL's `s` or `e` parameter.
+    ///
+    /// # Errors
+    /// The payload is too long to be decoded.
+    pub fn check_length(payload: &str) -> Result<(), LinkLimitError> {
+        let (length, limit) = (payload.len(), MAX_LINK_CHARS);
+        if length > limit { Err(LinkLimitError::TooLong { length, limit }) } else { Ok(()) }
+    }
 }
 
 impl ReplayCheck {
@@ -146,6 +166,30 @@ impl ShareLink {
         write_selection(self.selection, &mut encoder);
         encoder.write_list(&self.replay_checks, write_replay_check);
         base64_checksum::encode_envelope(&encoder.bytes)
+    }
+
+    /// Checks that the link can be decoded again after `encode`.
+    ///
+    /// # Errors
+    /// The run exceeds a limit of the link format.
+    pub fn check_limits(&self) -> Result<(), LinkLimitError> {
+        // A run with too many script entries or user actions fails this check too.
+        LinkLimitError::check_length(&self.encode())?;
+        let is_too_large = |fault: &Fault| match fault {
+            Fault::Partition(groups) => {
+                groups.iter().map(Vec::len).fold(groups.len(), usize::max) > actions::MAX_GROUP_LEN
+            }
+            _ => false,
+        };
+        let has_large_partition = |Recording { scenario, actions }: &Recording| {
+            scenario
+                .script
+                .iter()
+                .map(|entry| &entry.action)
+                .chain(actions.iter().map(|it| &it.fault))
+                .any(is_too_large)
+        };
+        if self.recordings().iter().any(has_large_partition) { Err(LinkLimitError::PartitionTooLarge) } else { Ok(()) }
     }
 
     /// Decodes and validates a bare payload, a fragment such as `#s=...` or a full URL.

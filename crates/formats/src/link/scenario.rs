@@ -1,6 +1,7 @@
 //! The binary encoding of a scenario and its user actions.
 
 use super::actions::{read_disk, read_fault, read_link_config, write_disk, write_fault, write_link_config};
+use super::base64_checksum::MAX_LINK_CHARS;
 use super::codec::{Decoder, Encoder};
 use super::values::{
     apply_settings, changed_settings, read_duration, read_pairs, read_process, read_range, read_settings,
@@ -16,8 +17,6 @@ use conclave_text::title_and_summary;
 /// A link is invalid if it has more script entries, network link overrides or initial states than this.
 const MAX_ENTRIES: usize = 10_000;
 const MAX_USER_ACTIONS: usize = 20_000;
-/// Scenario titles and descriptions are truncated to this many bytes in a share link.
-const MAX_TEXT_BYTES: usize = 300;
 
 pub fn write_scenario(scenario: &Scenario, encoder: &mut Encoder) {
     encoder.write_u8(scenario.algorithm.key());
@@ -191,21 +190,17 @@ fn write_texts(scenario: &Scenario, encoder: &mut Encoder) {
         return encoder.write_str(builtin.id);
     }
     encoder.write_u8(1);
-    encoder.write_str(truncate_text(&scenario.title));
-    encoder.write_str(truncate_text(&scenario.description));
+    encoder.write_str(&scenario.title);
+    encoder.write_str(&scenario.description);
 }
 
 fn read_texts(scenario: &mut Scenario, decoder: &mut Decoder<'_>) {
     if decoder.read_varint_up_to(1) == 1 {
-        scenario.title = decoder.read_str(MAX_TEXT_BYTES).into();
-        scenario.description = decoder.read_str(MAX_TEXT_BYTES).into();
+        scenario.title = decoder.read_str(MAX_LINK_CHARS).into();
+        scenario.description = decoder.read_str(MAX_LINK_CHARS).into();
     } else if let Some((title, about)) = title_and_summary(decoder.read_str(64)) {
         (scenario.title, scenario.description) = (title.into(), about.into());
     }
-}
-
-fn truncate_text(text: &str) -> &str {
-    &text[..text.floor_char_boundary(MAX_TEXT_BYTES)]
 }
 
 /// Writes user actions, each with its time as a delta from the previous one.

@@ -2,6 +2,8 @@
 
 use super::event_log::replay_events;
 use crate::counterexample::{Counterexample, Harm, HarmView, RuleStep};
+use crate::document::format_scenario_json_until;
+use crate::run_source::DEFAULT_RUN_DURATION;
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
@@ -71,6 +73,11 @@ impl CounterexampleReport {
         let comparison_url = counterexample.comparison_url(rule_applies_at).filter(|_| counterexample.rules != 0);
         let view = harm.view(violated_id);
         Ok(CounterexampleReport { recording, title, property, steps, rule_step, end, outcome, view, comparison_url })
+    }
+
+    /// The counterexample as a scenario file. If the outcome comes after the default duration, the file says when.
+    pub fn to_scenario_file(&self) -> String {
+        format_scenario_json_until(&self.recording, Some(self.end).filter(|&end| end > DEFAULT_RUN_DURATION))
     }
 
     /// The lines that explain `step` if it is the one at which a disabled rule would have applied, and otherwise none.

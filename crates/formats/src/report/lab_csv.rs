@@ -1,7 +1,9 @@
 //! Lab results as CSV, with one row per seed and case. Rows are ordered by seed, so files for consecutive seed ranges
 //! can be concatenated.
 
+use super::spreadsheet::{cell_matches, format_cell, parse_integer, read_rows};
 use crate::document::DocumentError;
+use crate::syntax::encoding_and_file_type::{DecodeError, decode_text};
 use conclave_engine::lab::{CENSORED, Experiment, NOT_STARTED, Samples, Unit};
 use conclave_text::t;
 use std::fmt::Write;
@@ -25,7 +27,7 @@ pub fn write_csv_rows(experiment: &Experiment, samples: &Samples, seed: u64, out
     let Some(index) = seed.checked_sub(samples.first_seed) else { return };
     for (case_index, case) in experiment.cases.iter().enumerate() {
         let (series, point) = (&experiment.series[case.series].name, &experiment.points[case.point].name);
-        let _ = write!(out, "{seed},{},{}", quote_csv_field(series), quote_csv_field(point));
+        let _ = write!(out, "{seed},{},{}", format_cell(series), format_cell(point));
         for metric in 0..experiment.metrics.len() {
             let _ = match samples.values(case_index, metric).get(index as usize) {
                 Some(&CENSORED) => write!(out, ",{CENSORED_CELL}"),
@@ -38,73 +40,83 @@ pub fn write_csv_rows(experiment: &Experiment, samples: &Samples, seed: u64, out
     }
 }
 
-/// Quotes a CSV field if it contains a quote, a comma or a line break.
-pub fn quote_csv_field(text: &str) -> String {
-    let is_plain = !text.contains(['"', ',', '\n', '\r']);
-    if is_plain { text.to_owned() } else { format!("\"{}\"", text.replace('"', "\"\"")) }
+/// Decodes a saved CSV file. In a legacy encoding such as Windows-1252, non-ASCII characters become U+FFFD.
+///
+/// # Errors
+/// Fails if the file isn't text, as with an xlsx workbook.
+pub fn decode_csv(bytes: &[u8]) -> Result<String, DocumentError> {
+    match decode_text(bytes.to_vec()) {
+        Ok(text) => Ok(text),
+        Err(DecodeError::NotUtf8 { .. }) => Ok(String::from_utf8_lossy(bytes).into_owned()),
+        Err(DecodeError::Binary { format }) => Err(DocumentError::at_line(1, t!("error-results-binary", format))),
+        Err(error) => Err(error.into()),
+    }
 }
 
-/// Parses one CSV file or several concatenated ones. Repeated headers are skipped.
+/// Parses one CSV file or several concatenated ones, as written by this module or saved again by a spreadsheet.
+/// Columns are found by their headers, and other columns are ignored.
 ///
 /// # Errors
 /// Fails if a row doesn't match the experiment, is out of order or is missing.
 pub fn parse_csv(experiment: &Experiment, text: &str) -> Result<Samples, DocumentError> {
     let header = csv_header(experiment);
+    let names: Vec<&str> = header.split(',').collect();
+    // Where the latest header row has each of the `names`. Without a header, the columns are in their original order.
+    let mut columns = None;
     let cases = experiment.cases.len();
     let mut samples: Option<Samples> = None;
-    let mut rows = 0;
-    for (index, line) in text.lines().enumerate() {
-        let error_here = |message: String| DocumentError::at_line(index as u32 + 1, message);
-        let line = line.trim_end_matches('\r');
-        if line.is_empty() || line == header {
+    let (mut rows, mut last_line) = (0, 1);
+    // Each of several concatenated files may start with a byte order mark.
+    let text = text.replace('\u{feff}', "").replace("\r\n", "\n").replace('\r', "\n");
+    for (line, cells) in read_rows(&text) {
+        let error_here = |message: String| DocumentError::at_line(line, message);
+        last_line = line;
+        if let Some(found) = find_columns(&names, &cells) {
+            columns = Some(found);
             continue;
         }
-        let fields = split_row(line);
-        let seed: Option<u64> = fields.first().and_then(|seed| seed.parse().ok());
-        let (Some(seed), true) = (seed, fields.len() == 3 + experiment.metrics.len()) else {
-            return Err(error_here(t!("error-results-columns", header)));
+        let cells: Vec<&str> = match &columns {
+            Some(columns) => columns.iter().map(|&index| cells.get(index).map_or("", String::as_str)).collect(),
+            None => cells.iter().map(String::as_str).collect(),
+        };
+        let invalid = |value: &str| error_here(t!("error-results-value", value));
+        let seed = match parse_integer(cells[0]) {
+            Some(seed) if cells.len() == names.len() => seed,
+            None if columns.is_some() && !cells[0].eq_ignore_ascii_case(names[0]) => return Err(invalid(cells[0])),
+            _ => return Err(error_here(t!("error-results-columns", header))),
         };
         let samples = samples.get_or_insert_with(|| Samples::empty(experiment, seed));
-        let (case, expected_seed) = (rows % cases, samples.first_seed + (rows / cases) as u64);
+        let (case, expected_seed) = (rows % cases, samples.first_seed.wrapping_add((rows / cases) as u64));
         let (series, point) =
             (&experiment.series[experiment.cases[case].series], &experiment.points[experiment.cases[case].point]);
-        let is_series = fields[1] == series.name || series.alias.as_ref() == Some(&fields[1]);
-        let is_point = fields[2] == point.name || point.alias.as_ref() == Some(&fields[2]);
-        if seed != expected_seed || !is_series || !is_point {
+        let is_named = |cell: &str, name: &str, alias: &Option<String>| {
+            cell_matches(cell, name) || alias.as_ref().is_some_and(|alias| cell_matches(cell, alias))
+        };
+        let is_case = is_named(cells[1], &series.name, &series.alias) && is_named(cells[2], &point.name, &point.alias);
+        if seed != expected_seed || !is_case {
             return Err(error_here(t!("error-results-order", seed = expected_seed, case = experiment.case_name(case))));
         }
-        let mut readings = Vec::with_capacity(experiment.metrics.len());
-        for field in &fields[3..] {
-            readings.push(match field.as_str() {
-                CENSORED_CELL => CENSORED,
-                NOT_STARTED_CELL => NOT_STARTED,
-                digits => digits.parse().map_err(|_| error_here(t!("error-results-value", value = digits)))?,
-            });
-        }
-        samples.push(case, &readings);
+        let parse = |cell: &&str| parse_reading(cell).ok_or_else(|| invalid(cell));
+        samples.push(case, &cells[3..].iter().map(parse).collect::<Result<Vec<_>, _>>()?);
         rows += 1;
     }
-    let last = text.lines().count() as u32;
     match samples {
         Some(samples) if rows.is_multiple_of(cases) => Ok(samples),
-        Some(_) => Err(DocumentError::at_line(last, t!("error-results-incomplete"))),
+        Some(_) => Err(DocumentError::at_line(last_line, t!("error-results-incomplete"))),
         None => Err(DocumentError::at_line(1, t!("error-results-empty"))),
     }
 }
 
-/// Splits a row into fields. A quoted field may contain commas.
-fn split_row(line: &str) -> Vec<String> {
-    let mut fields = vec![String::new()];
-    let mut in_quotes = false;
-    let mut chars = line.chars().peekable();
-    while let Some(c) = chars.next() {
-        let last = fields.len() - 1;
-        match c {
-            '"' if in_quotes && chars.next_if_eq(&'"').is_some() => fields[last].push('"'),
-            '"' => in_quotes = !in_quotes,
-            ',' if !in_quotes => fields.push(String::new()),
-            c => fields[last].push(c),
-        }
-    }
-    fields
+/// The index of each of the column `names` in a row, if that row is a header with all of them.
+fn find_columns(names: &[&str], cells: &[String]) -> Option<Vec<usize>> {
+    names.iter().map(|name| cells.iter().position(|cell| cell.eq_ignore_ascii_case(name))).collect()
+}
+
+fn parse_reading(cell: &str) -> Option<u64> {
+    let words = [(CENSORED_CELL, CENSORED), (NOT_STARTED_CELL, NOT_STARTED)];
+    words
+        .iter()
+        .find(|(word, _)| word.eq_ignore_ascii_case(cell))
+        .map(|&(_, value)| value)
+        .or_else(|| parse_integer(cell))
 }

@@ -8,10 +8,12 @@ mod lab_csv;
 mod lab_json;
 pub mod run_summary;
 mod shiviz;
+mod spreadsheet;
 
 pub use counterexample::CounterexampleReport;
 pub use event_lines::{DisabledRulesLine, EventLine};
-pub use event_log::{EventLog, export_json_lines, export_shiviz, replay_events, replay_to};
-pub use lab_csv::{csv_header, parse_csv, write_csv_rows};
+pub use event_log::{EventLog, export_json_lines, export_json_lines_up_to, export_shiviz, replay_events, replay_to};
+pub use lab_csv::{csv_header, decode_csv, parse_csv, write_csv_rows};
 pub use lab_json::LabSummaryLine;
-pub use shiviz::ShivizWriter;
+pub use shiviz::{MAX_SHIVIZ_EVENTS, ShivizWriter};
+pub use spreadsheet::escape_formula;

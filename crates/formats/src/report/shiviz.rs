@@ -3,11 +3,11 @@
 
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{Event, ProcessId, Simulation, Topology};
-use conclave_text::{Words, describe_disabled_rules, describe_event};
+use conclave_text::{Words, describe_disabled_rules, describe_event, printable};
 use std::fmt::Write;
 
 /// An export stops after this many events, which is already more than the ShiViz visualizer can draw.
-const MAX_EVENTS: u64 = 100_000;
+pub const MAX_SHIVIZ_EVENTS: u64 = 100_000;
 
 /// ShiViz reads the first line as the parsing regex and the second, empty here, as the delimiter between executions.
 const HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<at>\\S+ ms) (?<event>.*)\n\n";
@@ -40,9 +40,9 @@ impl ShivizWriter {
         HEADER.into()
     }
 
-    /// Writes an event as two lines. Must be called for every event in order. Returns false at `MAX_EVENTS`.
+    /// Writes an event as two lines. Must be called for every event in order. Returns false at the limit.
     pub fn write_event(&mut self, event: &Event, simulation: &dyn Simulation, out: &mut String) -> bool {
-        if event.id >= MAX_EVENTS {
+        if event.id >= MAX_SHIVIZ_EVENTS {
             return false;
         }
         let slot_count = self.topology.slot_count();
@@ -62,7 +62,7 @@ impl ShivizWriter {
             comma = ",";
         }
         self.event_clocks.extend_from_slice(clock);
-        let mut text = describe_event(&self.words, simulation, event).text;
+        let mut text = printable(&describe_event(&self.words, simulation, event).text);
         if event.id == 0 && !self.disabled_rule_ids.is_empty() {
             text += &format!(" ({})", describe_disabled_rules(&self.words, &self.disabled_rule_ids));
         }

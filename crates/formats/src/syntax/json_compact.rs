@@ -52,12 +52,12 @@ impl Formatter for LineFormatter {
     }
 
     fn write_string_fragment<W: ?Sized + Write>(&mut self, writer: &mut W, fragment: &str) -> io::Result<()> {
-        // DEL is invisible, and JavaScript treats the other two as line breaks.
-        const ESCAPED_CHARS: [char; 3] = ['\u{7f}', '\u{2028}', '\u{2029}'];
+        // A terminal may execute DEL and the C1 controls, and JavaScript treats the other two as line breaks.
+        let needs_escape = |c: char| matches!(c, '\u{7f}'..='\u{9f}' | '\u{2028}' | '\u{2029}');
         let mut rest = fragment;
         // Scan bytes first, since few strings contain these characters.
-        while rest.bytes().any(|byte| matches!(byte, 0x7f | 0xe2))
-            && let Some(at) = rest.find(ESCAPED_CHARS)
+        while rest.bytes().any(|byte| matches!(byte, 0x7f | 0xc2 | 0xe2))
+            && let Some(at) = rest.find(needs_escape)
         {
             let (before, from) = rest.split_at(at);
             let mut chars = from.chars();

@@ -1,7 +1,7 @@
 //! Parses YAML 1.2 into a `Json` tree, with specific messages for common mistakes.
 
 use super::error_recovery::{self, MAX_REPAIRS, YamlTypo, lacks_space_after_colon};
-use super::parser::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
+use super::parser::{Json, MAX_DEPTH, MAX_INPUT_BYTES, Member, ParseOutput, SyntaxError, Value};
 use super::yaml_scalar::resolve_scalar;
 use conclave_text::t;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput};
@@ -42,6 +42,8 @@ struct TreeBuilder<'a> {
     parser: Parser<'a, StrInput<'a>>,
     anchors: BTreeMap<usize, Anchored>,
     expanded: usize,
+    /// The length of all strings, numbers and keys that aliases have copied so far.
+    expanded_bytes: usize,
     /// The recoverable syntax errors found so far, which don't stop parsing.
     errors: Vec<SyntaxError>,
 }
@@ -50,7 +52,8 @@ impl<'a> TreeBuilder<'a> {
     /// Returns the tree or the fatal error, along with the non-fatal errors.
     fn parse(text: &'a str) -> (Result<Json, SyntaxError>, Vec<SyntaxError>) {
         let parser = Parser::new_from_str(text);
-        let mut builder = TreeBuilder { text, parser, anchors: BTreeMap::new(), expanded: 0, errors: Vec::new() };
+        let mut builder =
+            TreeBuilder { text, parser, anchors: BTreeMap::new(), expanded: 0, expanded_bytes: 0, errors: Vec::new() };
         (builder.parse_document(), builder.errors)
     }
 
@@ -142,10 +145,13 @@ impl<'a> TreeBuilder<'a> {
     fn parse_map(&mut self, is_flow_style: bool, depth: usize) -> Result<Value, SyntaxError> {
         let mut names = BTreeSet::new();
         let mut members = Vec::new();
+        // The position of the merge key among the members, and the fields that it brings in.
+        let mut merge: Option<(usize, Vec<Member>)> = None;
         loop {
             let (event, span) = self.next_event()?;
+            let is_merge_key = matches!(&event, Event::Scalar(name, ScalarStyle::Plain, ..) if name == "<<");
             let name = match event {
-                Event::MappingEnd => return Ok(Value::Map(members)),
+                Event::MappingEnd => break,
                 Event::Scalar(name, ..) => name.trim().to_owned(),
                 _ => return Err(SyntaxError::new(start_line(span), t!("error-yaml-field-name"))),
             };
@@ -171,14 +177,22 @@ impl<'a> TreeBuilder<'a> {
                 }
             }
             let json = self.parse_value(event, span, depth + 1)?;
-            if name == "<<" {
-                self.errors.push(SyntaxError::new(key_line, t!("error-yaml-merge-key")));
-            } else if names.insert(name.clone()) {
-                members.push(Member { name, line: key_line, json });
-            } else {
+            if !names.insert(name.clone()) {
                 self.errors.push(SyntaxError::new(key_line, t!("error-duplicate-field", name)));
+            } else if !is_merge_key {
+                members.push(Member { name, line: key_line, json });
+            } else if let Some(fields) = fields_to_merge(json) {
+                merge = Some((members.len(), fields));
+            } else {
+                self.errors.push(SyntaxError::new(key_line, t!("error-yaml-merge-key")));
             }
         }
+        if let Some((position, mut fields)) = merge {
+            // The mapping's own fields win, and then the first merged mapping that has the field.
+            fields.retain(|field| names.insert(field.name.clone()));
+            members.splice(position..position, fields);
+        }
+        Ok(Value::Map(members))
     }
 
     fn resolve_alias(&mut self, anchor: usize, line: u32) -> Result<Json, SyntaxError> {
@@ -186,6 +200,10 @@ impl<'a> TreeBuilder<'a> {
             return Err(SyntaxError::new(line, t!("error-yaml-recursive-alias")));
         };
         self.count_expanded(size, line)?;
+        self.expanded_bytes += count_bytes(&json);
+        if self.expanded_bytes > MAX_INPUT_BYTES {
+            return Err(SyntaxError::new(line, t!("error-yaml-alias-size", megabytes = MAX_INPUT_BYTES >> 20)));
+        }
         Ok(json)
     }
 
@@ -195,6 +213,24 @@ impl<'a> TreeBuilder<'a> {
             true => Err(SyntaxError::new(line, t!("error-yaml-alias-limit", limit = MAX_EXPANDED_VALUES))),
             false => Ok(()),
         }
+    }
+}
+
+/// The fields of a merge key's value, in order of precedence. `None` unless it is a mapping or a list of mappings.
+fn fields_to_merge(json: Json) -> Option<Vec<Member>> {
+    let fields = |json: Json| if let Value::Map(members) = json.value { Some(members) } else { None };
+    match json.value {
+        Value::List(items) => Some(items.into_iter().map(fields).collect::<Option<Vec<_>>>()?.concat()),
+        _ => fields(json),
+    }
+}
+
+fn count_bytes(json: &Json) -> usize {
+    match &json.value {
+        Value::List(items) => items.iter().map(count_bytes).sum(),
+        Value::Map(members) => members.iter().map(|member| member.name.len() + count_bytes(&member.json)).sum(),
+        Value::Number(text) | Value::String(text) => text.len(),
+        Value::Null | Value::Bool(_) => 0,
     }
 }
 

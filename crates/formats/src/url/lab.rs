@@ -2,7 +2,9 @@
 
 use super::error::{RouteError, truncate_value};
 use super::tokenizer::{Url, percent_encode};
-use crate::document::CustomExperiment;
+use crate::document::{CustomExperiment, aliases};
+use crate::syntax::parser::{Json, Value};
+use crate::syntax::to_json_line;
 
 /// The id of the custom lab experiment, which the user configures in a form instead of an experiment file.
 pub const CUSTOM_EXPERIMENT_ID: &str = "own";
@@ -102,10 +104,30 @@ impl LabRoute {
         pairs.join("&")
     }
 
+    /// The route that opens the experiment file `json`, given the built-in experiment `id` and its file. `None` if the two
+    /// files differ outside `base`, because a URL can override only the base scenario.
+    pub fn for_edited_builtin(id: &str, builtin: &Json, json: &Json) -> Option<LabRoute> {
+        if changed_fields(builtin, json).iter().any(|(name, _)| name != "base") {
+            return None;
+        }
+        let overrides = changed_fields(&builtin.member("base")?.json, &json.member("base")?.json);
+        let custom = CustomExperiment::default();
+        Some(LabRoute { experiment: id.into(), seeds: None, overrides, custom, show_table: false })
+    }
+
     pub fn set_override(&mut self, path: &str, value: Option<String>) {
         self.overrides.retain(|(known, _)| known != path);
         self.overrides.extend(value.map(|value| (path.into(), value)));
     }
+}
+
+/// The fields whose values differ between two objects, each with its value in `new` as JSON. A missing field is null.
+fn changed_fields(old: &Json, new: &Json) -> Vec<(String, String)> {
+    let (Value::Map(old_members), Value::Map(new_members)) = (&old.value, &new.value) else { return Vec::new() };
+    let value = |json: &Json, name: &str| to_json_line(&aliases::member(json, name).map(|member| &member.json));
+    let added = new_members.iter().filter(|member| aliases::member(old, &member.name).is_none());
+    let names = old_members.iter().chain(added).map(|member| &member.name);
+    names.filter(|name| value(old, name) != value(new, name)).map(|name| (name.clone(), value(new, name))).collect()
 }
 
 fn parse_seed_range(text: &str) -> Option<(u64, u64)> {

@@ -134,7 +134,9 @@ fn is_language_tag(text: &str) -> bool {
 }
 
 fn sanitize_caption(text: &str) -> Option<String> {
-    let line: String = text.chars().filter(|c| !c.is_control()).take(MAX_CAPTION_CHARS).collect();
+    let visible = || text.chars().filter(|c| !c.is_control());
+    let is_cut = visible().count() > MAX_CAPTION_CHARS;
+    let line: String = visible().take(MAX_CAPTION_CHARS - usize::from(is_cut)).chain(is_cut.then_some('…')).collect();
     Some(line.trim().to_owned()).filter(|line| !line.is_empty())
 }
 

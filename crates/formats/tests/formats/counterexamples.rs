@@ -59,7 +59,7 @@ fn problems(example: &Counterexample, rule: &str) -> Vec<&'static str> {
         (shows(example.harm, disabled.as_ref()), "the left side doesn't show the harm"),
         (!shows(example.harm, enabled.as_ref()), "the right side shows the harm"),
         (reported_violation(enabled.as_ref()).is_none(), "the right side violates a property"),
-        (saved.end_moment(&saved.recordings[0]).at >= report.end, "the saved file stops early"),
+        (saved.end_moment(&saved.recordings[0]).expect("an end").at >= report.end, "the saved file stops early"),
     ];
     checks.into_iter().filter(|(passed, _)| !passed).map(|(_, problem)| problem).collect()
 }
@@ -141,7 +141,7 @@ fn saved_counterexample_runs_past_the_default_duration_to_its_violation() {
     let end = |without: &str| {
         let document = format!("{{ algorithm: kafka, without: [{without}], script: [{{ at: 12s, crash: 1 }}] }}");
         let source = RunSource::parse(&document).expect("a scenario");
-        source.end_moment(&source.recordings[0]).at
+        source.end_moment(&source.recordings[0]).expect("an end").at
     };
     assert!(end("same_epoch") > 12 * SECOND);
     assert_eq!(end("no_truncation"), 10 * SECOND, "a run without a violation keeps the default duration");

@@ -4,6 +4,7 @@
 mod cluster_growth;
 mod counterexamples;
 mod disabled_rules;
+mod editor_support;
 mod handwritten_files;
 mod leader_writes;
 mod scenario_errors;

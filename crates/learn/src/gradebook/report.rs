@@ -2,6 +2,7 @@
 
 use super::grader::{GradedAnswer, Outcome, Student};
 use super::library::Library;
+use conclave_formats::report::escape_formula;
 use conclave_text::messages::exercise_goals::row_label;
 
 const GRADE_FIELDS: [&str; 5] = ["name", "solved", "faults", "problem", "same_as"];
@@ -87,14 +88,4 @@ fn write_csv(header: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String
         writer.write_record(row.iter().map(|cell| escape_formula(cell))).expect("writing to memory succeeds");
     }
     String::from_utf8_lossy(&writer.into_inner().expect("writing to memory succeeds")).into_owned()
-}
-
-/// Puts an apostrophe before text that a spreadsheet would evaluate as a formula. That includes text after a semicolon,
-/// because spreadsheets in many locales split cells there.
-fn escape_formula(cell: &str) -> String {
-    let escape = |part: &str| {
-        let is_formula = part.trim_start_matches([' ', '"']).starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-        if is_formula { format!("'{part}") } else { part.to_owned() }
-    };
-    cell.split(';').map(escape).collect::<Vec<_>>().join(";")
 }

@@ -26,7 +26,7 @@ fn answer_links_round_trip_and_open_as_runs() {
         assert_eq!((*parsed, decode_answer(&answer)), (page, Ok(run.clone())));
         assert_eq!(parse_submission(&format!("Here you go: https://example.org/{link}.")), Ok(run.clone()));
         let source = RunSource::parse(&format!("https://example.org/{link}")).expect("a run");
-        assert_eq!(source.end_moment(&run).at, exercise.end_time(&run));
+        assert_eq!(source.end_moment(&run).expect("an end").at, exercise.end_time(&run));
         assert_eq!(source.url, format!("https://example.org/#/play/raft?s={answer}"));
     }
 }

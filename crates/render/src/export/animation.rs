@@ -7,7 +7,7 @@ use super::image_size::ImageSize;
 use super::keyframes::{AnimationClock, AnimationWriter, Layer};
 use super::side_column::{render_legend, render_side_column};
 use super::snapshot::render_headline;
-use super::span::{TimeSpan, replay_span};
+use super::span::{TimeSpan, replay_span, try_replay_span};
 use super::static_stage::{
     export_layout, node_transform, render_background, render_node, render_vote_counts, small_screen_css,
 };
@@ -44,12 +44,9 @@ fn play_duration_ms(span: TimeSpan) -> u64 {
 /// # Errors
 /// Fails if `replay_span` fails or the span has too many messages.
 pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
+    check_limits(recording, span)?;
     let mut animation = Animation::default();
     let end = replay_span(recording, span, |sim| animation.capture(sim, context))?;
-    let count = animation.flights.len();
-    if count > MAX_MESSAGES {
-        return Err(ExportError::SpanTooLong { items: t!("picture-limit-messages"), count, limit: MAX_MESSAGES });
-    }
     let clock = AnimationClock { from: span.from, to: span.to, play_ms: play_duration_ms(span), hold_ms: HOLD_MS };
     let (layout, image_size) = (export_layout(end.as_ref(), context), context.image_size);
     let mut writer = AnimationWriter::new(clock);
@@ -61,6 +58,19 @@ pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportC
     let height =
         image_size.header_height() + image_size.stage_height() + image_size.clock_height() + image_size.footer_height();
     Ok(render_document(context, (image_size.width(), height), &time_label, &description, &style, &body))
+}
+
+/// Counts the messages and events in `span` without drawing them, so that a span that is too long fails quickly.
+fn check_limits(recording: &Recording, span: TimeSpan) -> Result<(), ExportError> {
+    let mut animation = Animation::default();
+    let mut count_messages = |sim: &dyn Simulation| {
+        animation.capture_messages(sim, sim.now(), false);
+        match animation.flights.len() > MAX_MESSAGES {
+            true => Err(span.too_long(t!("picture-limit-messages"), MAX_MESSAGES, sim.now())),
+            false => Ok(()),
+        }
+    };
+    try_replay_span(recording, span, &mut count_messages).map(drop)
 }
 
 /// Everything that an animation shows over time: the headline, nodes, timer rings, vote tallies and messages.

@@ -8,7 +8,7 @@ use crate::stage::format_ms;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::Micros;
 use conclave_text::messages::captions::{omitted_heartbeats, participant, time_range};
-use conclave_text::t;
+use conclave_text::{printable_char, t};
 use std::fmt::Write;
 
 /// Formats `span` as Mermaid source.
@@ -95,11 +95,10 @@ fn escape_mermaid(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for ch in text.chars() {
         match ch {
-            '#' | ';' | '<' | '>' | '"' | '&' | '%' | '\\' | '`' => {
+            '#' | ';' | '<' | '>' | '"' | '&' | '%' | '\\' | '`' | '$' => {
                 let _ = write!(out, "#{};", u32::from(ch));
             }
-            '\n' | '\r' | '\t' => out.push(' '),
-            _ => out.push(ch),
+            _ => out.push(printable_char(ch)),
         }
     }
     out

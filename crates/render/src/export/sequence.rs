@@ -66,15 +66,20 @@ impl SequenceDiagram {
         span: TimeSpan,
         context: &ExportContext,
     ) -> Result<Self, ExportError> {
-        let end = replay_span(recording, span, |_| {})?;
+        let end = match replay_span(recording, span, |_| {}) {
+            // The span that the error suggests must be within the row limit too.
+            Err(error @ ExportError::SpanTooLong { fits: Some(shorter), .. }) => {
+                return Self::from_recording(recording, shorter, context).and(Err(error));
+            }
+            result => result?,
+        };
         let mut diagram = SequenceDiagram::default();
         let mut in_flight = BTreeMap::new();
         for event in end.history().events().filter(|event| event.at >= span.from && event.at <= span.to) {
             diagram.add_event(event, end.as_ref(), context, &mut in_flight);
-        }
-        let count = diagram.rows.len();
-        if count > MAX_ROWS {
-            return Err(ExportError::SpanTooLong { items: t!("picture-limit-rows"), count, limit: MAX_ROWS });
+            if diagram.rows.len() > MAX_ROWS {
+                return Err(span.too_long(t!("picture-limit-rows"), MAX_ROWS, event.at));
+            }
         }
         diagram.description = context.alt_text(&headline(&context.words, end.as_ref()));
         diagram.participants = diagram.find_participants(end.as_ref());

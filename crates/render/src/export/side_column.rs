@@ -2,7 +2,7 @@
 
 use crate::stage::layout::Layout;
 use crate::stage::{Point, Rect, StageFeatures, fmt_num, legend_entries, render_ledger, render_text, wrap_text};
-use conclave_engine::sim::{Job, Simulation};
+use conclave_engine::sim::{EventKind, Job, Simulation};
 use conclave_text::{Topic, Words, describe_event, format_instant, t};
 use std::fmt::Write;
 
@@ -19,7 +19,9 @@ pub fn render_side_column(words: &Words, sim: &dyn Simulation, layout: &Layout) 
 fn render_recent_events(words: &Words, sim: &dyn Simulation, rect: Rect) -> String {
     const MAX_EVENTS: usize = 5;
     let is_notable = |topic: Topic| matches!(topic, Topic::Actions | Topic::Leadership | Topic::Clients);
-    let lines = sim.history().events().rev().map(|event| describe_event(words, sim, event));
+    // An animation calls this after every step, so skip the bulk of the history without describing it.
+    let events = sim.history().events().rev().filter(|event| !is_background(&event.kind));
+    let lines = events.map(|event| describe_event(words, sim, event));
     let mut recent: Vec<_> = lines.filter(|line| !line.routine && is_notable(line.topic)).take(MAX_EVENTS).collect();
     recent.reverse();
     let rows: Vec<(String, Vec<String>)> =
@@ -44,6 +46,12 @@ fn render_recent_events(words: &Words, sim: &dyn Simulation, rect: Rect) -> Stri
         y += 7.0;
     }
     svg
+}
+
+/// Whether events of this kind are frequent and never among the recent events that an image lists.
+fn is_background(kind: &EventKind) -> bool {
+    use EventKind::{Delivered, Lost, Persisted, Queued, Sent, TimerFired};
+    matches!(kind, Sent { .. } | Delivered { .. } | Queued { .. } | Lost { .. } | Persisted { .. } | TimerFired { .. })
 }
 
 pub fn render_legend(sim: &dyn Simulation, layout: &Layout) -> String {

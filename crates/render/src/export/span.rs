@@ -2,12 +2,15 @@
 
 use super::error::{ExportError, ReplayError};
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless};
+use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless, is_overloaded, step_budget};
 use conclave_engine::sim::{DEFAULT_CAPACITY, MILLISECOND, Micros, SECOND, Simulation};
 use conclave_text::t;
 
-/// The event limit for an exported time span. The export fails if the span reaches it.
-const MAX_EVENTS: usize = 20_000;
+/// The most events in an exported time span. All of them must fit in the simulation's history.
+const MAX_EVENTS: usize = 32_000;
+const _: () = assert!(MAX_EVENTS < DEFAULT_CAPACITY);
+/// A replay without a `Player` is faster, so it may take this many times as many steps.
+const HEADLESS_BUDGET_FACTOR: u64 = 2;
 /// By default, an export shows the run this long after the first leader is elected.
 const DELAY_AFTER_FIRST_LEADER: Micros = 400 * MILLISECOND;
 /// How long to simulate while waiting for a first leader. If none is elected, an export shows this time by default.
@@ -24,10 +27,17 @@ pub struct TimeSpan {
 
 impl TimeSpan {
     /// Builds the time span to export from optional bounds. `to` defaults to the `current` time, but at least one
-    /// second after `from`. `from` defaults to one second before `to`.
+    /// second after `from`. `from` defaults to one second before `to`. At time 0, the default is the first second.
     pub fn with_defaults(from: Option<Micros>, to: Option<Micros>, current: Micros) -> TimeSpan {
+        let current = if current == 0 { DEFAULT_LENGTH } else { current };
         let to = to.unwrap_or_else(|| from.map_or(current, |from| current.max(from + DEFAULT_LENGTH)));
         TimeSpan { from: from.unwrap_or_else(|| to.saturating_sub(DEFAULT_LENGTH)), to }
+    }
+
+    /// The error for this span if an export has more than `limit` of its `items` once it includes the instant `at`.
+    pub(super) fn too_long(self, items: &'static str, limit: usize, at: Micros) -> ExportError {
+        let to = at.saturating_sub(1) / MILLISECOND * MILLISECOND;
+        ExportError::SpanTooLong { items, limit, fits: (to > self.from).then_some(TimeSpan { to, ..self }) }
     }
 }
 
@@ -52,17 +62,34 @@ pub fn default_time(recording: &Recording) -> Result<Micros, ReplayError> {
 /// Fails if the scenario is invalid or the position takes too long to reach.
 pub fn replay_until(recording: &Recording, position: SeekTarget) -> Result<Player, ReplayError> {
     let mut player = Player::new(recording.clone()).map_err(ReplayError::InvalidScenario)?;
-    if player.seek_bounded(position) { Ok(player) } else { Err(ReplayError::TooFar) }
+    if player.seek_bounded(position) { Ok(player) } else { Err(limit_error(player.sim())) }
 }
 
-/// Replays `span` and returns the final state. Calls `observe` at the start, after every event and at the end.
+/// Names the limit that stopped a replay in the state `sim`.
+fn limit_error(sim: &dyn Simulation) -> ReplayError {
+    if is_overloaded(sim.kernel()) { ReplayError::Overloaded } else { ReplayError::TooFar }
+}
+
+/// Replays `span` and returns the final state. Calls `observe` at the start, after every step and at the end.
 ///
 /// # Errors
-/// Fails if the scenario is invalid, the span is empty, or it has too many events.
+/// Fails if the scenario is invalid, or the span is empty, starts too late or has too many events.
 pub fn replay_span(
     recording: &Recording,
     span: TimeSpan,
     mut observe: impl FnMut(&dyn Simulation),
+) -> Result<Box<dyn Simulation>, ExportError> {
+    try_replay_span(recording, span, &mut |sim| {
+        observe(sim);
+        Ok(())
+    })
+}
+
+/// Like `replay_span`, but stops at the first error that `observe` returns.
+pub(super) fn try_replay_span(
+    recording: &Recording,
+    span: TimeSpan,
+    observe: &mut dyn FnMut(&dyn Simulation) -> Result<(), ExportError>,
 ) -> Result<Box<dyn Simulation>, ExportError> {
     if span.from >= span.to {
         return Err(ExportError::EmptySpan);
@@ -70,17 +97,30 @@ pub fn replay_span(
     let mut sim = recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(ReplayError::InvalidScenario)?;
     let mut scheduler = Scheduler::new(recording);
     let actions = &recording.actions;
-    headless::run_fast(sim.as_mut(), &mut scheduler, actions, span.from);
-    observe(sim.as_ref());
-    let mut count = 0;
-    headless::run(sim.as_mut(), &mut scheduler, actions, span.to, |sim| {
-        count += 1;
-        observe(sim);
-        count < MAX_EVENTS
+    let step_limit = HEADLESS_BUDGET_FACTOR * step_budget(recording);
+    let (mut steps, mut earlier_events, mut can_continue) = (0, 0, true);
+    headless::run(sim.as_mut(), &mut scheduler, actions, span.from, |sim| {
+        steps += 1;
+        if sim.now() < span.from {
+            earlier_events = sim.event_count();
+        }
+        can_continue = steps <= step_limit && !is_overloaded(sim.kernel());
+        can_continue
     });
-    if count >= MAX_EVENTS {
-        return Err(ExportError::SpanTooLong { items: t!("picture-limit-events"), count, limit: MAX_EVENTS });
+    if !can_continue {
+        return Err(limit_error(sim.as_ref()).into());
     }
-    observe(sim.as_ref());
+    let mut check = |sim: &dyn Simulation| match sim.event_count() - earlier_events > MAX_EVENTS as u64 {
+        true => Err(span.too_long(t!("picture-limit-events"), MAX_EVENTS, sim.now())),
+        false => observe(sim),
+    };
+    check(sim.as_ref())?;
+    let mut result = Ok(());
+    headless::run(sim.as_mut(), &mut scheduler, actions, span.to, |sim| {
+        result = check(sim);
+        result.is_ok()
+    });
+    result?;
+    check(sim.as_ref())?;
     Ok(sim)
 }

@@ -6,7 +6,7 @@ use super::svg_document::ExportContext;
 use conclave_engine::playback::Recording;
 use conclave_text::headline::headline;
 use conclave_text::messages::captions::{omitted_events, time_range};
-use conclave_text::{describe_event, format_instant};
+use conclave_text::{describe_event, format_instant, printable};
 use std::fmt::Write;
 
 /// Lists the events in `span`, one per line. Routine events are only counted.
@@ -31,10 +31,10 @@ pub fn export_transcript(
             routine_count += 1;
             continue;
         }
-        let _ = writeln!(text, "{:>9} ms  {}", format_instant(event.at), line.text);
+        let _ = writeln!(text, "{:>9} ms  {}", format_instant(event.at), printable(&line.text));
     }
     let summary = headline(&context.words, end.as_ref());
-    let _ = writeln!(text, "\n{}. {}", summary.title, summary.details);
+    let _ = writeln!(text, "\n{}. {}", printable(&summary.title), printable(&summary.details));
     if routine_count > 0 {
         let _ = writeln!(text, "{}", omitted_events(routine_count));
     }

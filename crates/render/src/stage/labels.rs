@@ -26,8 +26,20 @@ pub fn format_term(term: Option<Term>) -> String {
     }
 }
 
+/// Escapes text for XML or HTML, and replaces the control characters that XML forbids.
 pub fn escape_xml(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            '\n' | '\t' => out.push(c),
+            _ => out.push(conclave_text::printable_char(c)),
+        }
+    }
+    out
 }
 
 pub fn format_processes(processes: &[ProcessId]) -> String {

@@ -36,7 +36,7 @@ fn name_variants(name: &str) -> Vec<String> {
 pub fn top_level_field_hint(name: &str, algorithm: Option<Algorithm>) -> Option<String> {
     match to_lookup_key(name).as_str() {
         "preset" => return Some(t!("error-field-renamed", name, field = "settings.preset")),
-        "duration" | "until" | "length" | "runtime" => return Some(t!("error-run-length").into()),
+        "duration" | "length" | "runtime" => return Some(t!("error-run-length").into()),
         _ => {}
     }
     if let Some(named) = Algorithm::by_id(&name.to_ascii_lowercase()) {

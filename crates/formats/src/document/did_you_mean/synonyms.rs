@@ -129,6 +129,11 @@ pub fn suggest_condition(name: &str) -> Option<&'static str> {
     lookup(name, CONDITIONS)
 }
 
+/// The names that protocols and their implementations use for the message type `id`, such as `requestvote`.
+pub fn message_type_names(id: &str) -> impl Iterator<Item = &'static str> {
+    MESSAGE_TYPES.iter().filter(move |(known, _)| *known == id).flat_map(|(_, names)| names.split(' '))
+}
+
 /// Whether `name` is the protocol's own name for the message type `id`: `RequestVote`, or `NEWLEADER` for `new_leader`.
 pub fn names_message_type(name: &str, id: &str) -> bool {
     lookup(name, MESSAGE_TYPES).map_or_else(|| to_lookup_key(name) == to_lookup_key(id), |known| known == id)

@@ -123,7 +123,7 @@ fn blank_action(member: &Member, context: ActionContext) -> Option<Fault> {
 }
 
 /// The extra keys that a script entry may have next to this action's name, such as `rate` for `drift`.
-fn sibling_fields(action: &ActionDescription<'_>) -> Vec<&'static str> {
+pub fn sibling_fields(action: &ActionDescription<'_>) -> Vec<&'static str> {
     let names = |field: &descriptions::ActionField<'_>| match (field.location, &field.value) {
         (FieldLocation::Sibling(names), _) => names.to_vec(),
         (FieldLocation::Flattened, _) => disk_timing::SLOW_DISK_FIELDS.to_vec(),
@@ -218,7 +218,7 @@ fn find_one_of<'a>(names: &[&str], entry: &Located<'a>, errors: &mut ErrorList) 
 }
 
 /// The keys that an action's argument takes in its nested object, such as `from` and `to` for a link.
-fn nested_fields(field: &FieldRef<'_>) -> &'static [&'static str] {
+pub fn nested_fields(field: &FieldRef<'_>) -> &'static [&'static str] {
     match field {
         FieldRef::Endpoints(..) => network_links::ENDPOINT_FIELDS,
         FieldRef::LinkConfig(_) => network_links::LINK_CONFIG_FIELDS,

@@ -3,9 +3,9 @@
 pub(crate) mod action_parser;
 pub(crate) mod action_writer;
 pub(crate) mod disabled_rules;
-mod disk_timing;
-mod message_selector;
-mod network_links;
+pub(super) mod disk_timing;
+pub(super) mod message_selector;
+pub(super) mod network_links;
 pub(crate) mod script;
 mod targets;
 pub(crate) mod tune_action;
@@ -23,6 +23,7 @@ use super::parse::parse_document_with;
 use super::schema::ScenarioDocument;
 use super::search_goal::{FAULTS_KEY, parse_fault_list};
 use super::setting_values::{expect_setting_value, parse_setting_group};
+use super::units::DurationValue;
 use crate::syntax::parser::{Json, Member, Value};
 use action_parser::ActionContext;
 use conclave_engine::playback::Recording;
@@ -38,7 +39,7 @@ use network_links::{ENDPOINT_FIELDS, LINK_CONFIG_FIELDS, parse_endpoints, parse_
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
-const MAX_SCRIPT_ENTRIES: usize = 10_000;
+pub(super) const MAX_SCRIPT_ENTRIES: usize = 10_000;
 
 /// Parses a scenario file and checks that a simulation can start from it.
 ///
@@ -111,6 +112,11 @@ pub fn parse_recording(document: &Located<'_>, errors: &mut ErrorList) -> Option
         scenario.nodes = raw.nodes.map_or(MAX_NODES, |BoundedInt(nodes)| nodes as u8);
     }
     scenario.seed = raw.seed.unwrap_or(scenario.seed);
+    match (raw.until, document.child_or_self("until")) {
+        (Some(_), until) if !document.path.is_empty() => errors.report(&until, t!("error-until-nested")),
+        (Some(DurationValue(0)), until) => errors.report(&until, t!("error-until-zero")),
+        _ => Some(()),
+    };
     if let Some(settings) = document.with_child("settings", &raw.settings) {
         parse_settings(&settings, &mut scenario, errors);
     }
@@ -157,7 +163,7 @@ fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -
         .or_else(|| errors.report(&named, misplaced_names::system_hint(name).unwrap_or_else(default_message)))
 }
 
-fn standard_name(algorithm: Algorithm) -> &'static str {
+pub(super) fn standard_name(algorithm: Algorithm) -> &'static str {
     let id = algorithm.id();
     ALGORITHM_ALIASES.iter().find(|(_, original)| *original == id).map_or(id, |&(standard, _)| standard)
 }
@@ -217,12 +223,15 @@ fn parse_environment(document: &Located<'_>, raw: &ScenarioDocument, scenario: &
     }
 }
 
+/// The fields of `network.tail`, each with the network setting that it stands for.
+pub(super) const TAIL_FIELDS: [(&str, &str); 2] = [("chance", "tail_chance"), ("latency", "tail_latency")];
+
 /// Parses `"tail": { "chance": "0.1%", "latency": ["200ms", "400ms"] }`.
 fn parse_tail_latency(input: &Located<'_>, network: &mut NetworkConfig, errors: &mut ErrorList) {
-    if !expect_fields(input, &["chance", "latency"], errors) {
+    if !expect_fields(input, &TAIL_FIELDS.map(|(name, _)| name), errors) {
         return;
     }
-    for (name, id) in [("chance", "tail_chance"), ("latency", "tail_latency")] {
+    for (name, id) in TAIL_FIELDS {
         let field = NetworkConfig::FIELDS.iter().find(|field| field.id == id);
         if let (Some(field), Some(input)) = (field, input.child(name))
             && let Some(value) = expect_setting_value(field.kind, &input, errors)

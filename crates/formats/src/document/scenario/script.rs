@@ -16,7 +16,7 @@ use conclave_text::t;
 /// The name of the script condition that is met when an invariant is violated, as in `when: violation`.
 const VIOLATION: &str = "violation";
 
-const TRIGGERS: [&str; 3] = ["at", "after", "when"];
+pub const TRIGGERS: [&str; 3] = ["at", "after", "when"];
 
 pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Vec<Entry> {
     let mut script = Vec::new();

@@ -7,17 +7,23 @@ use super::network_links::{endpoints_to_json, link_config_to_json};
 use super::script::condition_to_string;
 use crate::document::schema::ScenarioDocument;
 use crate::document::setting_values::range_to_json;
-use crate::document::{BoundedInt, duration_to_string, setting_to_json};
+use crate::document::{BoundedInt, DurationValue, duration_to_string, setting_to_json};
 use crate::syntax::parser::{self, Json, Member};
 use crate::syntax::{json_pretty, to_yaml};
 use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Entry, InitialState, Scenario, Trigger, process_key};
-use conclave_engine::sim::{DataValue, Field, Settings, Target, Value};
+use conclave_engine::sim::{DataValue, Field, Micros, Settings, Target, Value};
 
 /// Formats a recording (a scenario and the user's actions) as a JSON scenario file, with a trailing newline.
 pub fn format_scenario_json(recording: &Recording) -> String {
-    json_pretty::format_document(&ScenarioDocument::from_recording(recording))
+    format_scenario_json_until(recording, None)
+}
+
+/// Like `format_scenario_json`, but also writes the time at which the run ends as the `until` field.
+pub fn format_scenario_json_until(recording: &Recording, until: Option<Micros>) -> String {
+    let until = until.map(DurationValue);
+    json_pretty::format_document(&ScenarioDocument { until, ..ScenarioDocument::from_recording(recording) })
 }
 
 /// Converts a recording to a `Json` tree, for embedding in another document.
@@ -42,6 +48,7 @@ impl ScenarioDocument {
             algorithm: algorithm.id().into(),
             nodes: Some(BoundedInt(scenario.nodes.into())),
             seed: Some(scenario.seed),
+            until: None,
             settings: settings_to_json(scenario).into(),
             without: if disabled == 0 { Json::default() } else { disabled_rules_to_json(disabled, algorithm) },
             network: changed_settings(&scenario.network),

@@ -1,0 +1,104 @@
+//! Generates the JSON Schema for scenario files from the tables that the parser reads them with.
+//!
+//! The schema checks names and types. Checks that depend on several fields, such as whether a node exists, are left to
+//! the parser. It uses draft 7, which editors support best. Like the command line, it is in English only.
+
+mod actions;
+mod algorithms;
+mod messages;
+mod values;
+
+use super::from_json::field_names;
+use super::scenario::network_links::{ENDPOINT_FIELDS, LINK_CONFIG_FIELDS};
+use super::scenario::{MAX_SCRIPT_ENTRIES, TAIL_FIELDS, standard_name};
+use super::schema::ScenarioDocument;
+use super::{aliases, setting_scopes};
+use conclave_engine::scenarios::MAX_NODES;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::faults::descriptions::ACTIONS;
+use conclave_engine::sim::{NetworkConfig, SettingScope, Settings, field_by_id};
+use conclave_text::Words;
+use serde_json::{Map, Value, json};
+use values::{Object, described, integer, names, nullable, reference, setting};
+
+/// The JSON Schema for scenario files, as formatted JSON with a trailing newline.
+pub fn scenario_schema() -> String {
+    let mut definitions = Map::new();
+    values::define_types(&mut definitions);
+    define_environment(&mut definitions);
+    actions::define_entries(&mut definitions);
+    let by_algorithm: Vec<Value> =
+        Algorithm::all().map(|algorithm| algorithms::define(algorithm, &mut definitions)).collect();
+    let mut root = Object::default();
+    root.add(
+        "$schema",
+        json!({ "type": "string", "description": "The location of this schema. Conclave ignores it." }),
+    );
+    for &name in field_names::<ScenarioDocument>() {
+        root.add(name, top_level_field(name));
+    }
+    let mut schema = root.require(&["algorithm"]);
+    schema["$schema"] = "http://json-schema.org/draft-07/schema#".into();
+    schema["title"] = "Conclave scenario".into();
+    schema["description"] = "A cluster and the faults to inject into it.".into();
+    schema["allOf"] = by_algorithm.into();
+    schema["definitions"] = definitions.into();
+    format!("{schema:#}\n")
+}
+
+/// The schema of a top-level field, as far as it is the same for all algorithms. Optional fields may be left empty.
+fn top_level_field(name: &str) -> Value {
+    let list = |items: Value| json!({ "type": "array", "items": items });
+    let (description, schema) = match name {
+        "algorithm" => {
+            let older = Algorithm::all().flat_map(algorithms::spellings);
+            return described("The leader election algorithm.", names(Algorithm::all().map(standard_name), older));
+        }
+        "title" => ("The scenario's name.", json!({ "type": "string" })),
+        "about" => ("A short description of the scenario.", json!({ "type": "string" })),
+        "nodes" => ("The number of nodes. The default is 5.", integer(1, MAX_NODES.into())),
+        "seed" => ("The random seed. The same seed gives the same run.", json!({ "type": "integer", "minimum": 0 })),
+        "until" => ("Where the command line stops the run, and where a link to it opens.", reference("duration")),
+        "settings" => ("A preset, and the algorithm settings that differ from it.", json!({ "type": "object" })),
+        "without" => ("The rules to disable, by name or number.", json!({ "type": ["array", "string"] })),
+        "wires" => ("Latency and packet loss on all links, and disk latency.", reference("network")),
+        "pauses" => ("Random process pauses on every node.", reference("pauses")),
+        "work" => ("The leader's workload on the store.", reference("work")),
+        "store" => ("How the store handles fencing tokens.", reference("store")),
+        "links" => {
+            let link = actions::nested_object(&[ENDPOINT_FIELDS, LINK_CONFIG_FIELDS].concat(), "process");
+            ("Links that have their own latency or packet loss.", list(link))
+        }
+        "initial" => ("The initial state of individual nodes, by node number.", json!({ "type": "object" })),
+        "faults" => {
+            let ids = || ACTIONS.iter().map(|action| action.fault.id());
+            ("The actions that a counterexample search may use.", list(names(ids().map(aliases::standard), ids())))
+        }
+        "script" => {
+            let mut script = list(reference("entry"));
+            script["maxItems"] = MAX_SCRIPT_ENTRIES.into();
+            ("The actions to run. Each entry has one trigger and one action.", script)
+        }
+        "interventions" => ("The actions that a user took during the run.", list(reference("intervention"))),
+        _ => unreachable!("the scenario field {name} needs a schema"),
+    };
+    described(description, nullable(schema))
+}
+
+/// Defines the groups of settings that don't depend on the algorithm: `network`, `pauses`, `work` and `store`.
+fn define_environment(definitions: &mut Map<String, Value>) {
+    let words = Words::for_algorithm("");
+    for (scope, prefix, fields) in setting_scopes(Algorithm::first()) {
+        let Some(name) = prefix.strip_suffix('.') else { continue };
+        let mut group = Object::default();
+        fields.iter().for_each(|field| group.add(field.id, setting(field, &words)));
+        if scope == SettingScope::Network {
+            let mut tail = Object::default();
+            for (name, id) in TAIL_FIELDS {
+                field_by_id(NetworkConfig::FIELDS, id).inspect(|field| tail.add(name, setting(field, &words)));
+            }
+            group.add("tail", described("Occasional latency spikes.", tail.finish()));
+        }
+        definitions.insert(aliases::standard(name).into(), group.finish());
+    }
+}
