@@ -2,14 +2,14 @@
 
 use crate::input::report_errors;
 use crate::output::Output;
-use crate::source::load_source;
+use crate::source::{link_or_warn, load_source};
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::RunSource;
 use conclave_formats::document::parse_duration;
 use conclave_render::Theme;
 use conclave_render::export::{
-    BUNDLED_STYLESHEETS, ExportContext, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
-    export_snapshot, export_spacetime, export_transcript,
+    BUNDLED_STYLESHEETS, ExportContext, ExportError, ImageSize, TimeSpan, export_animation, export_mermaid,
+    export_sequence, export_snapshot, export_spacetime, export_transcript,
 };
 use std::error::Error;
 use std::process::ExitCode;
@@ -87,7 +87,7 @@ fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
     // For a comparison link, export the first run.
     let recording = &source.recordings[0];
     let base = args.base.as_deref().unwrap_or_default();
-    let link = RunSource::resolve_url(args.link.as_ref().unwrap_or(&source.url), base);
+    let link = RunSource::resolve_url(args.link.as_deref().unwrap_or_else(|| link_or_warn(&source)), base);
     let theme = args.theme.or(source.view.theme).unwrap_or_default();
     let image_size = if args.phone { ImageSize::Phone } else { ImageSize::Desktop };
     let context = ExportContext { image_size, ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme) };
@@ -112,6 +112,11 @@ fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
     match renderer(recording, span, &context) {
         Err(error) if has_default_start => {
             Ok(shorter_spans(span).find_map(|span| renderer(recording, span, &context).ok()).ok_or(error)?)
+        }
+        Err(ExportError::SpanTooLong { fits: Some(shorter), .. })
+            if args.from.is_some() && args.to.or(args.at).is_none() =>
+        {
+            Ok(renderer(recording, shorter, &context)?)
         }
         result => Ok(result?),
     }

@@ -2,6 +2,7 @@
 
 use crate::builtin::not_found;
 use crate::input::{FileError, read_text};
+use crate::output::print_stderr;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_formats::document::parse_search_faults;
 use conclave_formats::{RunSource, RunSourceError};
@@ -33,6 +34,12 @@ pub fn load_source_and_faults(argument: &str) -> Result<(RunSource, Vec<&'static
     let faults =
         if RunSource::is_reference(&text) { Vec::new() } else { parse_search_faults(&text).unwrap_or_default() };
     Ok((source, faults))
+}
+
+/// The run's link, to print on an export. If the run doesn't fit in a link, prints a warning and returns an empty string.
+pub fn link_or_warn(source: &RunSource) -> &str {
+    let warn = |error: &_| print_stderr(format_args!("warning: the export has no link to the run. {error}"));
+    source.checked_url().inspect_err(warn).unwrap_or_default()
 }
 
 fn resolve_text(argument: &str) -> Result<String, FileError> {
