@@ -138,9 +138,11 @@ pub fn start(session: Session) {
                 }
                 let fragment = url_fragment(session);
                 write_url(session, &fragment);
-                let is_long = fragment.len() > LONG_LINK_CHARS;
+                // A run that is too long for the address bar is left out of the fragment.
+                let length = fragment.len().max(session.link().encode().len());
+                let is_long = length > LONG_LINK_CHARS;
                 if is_long && !warned_long.get_value() {
-                    session.show_notice(import_export::link_length(fragment.len(), LONG_LINK_CHARS));
+                    session.show_notice(import_export::link_length(length, LONG_LINK_CHARS));
                 }
                 warned_long.set_value(is_long);
             };

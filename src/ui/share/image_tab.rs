@@ -78,6 +78,7 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         })
     };
     let output = Memo::new(move |_| render(Some(kind.get())));
+    super::default_range::keep_default_exportable(from, to, output);
     let mermaid_text =
         Signal::derive(move || render(None).unwrap_or(Ok(String::new())).unwrap_or_else(|error| error.to_string()));
     let transcript_text =

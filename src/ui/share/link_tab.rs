@@ -16,6 +16,7 @@ pub fn LinkTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let protocol = session.setup.with_untracked(|setup| setup.algorithm().id());
     let query = run_query(session);
     let exercise_url = format!("#/learn/exercises/new?s={}", session.link().encode());
+    let limit_error = session.link().check_limits().err();
     let url = Memo::new(move |_| {
         let moment = start.parameter(&query).map_or_else(String::new, |moment| format!("&t={moment}"));
         format!("{}#/play/{protocol}?{query}{moment}", base_url.url.get())
@@ -37,7 +38,8 @@ pub fn LinkTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         </fieldset>
         <CopyField text=url label=share_dialog::tabs()[0]/>
         <p class="hint" data-what="length">{move || share_dialog::link_length_label(url.with(String::len))}</p>
-        <p class="hint">{move || url.with(|url| if url.len() > LONG_LINK_CHARS { t!("share-link-too-long") } else { "" })}</p>
+        {limit_error.map(|error| view! { <p class="hint wrong" role="alert">{error.to_string()}</p> })}
+        <p class="hint">{move || url.with(|url| if url.len() > LONG_LINK_CHARS && limit_error.is_none() { t!("share-link-too-long") } else { "" })}</p>
         <p class="hint"><a href=exercise_url>{t!("exercise-create-from-run")}</a></p>
         <OfflineExport fragment hint=t!("share-offline-hint")/>
     }

@@ -2,6 +2,7 @@
 
 mod base_url;
 pub mod common;
+mod default_range;
 pub mod dialog;
 mod embed_size;
 mod embed_tab;

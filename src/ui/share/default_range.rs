@@ -1,0 +1,32 @@
+//! Adjusts the Image tab's default time range, so that every export type has something to show.
+
+use conclave_render::export::ExportError;
+use leptos::prelude::*;
+
+/// The length of the default range if the run hasn't started yet, in milliseconds.
+const INITIAL_LENGTH_MS: u64 = 1_000;
+
+/// Changes the range `from` to `to` (in milliseconds) whenever `output` fails because of it, until the user edits it.
+pub fn keep_default_exportable(
+    from: RwSignal<u64>,
+    to: RwSignal<u64>,
+    output: Memo<Option<Result<String, ExportError>>>,
+) {
+    let default = StoredValue::new((from.get_untracked(), to.get_untracked()));
+    Effect::new(move |_| {
+        let (start, end) = (from.get(), to.get());
+        if default.get_value() != (start, end) {
+            return;
+        }
+        let adjusted = output.with(|output| match output {
+            Some(Err(ExportError::EmptySpan)) => Some((start, start + INITIAL_LENGTH_MS)),
+            Some(Err(ExportError::SpanTooLong { .. })) if end - start > 1 => Some((end - (end - start) * 2 / 3, end)),
+            _ => None,
+        });
+        if let Some((start, end)) = adjusted {
+            default.set_value((start, end));
+            from.set(start);
+            to.set(end);
+        }
+    });
+}
