@@ -168,7 +168,7 @@ fn only_a_default_time_range_is_shortened() {
     let diagram = export(&["raft-split-vote", "--mermaid"]);
     assert!(diagram.contains("N2 becomes the leader"), "the election is still in the range: {diagram}");
     let explicit = cli(&["export", "raft-split-vote", "--mermaid", "--from=0s"]);
-    assert!(String::from_utf8_lossy(&explicit.stderr).contains("choose a shorter range"));
+    assert!(String::from_utf8_lossy(&explicit.stderr).contains("more than 240 rows"));
 }
 
 #[test]

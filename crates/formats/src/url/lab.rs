@@ -3,7 +3,7 @@
 use super::error::{RouteError, truncate_value};
 use super::tokenizer::{Url, percent_encode};
 use crate::document::{CustomExperiment, aliases};
-use crate::syntax::parser::{Json, Value};
+use crate::syntax::parser::{Json, Member, Value};
 use crate::syntax::to_json_line;
 
 /// The id of the custom lab experiment, which the user configures in a form instead of an experiment file.
@@ -124,10 +124,22 @@ impl LabRoute {
 /// The fields whose values differ between two objects, each with its value in `new` as JSON. A missing field is null.
 fn changed_fields(old: &Json, new: &Json) -> Vec<(String, String)> {
     let (Value::Map(old_members), Value::Map(new_members)) = (&old.value, &new.value) else { return Vec::new() };
-    let value = |json: &Json, name: &str| to_json_line(&aliases::member(json, name).map(|member| &member.json));
+    let null = Json::default();
     let added = new_members.iter().filter(|member| aliases::member(old, &member.name).is_none());
-    let names = old_members.iter().chain(added).map(|member| &member.name);
-    names.filter(|name| value(old, name) != value(new, name)).map(|name| (name.clone(), value(new, name))).collect()
+    let change = |member: &Member| {
+        let [before, after] = [old, new].map(|json| aliases::member(json, &member.name).map_or(&null, |it| &it.json));
+        (!is_same(before, after)).then(|| (member.name.clone(), to_json_line(after)))
+    };
+    old_members.iter().chain(added).filter_map(change).collect()
+}
+
+/// Whether two values are equal, apart from their line numbers and the order of their fields.
+fn is_same(a: &Json, b: &Json) -> bool {
+    match (&a.value, &b.value) {
+        (Value::Map(_), Value::Map(_)) => changed_fields(a, b).is_empty(),
+        (Value::List(a), Value::List(b)) => a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_same(a, b)),
+        (a, b) => a == b,
+    }
 }
 
 fn parse_seed_range(text: &str) -> Option<(u64, u64)> {
