@@ -167,7 +167,7 @@ fn every_built_in_scenario_exports_without_a_time_range() {
 fn only_a_default_time_range_is_shortened() {
     let diagram = export(&["raft-split-vote", "--mermaid"]);
     assert!(diagram.contains("N2 becomes the leader"), "the election is still in the range: {diagram}");
-    let explicit = cli(&["export", "raft-split-vote", "--mermaid", "--from=0s"]);
+    let explicit = cli(&["export", "raft-split-vote", "--mermaid", "--from=0s", "--to=1s"]);
     assert!(String::from_utf8_lossy(&explicit.stderr).contains("more than 240 rows"));
 }
 

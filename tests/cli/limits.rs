@@ -39,7 +39,7 @@ fn range_that_is_too_long_is_refused_with_the_limit_and_a_range_that_fits() {
         let scenario = "{ algorithm: raft, network: { loss: 30% } }";
         let message = refusal(&["export", "-", kind, "--from", "0s", "--to", "10h"], scenario);
         assert!(message.contains(&format!("more than {limit}")), "{message}");
-        let end = message.trim_end().trim_end_matches(" fits").rsplit(' ').next().expect("a suggested end");
+        let end = message.trim_end().rsplit(' ').next().expect("a suggested end");
         assert!(!output(&["export", "-", kind, "--from", "0s", "--to", end], scenario).is_empty());
     }
 }
