@@ -1,8 +1,13 @@
 // <leader-election scenario="raft-split-vote" height="auto"><a href="...">link</a></leader-election>
 // Shows its content (which may be a scenario) until visible or clicked, then an iframe. docs/embedding.md
 (() => {
-  const BASE = new URL(".", document.currentScript?.src || location.href);
+  // Frameworks also load this script while rendering on a server, where there is nothing to define.
+  if (typeof customElements === "undefined") return;
+  // A module has no currentScript, and this file must also parse as a classic script. A stack trace names it in both cases.
+  const BASE = new URL(".", document.currentScript?.src || new Error().stack?.match(/https?:\/\/\S+/)?.[0] || location.href);
   const OPTIONS = ["n", "seed", "timing", "stop", "speed", "theme", "caption", "controls", "show", "lang"];
+  /** The attributes that select the run. Changing one of them reloads the player. */
+  const SOURCES = ["scenario", "link", "src", "trace", "algorithm", "n", "seed", "timing", "start"];
   const EVENTS = ["ready", "statechange", "time", "leader", "splitbrain", "refused", "error", "resize"];
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`:host{display:block;max-width:100%}:host([hidden]){display:none}
@@ -34,6 +39,14 @@ iframe+slot{display:none}
     }
   };
 
+  /** The text of a node. Syntax highlighters often replace line breaks with <br> or with one <div> per line. */
+  const textOf = (node) => {
+    if (node.nodeName === "BR") return "\n";
+    if (node.nodeType === Node.TEXT_NODE) return node.data;
+    const text = [...node.childNodes].map(textOf).join("");
+    return node.nodeName === "DIV" && !text.endsWith("\n") ? `${text}\n` : text;
+  };
+
   class LeaderElection extends HTMLElement {
     static version = "0.1.0";
     #frame;
@@ -43,6 +56,9 @@ iframe+slot{display:none}
     #ready = false;
     #waiting = [];
     #text;
+    #sentTheme;
+    /** Sites switch between light and dark by changing an attribute of <html> or <body>. */
+    #themeObserver = new MutationObserver(() => this.getAttribute("theme") === "page" && this.#updateTheme());
     #hear = ({ source, data }) => {
       if (!this.#frame || source !== this.#frame.contentWindow || data?.conclave !== 1) return;
       const { conclave, event, ...detail } = data;
@@ -65,10 +81,35 @@ iframe+slot{display:none}
       this.dispatchEvent(new CustomEvent(event, { detail }));
     };
 
-    static observedAttributes = ["theme", "height"];
+    static observedAttributes = ["theme", "height", ...SOURCES];
+
+    /** The theme for the player, with "page" resolved. */
+    get #theme() {
+      const theme = this.getAttribute("theme") || "auto";
+      if (theme !== "page") return theme;
+      const schemes = getComputedStyle(this).colorScheme;
+      if (!schemes.includes("dark")) return "light";
+      return schemes.includes("light") ? "auto" : "dark";
+    }
+
+    #updateTheme() {
+      if (!this.#frame || this.#sentTheme === this.#theme) return;
+      this.#sentTheme = this.#theme;
+      this.setTheme(this.#sentTheme);
+    }
+
+    /** The URL of the player's page. */
+    async #player() {
+      const site = this.getAttribute("site") || document.querySelector("meta[name=conclave-site]")?.content;
+      const base = site ? new URL(site.replace(/\/?$/, "/"), document.baseURI) : BASE;
+      // findHome runs the player's code as part of this page, so only the script's own directory is trusted with that.
+      if (base.href === BASE.href) return (home ??= findHome());
+      if (!/^https?:$/.test(base.protocol)) throw new Error(`site must be an HTTP or HTTPS URL: ${site}`);
+      return `${base}index.html`;
+    }
 
     get address() {
-      if (this.hasAttribute("trace")) return `#/logs?frame=1&theme=${encodeURIComponent(this.getAttribute("theme") || "auto")}`;
+      if (this.hasAttribute("trace")) return `#/logs?frame=1&theme=${encodeURIComponent(this.#theme)}`;
       const [before, fragment = ""] = (this.getAttribute("link") || "").split("#");
       const [path, query = path.startsWith("s=") ? path : ""] = fragment.split("?");
       const options = new URLSearchParams(`${before.split("?")[1] || ""}&${query}`);
@@ -76,6 +117,7 @@ iframe+slot{display:none}
       put("scenario", "scene");
       put("start", "t");
       for (const name of OPTIONS) put(name, name);
+      put("theme", "theme", this.#theme);
       for (const name of ["autoplay", "loop", "lock"]) put(name, name, 1);
       const family = this.getAttribute("algorithm") || path.split("/")[2] || "raft";
       return `#/embed/${encodeURIComponent(family)}?${options}`;
@@ -83,7 +125,9 @@ iframe+slot{display:none}
 
     connectedCallback() {
       addEventListener("message", this.#hear);
-      if (this.#box) return;
+      for (const node of [document.documentElement, document.body]) if (node) this.#themeObserver.observe(node, { attributes: true });
+      // Moving an iframe reloads it, which would lose a scenario that was posted to it.
+      if (this.#box) return this.#reload();
       const shade = this.attachShadow({ mode: "open" });
       shade.adoptedStyleSheets = [sheet];
       const play = made("button", { type: "button", textContent: this.getAttribute("label") || "{{page-embed-show}}" });
@@ -99,12 +143,23 @@ iframe+slot{display:none}
       this.#seen.observe(this);
     }
 
-    disconnectedCallback() { removeEventListener("message", this.#hear); }
+    disconnectedCallback() {
+      removeEventListener("message", this.#hear);
+      this.#themeObserver.disconnect();
+    }
 
     attributeChangedCallback(name, before, now) {
       if (!this.#box || before === now) return;
       if (name === "height") this.#size();
-      else if (this.#frame) this.setTheme(now || "auto");
+      else if (name === "theme") this.#updateTheme();
+      else this.#reload();
+    }
+
+    #reload() {
+      if (!this.#frame) return;
+      this.#frame = undefined;
+      this.#ready = false;
+      this.open();
     }
 
     #size() {
@@ -117,16 +172,20 @@ iframe+slot{display:none}
       if (this.#frame) return;
       this.#seen?.disconnect();
       const focused = this.shadowRoot.activeElement;
-      this.#frame = made("iframe", { title: this.getAttribute("caption") || "{{page-embed-title}}", allow: "fullscreen" });
-      Promise.all([(home ??= findHome()), this.#document()]).then(([page, text]) => {
+      const frame = made("iframe", { title: this.getAttribute("caption") || "{{page-embed-title}}", allow: "fullscreen" });
+      this.#frame = frame;
+      Promise.all([this.#player(), this.#document()]).then(([page, text]) => {
+        if (frame !== this.#frame) return;
         this.#text = text;
         if (text) {
-          this.#frame.style.visibility = "hidden";
+          frame.style.visibility = "hidden";
           // A page that does not start says why.
-          setTimeout(() => (this.#frame.style.visibility = ""), 9000);
+          setTimeout(() => (frame.style.visibility = ""), 9000);
         }
-        this.#frame.src = page + this.address;
+        this.#sentTheme = this.#theme;
+        frame.src = page + this.address;
       }, ({ message }) => {
+        if (frame !== this.#frame) return;
         this.#box.replaceChildren(made("slot"), made("p", { textContent: message }));
         this.dispatchEvent(new CustomEvent("error", { detail: { message } }));
       });
@@ -140,8 +199,11 @@ iframe+slot{display:none}
 
     /** The page in the frame may not fetch from here: it is handed the file. */
     async #bring(trace) {
+      const frame = this.#frame;
       const answer = await fetch(trace).catch(() => ({}));
-      if (answer.ok) this.tell("load", { trace: await answer.text() });
+      const text = answer.ok && (await answer.text());
+      if (frame !== this.#frame) return;
+      if (answer.ok) this.tell("load", { trace: text });
       else this.dispatchEvent(new CustomEvent("error", { detail: { message: `${trace} did not arrive.` } }));
     }
 
@@ -153,7 +215,7 @@ iframe+slot{display:none}
         if (!answer.ok) throw new Error(`${file}: ${answer.status}`);
         return answer.text();
       }
-      const inside = (this.querySelector("pre,script") ?? this).textContent;
+      const inside = textOf(this.querySelector("pre,script") ?? this);
       return !this.hasAttribute("scenario") && !this.hasAttribute("link") && /algorithm\W*:/.test(inside) && inside;
     }
 
@@ -171,5 +233,11 @@ iframe+slot{display:none}
     LeaderElection.prototype[name] = function (value) {
       this.tell(name, field && { [field]: value });
     };
+  // `load` is both a method and an attribute. React and Vue assign to a property if one exists, which would replace the method.
+  const { load } = LeaderElection.prototype;
+  Object.defineProperty(LeaderElection.prototype, "load", {
+    get: () => load,
+    set(value) { this.setAttribute("load", value ?? ""); },
+  });
   if (!customElements.get("leader-election")) customElements.define("leader-election", LeaderElection);
 })();

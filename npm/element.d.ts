@@ -47,6 +47,8 @@ declare global {
     src?: string;
     /** The URL of a trace exported from cluster logs, shown instead of a simulation. */
     trace?: string;
+    /** The URL of the web app. Defaults to `<meta name="conclave-site">`, or else to the directory of the script. */
+    site?: string;
     algorithm?: string;
     n?: number | string;
     seed?: number | string;
@@ -55,7 +57,8 @@ declare global {
     start?: string;
     stop?: string;
     speed?: Speed;
-    theme?: Theme;
+    /** `page` follows the CSS `color-scheme` of the surrounding page, and `auto` follows the system. */
+    theme?: Theme | "page";
     caption?: string;
     controls?: "full" | "minimal" | "none";
     show?: string;

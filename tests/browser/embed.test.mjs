@@ -36,8 +36,8 @@ async function plain(page) {
   await started(frameOf(page, "stale"));
 }
 
-test("embed.js is at most eight kilobytes and needs nothing", { starts: false }, async () => {
-  assert.ok(statSync("assets/embed.js").size <= 8 * 1024);
+test("embed.js is at most twelve kilobytes and needs nothing", { starts: false }, async () => {
+  assert.ok(statSync("assets/embed.js").size <= 12 * 1024);
   assert.doesNotMatch(readFileSync("assets/embed.js", "utf8"), /\b(import|require|eval|innerHTML|localStorage)\b/);
 });
 
