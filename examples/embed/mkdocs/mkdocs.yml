@@ -12,7 +12,10 @@ theme:
 markdown_extensions:
   - pymdownx.superfences:
       custom_fences:
-        - { name: conclave, class: conclave, format: !!python/name:conclave_fence.simulation }
+        - name: conclave
+          class: conclave
+          format: !!python/name:conclave_fence.simulation
+          validator: !!python/name:conclave_fence.validator
 # Copy the built web app to docs/conclave/.
 extra_javascript:
   - conclave/embed.js
