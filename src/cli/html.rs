@@ -2,9 +2,7 @@
 
 use crate::input::{format_problem, format_warning, read_text, report_errors};
 use crate::output::{Output, print_stderr};
-use conclave_formats::RunSource;
-use conclave_formats::document::{DocumentError, validate_scenario};
-use conclave_formats::embed::element_with_fallback;
+use conclave_formats::embed::{ScenarioHtml, scenario_html};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -29,20 +27,14 @@ pub struct HtmlArgs {
 pub fn html(args: &HtmlArgs) -> ExitCode {
     let name = args.name.as_ref().unwrap_or(&args.file);
     let text = read_text(&args.file).map_err(|error| vec![error.into()]);
-    match text.and_then(|text| embed_html(&text, name, args.above, &args.site)) {
-        Ok(html) => args.output.print(format!("{html}\n")),
+    match text.and_then(|text| scenario_html(&text, &args.site)) {
+        Ok(ScenarioHtml { html, warnings }) => {
+            warnings.iter().for_each(|warning| print_stderr(format_warning(name, args.above, warning)));
+            args.output.print(format!("{html}\n"))
+        }
         Err(problems) => {
             let lines: Vec<String> = problems.iter().map(|problem| format_problem(name, args.above, problem)).collect();
             report_errors(&lines)
         }
     }
-}
-
-/// Builds the HTML that embeds the scenario `text` in a page, using the web app at the URL `site`. Prints warnings to
-/// standard error, located by `file` and `line_offset` (the number of lines before the scenario).
-pub fn embed_html(text: &str, file: &str, line_offset: u32, site: &str) -> Result<String, Vec<DocumentError>> {
-    let (recording, warnings) = validate_scenario(text)?;
-    warnings.iter().for_each(|problem| print_stderr(format_warning(file, line_offset, problem)));
-    element_with_fallback(&RunSource::from_recording(recording), site, text)
-        .map_err(|error| vec![DocumentError::at_line(1, error)])
 }

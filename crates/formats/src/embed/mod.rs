@@ -3,6 +3,7 @@
 mod event_tracker;
 mod frame_height;
 mod protocol;
+mod scenario_html;
 mod snippets;
 mod status;
 
@@ -11,5 +12,6 @@ pub use frame_height::preferred_height;
 pub use protocol::{
     Command, CommandMessage, Event, FIELDS, MAX_COMMANDS_PER_SECOND, MAX_SEEK_TIME, NAMESPACE, VERSION,
 };
-pub use snippets::{EmbedConfig, SnippetFormat, element_with_fallback};
+pub use scenario_html::{ScenarioHtml, scenario_html};
+pub use snippets::{EmbedConfig, SnippetFormat};
 pub use status::{Leader, RejectedWrite, RunStatus};
