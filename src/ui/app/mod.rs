@@ -11,6 +11,7 @@ pub mod open_panels;
 pub mod overlays;
 pub mod preferences;
 mod root;
+mod site_build;
 mod worker_entry;
 
 use super::lab::worker::is_main_thread;

@@ -1,5 +1,7 @@
 //! The entry point for web workers, each of which runs its own instance of the app. See `assets/lab-worker.js`.
+//! The npm package calls it from Node.js as well.
 
+use super::site_build::render_scenario;
 use crate::ui::lab::worker::run_lab_job;
 use crate::ui::loading::catalogs;
 use crate::ui::loading::lazy_chunks::load_all_protocols;
@@ -24,6 +26,7 @@ pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {
         // Load every protocol. Working out which ones the task needs would add code to the initial download.
         match load_all_protocols().await {
             Ok(()) if Reflect::has(&task, &"search".into())? => run_search_round(task, tell).await,
+            Ok(()) if Reflect::has(&task, &"site".into())? => render_scenario(task).await,
             Ok(()) => run_lab_job(task).await,
             Err(error) => Err(error),
         }
