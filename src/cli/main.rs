@@ -15,6 +15,7 @@ mod link;
 mod list;
 mod log;
 mod mdbook;
+mod mdbook_includes;
 mod output;
 mod progress;
 mod run;

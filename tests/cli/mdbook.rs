@@ -3,6 +3,8 @@
 
 use crate::run_check_link::cli;
 use serde_json::{Value, json};
+use std::fs;
+use std::path::Path;
 
 const CHAPTER: &str = "# A crash\n\nSee:\n```conclave\nalgorithm: raft\n\ntitle: <A> crash\nscript:\n  - { at: 2s, crash: leader }\n```\nDone.\n";
 
@@ -47,4 +49,64 @@ fn invalid_block_fails_the_build_with_file_and_line() {
     let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(stderr.starts_with("text/a.md:9: script[0].write: unknown action \"write\"; did you mean"), "{stderr}");
     assert_eq!(cli(&["mdbook"], "").status.code(), Some(2));
+}
+
+/// Runs the preprocessor as mdBook 0.5 does, on the chapter `src/a.md` of a book that also contains `files`. Returns
+/// the new chapter (empty if the build fails) and standard error.
+fn preprocess_book(name: &str, chapter: &str, files: &[(&str, &str)], settings: Value) -> (String, String) {
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::create_dir_all(root.join("src/runs")).expect("a directory");
+    for (file, text) in files {
+        fs::write(root.join("src").join(file), text).expect("a file");
+    }
+    let config = json!({ "book": {}, "preprocessor": { "conclave": settings } });
+    let input = json!([{ "root": root, "config": config, "renderer": "html", "mdbook_version": "0.5.2" },
+        { "items": [{ "Chapter": { "content": chapter, "path": "a.md", "source_path": "a.md", "sub_items": [] } }] }]);
+    let output = cli(&["mdbook"], &input.to_string());
+    let book: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
+    assert_eq!(output.status.success(), !book.is_null());
+    let content = book["items"][0]["Chapter"]["content"].as_str().unwrap_or_default();
+    (content.into(), String::from_utf8_lossy(&output.stderr).replace('\\', "/"))
+}
+
+#[test]
+fn includes_work_inside_a_block_and_around_one() {
+    let files = [
+        ("runs/three.yaml", "\u{feff}algorithm: raft\r\n{{#include sizes.yaml:three}}\r\n"),
+        ("runs/sizes.yaml", "nodes: 7\n# ANCHOR: three\nnodes: 3\n# ANCHOR_END: three\n"),
+        ("runs/part.md", "Intro\n\n```conclave\n{{#include three.yaml}}\n```\n"),
+        ("plain.md", "No simulation"),
+    ];
+    let chapter =
+        "- ```conclave\n  {{#include runs/three.yaml}}\n  ```\n\n{{#include runs/part.md}}\n\n{{#include plain.md}}\n";
+    let (content, stderr) = preprocess_book("includes", chapter, &files, json!({}));
+    assert_eq!(content.matches("<code>algorithm: raft&#10;nodes: 3</code>").count(), 2, "{stderr}");
+    assert!(content.ends_with("\n{{#include plain.md}}\n"), "other includes are left to mdBook");
+
+    let unescaped = "{{#include runs/part.md}}\n";
+    assert_eq!(preprocess_book("includes", unescaped, &files, json!({ "after": ["links"] })).0, unescaped);
+}
+
+#[test]
+fn errors_point_into_the_file_that_contains_them() {
+    let files = [("runs/typo.yaml", "# Skipped\nalgorithm: raft\nnods: 3\n"), ("loop.yaml", "{{#include loop.yaml}}")];
+    let errors = |block: &str| {
+        preprocess_book("include-errors", &format!("# A\n\n```conclave\n{block}\n```\n"), &files, json!({})).1
+    };
+    for (block, expected) in [
+        ("{{#include runs/typo.yaml:2:}}", "src/runs/typo.yaml:3: nods: unknown field"),
+        ("{{#include runs/typo.yaml::2}}\nsead: 1", "src/a.md:5: sead: unknown field"),
+        ("{{#include missing.yaml}}", "src/a.md:4: cannot include missing.yaml: "),
+        ("{{#include runs/typo.yaml:end}}", "src/a.md:4: cannot include runs/typo.yaml:end: the file has no such"),
+        ("{{#include loop.yaml}}", "src/loop.yaml:1: cannot include loop.yaml: includes are nested"),
+    ] {
+        let stderr = errors(block);
+        assert!(stderr.starts_with(expected), "{stderr}");
+    }
+}
+
+#[test]
+fn chapter_without_a_block_is_unchanged() {
+    let chapter = "Text\r\n\r\n    ```conclave\r\n    a\r\n    ```\r\n<!--\r\n```conclave\r\nwrong\r\n```\r\n-->";
+    assert_eq!(preprocess_book("unchanged", chapter, &[], json!({})).0, chapter);
 }
