@@ -1,10 +1,9 @@
-/** A remark plugin that turns `conclave` code blocks into simulations. */
+/** A remark plugin that turns `conclave` code blocks into simulations. An invalid scenario fails the build. */
 export default function conclave(options?: {
-  /** The URL path of the Conclave web app, including your site's base path. Defaults to "/conclave/". */
+  /** The URL of the Conclave web app, including your site's base path. Defaults to "/conclave/". */
   site?: string;
-  /**
-   * Path to conclave-cli, if it is not on PATH. Install it with `cargo install --git <repository URL>`, or with
-   * `cargo install --path .` in a Conclave checkout.
-   */
+  /** The player's color theme. Defaults to "page", which follows the CSS `color-scheme` of your site. */
+  theme?: "page" | "auto" | "light" | "dark";
+  /** The path to a conclave-cli to use instead of the WebAssembly module in this package. The output is the same. */
   command?: string;
 }): (tree: object, file: object) => void;

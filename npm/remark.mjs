@@ -1,47 +1,110 @@
-// A remark plugin (Docusaurus, Astro) that turns conclave code blocks into <leader-election> elements. conclave-cli validates each
-// scenario and renders a fallback image for readers without JavaScript. If it is not installed, the browser parses the scenario
-// instead and there is no fallback image.
-import { execFileSync } from "node:child_process";
+// A remark plugin (Docusaurus, Astro) that turns conclave code blocks into <leader-election> elements. The package's WebAssembly
+// module validates each scenario and renders a fallback image. It runs in a child process, so the plugin stays synchronous.
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 
 /**
- * `site`: the URL path of the Conclave web app, including your site's base path, such as "/docs/conclave/".
- * `command`: the path to conclave-cli, if it is not on PATH.
+ * @typedef {{ type: string, lang?: string, value?: string, children?: Node[], position?: { start: { line: number } }, data?: object }} Node
+ * @typedef {{ path?: string, value?: unknown, data?: { astro?: object }, fail(reason: string, place?: object, origin?: string): never }} File
+ * @typedef {{ site?: string, theme?: string, command?: string }} Options
  */
-export default function conclave({ site = "/conclave/", command = "conclave-cli" } = {}) {
-  return (tree, file) => {
-    const walk = (node) =>
-      node.children?.forEach((child, index) => {
-        if (child.type === "code" && child.lang === "conclave") node.children[index] = element(child, file, site, command);
-        else walk(child);
+
+const PROGRAM = fileURLToPath(new URL("conclave.mjs", import.meta.url));
+/** Matches the same language names as the mdBook preprocessor, including `conclave,ignore` and `conclave{1,3}`. */
+const LANGUAGE = /^conclave($|[,{])/;
+
+/** @param {Options} options See remark.d.ts. */
+export default function conclave(options = {}) {
+  return (/** @type {Node} */ tree, /** @type {File} */ file) => {
+    const visit = (/** @type {Node} */ node) =>
+      node.children?.forEach((child, index, siblings) => {
+        if (child.type === "code" && LANGUAGE.test(child.lang ?? "")) siblings[index] = embedNode(child, file, options);
+        else visit(child);
       });
-    walk(tree);
+    visit(tree);
   };
 }
 
-function element(code, file, site, command) {
-  const attributes = { height: "auto" };
-  const inside = [tag("pre", {}, [tag("code", {}, [{ type: "text", value: code.value }])])];
-  const html = made(code, file, site, command);
-  if (html) {
-    const value = (name) => html.match(` ${name}="([^"]*)"`)[1].replace(/&(#?\w+);/g, (_, letter) => LETTERS[letter]);
-    Object.assign(attributes, { link: value("link"), start: value("start") });
-    const picture = tag("img", { alt: value("alt"), src: value("src") });
-    // Docusaurus knows only its own pages, and takes this link for a broken one.
-    inside.unshift(tag("a", { href: value("href"), "data-noBrokenLinkCheck": "true" }, [picture]));
-  }
-  return { type: "conclave", position: code.position, children: [], data: { hName: "leader-election", hProperties: attributes, hChildren: inside } };
+/**
+ * The element as a syntax tree. MDX and CommonMark both accept that, whereas MDX rejects raw HTML.
+ *
+ * @param {Node} code
+ * @param {File} file
+ * @param {Options} options
+ * @returns {Node}
+ */
+function embedNode(code, file, { site, theme = "page", command }) {
+  const base = site?.replace(/([^/])$/, "$1/");
+  const html = render(code, file, base ?? "/conclave/", command);
+  const attribute = (/** @type {string} */ name) => unescapeHtml(html.split(` ${name}="`)[1].split('"')[0]);
+  const image = element("img", { alt: attribute("alt"), src: attribute("src"), style: "max-width:100%;height:auto" });
+  // Without a target, Docusaurus would treat this as a link to one of its own pages, and report it as broken.
+  const link = element("a", { href: attribute("href"), target: "_blank" }, [image]);
+  const source = element("pre", {}, [element("code", { className: ["language-yaml"] }, [{ type: "text", value: `${code.value}\n` }])]);
+  const properties = { link: attribute("link"), start: attribute("start"), height: "auto", theme, site: base, style: "margin:1em 0" };
+  return { type: "conclave", position: code.position, children: [], data: { hName: "leader-election", hProperties: properties, hChildren: [link, source] } };
 }
 
-/** The output of `conclave-cli html`. An invalid scenario fails the build and is reported with its line number. */
-function made(code, file, site, command) {
-  const words = ["html", "-", "--site", site, "--name", file.path ?? "document", "--above", code.position?.start.line ?? 0];
-  try {
-    return execFileSync(command, words.map(String), { input: code.value, encoding: "utf8", stdio: "pipe", maxBuffer: 64e6 });
-  } catch (error) {
-    if (error.code !== "ENOENT") file.fail(error.stderr?.trim() || error.message, code, "conclave:document");
-    file.message(`${command} is not installed, so readers without JavaScript will see no image. Install it with "cargo install --git <repository URL>", or with "cargo install --path ." in a Conclave checkout. The crates named conclave and conclave-cli on crates.io are unrelated projects.`, code);
+/**
+ * The HTML that `conclave html` prints for a code block. Fails the build if the scenario is invalid.
+ *
+ * @param {Node} code
+ * @param {File} file
+ * @param {string} site
+ * @param {string} [command] A conclave-cli to run instead of the package's program.
+ */
+function render(code, file, site, command) {
+  const above = (code.position?.start.line ?? 0) + strippedLines(file);
+  const args = ["html", "-", `--site=${site}`, `--name=${file.path ?? "document"}`, `--above=${above}`];
+  const { error, status, stdout, stderr } = spawnSync(command ?? process.execPath, command ? args : [PROGRAM, ...args], {
+    input: code.value,
+    encoding: "utf8",
+    maxBuffer: Infinity,
+  });
+  if (command && error && status === null) {
+    console.warn(`Could not run ${command} (${error.message}), so the conclave package's own engine is used instead.`);
+    return render(code, file, site);
   }
+  if (status !== 0) {
+    // In a content collection, Astro only logs the error, publishes an empty page and exits with status 0.
+    if (file.data?.astro && !process.listeners("exit").includes(exitWithFailure)) process.on("exit", exitWithFailure);
+    file.fail(stderr?.trim() || error?.message || "Conclave was terminated.", code, "conclave:document");
+  }
+  // Neither Docusaurus nor Astro prints the warnings that a plugin attaches to the file.
+  if (stderr) console.warn(stderr.trimEnd());
+  return stdout;
 }
 
-const LETTERS = { amp: "&", lt: "<", gt: ">", quot: '"', "#123": "{", "#125": "}", "#10": "\n" };
-const tag = (tagName, properties, children = []) => ({ type: "element", tagName, properties, children });
+function exitWithFailure() {
+  process.exitCode ||= 1;
+}
+
+/**
+ * The number of lines that the generator removed from the top of the file before parsing it. Astro removes the front matter.
+ *
+ * @param {File} file
+ */
+function strippedLines({ path, value }) {
+  if (!path || !value || !existsSync(path)) return 0;
+  const [saved, parsed] = [readFileSync(path, "utf8"), String(value)];
+  const linesBefore = (/** @type {string} */ text) => text.slice(0, Math.max(text.lastIndexOf(parsed.trim()), 0)).split("\n").length;
+  return saved.includes(parsed.trim()) ? linesBefore(saved) - linesBefore(parsed) : 0;
+}
+
+/** @type {Record<string, string>} */
+const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"' };
+
+/** @param {string} text */
+function unescapeHtml(text) {
+  return text.replace(/&(?:#(\d+)|(amp|lt|gt|quot));/g, (_, code, name) => ENTITIES[name] ?? String.fromCodePoint(Number(code)));
+}
+
+/**
+ * @param {string} tagName
+ * @param {object} properties
+ * @param {object[]} children
+ */
+function element(tagName, properties, children = []) {
+  return { type: "element", tagName, properties, children };
+}

@@ -101,10 +101,9 @@ test("remark makes a simulation of a fenced block, and names the line of a mista
   withCommandLine();
   const made = (value, command) => {
     const tree = { children: [{ type: "code", lang: "conclave", value, position: { start: { line: 5 } } }] };
-    const said = [];
-    const file = { path: "docs/a.md", message: (text) => said.push(text), fail: (text) => assert.fail(text) };
+    const file = { path: "docs/a.md", fail: (text) => assert.fail(text) };
     conclave({ site: "/handbook/conclave/", command })(tree, file);
-    return { ...tree.children[0].data, said };
+    return tree.children[0].data;
   };
   const command = resolve("target/debug/conclave-cli");
   const { hName, hProperties, hChildren } = made('title: A "b" & <c>\nalgorithm: raft', command);
@@ -112,11 +111,10 @@ test("remark makes a simulation of a fenced block, and names the line of a mista
   assert.match(hProperties.link, /^#\/play\/raft\?s=1\./);
   assert.ok(hChildren[0].properties.href.startsWith("/handbook/conclave/#/play/raft?s=1."));
   assert.equal(hChildren[0].children[0].properties.alt, 'A "b" & <c>');
-  assert.equal(hChildren[1].children[0].children[0].value, 'title: A "b" & <c>\nalgorithm: raft');
+  assert.equal(hChildren[1].children[0].children[0].value, 'title: A "b" & <c>\nalgorithm: raft\n');
   assert.throws(() => made("algorithm: raft\nnods: 3", command), /docs\/a\.md:7: nods: unknown field/);
-  const alone = made("algorithm: raft", "no-such-command");
-  assert.match(alone.said.join(), /is not installed/);
-  assert.equal(alone.hChildren[0].tagName, "pre");
+  assert.throws(() => made("algorithm: raft\nnods: 3"), /docs\/a\.md:7: nods: unknown field/);
+  assert.deepEqual(made("algorithm: raft", "no-such-command"), made("algorithm: raft", command));
 });
 
 test("the example for MkDocs builds without a warning and shows its run", { starts: false, origins, seconds: 600, alone: true }, async ({ page }) => {

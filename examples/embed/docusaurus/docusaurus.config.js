@@ -1,21 +1,22 @@
-// A complete site. Copy the built web app to static/conclave/ and put conclave-cli on PATH.
-// Install conclave-cli with `cargo install --git <repository URL>`, or with `cargo install --path .` in a Conclave checkout.
 import conclave from "conclave/remark";
 
 const baseUrl = "/handbook/";
+// The scripts in package.json copy the web app to static/conclave/.
+const site = `${baseUrl}conclave/`;
 
 export default {
   title: "Elections",
   url: "https://docs.example",
   baseUrl,
-  clientModules: ["./src/conclave.js"],
+  scripts: [{ src: `${site}embed.js`, defer: true }],
   presets: [
     [
       "classic",
       {
-        docs: { routeBasePath: "/", remarkPlugins: [[conclave, { site: `${baseUrl}conclave/` }]] },
+        docs: { routeBasePath: "/", remarkPlugins: [[conclave, { site }]] },
         blog: false,
       },
     ],
   ],
+  themeConfig: { navbar: { title: "Elections" } },
 };
