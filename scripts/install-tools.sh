@@ -64,3 +64,7 @@ install_tool trunk 0.21.14 trunk --locked
 # Not --locked: its lock file pins very recent crates, which registry mirrors may not have yet.
 install_tool wasm-bindgen "$bindgen_version" wasm-bindgen-cli
 install_tool mdbook 0.4.52 mdbook --locked --no-default-features
+# The preprocessor is tested with mdBook 0.5 as well. That program has the same name, so it gets its own directory.
+tool_cache="$tool_cache/mdbook-0.5"
+PATH="$tool_cache/bin:$PATH"
+install_tool mdbook 0.5.2 mdbook --locked --no-default-features

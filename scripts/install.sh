@@ -42,6 +42,7 @@ fi
 
 [ "$1" = release ] || exit 0
 scripts/install-tools.sh
+scripts/install-sites.sh
 
 mkdocs_material_version=9.6.14
 if [ ! -d "target/python/mkdocs_material-$mkdocs_material_version.dist-info" ]; then

@@ -29,8 +29,10 @@ test("the default features build the CLI and no other binary", () => {
   assert.deepEqual(built.map((bin) => bin.name), ["conclave-cli"]);
 });
 
-test("package-lock.json is not tied to a registry mirror", () => {
-  const { packages } = JSON.parse(readFileSync(join(ROOT, "package-lock.json"), "utf8"));
-  const urls = Object.values(packages).flatMap(({ resolved }) => resolved ?? []);
-  assert.deepEqual(urls.filter((url) => !url.startsWith("https://registry.npmjs.org/")), []);
-});
+for (const lockFile of ["package-lock.json", "tests/sites/package-lock.json"]) {
+  test(`${lockFile} is not tied to a registry mirror`, () => {
+    const { packages } = JSON.parse(readFileSync(join(ROOT, lockFile), "utf8"));
+    const urls = Object.values(packages).flatMap(({ resolved }) => resolved ?? []);
+    assert.deepEqual(urls.filter((url) => !url.startsWith("https://registry.npmjs.org/")), []);
+  });
+}
