@@ -56,6 +56,12 @@ impl ElectionPacer {
         }
     }
 
+    /// Slows the first election even in a plain cluster.
+    #[must_use]
+    pub fn slowing_first_election(self) -> ElectionPacer {
+        ElectionPacer { allowance: [MAX_SLOW_TIME_WITHOUT_QUORUM, MAX_SLOW_TIME], ..self }
+    }
+
     /// Whether the latest frame ended in slow motion.
     pub fn is_slowed(&self) -> bool {
         self.is_slowed
