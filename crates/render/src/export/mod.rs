@@ -4,6 +4,7 @@
 
 mod animation;
 mod error;
+mod frame;
 mod image_size;
 mod keyframes;
 mod mermaid;
@@ -21,6 +22,7 @@ mod transcript;
 
 pub use animation::export_animation;
 pub use error::{ExportError, ReplayError};
+pub use frame::{FrameOptions, export_frame, frame_size};
 pub use image_size::ImageSize;
 pub use keyframes::{AnimationClock, AnimationWriter, Layer};
 pub use mermaid::{MermaidOptions, export_mermaid, format_mermaid};
@@ -31,6 +33,8 @@ pub use snapshot::{HEADER_HEIGHT_PX, export_snapshot, export_snapshot_without_he
 pub use spacetime_diagram::{REM_PX, export_spacetime, write_shapes};
 pub use span::{TimeSpan, default_time, replay_until};
 pub use static_stage::{STAGE_WIDTH_PX, render_static_stage};
-pub use stylesheet::{BUNDLED_STYLESHEETS, Stylesheets};
-pub use svg_document::{DocumentInfo, ExportContext, FOOTER_HEIGHT_PX, render_document_with, safe_link};
+pub use stylesheet::{BUNDLED_STYLESHEETS, Stylesheets, theme_colors};
+pub use svg_document::{
+    DocumentInfo, ExportContext, FOOTER_HEIGHT_PX, MAX_LINK_CHARS, render_document_with, safe_link,
+};
 pub use transcript::export_transcript;

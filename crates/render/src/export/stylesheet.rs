@@ -155,6 +155,17 @@ pub fn build_stylesheet(markup: &str, sheets: &Stylesheets, theme: Theme) -> Str
     css
 }
 
+/// The red, green and blue values of a theme's colors, by their names in `style/tokens.css`. `Auto` counts as light.
+pub fn theme_colors(sheets: &Stylesheets, theme: Theme) -> BTreeMap<String, [u8; 3]> {
+    let (light, dark) = theme_properties(sheets.tokens);
+    let parse = |(name, value): (String, String)| {
+        let digits = value.strip_prefix('#').filter(|digits| digits.len() == 6)?;
+        let [_, rgb @ ..] = u32::from_str_radix(digits, 16).ok()?.to_be_bytes();
+        Some((name, rgb))
+    };
+    if theme == Theme::Dark { dark } else { light }.into_iter().filter_map(parse).collect()
+}
+
 fn write_rule(css: &mut String, selector_list: &str, declarations: &[(String, String)]) {
     let body = declarations.iter().map(|(key, value)| format!("{key}:{value}")).collect::<Vec<_>>().join(";");
     let _ = writeln!(css, "{selector_list}{{{body}}}");

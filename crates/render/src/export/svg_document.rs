@@ -67,6 +67,8 @@ pub fn safe_link(link: &str) -> Option<&str> {
 }
 
 pub const FOOTER_HEIGHT_PX: f64 = 34.0;
+/// The longest URL that the footer of a desktop image prints in full.
+pub const MAX_LINK_CHARS: usize = 64;
 
 /// The attribution and styling of an SVG document, for simulated and observed runs alike.
 pub struct DocumentInfo<'a> {
@@ -133,7 +135,6 @@ fn render_narrow_footer(info: &DocumentInfo, width: f64, height: f64, title: &st
 }
 
 fn render_footer(info: &DocumentInfo, width: f64, height: f64, title: &str) -> String {
-    const MAX_LINK_CHARS: usize = 64;
     if width <= ImageSize::Phone.width() {
         return render_narrow_footer(info, width, height, title);
     }
