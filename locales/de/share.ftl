@@ -60,6 +60,7 @@ share-no-preview = Die Vorschau ist nicht verfügbar, weil Browser Frames in lok
 share-image-type = Exportart
 share-image-still = Standbild
 share-image-animation = Animation
+share-image-gif = GIF
 share-image-sequence = Sequenzdiagramm
 share-image-space-time = Raum-Zeit-Diagramm
 share-image-transcript = Transkript
@@ -75,6 +76,23 @@ share-save-png = PNG speichern
 share-save-transcript = Transkript speichern
 share-copy-mermaid = Als Mermaid kopieren
 share-image-failed = Das Bild konnte nicht erstellt werden: { $reason }.
+
+## GIF export
+
+share-gif-width = Breite
+share-gif-pixels = { $count } px
+share-gif-hint = Das GIF dauert { $seconds } s. Es zeigt Wahlen in Zeitlupe und hält an, damit jede Überschrift lesbar bleibt.
+share-gif-shortened = Der Lauf ist zu lang für ein GIF. Der vorgeschlagene Zeitraum deckt daher nur einen Teil ab.
+share-gif-save = GIF speichern
+share-gif-cancel = Abbrechen
+share-gif-progress = GIF wird erstellt…
+share-gif-saved = GIF gespeichert ({ $kilobytes } kB).
+share-gif-canceled = Export abgebrochen.
+share-gif-too-long = dieser Zeitraum würde länger als { $seconds } Sekunden laufen, die Obergrenze für ein GIF. Wähle einen kürzeren Zeitraum
+share-gif-too-many-events = dieser Zeitraum enthält mehr als { $limit } Ereignisse, die Obergrenze für ein GIF. Wähle einen kürzeren Zeitraum
+share-gif-browser-failed = der Browser hat den Zugriff auf das Canvas blockiert oder hat zu wenig Speicher
+share-gif-slow-motion = Zeitlupe
+share-gif-fast-forward = Zeitraffer
 
 ## Disabling rules
 

@@ -60,6 +60,7 @@ share-no-preview = The preview is unavailable because browsers block frames in l
 share-image-type = Export type
 share-image-still = Still image
 share-image-animation = Animation
+share-image-gif = GIF
 share-image-sequence = Sequence diagram
 share-image-space-time = Space-time diagram
 share-image-transcript = Transcript
@@ -75,6 +76,25 @@ share-save-png = Save PNG
 share-save-transcript = Save transcript
 share-copy-mermaid = Copy as Mermaid
 share-image-failed = Could not create the image: { $reason }.
+
+## GIF export
+
+share-gif-width = Width
+share-gif-pixels = { $count } px
+share-gif-hint = The GIF plays for { $seconds } s. It slows down for elections and pauses so that viewers can read each caption.
+share-gif-shortened = The run is too long for one GIF, so the suggested time range covers only part of it.
+share-gif-save = Save GIF
+share-gif-cancel = Cancel
+share-gif-progress = Creating the GIF…
+share-gif-saved = Saved the GIF ({ $kilobytes } kB).
+share-gif-canceled = Export canceled.
+# These three are inserted into share-image-failed.
+share-gif-too-long = this time range would play for more than { $seconds } seconds, which is the limit for a GIF; choose a shorter range
+share-gif-too-many-events = this time range has more than { $limit } events, which is the limit for a GIF; choose a shorter range
+share-gif-browser-failed = the browser blocked access to the canvas or ran out of memory
+# These two appear next to the clock in the GIF.
+share-gif-slow-motion = Slow motion
+share-gif-fast-forward = Fast-forward
 
 ## Disabling rules
 

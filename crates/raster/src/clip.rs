@@ -1,0 +1,84 @@
+//! The plan for one animation, and its frames as SVG documents.
+
+use crate::error::ClipError;
+use crate::key_moments::{event_limit, player_at, scan};
+use crate::schedule::{NormalSpeed, Pace, PlannedFrame, plan_frames, playing_time};
+use crate::svg_source::{raster_context, replace_missing_glyphs};
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::{END_OF_TIME, Micros, SECOND};
+use conclave_render::export::{ExportContext, FrameOptions, TimeSpan, export_frame};
+use conclave_text::t;
+
+/// The longest that an animation may play, in real time.
+pub const MAX_PLAYING_TIME: Micros = 90 * SECOND;
+
+/// A time span of a run, divided into the frames of an animation.
+#[derive(Clone, Debug)]
+pub struct Clip {
+    recording: Recording,
+    span: TimeSpan,
+    frames: Vec<PlannedFrame>,
+}
+
+/// One picture of an animation.
+pub struct Frame {
+    pub svg: String,
+    /// The simulated time that the frame shows.
+    pub at: Micros,
+    /// The real time for which it is shown.
+    pub duration: Micros,
+}
+
+impl Clip {
+    /// Plans an animation of exactly `span`. This draws nothing, so it is fast.
+    ///
+    /// # Errors
+    /// Fails if the run can't be replayed, or if the span is empty or exceeds a limit.
+    pub fn plan(recording: &Recording, span: TimeSpan) -> Result<Clip, ClipError> {
+        let span = TimeSpan { to: span.to.min(END_OF_TIME), ..span };
+        if span.from >= span.to {
+            return Err(ClipError::EmptySpan);
+        }
+        let mut player = player_at(recording, span.from)?;
+        let scan = scan(&mut player, |_| span.to);
+        if scan.stopped_at.is_some() {
+            return Err(ClipError::TooManyEvents { limit: event_limit(recording) });
+        }
+        player.seek(span.from);
+        let frames = plan_frames(&mut player, span.to, &scan.moments, NormalSpeed::of(recording), MAX_PLAYING_TIME);
+        if playing_time(&frames) > MAX_PLAYING_TIME {
+            return Err(ClipError::TooLong { limit: MAX_PLAYING_TIME });
+        }
+        Ok(Clip { recording: recording.clone(), span, frames })
+    }
+
+    pub fn frame_count(&self) -> usize {
+        self.frames.len()
+    }
+
+    /// The real time that one loop of the animation takes.
+    pub fn playing_time(&self) -> Micros {
+        playing_time(&self.frames)
+    }
+
+    /// Draws the frames in order, one per call to `next`.
+    pub fn frames<'a>(&'a self, context: &ExportContext<'a>) -> impl Iterator<Item = Frame> + use<'a> {
+        let context = raster_context(context);
+        let mut player = player_at(&self.recording, self.span.from).expect("planning replayed the same run");
+        let (mut played, total) = (0, self.playing_time());
+        self.frames.iter().map(move |&PlannedFrame { at, duration, pace }| {
+            player.advance(at - player.now());
+            played += duration;
+            let speed_note = match pace {
+                Pace::Normal => "",
+                Pace::SlowMotion => t!("share-gif-slow-motion"),
+                Pace::FastForward => t!("share-gif-fast-forward"),
+            };
+            // While fast-forwarding, messages would only flicker.
+            let shows_messages = pace != Pace::FastForward;
+            let progress = played as f64 / total as f64;
+            let options = FrameOptions { span: self.span, progress, speed_note, shows_messages };
+            Frame { svg: replace_missing_glyphs(&export_frame(player.sim(), &context, options)), at, duration }
+        })
+    }
+}

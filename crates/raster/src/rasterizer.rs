@@ -1,0 +1,88 @@
+//! Converts exported SVG to pixels with resvg. It uses only the bundled font, never the machine's.
+
+use crate::svg_source::PixelSize;
+use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::{self, Font, FontData, FontKey, FontResolver, Options, Resolvers, Tree};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+
+const FONT: &[u8] = include_bytes!("../fonts/atkinson-hyperlegible-next.ttf");
+/// The size of text that sets none, which is the same as in a browser.
+const DEFAULT_FONT_SIZE_PX: f32 = 16.0;
+/// By default, a PNG has this many pixels per CSS pixel, so that it is sharp on a high-resolution screen.
+const PNG_SCALE: f32 = 2.0;
+
+#[derive(Debug, thiserror::Error)]
+pub enum RasterError {
+    #[error("cannot draw the image: {0}")]
+    InvalidSvg(#[from] usvg::Error),
+    #[error("cannot create an image of {} by {} pixels", .0.width, .0.height)]
+    InvalidSize(PixelSize),
+}
+
+/// Draws SVG documents. Several threads may share one.
+#[derive(Default)]
+pub struct Rasterizer {
+    font: BundledFont,
+}
+
+impl Rasterizer {
+    /// Draws `svg` scaled to `size`, and returns four bytes per pixel, row by row.
+    ///
+    /// # Errors
+    /// Fails if the SVG is malformed or the size is zero.
+    pub fn rgba(&self, svg: &str, size: PixelSize) -> Result<Vec<u8>, RasterError> {
+        Ok(draw(&self.parse(svg)?, size)?.take())
+    }
+
+    /// Draws `svg` and returns the contents of a PNG file. Without a `width`, the image is twice its natural size.
+    ///
+    /// # Errors
+    /// Fails if the SVG is malformed or the width is zero.
+    pub fn png(&self, svg: &str, width: Option<u16>) -> Result<Vec<u8>, RasterError> {
+        let tree = self.parse(svg)?;
+        let natural = tree.size();
+        let width = width.unwrap_or((natural.width() * PNG_SCALE) as u16);
+        let size = PixelSize { width, height: (natural.height() * f32::from(width) / natural.width()).round() as u16 };
+        draw(&tree, size)?.encode_png().map_err(|_| RasterError::InvalidSize(size))
+    }
+
+    /// The characters that were drawn as boxes so far, because the font lacks them.
+    pub fn missing_characters(&self) -> String {
+        self.font.missing.lock().unwrap_or_else(PoisonError::into_inner).iter().collect()
+    }
+
+    fn parse(&self, svg: &str) -> Result<Tree, usvg::Error> {
+        let options = Options { font_size: DEFAULT_FONT_SIZE_PX, ..Options::default() };
+        Tree::from_str(svg, &options, &Resolvers { font: &self.font, ..Resolvers::default() })
+    }
+}
+
+fn draw(tree: &Tree, size: PixelSize) -> Result<Pixmap, RasterError> {
+    let mut pixmap = Pixmap::new(size.width.into(), size.height.into()).ok_or(RasterError::InvalidSize(size))?;
+    // Scale each axis separately, so that the background covers the last row despite rounding.
+    let (x, y) = (f32::from(size.width) / tree.size().width(), f32::from(size.height) / tree.size().height());
+    resvg::render(tree, Transform::from_scale(x, y), &mut pixmap.as_mut());
+    Ok(pixmap)
+}
+
+/// Supplies the bundled font for all text, and records the characters that it lacks.
+#[derive(Default)]
+struct BundledFont {
+    missing: Mutex<BTreeSet<char>>,
+}
+
+impl FontResolver for BundledFont {
+    fn select_font(&self, _: &Font) -> Option<FontKey> {
+        Some(FontKey(0))
+    }
+
+    fn select_fallback(&self, character: char, _: &Font, _: &[FontKey]) -> Option<FontKey> {
+        self.missing.lock().unwrap_or_else(PoisonError::into_inner).insert(character);
+        None
+    }
+
+    fn load(&self, _: FontKey) -> Option<FontData> {
+        Some(FontData::new(FONT, 0))
+    }
+}
