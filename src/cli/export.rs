@@ -1,47 +1,40 @@
 //! `conclave-cli export`: exports a run in formats that need no JavaScript.
 
+use crate::export_format::{Format, FormatFlags};
+use crate::export_raster::{render_gif, render_png};
 use crate::input::report_errors;
 use crate::output::Output;
 use crate::source::load_source;
+use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::RunSource;
 use conclave_formats::document::parse_duration;
+use conclave_raster::DEFAULT_GIF_WIDTH;
 use conclave_render::Theme;
 use conclave_render::export::{
-    BUNDLED_STYLESHEETS, ExportContext, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
-    export_snapshot, export_spacetime, export_transcript,
+    BUNDLED_STYLESHEETS, ExportContext, ImageSize, ReplayError, TimeSpan, export_animation, export_mermaid,
+    export_sequence, export_snapshot, export_spacetime, export_transcript,
 };
 use std::error::Error;
+use std::io::{self, IsTerminal};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-#[command(group = clap::ArgGroup::new("kind").required(true).multiple(false))]
 #[command(after_help = "Examples:
   conclave-cli export raft-split-vote --svg -o cluster.svg
-  conclave-cli export raft-split-vote --mermaid --from 100ms --to 200ms")]
+  conclave-cli export raft-clean-failover --gif -o failover.gif
+  conclave-cli export raft-stale-leader --at 2s --theme dark -o two-leaders.png
+  conclave-cli export raft-split-vote --mermaid --from 100ms --to 200ms
+
+Without a format option, an output file that ends in .svg, .png or .gif selects the format.
+By default, a GIF starts just before the first fault and ends when the cluster has settled.")]
 pub struct ExportArgs {
     /// A scenario file (JSON or YAML), a link in quotes, or the name of a built-in scenario such as raft-split-vote.
     /// Use - for standard input.
     #[arg(value_name = "LINK|FILE")]
     run: String,
-    /// Export the cluster at one point in time as an SVG image.
-    #[arg(long, group = "kind")]
-    svg: bool,
-    /// Export a time range as an animated SVG image that needs no JavaScript.
-    #[arg(long, group = "kind")]
-    animated_svg: bool,
-    /// Export a time range as an SVG sequence diagram.
-    #[arg(long, group = "kind")]
-    sequence: bool,
-    /// Export a time range as an SVG space-time diagram.
-    #[arg(long, group = "kind")]
-    space_time: bool,
-    /// Export a time range as a plain-text transcript.
-    #[arg(long, group = "kind")]
-    transcript: bool,
-    /// Export a time range as a Mermaid sequence diagram.
-    #[arg(long, group = "kind")]
-    mermaid: bool,
+    #[command(flatten)]
+    format: FormatFlags,
     /// The time to show, such as 500ms or 2s. [default: the link's time, or shortly after the first election]
     #[arg(long, value_parser = parse_duration)]
     at: Option<Micros>,
@@ -51,12 +44,16 @@ pub struct ExportArgs {
     /// End of the time range. [default: the --at time]
     #[arg(long, value_parser = parse_duration)]
     to: Option<Micros>,
-    /// Color theme: light, dark, or auto to follow the viewer's system. [default: the link's theme, or auto]
+    /// Color theme: light, dark, or auto to follow the viewer's system. A GIF or PNG is light unless you
+    /// choose dark. [default: the link's theme, or auto]
     #[arg(long, value_parser = parse_theme)]
     theme: Option<Theme>,
     /// Use a phone layout that is 375 pixels wide and shows only the nodes, with full-size text.
     #[arg(long, conflicts_with_all = ["sequence", "space_time", "transcript", "mermaid"])]
     phone: bool,
+    /// Width of a GIF or PNG in pixels, from 200 to 2000. [default: 800 for a GIF, twice the SVG's width for a PNG]
+    #[arg(long, value_name = "PIXELS", value_parser = clap::value_parser!(u16).range(200..=2000))]
+    width: Option<u16>,
     /// The URL to print on the image instead of the run's own link.
     #[arg(long)]
     link: Option<String>,
@@ -71,18 +68,43 @@ pub struct ExportArgs {
 #[error("expected auto, light or dark")]
 struct ThemeError;
 
+/// An option that doesn't fit the selected format.
+#[derive(Debug, thiserror::Error)]
+enum OptionError {
+    #[error("cannot write binary data to a terminal; add -o FILE.{0} or redirect the output")]
+    Terminal(&'static str),
+    #[error("--width applies only to --gif and --png")]
+    Width,
+    #[error("a PNG shows one point in time; use --at instead of --from and --to")]
+    Range,
+}
+
 fn parse_theme(name: &str) -> Result<Theme, ThemeError> {
     Theme::from_name(name).ok_or(ThemeError)
 }
 
 pub fn export(args: &ExportArgs) -> ExitCode {
     match render(args) {
-        Ok(text) => args.output.print(text),
+        Ok(bytes) => args.output.print(bytes),
         Err(error) => report_errors(&[error]),
     }
 }
 
-fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
+fn check_options(args: &ExportArgs, format: Format) -> Result<(), OptionError> {
+    if format.is_raster() && args.output.file().is_none() && io::stdout().is_terminal() {
+        Err(OptionError::Terminal(format.extension()))
+    } else if !format.is_raster() && args.width.is_some() {
+        Err(OptionError::Width)
+    } else if format == Format::Png && args.from.or(args.to).is_some() {
+        Err(OptionError::Range)
+    } else {
+        Ok(())
+    }
+}
+
+fn render(args: &ExportArgs) -> Result<Vec<u8>, Box<dyn Error>> {
+    let format = args.format.resolve(args.output.file())?;
+    check_options(args, format)?;
     let source = load_source(&args.run)?;
     // For a comparison link, export the first run.
     let recording = &source.recordings[0];
@@ -91,10 +113,42 @@ fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
     let theme = args.theme.or(source.view.theme).unwrap_or_default();
     let image_size = if args.phone { ImageSize::Phone } else { ImageSize::Desktop };
     let context = ExportContext { image_size, ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme) };
-    let player = source.player_at(recording, args.at)?;
-    if args.svg {
-        return Ok(export_snapshot(player.sim(), &context));
+    match format {
+        Format::Svg => Ok(export_snapshot(source.player_at(recording, args.at)?.sim(), &context).into()),
+        Format::Png => Ok(render_png(source.player_at(recording, args.at)?.sim(), &context, args.width)?),
+        Format::Gif => {
+            let bounds = gif_bounds(args, &source, recording)?;
+            render_gif(recording, bounds, &context, args.width.unwrap_or(DEFAULT_GIF_WIDTH))
+        }
+        _ => Ok(render_span(args, format, &source, &context)?.into()),
     }
+}
+
+/// The start and end of a GIF, as far as the options or the link specify them.
+fn gif_bounds(
+    args: &ExportArgs,
+    source: &RunSource,
+    recording: &Recording,
+) -> Result<(Option<Micros>, Option<Micros>), ReplayError> {
+    match (args.from, args.to.or(args.at), source.view.stop) {
+        // The range that an embed with this URL plays.
+        (None, None, Some(stop)) if source.view.start.is_some() => {
+            Ok((Some(source.player_at(recording, None)?.now()).filter(|&start| start < stop), Some(stop)))
+        }
+        (None, None, stop) => Ok((None, stop)),
+        (from, to, _) => Ok((from, to)),
+    }
+}
+
+/// Renders a time range of the first run in `source` in one of the text-based formats.
+fn render_span(
+    args: &ExportArgs,
+    format: Format,
+    source: &RunSource,
+    context: &ExportContext,
+) -> Result<String, Box<dyn Error>> {
+    let recording = &source.recordings[0];
+    let player = source.player_at(recording, args.at)?;
     let (span, has_default_start) = match (args.from, args.to, source.view.stop) {
         // The range that an embed with this URL plays.
         (None, None, Some(stop)) if args.at.is_none() && stop > player.now() => {
@@ -102,16 +156,16 @@ fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
         }
         (from, to, _) => (TimeSpan::with_defaults(from, to, player.now()), from.is_none()),
     };
-    let renderer = match args {
-        ExportArgs { animated_svg: true, .. } => export_animation,
-        ExportArgs { sequence: true, .. } => export_sequence,
-        ExportArgs { space_time: true, .. } => export_spacetime,
-        ExportArgs { transcript: true, .. } => export_transcript,
+    let renderer = match format {
+        Format::AnimatedSvg => export_animation,
+        Format::Sequence => export_sequence,
+        Format::SpaceTime => export_spacetime,
+        Format::Transcript => export_transcript,
         _ => export_mermaid,
     };
-    match renderer(recording, span, &context) {
+    match renderer(recording, span, context) {
         Err(error) if has_default_start => {
-            Ok(shorter_spans(span).find_map(|span| renderer(recording, span, &context).ok()).ok_or(error)?)
+            Ok(shorter_spans(span).find_map(|span| renderer(recording, span, context).ok()).ok_or(error)?)
         }
         result => Ok(result?),
     }

@@ -6,6 +6,8 @@ mod check;
 mod code_fences;
 mod completions;
 mod export;
+mod export_format;
+mod export_raster;
 mod grade;
 mod html;
 mod input;
@@ -47,7 +49,7 @@ struct Cli {
 enum Command {
     /// Run a scenario and print a summary as JSON Lines or text.
     Run(run::RunArgs),
-    /// Export a run as an SVG image, a diagram or a transcript.
+    /// Export a run as an image, an animated GIF, a diagram or a transcript.
     Export(export::ExportArgs),
     /// Run an experiment over many seeds in parallel and print the results as JSON Lines, CSV or a table.
     Lab(lab::LabArgs),

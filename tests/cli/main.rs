@@ -4,6 +4,7 @@
 mod aliases;
 mod broken_pipe;
 mod export;
+mod export_raster;
 mod grade;
 mod lab;
 mod mdbook;
