@@ -5,7 +5,7 @@
 const REQUEST = 4_000;
 
 /** The chunks that are not protocols. Add every new name that `chunk!` (src/ui/loading/chunk_macro.rs) is used with. */
-const PAGES = ["cards", "clients", "compare", "controls", "counted", "dialogs", "diagram", "embed", "address", "grade", "keeping", "lab", "learn", "logs", "panels", "parted", "pseudocode", "scenes", "search", "service", "share", "store", "teachers", "text"];
+const PAGES = ["cards", "clients", "compare", "controls", "counted", "dialogs", "diagram", "embed", "address", "gif", "grade", "keeping", "lab", "learn", "logs", "panels", "parted", "pseudocode", "scenes", "search", "service", "share", "store", "teachers", "text"];
 
 /** What people come for, how often for each other, and the parts that it takes. */
 function visitsOf(parts) {
@@ -22,6 +22,7 @@ function visitsOf(parts) {
     [3, ["controls", "counted", "dialogs", "keeping", "panels"]],
     [2, ["controls", "counted", "keeping", "pseudocode"]],
     [1, ["controls", "counted", "keeping", "share"]],
+    [1, ["controls", "counted", "keeping", "share", "gif"]],
     [1, ["controls", "counted", "keeping", "text"]],
     [1, ["controls", "counted", "dialogs", "keeping", "search"]],
     [2, ["controls", "counted", "keeping", "store"]],
