@@ -1,20 +1,25 @@
-//! The Image tab, which exports the run as a still image, an animation, a diagram or a transcript.
+//! The Image tab, which exports the run as a still image, an animation, a GIF, a diagram or a transcript.
 
 use super::base_url::BaseUrl;
 use super::common::{CopyButton, download_url, file_stem, now_ms, svg_data_url};
+use super::embedded_font::EmbeddedFont;
+use super::gif::load_gif_panel;
 use super::png_export::save_svg_as_png;
+use super::range_fields::{RangeFields, TimeRange};
 use super::style_sheets::AppStyles;
+use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use conclave_engine::sim::MILLISECOND;
 use conclave_render::Theme;
 use conclave_render::export::{
-    ExportContext, ExportError, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
-    export_snapshot, export_spacetime, export_transcript,
+    ExportContext, ExportError, ImageSize, export_animation, export_mermaid, export_sequence, export_snapshot,
+    export_spacetime, export_transcript,
 };
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
+/// The exports that are text, and are therefore ready at once.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ImageKind {
     Still,
@@ -24,15 +29,18 @@ enum ImageKind {
     Transcript,
 }
 
-fn image_kinds() -> [(ImageKind, &'static str); 5] {
+/// The export types with their names. `None` stands for GIF.
+fn image_kinds() -> [(Option<ImageKind>, &'static str); 6] {
     [
-        (ImageKind::Still, t!("share-image-still")),
-        (ImageKind::Animation, t!("share-image-animation")),
-        (ImageKind::Sequence, t!("share-image-sequence")),
-        (ImageKind::SpaceTime, t!("share-image-space-time")),
-        (ImageKind::Transcript, t!("share-image-transcript")),
+        (Some(ImageKind::Still), t!("share-image-still")),
+        (Some(ImageKind::Animation), t!("share-image-animation")),
+        (None, t!("share-image-gif")),
+        (Some(ImageKind::Sequence), t!("share-image-sequence")),
+        (Some(ImageKind::SpaceTime), t!("share-image-space-time")),
+        (Some(ImageKind::Transcript), t!("share-image-transcript")),
     ]
 }
+
 const MIN_SPAN_MS: u64 = 300;
 const MAX_ACTION_AGE_MS: u64 = 3_000;
 const LEAD_IN_MS: u64 = 50;
@@ -49,18 +57,35 @@ fn default_start_ms(session: Session) -> u64 {
 
 #[component]
 pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
+    let selected = RwSignal::new(Some(ImageKind::Still));
+    let is_gif = Memo::new(move |_| selected.get().is_none());
+    let kind = Memo::new(move |_| selected.get().unwrap_or(ImageKind::Still));
+    let kind_buttons = image_kinds().into_iter().map(|(option, name)| {
+        view! {
+            <button class="chip-button" data-kind=name aria-pressed=move || (selected.get() == option).to_string() on:click=move |_| selected.set(option)>{name}</button>
+        }
+    });
+    view! {
+        <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
+        {move || match is_gif.get() {
+            true => view! { <Lazy session load=move || load_gif_panel(session, base_url)/> }.into_any(),
+            false => view! { <SvgPanel session base_url kind/> }.into_any(),
+        }}
+    }
+}
+
+/// The options, preview and buttons for every export type except GIF.
+#[component]
+fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl IntoView {
     let sheets = RwSignal::new(None::<AppStyles>);
     spawn_local(async move {
         let styles = AppStyles::load().await;
         let _ = sheets.try_set(Some(styles));
     });
-    let kind = RwSignal::new(ImageKind::Still);
     let theme = RwSignal::new(Theme::Auto);
     let format = RwSignal::new(ImageSize::Desktop);
-    let to = RwSignal::new(now_ms(session));
-    let from = RwSignal::new(default_start_ms(session));
-    let is_range_invalid = RwSignal::new(false);
-    let span = move || TimeSpan { from: from.get() * MILLISECOND, to: to.get() * MILLISECOND };
+    let range = TimeRange::new(default_start_ms(session), now_ms(session));
+    let span = move || range.span();
     let recording = StoredValue::new(session.recording());
     // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
     let render = move |kind: Option<ImageKind>| -> Option<Result<String, ExportError>> {
@@ -82,21 +107,6 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         Signal::derive(move || render(None).unwrap_or(Ok(String::new())).unwrap_or_else(|error| error.to_string()));
     let transcript_text =
         Signal::derive(move || output.with(|output| output.clone().and_then(Result::ok).unwrap_or_default()));
-    let kind_buttons = image_kinds().into_iter().map(|(option, name)| {
-        view! {
-            <button class="chip-button" data-kind=name aria-pressed=move || (kind.get() == option).to_string() on:click=move |_| kind.set(option)>{name}</button>
-        }
-    });
-    let field = |name: &'static str, value: RwSignal<u64>| {
-        let on_change = move |event| {
-            let typed = event_target_value(&event).trim().parse::<u64>();
-            is_range_invalid.set(typed.is_err());
-            if let Ok(ms) = typed {
-                value.set(ms.min(3_600_000));
-            }
-        };
-        view! { <input class="pick seed-field" inputmode="numeric" aria-label=name prop:value=move || value.get().to_string() on:change=on_change/> }
-    };
     let svg = move || output.with(|output| output.clone().and_then(Result::ok));
     let save_text = move |_| {
         if let Some(text) = svg() {
@@ -110,16 +120,13 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         }
     };
     let save_png = move |_| {
-        if let Some(svg) = svg() {
-            save_svg_as_png(&svg, file_stem(session) + ".png");
-        }
+        let tokens = sheets.with(|sheets| sheets.as_ref().map(|styles| styles.sheets().tokens.to_owned()));
+        let (Some((svg, tokens)), name) = (svg().zip(tokens), file_stem(session) + ".png") else { return };
+        spawn_local(async move { save_svg_as_png(&EmbeddedFont::load(&tokens).await.add_to(&svg), name) });
     };
     view! {
-        <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
         <div class="share-options">
-            <div class="field" class:gone=move || kind.get() == ImageKind::Still role="group" aria-label=t!("share-range")>
-                {t!("share-range")} {field(t!("share-range-start"), from)} {field(t!("share-range-end"), to)}
-            </div>
+            <RangeFields range hidden=Signal::derive(move || kind.get() == ImageKind::Still)/>
             <label class="field" class:gone=move || kind.get() == ImageKind::Transcript>{t!("share-theme")}
                 <select class="pick" data-act="Look" on:change=move |event| theme.set(Theme::from_name(&event_target_value(&event)).unwrap_or_default())>
                     <option value="auto">{t!("share-theme-auto")}</option>
@@ -134,7 +141,7 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
                 </select>
             </label>
         </div>
-        <p class="hint wrong" role="status">{move || if is_range_invalid.get() { t!("share-range-invalid") } else { "" }}</p>
+        <p class="hint wrong" role="status">{move || range.error()}</p>
         <div class="share-picture" role="group" aria-label=t!("share-preview") tabindex="0">
             {move || output.with(|output| match output {
                 None => ().into_any(),

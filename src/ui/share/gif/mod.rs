@@ -1,0 +1,16 @@
+//! GIF export in the Share dialog. The encoder is in a chunk of its own, which loads when the user selects GIF.
+
+mod canvas;
+mod panel;
+
+use super::base_url::BaseUrl;
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::session::Session;
+use leptos::prelude::*;
+use panel::GifPanel;
+
+chunk! { gif:
+    pub fn load_gif_panel(session: Session, base_url: BaseUrl) -> ViewFn {
+        ViewFn::from(move || view! { <GifPanel session base_url/> })
+    }
+}
