@@ -63,6 +63,10 @@ impl<'a> Excerpt<'a> {
         excerpt
     }
 
+    pub fn line_count(&self) -> usize {
+        self.logs.iter().map(|(_, lines)| lines.len()).sum()
+    }
+
     pub fn files(&self) -> Logs {
         self.logs.iter().map(|(name, lines)| ((*name).to_owned(), join_lines(lines))).collect()
     }
@@ -80,7 +84,7 @@ impl<'a> Excerpt<'a> {
     }
 
     fn random_line(&mut self) -> (i64, &'a str) {
-        let index = self.below(self.logs.iter().map(|(_, lines)| lines.len()).sum());
+        let index = self.below(self.line_count());
         self.logs.iter().flat_map(|(_, lines)| lines).nth(index).copied().unwrap_or_default()
     }
 

@@ -4,9 +4,10 @@
 //!
 //! - `SEEDS=N` or `SEEDS=FROM..UNTIL` and `RECORDINGS=DIRECTORY` choose the seeds and the recordings of the long test.
 //! - `ONLY=RECORDING:SEED,...` reruns only these excerpts. A failure ends with the value that repeats it.
+//! - `MAX_LINES=N` skips longer excerpts. Short ones are quicker to check and more likely to mislead the analysis.
 //! - `KEEP=DIRECTORY` saves the excerpts that fail.
 #![allow(clippy::disallowed_methods, reason = "reads its settings from the environment")]
-#![allow(clippy::print_stdout, reason = "lists the excused excerpts for `--nocapture`")]
+#![allow(clippy::print_stdout, reason = "counts and lists excerpts for `--nocapture`")]
 
 mod excerpt;
 mod fields;
@@ -72,6 +73,8 @@ fn check_excerpts(directory: &Path, seeds: Range<u64>) {
 /// Checks the excerpts that `only` lists as `RECORDING:SEED,...`, or else those for `seeds`.
 fn check_selection(directory: &Path, seeds: Range<u64>, only: Option<String>) {
     let (mut applied, mut failed, mut message) = (BTreeSet::new(), Vec::new(), String::new());
+    let max_lines = std::env::var("MAX_LINES").map_or(usize::MAX, |count| count.parse().expect("a number"));
+    let mut checked = 0;
     for recording in load_recordings(directory) {
         let stream = recording.name.bytes().map(u64::from).sum();
         let logs = add_times(&recording.logs);
@@ -81,8 +84,12 @@ fn check_selection(directory: &Path, seeds: Range<u64>, only: Option<String>) {
         };
         for seed in only.as_ref().map_or_else(|| seeds.clone().collect(), chosen) {
             let excerpt = Excerpt::new(&logs, seed, stream);
+            if excerpt.line_count() > max_lines {
+                continue;
+            }
             let files = excerpt.files();
             let Some((results, report)) = check(&files, &recording.truth) else { continue };
+            checked += 1;
             applied.extend(results.iter().map(|(name, _)| *name));
             let wrong: BTreeSet<&str> = results.iter().filter(|(_, passed)| !passed).map(|(name, _)| *name).collect();
             if wrong.is_empty() {
@@ -98,6 +105,7 @@ fn check_selection(directory: &Path, seeds: Range<u64>, only: Option<String>) {
             }
         }
     }
+    println!("{checked} excerpts got a report");
     assert!(failed.is_empty(), "{message}\n{} excerpts failed: ONLY={}", failed.len(), failed.join(","));
     // A rule that no longer matches the report's wording would pass without checking anything.
     let unused: Vec<&str> = sentences::RULES.iter().map(|rule| rule.0).filter(|rule| !applied.contains(rule)).collect();
