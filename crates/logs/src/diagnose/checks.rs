@@ -1,4 +1,4 @@
-//! The metrics, settings and commands to check for each cause, with the page that documents them.
+//! The metrics, settings and commands to check for each cause, with the page or file that documents them.
 
 use super::finding::{Cause, Finding, Incident};
 use crate::analyze::ClusterLog;
@@ -21,7 +21,11 @@ pub enum Advice {
     StoreHealth,
     Eligibility,
     Permissions,
+    Credentials,
     Addresses,
+    PromotionBarred,
+    Seal,
+    Partitions,
 }
 
 /// The advice, the names of the system's own metrics, settings or commands, and the URL that documents them.
@@ -45,28 +49,33 @@ const ETCD: &[CheckEntry] = &[
     (Advice::Members, "etcd_server_has_leader, etcd_server_leader_changes_seen_total", ETCD_METRICS),
 ];
 
-const ZOOKEEPER_ADMIN: &str = "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html";
-const ZOOKEEPER_METRICS: &str = "https://zookeeper.apache.org/doc/current/zookeeperMonitor.html";
+// Pinned to a release, because the development version of the manual has different page names.
+const ZOOKEEPER_ADMIN: &str = "https://zookeeper.apache.org/doc/r3.9.5/zookeeperAdmin.html";
+const ZOOKEEPER_METRICS: &str = "https://zookeeper.apache.org/doc/r3.9.5/zookeeperMonitor.html";
+// The manual mentions neither the pause metric nor the epoch files.
+const ZOOKEEPER_METRICS_CODE: &str = "https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ServerMetrics.java";
+const ZOOKEEPER_PEER_CODE: &str = "https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java";
 const ZOOKEEPER: &[CheckEntry] = &[
     (Advice::DiskLatency, "fsynctime", ZOOKEEPER_METRICS),
-    (Advice::Load, "jvm_pause_time_ms", ZOOKEEPER_METRICS),
-    (Advice::Timeout, "tickTime, syncLimit", ZOOKEEPER_ADMIN),
+    (Advice::Load, "jvm_pause_time_ms", ZOOKEEPER_METRICS_CODE),
+    (Advice::Timeout, "tickTime, initLimit, syncLimit", ZOOKEEPER_ADMIN),
     (Advice::Names, "server.N (zoo.cfg)", ZOOKEEPER_ADMIN),
     (Advice::Certificates, "ssl.quorum.keyStore.location, ssl.quorum.trustStore.location", ZOOKEEPER_ADMIN),
     (Advice::Network, "zk_synced_followers (mntr)", ZOOKEEPER_ADMIN),
     (Advice::Addresses, "server.N, quorumListenOnAllIPs (zoo.cfg), myid", ZOOKEEPER_ADMIN),
-    (Advice::Epochs, "acceptedEpoch, currentEpoch (dataDir/version-2)", ZOOKEEPER_ADMIN),
-    (Advice::Members, "zk_server_state (mntr)", ZOOKEEPER_ADMIN),
+    (Advice::Epochs, "acceptedEpoch, currentEpoch (dataDir/version-2)", ZOOKEEPER_PEER_CODE),
+    (Advice::Members, "srvr", ZOOKEEPER_ADMIN),
 ];
 
-const CONSUL_TELEMETRY: &str = "https://developer.hashicorp.com/consul/docs/observe/grafana/server";
+const CONSUL_JOIN: &str = "https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file/join";
 const CONSUL_SERVERS: &str = "https://developer.hashicorp.com/consul/docs/reference/architecture/server";
 const CONSUL_RAFT: &str = "https://developer.hashicorp.com/consul/commands/operator/raft";
 const CONSUL_TLS: &str = "https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file/tls";
 const CONSUL: &[CheckEntry] = &[
     (Advice::Timeout, "raft_multiplier", CONSUL_SERVERS),
-    (Advice::Network, "consul.raft.leader.lastContact", CONSUL_TELEMETRY),
-    (Advice::Certificates, "ca_file, cert_file", CONSUL_TLS),
+    (Advice::Names, "retry_join", CONSUL_JOIN),
+    (Advice::Network, "consul.raft.leader.lastContact", CONSUL_SERVERS),
+    (Advice::Certificates, "tls.defaults.ca_file, tls.defaults.cert_file", CONSUL_TLS),
     (Advice::Members, "consul operator raft list-peers", CONSUL_RAFT),
 ];
 
@@ -74,6 +83,7 @@ const NOMAD_METRICS: &str = "https://developer.hashicorp.com/nomad/docs/referenc
 const NOMAD_RAFT: &str = "https://developer.hashicorp.com/nomad/commands/operator/raft/list-peers";
 const NOMAD: &[CheckEntry] = &[
     (Advice::Timeout, "raft_multiplier", "https://developer.hashicorp.com/nomad/docs/configuration/server"),
+    (Advice::Names, "server_join.retry_join", "https://developer.hashicorp.com/nomad/docs/configuration/server_join"),
     (Advice::Network, "nomad.raft.leader.lastContact", NOMAD_METRICS),
     (Advice::Certificates, "ca_file, cert_file", "https://developer.hashicorp.com/nomad/docs/configuration/tls"),
     (Advice::Members, "nomad operator raft list-peers", NOMAD_RAFT),
@@ -82,12 +92,26 @@ const NOMAD: &[CheckEntry] = &[
 const VAULT_METRICS: &str = "https://developer.hashicorp.com/vault/docs/internals/telemetry/metrics/raft";
 const VAULT_STORAGE: &str = "https://developer.hashicorp.com/vault/docs/configuration/storage/raft";
 const VAULT_RAFT: &str = "https://developer.hashicorp.com/vault/docs/commands/operator/raft";
+const VAULT_STATUS: &str = "https://developer.hashicorp.com/vault/docs/commands/status";
 const VAULT: &[CheckEntry] = &[
     (Advice::Timeout, "performance_multiplier", VAULT_STORAGE),
     (Advice::Names, "cluster_addr, retry_join", VAULT_STORAGE),
     (Advice::Network, "vault.raft.leader.lastContact", VAULT_METRICS),
     (Advice::Certificates, "leader_ca_cert_file, leader_tls_servername", VAULT_STORAGE),
     (Advice::Members, "vault operator raft list-peers", VAULT_RAFT),
+    (Advice::Seal, "vault status", VAULT_STATUS),
+];
+
+const VAULT_BACKEND_METRICS: &str = "https://developer.hashicorp.com/vault/docs/internals/telemetry/metrics/storage";
+const VAULT_CONSUL: &str = "https://developer.hashicorp.com/vault/docs/configuration/storage/consul";
+/// Vault without Raft, which keeps its lock in external storage.
+const VAULT_EXTERNAL: &[CheckEntry] = &[
+    (Advice::StoreHealth, "vault.consul.get, vault.consul.put", VAULT_BACKEND_METRICS),
+    (Advice::Timeout, "session_ttl (Consul storage)", VAULT_CONSUL),
+    (Advice::Names, "address (Consul storage)", VAULT_CONSUL),
+    (Advice::Certificates, "tls_ca_file, tls_cert_file (Consul storage)", VAULT_CONSUL),
+    (Advice::Credentials, "token (Consul storage)", VAULT_CONSUL),
+    (Advice::Members, "vault status", VAULT_STATUS),
 ];
 
 const RAFT_LIBRARY: &str = "https://pkg.go.dev/github.com/hashicorp/raft";
@@ -119,25 +143,25 @@ const NATS: &[CheckEntry] = &[
 const REDIS_SCALING: &str = "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/";
 const SENTINEL_DOCS: &str = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/";
 const REDIS_INFO: &str = "https://redis.io/docs/latest/commands/info/";
+const REDIS_TLS: &str = "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/";
+// The manual doesn't mention `rename-command` for Sentinel.
+const SENTINEL_CONF: &str = "https://github.com/redis/redis/blob/7.2.5/sentinel.conf";
 const SENTINEL: &[CheckEntry] = &[
     (Advice::DiskLatency, "aof_delayed_fsync (INFO)", REDIS_INFO),
     (Advice::Timeout, "down-after-milliseconds", SENTINEL_DOCS),
     (Advice::Names, "sentinel monitor (resolve-hostnames yes)", SENTINEL_DOCS),
+    (Advice::Certificates, "tls-cert-file, tls-ca-cert-file", REDIS_TLS),
     (Advice::Members, "SENTINEL MASTER, SENTINEL REPLICAS", SENTINEL_DOCS),
     (Advice::SentinelQuorum, "SENTINEL CKQUORUM", SENTINEL_DOCS),
-    (Advice::Promotion, "failover-timeout, rename-command, auth-pass", SENTINEL_DOCS),
+    (Advice::Promotion, "failover-timeout, rename-command, auth-pass", SENTINEL_CONF),
     (Advice::Eligibility, "replica-priority", SENTINEL_DOCS),
 ];
 const REDIS_CLUSTER: &[CheckEntry] = &[
     (Advice::DiskLatency, "aof_delayed_fsync (INFO)", REDIS_INFO),
     (Advice::Timeout, "cluster-node-timeout", REDIS_SCALING),
-    (
-        Advice::Certificates,
-        "tls-cert-file, tls-ca-cert-file",
-        "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/",
-    ),
+    (Advice::Certificates, "tls-cert-file, tls-ca-cert-file", REDIS_TLS),
     (Advice::Members, "CLUSTER NODES", "https://redis.io/docs/latest/commands/cluster-nodes/"),
-    (Advice::Eligibility, "cluster-replica-validity-factor", REDIS_SCALING),
+    (Advice::Eligibility, "cluster-replica-validity-factor (cluster-slave-validity-factor)", REDIS_SCALING),
 ];
 
 const PATRONI_SETTINGS: &str = "https://patroni.readthedocs.io/en/latest/dynamic_configuration.html";
@@ -148,18 +172,24 @@ const PATRONI: &[CheckEntry] = &[
     (Advice::Timeout, "ttl, loop_wait, retry_timeout", PATRONI_SETTINGS),
     (Advice::Names, "etcd3.hosts, consul.host, zookeeper.hosts", PATRONI_YAML),
     (Advice::Certificates, "cacert, cert", PATRONI_YAML),
+    (Advice::Credentials, "etcd3.username, etcd3.password, consul.token", PATRONI_YAML),
+    (Advice::ClusterId, "patronictl list", "https://patroni.readthedocs.io/en/latest/patronictl.html"),
     (Advice::Members, "GET /cluster", PATRONI_API),
     (Advice::Eligibility, "maximum_lag_on_failover", PATRONI_SETTINGS),
+    (Advice::PromotionBarred, "tags.nofailover, watchdog.mode", PATRONI_YAML),
 ];
 
 const CLIENT_GO: &str = "https://pkg.go.dev/k8s.io/client-go/tools/leaderelection";
 const CLIENT_METRICS: &str = "https://kubernetes.io/docs/reference/instrumentation/metrics/";
 const KUBERNETES_RBAC: &str = "https://kubernetes.io/docs/reference/access-authn-authz/rbac/";
+const KUBERNETES_LEASES: &str = "https://kubernetes.io/docs/concepts/architecture/leases/";
+const KUBERNETES_API_ACCESS: &str = "https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/";
 const KUBERNETES: &[CheckEntry] = &[
     (Advice::StoreHealth, "rest_client_request_duration_seconds", CLIENT_METRICS),
     (Advice::Timeout, "LeaseDuration, RenewDeadline, RetryPeriod", CLIENT_GO),
     (Advice::Permissions, "get, create, update (leases.coordination.k8s.io)", KUBERNETES_RBAC),
-    (Advice::Members, "HolderIdentity, RenewTime (Lease)", CLIENT_GO),
+    (Advice::Certificates, "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt", KUBERNETES_API_ACCESS),
+    (Advice::Members, "holderIdentity, renewTime (kubectl get lease -o yaml)", KUBERNETES_LEASES),
 ];
 
 const KAFKA_MONITORING: &str = "https://kafka.apache.org/39/operations/monitoring/";
@@ -168,24 +198,33 @@ const KAFKA: &[CheckEntry] = &[
     (Advice::StoreHealth, "ZooKeeperRequestLatencyMs", KAFKA_MONITORING),
     (Advice::Timeout, "zookeeper.session.timeout.ms", KAFKA_CONFIG),
     (Advice::Names, "zookeeper.connect", KAFKA_CONFIG),
+    (Advice::Certificates, "zookeeper.ssl.truststore.location", KAFKA_CONFIG),
     (Advice::Members, "ActiveControllerCount", KAFKA_MONITORING),
+    (Advice::Partitions, "OfflinePartitionsCount", KAFKA_MONITORING),
 ];
 
 const KRAFT_OPERATIONS: &str = "https://kafka.apache.org/39/operations/kraft/";
 const KRAFT: &[CheckEntry] = &[
     (Advice::Timeout, "controller.quorum.fetch.timeout.ms", KAFKA_CONFIG),
-    (Advice::Names, "controller.quorum.voters", KAFKA_CONFIG),
+    (Advice::Names, "controller.quorum.voters, controller.quorum.bootstrap.servers", KAFKA_CONFIG),
     (Advice::Certificates, "ssl.keystore.location, ssl.truststore.location", KAFKA_CONFIG),
     (Advice::ClusterId, "meta.properties", KRAFT_OPERATIONS),
     (Advice::Network, "kafka-metadata-quorum.sh describe --replication", KRAFT_OPERATIONS),
     (Advice::Members, "kafka-metadata-quorum.sh describe --status", KRAFT_OPERATIONS),
 ];
 
-/// What to check in the system that wrote `log` to confirm and fix the cause of `finding`, most useful first.
+/// What to check in the system that wrote `log` to confirm and fix the cause of `finding`, most useful first. Empty
+/// only for a planned change.
 pub fn checks_for(log: &ClusterLog, finding: &Finding) -> Vec<CheckEntry> {
+    let advice = relevant_advice(finding);
     let entries = match log.system.id {
         "etcd" => ETCD,
         "zookeeper" => ZOOKEEPER,
+        // Of the products that embed hashicorp/raft, only Vault can be sealed or keep its lock in another service.
+        "hashicorp-raft" if advice.contains(&Advice::Seal) => VAULT,
+        "hashicorp-raft" if advice.contains(&Advice::StoreHealth) || advice.contains(&Advice::Credentials) => {
+            VAULT_EXTERNAL
+        }
         "hashicorp-raft" => hashicorp_checks(log),
         "nats-jetstream" => NATS,
         "redis-sentinel" => SENTINEL,
@@ -197,7 +236,9 @@ pub fn checks_for(log: &ClusterLog, finding: &Finding) -> Vec<CheckEntry> {
         _ => &[],
     };
     let with_advice = |advice: &Advice| entries.iter().filter(|entry| entry.0 == *advice).copied().collect::<Vec<_>>();
-    relevant_advice(finding).iter().flat_map(with_advice).collect()
+    let checks: Vec<CheckEntry> = advice.iter().flat_map(with_advice).collect();
+    // Every system has a way to list its members.
+    if checks.is_empty() && !advice.is_empty() { with_advice(&Advice::Members) } else { checks }
 }
 
 /// The checks for the product that most of the relevant lines point to, or else for the library.
@@ -226,12 +267,7 @@ fn relevant_advice(finding: &Finding) -> &'static [Advice] {
             "dns" => &[Names, Members],
             _ => &[Members, Network],
         },
-        Cause::LeaseRenewal(Some(failure)) | Cause::StoreUnreachable(failure) => match failure {
-            Failure::Denied => &[Advice::Permissions],
-            Failure::Dns => &[Names, StoreHealth],
-            Failure::Tls | Failure::CertificateExpired => &[Certificates, StoreHealth],
-            _ => &[StoreHealth, Timeout],
-        },
+        Cause::LeaseRenewal(Some(failure)) | Cause::StoreUnreachable(failure) => store_advice(*failure),
         Cause::LeaseRenewal(None) | Cause::SessionExpired | Cause::SessionTimeout(_) => &[StoreHealth, Timeout],
         Cause::Stated(stated) => notice_advice(stated.notice),
         Cause::Unknown if let Incident::Stated(stated) = &finding.incident => notice_advice(stated.notice),
@@ -249,12 +285,20 @@ fn relevant_advice(finding: &Finding) -> &'static [Advice] {
         Cause::Partition | Cause::HigherTerm { .. } | Cause::IsolatedFollower { .. } => &[Network, Timeout],
         Cause::Unresponsive | Cause::LostContact => &[Load, Network, Timeout],
         Cause::IneligibleReplica => &[Eligibility],
-        Cause::OutOfMemory | Cause::DiskFull | Cause::FatalError | Cause::LeaderDown => &[Members],
-        Cause::Shutdown
-        | Cause::LeaderRemoved
-        | Cause::PlannedTransfer { .. }
-        | Cause::ManualFailover(_)
-        | Cause::ZxidRollover => &[],
+        Cause::OutOfMemory | Cause::DiskFull | Cause::FatalError | Cause::LeaderDown | Cause::ZxidRollover => {
+            &[Members]
+        }
+        Cause::Shutdown | Cause::LeaderRemoved | Cause::PlannedTransfer { .. } | Cause::ManualFailover(_) => &[],
+    }
+}
+
+/// The advice for a failed request to the service that holds the lock or lease.
+fn store_advice(failure: Failure) -> &'static [Advice] {
+    match failure {
+        Failure::Denied => &[Advice::Permissions, Advice::Credentials],
+        Failure::Dns => &[Advice::Names, Advice::StoreHealth],
+        Failure::Tls | Failure::CertificateExpired => &[Advice::Certificates, Advice::StoreHealth],
+        _ => &[Advice::StoreHealth, Advice::Timeout],
     }
 }
 
@@ -265,19 +309,23 @@ fn notice_advice(notice: Notice) -> &'static [Advice] {
         Notice::Behind | Notice::SlowRequest | Notice::ReadIndexDelayed => &[DiskLatency, Load, Members],
         Notice::SlowRoute | Notice::SendBufferFull => &[Load, Network],
         Notice::SentinelDown => &[Advice::SentinelQuorum],
-        Notice::StoreFailed(Failure::Denied) => &[Advice::Permissions],
-        Notice::RenewalFailed | Notice::StoreFailed(_) | Notice::LockLost => &[StoreHealth, Timeout],
+        Notice::StoreFailed(failure) | Notice::UnattributedStoreFailure(failure) => store_advice(failure),
+        Notice::RenewalFailed | Notice::LockLost => &[StoreHealth, Timeout],
         Notice::Failsafe | Notice::Demoted | Notice::LockHeld => &[StoreHealth, Members],
         Notice::LogLost | Notice::Leaving | Notice::SetupFailed | Notice::NotReady => &[Members],
-        Notice::NotHealthiest | Notice::PromotionBarred => &[Members, Eligibility],
+        Notice::NotHealthiest => &[Members, Eligibility],
+        Notice::PromotionBarred => &[Advice::PromotionBarred, Members],
         Notice::NotVoter | Notice::Removed | Notice::DatabaseFailed | Notice::RenewalCanceled => &[Members],
         Notice::DataUnreadable | Notice::DatabaseRestarted | Notice::LockReleased => &[Members],
-        Notice::DataMissing { .. } | Notice::ForeignData | Notice::AlreadyBootstrapped => &[Members],
-        Notice::Sealed | Notice::Uninitialized | Notice::StorageFailed | Notice::UnknownCandidate => &[Members],
+        Notice::DataMissing { .. } | Notice::AlreadyBootstrapped => &[Members],
+        Notice::ForeignData => &[Advice::ClusterId, Members],
+        Notice::Sealed | Notice::Uninitialized => &[Advice::Seal],
+        Notice::StorageFailed | Notice::UnknownCandidate => &[Members],
         Notice::Unlisted | Notice::DuplicateId | Notice::VoterKeyMismatch => &[Addresses, Members],
-        Notice::UnattributedStoreFailure(_) => &[StoreHealth, Timeout],
+        Notice::NoFollowers | Notice::FollowerLost => &[Members, Network, Timeout],
         Notice::SwitchoverRefused => &[Members, Eligibility],
-        Notice::PartitionElection | Notice::StepDownRequested => &[],
+        Notice::PartitionElection => &[Advice::Partitions],
+        Notice::StepDownRequested => &[],
         _ => &[Members, Network],
     }
 }

@@ -103,9 +103,12 @@ pub(super) fn describe_check(advice: Advice, names: &str) -> String {
         Advice::Epochs => t!("diagnosis-check-epochs", names),
         Advice::Promotion => t!("diagnosis-check-promotion", names),
         Advice::Permissions => t!("diagnosis-check-permissions", names),
+        Advice::Credentials => t!("diagnosis-check-credentials", names),
+        Advice::Seal => t!("diagnosis-check-seal", names),
+        Advice::Partitions => t!("diagnosis-check-partitions", names),
         Advice::Addresses => t!("diagnosis-check-addresses", names),
         Advice::StoreHealth => t!("diagnosis-check-store", names),
-        Advice::Eligibility => t!("diagnosis-check-eligibility", names),
+        Advice::Eligibility | Advice::PromotionBarred => t!("diagnosis-check-eligibility", names),
     };
     hint.into_iter().fold(check, |check, hint| check + " " + hint.text())
 }

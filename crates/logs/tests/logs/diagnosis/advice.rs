@@ -11,6 +11,9 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
 
+/// The causes that leave nothing to check.
+pub(super) const PLANNED_CAUSES: [&str; 3] = ["planned_transfer", "shutdown", "leader_removed"];
+
 /// The diagnoses of all recorded clusters and reported excerpts that have one.
 fn all_diagnoses() -> Vec<Value> {
     let recorded = RECORDED_CASES.iter().map(|(name, ..)| summarize_logs(&load_fixture(name))["diagnosis"].take());
@@ -80,7 +83,7 @@ fn every_failure_cites_lines_and_has_checks_with_sources() {
         let checks = diagnosis["checks"].as_array().expect("checks");
         let is_source = |source: &Value| source.as_str().is_some_and(|url| url.starts_with("https://"));
         assert!(checks.iter().all(|check| is_source(&check["source"])), "{diagnosis}");
-        let is_planned = ["planned_transfer", "shutdown", "leader_removed"].iter().any(|id| diagnosis["cause"] == *id);
+        let is_planned = PLANNED_CAUSES.iter().any(|id| diagnosis["cause"] == *id);
         assert_eq!(checks.is_empty(), is_planned, "{diagnosis}");
     }
 }
@@ -94,6 +97,50 @@ fn checks_say_what_their_metrics_and_settings_mean() {
             assert!(is_self_explanatory || text.contains(". "), "{text}");
         }
     }
+}
+
+#[test]
+fn every_hint_belongs_to_a_check() {
+    let read = |path| fs::read_to_string(repo::path(path)).expect("a source file");
+    let (table, catalog) = (read("crates/logs/src/diagnose/checks.rs"), read("locales/en/diagnosis.ftl"));
+    let letters = |text: &str| text.replace([' ', '-', '.', '/'], "");
+    let first_names: Vec<String> =
+        table.split('"').filter_map(|names| names.split([',', '(']).next()).map(letters).collect();
+    let hints = catalog.lines().filter_map(|line| line.strip_prefix("diagnosis-hint-")?.split(' ').next());
+    let unused: Vec<&str> = hints.filter(|hint| !first_names.contains(&letters(hint))).collect();
+    assert!(unused.is_empty(), "{unused:?}");
+}
+
+#[test]
+fn the_first_check_fits_the_stated_failure() {
+    let vault = |message: &str| format!("2024-03-12T10:00:00.100Z [ERROR] core: {message}\n");
+    let lock =
+        |error: &str| vault("entering standby mode") + &vault(&format!("failed to acquire lock: error={error:?}"));
+    let patroni = |message: &str| format!("2024-03-12 10:00:00,100 ERROR: {message}");
+    let kubernetes = "E0312 10:00:00.000000 1 leaderelection.go:330] error retrieving resource lock ops/a: x509: \
+        certificate signed by unknown authority";
+    let kafka = "[2024-03-12 10:00:00,100] ERROR Controller 1 epoch 4 failed to change state for partition orders-0 \
+        from OfflinePartition to OnlinePartition (state.change.logger)";
+    let cases = [
+        (vault("vault is sealed"), "unsealed: vault status"),
+        (vault("security barrier not initialized"), "unsealed: vault status"),
+        (lock("Unexpected response code: 403"), "token (Consul storage)"),
+        (lock("Unexpected response code: 500"), "vault.consul.get"),
+        (lock("dial tcp: lookup consul.example: no such host"), "address (Consul storage)"),
+        (lock("x509: certificate signed by unknown authority"), "tls_ca_file"),
+        (patroni("Error communicating with DCS: Unauthorized"), "consul.token"),
+        (patroni("system ID mismatch, node pg-b belongs to a different cluster: 7001 != 7002"), "patronictl list"),
+        (patroni("following a different leader because I am not allowed to promote"), "tags.nofailover"),
+        (kubernetes.into(), "ca.crt"),
+        (kafka.into(), "OfflinePartitionsCount"),
+    ];
+    let wrong: Vec<String> = cases
+        .iter()
+        .map(|(line, names)| (line, names, diagnose(line)["checks"][0]["text"].to_string()))
+        .filter(|(_, names, check)| !check.contains(**names))
+        .map(|(line, _, check)| format!("{line}: {check}"))
+        .collect();
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Every symptom pattern turns its sample line into a symptom.
+//! Every symptom pattern turns its sample line into a symptom, and every resulting diagnosis has a check.
 
 use crate::recorded::parse_logs;
 use conclave_logs::samples::{Template, symptom_tables};
@@ -56,6 +56,20 @@ fn every_sample_yields_a_symptom() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn every_failure_that_a_sample_shows_has_a_check() {
+    let mut unchecked = Vec::new();
+    for (system, templates) in symptom_tables() {
+        let diagnoses = templates.iter().map(|template| super::diagnose(&log_with(system, template)));
+        let is_failure = |cause: &str| !super::advice::PLANNED_CAUSES.contains(&cause);
+        let failures: Vec<_> = diagnoses.filter(|found| found["cause"].as_str().is_some_and(is_failure)).collect();
+        assert!(!failures.is_empty(), "{system}");
+        let without_check = failures.into_iter().filter(|failure| failure["checks"][0].is_null());
+        unchecked.extend(without_check.map(|failure| format!("{system}: {}", failure["text"])));
+    }
+    assert!(unchecked.is_empty(), "{unchecked:#?}");
 }
 
 #[test]
