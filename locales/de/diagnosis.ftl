@@ -197,6 +197,7 @@ diagnosis-notice-sentinel-down =
     } unter { $names } als ausgefallen. Ein Failover braucht eine Mehrheit der Sentinels.
 diagnosis-notice-partition-election = { $who } konnte { $when } keinen Leader für eine Partition wählen. Meist war dann kein In-Sync-Replikat verfügbar. Conclave verfolgt nur den Controller, nicht die Leader der Partitionen.
 diagnosis-notice-renewal-failed = { $who } konnte den Leader-Lock { $when } nicht aktualisieren. Conclave fand keine Zeile, die zeigt, was darauf folgte.
+diagnosis-notice-not-promoted = { $who } konnte den Leader-Lock { $when } nicht aktualisieren und wurde daher von Patroni nicht zum Primary befördert.
 diagnosis-notice-not-voter = { $who } startete keine Wahl, weil seine Raft-Konfiguration leer ist oder ihn nicht als Voter führt. Das bleibt so, bis der Cluster initialisiert wird oder ein Leader den Server hinzufügt.
 diagnosis-notice-removed =
     { $who } erfuhr um { $at }, dass es aus dem Cluster entfernt worden war{ $is_etcd ->
@@ -267,6 +268,7 @@ diagnosis-notice-votes-outcome =
 diagnosis-notice-votes-denied = { $who } verweigerte { $names } { $when } die Stimme. Die zitierten Zeilen nennen den Grund.
 diagnosis-notice-shard-taken-over = { $who } erfuhr { $when }, dass { $names } die Hash-Slots eines anderen Masters übernommen hatte.
 diagnosis-notice-cluster-down = { $who } meldete { $when } den Cluster-Zustand fail. Entweder hatte ein Hash-Slot keinen funktionierenden Master, oder dieser Knoten erreichte keine Mehrheit der Master.
+diagnosis-notice-in-minority = { $who } meldete { $when }, in einer Minderheitspartition zu sein, und lehnte daher Anfragen ab. Entweder war der Knoten abgeschnitten, oder die Mehrheit der Master war ausgefallen.
 diagnosis-notice-no-followers = { $who } gewann eine Wahl, gab aber { $when } auf, weil sich innerhalb von initLimit zu wenige Server anschlossen.
 diagnosis-notice-store-failed-unattributed = Anfragen an { $store } schlugen { $when } fehl ({ $error }). Die Zeilen zeigen nicht, welches Mitglied sie sendete.
 diagnosis-notice-at-startup = Jede Meldung kam direkt nach einem Start, wo das normal ist.

@@ -232,6 +232,7 @@ report-not-promoted =
         [true] { $who } hielt den Lock erneut, gab aber um { $at } auf, ohne als Primary gearbeitet zu haben.
        *[false] { $who } hielt den Lock, gab aber um { $at } auf, ohne als Primary gearbeitet zu haben.
     }
+report-lock-not-updated = Patroni beförderte { $who } nicht, weil es den Leader-Lock nicht aktualisieren konnte.
 report-store-unreachable = Anfragen von { $names } an { $store } schlugen fehl.
 
 ## Incident report: other findings
@@ -320,6 +321,7 @@ logs-error-unrecognized = Keine Zeile passt zu einem unterstützten Logformat. C
 logs-error-unsupported = Das sieht nach Logs von { $system } aus. Conclave unterstützt { $system } nicht.
 logs-error-no-timestamps = Das sieht nach Logs von { $system } aus, aber keine Zeile hat einen Zeitstempel.
 logs-error-no-leadership = Das sieht nach Logs von { $system } aus, aber Conclave fand keine Zeile zum Leader des Clusters.
+logs-error-no-meta-leader = Das sieht nach Logs von NATS JetStream aus, aber Conclave verfolgt den Meta-Leader und fand keine Zeile dazu. Jeder Stream und jeder Consumer hat eine eigene Raft-Gruppe, daher zählen Zeilen wie „new stream leader“ und „new consumer leader“ nicht. Nötig sind die Zeilen mit „metadata leader“, möglichst von allen Servern.
 logs-error-no-usable-files = Keine der Dateien ließ sich analysieren.
 logs-error-invalid-trace = Der Trace enthält keine gültigen Ereignisse zur Leader-Wahl.
 logs-error-unknown-group = In diesen Logs gibt es keine Gruppe „{ $group }“. Wähle eine von diesen: { $groups }.

@@ -197,6 +197,7 @@ diagnosis-notice-sentinel-down =
     } at { $names } as down. A failover needs a majority of the sentinels.
 diagnosis-notice-partition-election = { $who } failed to elect a leader for a partition { $when }. That usually means that no in-sync replica was available. Conclave tracks only the controller, not partition leaders.
 diagnosis-notice-renewal-failed = { $who } failed to update the leader lock { $when }. Conclave found no line that shows what followed.
+diagnosis-notice-not-promoted = { $who } failed to update the leader lock { $when }, so Patroni didn't promote it to primary.
 diagnosis-notice-not-voter = { $who } didn't start an election because its Raft configuration is empty or doesn't list it as a voter. That lasts until the cluster is bootstrapped or a leader adds the server.
 diagnosis-notice-removed =
     { $who } learned at { $at } that it had been removed from the cluster{ $is_etcd ->
@@ -267,6 +268,7 @@ diagnosis-notice-votes-outcome =
 diagnosis-notice-votes-denied = { $who } refused to vote for the promotion of { $names } { $when }. The cited lines give the reason.
 diagnosis-notice-shard-taken-over = { $who } learned { $when } that { $names } had taken over the hash slots of another master.
 diagnosis-notice-cluster-down = { $who } reported the cluster state as fail { $when }. Either a hash slot had no working master, or this node couldn't reach a majority of the masters.
+diagnosis-notice-in-minority = { $who } reported { $when } that it was in a minority partition, so it rejected queries. Either it was cut off, or a majority of the masters were down.
 diagnosis-notice-no-followers = { $who } won an election, but gave up { $when } because too few servers joined it within initLimit.
 diagnosis-notice-store-failed-unattributed = Requests to { $store } failed { $when } ({ $error }). The lines don't show which member sent them.
 diagnosis-notice-at-startup = Each report came right after a startup, when that is normal.

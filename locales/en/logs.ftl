@@ -233,6 +233,7 @@ report-not-promoted =
         [true] { $who } held the lock again, but gave up at { $at } without serving as primary.
        *[false] { $who } held the lock, but gave up at { $at } without serving as primary.
     }
+report-lock-not-updated = Patroni didn't promote { $who } because it couldn't update the leader lock.
 report-store-unreachable = Requests from { $names } to { $store } failed.
 
 ## Incident report: other findings
@@ -321,6 +322,7 @@ logs-error-unrecognized = No lines match a supported log format. Conclave reads 
 logs-error-unsupported = These look like { $system } logs. Conclave doesn't support { $system }.
 logs-error-no-timestamps = These look like { $system } logs, but none of the lines has a timestamp.
 logs-error-no-leadership = These look like { $system } logs, but Conclave found no line about the cluster's leader.
+logs-error-no-meta-leader = These look like NATS JetStream logs, but Conclave follows the meta leader and found no line about it. Each stream and consumer has its own Raft group, so lines such as "new stream leader" and "new consumer leader" don't count. Include the lines that contain "metadata leader", from all servers if possible.
 logs-error-no-usable-files = None of the files could be analyzed.
 logs-error-invalid-trace = The trace has no valid leadership events.
 logs-error-unknown-group = These logs have no group named "{ $group }". Choose one of these: { $groups }.

@@ -71,6 +71,7 @@ pub(super) fn notice_id(notice: Notice) -> &'static str {
         Notice::StorageFailed => "fatal_error",
         Notice::StaleIsr | Notice::StaleController => "stale_metadata",
         Notice::BrokerLost | Notice::ClusterDown => "peer_lost",
+        Notice::InMinority => "lost_quorum",
         Notice::NoFollowers => "no_leader_contact",
         Notice::UnattributedStoreFailure(_) => "store_unreachable",
         Notice::NotActive => "slow_member",
@@ -129,7 +130,7 @@ impl Evidence<'_> {
             lacks_leader(notice)
                 || is_obstacle(notice)
                 || matches!(notice, Notice::RenewalFailed | Notice::TooFewVotes { .. } | Notice::Demoted)
-                || notice == Notice::ClusterDown
+                || matches!(notice, Notice::ClusterDown | Notice::InMinority)
                 // Every Patroni member names the leader in each cycle, even if its requests often fail.
                 || matches!(notice, Notice::StoreFailed(_)) && log.system.id != "patroni"
         };
@@ -168,8 +169,9 @@ impl Evidence<'_> {
         let shows_change = self.tenures.is_empty()
             && matches!(stated.notice, Notice::LockReleased | Notice::RequestLostInElection | Notice::StaleIsr);
         let is_whole_log = !shows_change && log.last - log.first > MAX_EXCERPT_SPAN.max(2 * length) || has_startup();
-        let is_ongoing = (lacks_leader(stated.notice) || is_obstacle(stated.notice))
-            && (self.tenures.is_empty() || log.last - stated.last < MAX_EXCERPT_SPAN);
+        let is_ongoing =
+            (lacks_leader(stated.notice) || is_obstacle(stated.notice) || stated.notice == Notice::InMinority)
+                && (self.tenures.is_empty() || log.last - stated.last < MAX_EXCERPT_SPAN);
         let is_sealed = self.tenures.is_empty() && notice_id(stated.notice) == "sealed";
         !is_routine && (is_ongoing || is_sealed || !is_whole_log)
     }
@@ -312,7 +314,7 @@ fn supersedes(notice: Notice, other: Notice) -> bool {
         (Notice::SlowRequest, Notice::ReadIndexDelayed)
             | (Notice::DatabaseFailed | Notice::DataMissing { .. }, Notice::LockReleased)
             | (Notice::Failsafe, Notice::StoreFailed(_))
-            | (Notice::NodeFailed, Notice::ClusterDown)
+            | (Notice::NodeFailed | Notice::InMinority, Notice::ClusterDown)
             | (Notice::Failsafe | Notice::StoreFailed(_), Notice::UnattributedStoreFailure(_))
     )
 }

@@ -122,10 +122,7 @@ impl Reporter<'_> {
         if let Some(failure) =
             inner.iter().find(|event| next.is_some_and(|next| next.leader == event.member) && is_failure(event.kind))
         {
-            return Some(Statement::new(
-                t!("report-lock-holder-failed", who = self.name(failure.member)),
-                [failure.line],
-            ));
+            return Some(self.state_refusal(t!("report-lock-holder-failed", who = self.name(failure.member)), failure));
         }
         let failures = || events.iter().filter(|event| event.kind == LogEventKind::StoreFailed);
         let members: BTreeSet<MemberId> = failures().map(|event| event.member).collect();

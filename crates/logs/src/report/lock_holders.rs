@@ -21,14 +21,33 @@ impl Reporter<'_> {
 
     /// Reports the last Patroni member that held the lock after `tenure` but never served as the primary.
     pub(super) fn describe_declined_promotion(&self, tenure: &Tenure) -> Option<Statement> {
-        let until = tenure.until.filter(|_| self.log.system.id == "patroni")?;
-        let mut later = self.log.events_between(until + 1, LogTime::MAX).iter();
-        let refusal = later.rfind(|event| event.kind == LogEventKind::SteppedDown(StepDownReason::NeverServed))?;
+        let mut later = self.log.events_between(tenure.until? + 1, LogTime::MAX).iter();
+        let refusal = later.rfind(|event| self.is_refusal(event))?;
         let (who, at) = (self.name(refusal.member), self.format_time(refusal.at));
-        Some(Statement::new(
-            t!("report-not-promoted", who, at, again = refusal.member == tenure.leader),
-            [refusal.line],
-        ))
+        let text = t!("report-not-promoted", who, at, again = refusal.member == tenure.leader);
+        Some(self.state_refusal(text, refusal))
+    }
+
+    /// The statement `text` about a lock holder that gave up in `refusal`, followed by the reason if it is known.
+    pub(super) fn state_refusal(&self, text: String, refusal: &LogEvent) -> Statement {
+        let mut recent = self.symptoms_since(refusal.at - SLACK).take_while(|(event, _)| event.at <= refusal.at);
+        let failure = recent.find(|(event, symptom)| {
+            symptom.kind == SymptomKind::RenewalFailed && event.member == refusal.member && self.is_refusal(refusal)
+        });
+        let who = self.name(refusal.member);
+        let mut statement = Statement::new(text, [refusal.line]);
+        statement.extend(failure.map(|(event, _)| Statement::new(t!("report-lock-not-updated", who), [event.line])));
+        statement
+    }
+
+    /// Whether Patroni declined to promote `holder` right after `at`.
+    pub(super) fn was_not_promoted(&self, holder: MemberId, at: LogTime) -> bool {
+        self.log.events_of(holder, at).take_while(|event| event.at <= at + SLACK).any(|event| self.is_refusal(event))
+    }
+
+    /// Whether a Patroni member gave up the lock in `event` without having served as the primary.
+    fn is_refusal(&self, event: &LogEvent) -> bool {
+        self.log.system.id == "patroni" && event.kind == LogEventKind::SteppedDown(StepDownReason::NeverServed)
     }
 
     /// Describes the tenure of `holder` that ended by `until`, if its only sign of an end is a second acquisition.

@@ -43,6 +43,9 @@ impl Reporter<'_> {
             Notice::NodeFailed => t!("diagnosis-notice-node-failed", who, names, when),
             Notice::SentinelDown => t!("diagnosis-notice-sentinel-down", who, names, count = stated.peers.len()),
             Notice::PartitionElection => t!("diagnosis-notice-partition-election", who, when),
+            Notice::RenewalFailed if self.was_not_promoted(stated.member, stated.last) => {
+                t!("diagnosis-notice-not-promoted", who, when)
+            }
             Notice::RenewalFailed => t!("diagnosis-notice-renewal-failed", who, when),
             Notice::NotVoter => t!("diagnosis-notice-not-voter", who),
             Notice::Removed => t!("diagnosis-notice-removed", who, at, is_etcd = self.log.system.id == "etcd"),
@@ -108,6 +111,7 @@ impl Reporter<'_> {
                 votes.chain([t!("diagnosis-notice-votes-outcome", is_recovered)]).collect::<Vec<_>>().join(" ")
             }
             Notice::ClusterDown => t!("diagnosis-notice-cluster-down", who, when),
+            Notice::InMinority => t!("diagnosis-notice-in-minority", who, when),
             Notice::NoFollowers => t!("diagnosis-notice-no-followers", who, when),
             Notice::UnattributedStoreFailure(failure) => {
                 t!(

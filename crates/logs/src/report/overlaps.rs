@@ -75,9 +75,11 @@ impl Reporter<'_> {
         let is_confirmed = |until: LogTime| {
             let mut recent =
                 self.symptoms_since(until - SECOND / 2).take_while(|(event, _)| event.at < until + SECOND / 2);
-            let is_command = |line: &str| line.contains("* REPLICAOF ") || line.contains("* SLAVE OF ");
-            recent.any(|(_, symptom)| symptom.kind == SymptomKind::Demoted && symptom.peer == Some(tenure.leader))
-                || self.log.lines_at(until).filter_map(|line| self.log.quote(line)).any(is_command)
+            recent.any(|(event, symptom)| match symptom.kind {
+                SymptomKind::Demoted => symptom.peer == Some(tenure.leader),
+                SymptomKind::ToldToFollow => event.member == tenure.leader,
+                _ => false,
+            })
         };
         self.log.system.has_sentinels && has_logged_end(tenure) && tenure.until.is_some_and(is_confirmed)
     }

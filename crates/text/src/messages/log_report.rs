@@ -332,7 +332,10 @@ pub fn no_timestamps(system: &str) -> String {
 }
 
 pub fn no_leadership(system: &str) -> String {
-    t!("logs-error-no-leadership", system = vocabulary(system).system)
+    match system {
+        "nats-jetstream" => t!("logs-error-no-meta-leader").into(),
+        _ => t!("logs-error-no-leadership", system = vocabulary(system).system),
+    }
 }
 
 pub fn clock_stepped_back(who: &str, offset: &str) -> String {

@@ -30,6 +30,11 @@ pub const PATTERNS: &[Pattern] = &[
         "failed to send out heartbeat on time (exceeded the 100ms timeout for 930.5ms, to b2b2b2b2b2b2b2b2)",
         |cx, [_, delay, ..]| cx.emit_stall(StallKind::LateHeartbeat, Some(delay)),
     ),
+    on(
+        "failed to send out heartbeat on time (deadline exceeded for {})",
+        "failed to send out heartbeat on time (deadline exceeded for 930.5ms)",
+        |cx, [delay, ..]| cx.emit_stall(StallKind::LateHeartbeat, Some(delay)),
+    ),
     on("prober detected unhealthy status", "prober detected unhealthy status", |cx, _| {
         emit_error(cx, "remote-peer-id")
     })

@@ -61,7 +61,7 @@ pub const PATTERNS: &[Pattern] = &[
         cx.emit_notice(Notice::NotVoter)
     }),
     on(
-        "heartbeat timeout reached, not part of a stable configuration",
+        "heartbeat timeout reached, not part of ..stable configuration",
         "heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election",
         |cx, _| cx.emit_notice(Notice::NotVoter),
     ),

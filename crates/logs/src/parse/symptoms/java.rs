@@ -201,7 +201,7 @@ pub const KAFKA: &[Pattern] = &[
 ];
 
 /// Checked against `NetworkClient`, `KafkaRaftClient`, `QuorumController` and the registration of brokers and controllers
-/// in Kafka 3.9. `Election timed out before` is from Kafka 4.0.
+/// in Kafka 3.9 and 4.2.
 pub const KRAFT: &[Pattern] = &[
     on(
         "Error connecting to node {} (id: {} ",
@@ -234,13 +234,18 @@ pub const KRAFT: &[Pattern] = &[
         |cx, _| cx.emit_symptom(SymptomKind::Connection(Failure::ClusterMismatch), None),
     ),
     on(
-        "{} sent a voter key ..match the local key",
+        "..sent a voter key ..match the local key",
         "Leader sent a voter key (Optional[ReplicaKey(id=1)]) in the BEGIN_QUORUM_EPOCH request that doesn't match the local key",
         |cx, _| cx.emit_notice(Notice::VoterKeyMismatch),
     ),
     on("Become candidate due to fetch timeout", "Become candidate due to fetch timeout", |cx, _| {
         cx.emit_notice(Notice::StoppedFollowing)
     }),
+    on(
+        "Transitioning to Prospective state due to fetch timeout",
+        "Transitioning to Prospective state due to fetch timeout",
+        |cx, _| cx.emit_notice(Notice::StoppedFollowing),
+    ),
     on(
         "..No controller appears to be active",
         "createTopics: event failed with NotControllerException. Exception message: No controller appears to be active.",
@@ -270,6 +275,9 @@ pub const KRAFT: &[Pattern] = &[
         "Election has timed out, backing off for 1000ms before becoming a candidate again",
         |cx, _| emit_election_failed(cx),
     ),
+    on("Election was not granted", "Election was not granted, transitioning to prospective", |cx, _| {
+        emit_election_failed(cx)
+    }),
     on(
         "Insufficient remaining votes",
         "Insufficient remaining votes to become leader (rejected by [2, 3]). We will backoff before retrying election again",

@@ -173,6 +173,7 @@ pub const PATRONI: &[Pattern] = &[
         "Demoting self because crash recovery is taking too long",
         |cx, _| cx.emit_notice(Notice::DatabaseFailed),
     ),
+    on("lost leader lock during ", "lost leader lock during restart", |cx, _| cx.emit_notice(Notice::LockLost)),
     on("Lost lock while starting up", "Lost lock while starting up. Demoting self.", |cx, _| {
         cx.emit_notice(Notice::LockLost)
     }),
@@ -198,7 +199,7 @@ pub const PATRONI: &[Pattern] = &[
 
 const TIMEOUT: &[(&str, &str)] = &[("err", "context deadline exceeded"), ("lock", "kube-system/kube-scheduler")];
 
-/// Checked against `leaderelection.go` in client-go 0.28 and on its main branch.
+/// Checked against `leaderelection.go` in client-go 0.17 to 0.36.
 pub const KUBERNETES: &[Pattern] = &[
     on(
         "failed to renew lease",
@@ -223,6 +224,8 @@ pub const KUBERNETES: &[Pattern] = &[
         "error initially creating leader election record: leases.coordination.k8s.io is forbidden",
         |cx, _| emit_request_failed(cx),
     ),
+    on("error initially creating lease lock", "Error initially creating lease lock", |cx, _| emit_request_failed(cx))
+        .with_fields(TIMEOUT),
 ];
 
 /// A client that shuts down cancels its own requests.

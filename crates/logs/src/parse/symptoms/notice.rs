@@ -137,6 +137,8 @@ pub enum Notice {
     ShardTakenOver,
     /// A Redis node considers the cluster to be down.
     ClusterDown,
+    /// A Valkey node considers the cluster to be down because it can't reach a majority of the masters.
+    InMinority,
     /// A ZooKeeper server won an election, but too few servers joined it in time.
     NoFollowers,
     /// Like `StoreFailed`, in a file that several members share and on a line that names none of them.

@@ -1,14 +1,17 @@
 //! The symptoms that Redis and its sentinels log. Checked against `sentinel.c`, `cluster_legacy.c`, `aof.c`,
-//! `replication.c` and `server.c` in Redis 7.4 and Valkey 8.0.
+//! `replication.c` and `server.c` in Redis 7.4 and Valkey 8.0, and against the output of Redis 8.8 and Valkey 9.1.
 
 use super::failure::Failure;
 use super::notice::Notice;
 use super::symptom::{StallKind, SymptomKind};
-use crate::parse::NameOrigin;
 use crate::parse::context::ParseContext;
 use crate::parse::patterns::{Pattern, match_pattern, on, parse_number};
 use crate::parse::systems::redis_common::role_letter;
 use crate::parse::template::Captures;
+use crate::parse::{LogEventKind, NameOrigin};
+use crate::time::SECOND;
+
+const CLUSTER_DOWN: SymptomKind = SymptomKind::Notice(Notice::ClusterDown);
 
 pub const PATTERNS: &[Pattern] = &[
     on(
@@ -65,6 +68,8 @@ pub const PATTERNS: &[Pattern] = &[
         "+convert-to-slave slave 192.0.2.11:6379 192.0.2.11 6379 @ cache 192.0.2.12 6379",
         |cx, words| emit_about_server(cx, SymptomKind::Demoted, words),
     ),
+    on("REPLICAOF {} enabled", "REPLICAOF 192.0.2.12:6379 enabled (user request from 'id=9')", emit_told_to_follow),
+    on("SLAVE OF {} enabled", "SLAVE OF 192.0.2.12:6379 enabled (user request)", emit_told_to_follow),
     on("+elected-leader ", "+elected-leader master cache 192.0.2.11 6379", |cx, _| {
         cx.emit_symptom(SymptomKind::ElectionWon, None)
     }),
@@ -99,6 +104,17 @@ pub const PATTERNS: &[Pattern] = &[
         cx.emit_symptom(SymptomKind::LeaderFound, None)
     }),
     on("Cluster state changed: fail", "Cluster state changed: fail", |cx, _| cx.emit_notice(Notice::ClusterDown)),
+    on(
+        "Cluster is currently down: I am part of a minority partition",
+        "Cluster is currently down: I am part of a minority partition.",
+        |cx, _| {
+            // A node that has just started logs this too, but without a change of state.
+            let is_change = |kind| matches!(kind, LogEventKind::Symptom(symptom) if symptom.kind == CLUSTER_DOWN);
+            if cx.emitted_within(SECOND, is_change) {
+                cx.emit_notice(Notice::InMinority);
+            }
+        },
+    ),
     on("Marking node {} ..as failing", "Marking node b2b2b2b2 as failing (quorum reached).", emit_node_failed),
     on("FAIL message received from ..about {}", "FAIL message received from c3c3c3c3 about b2b2b2b2", emit_node_failed),
     on(
@@ -124,6 +140,11 @@ pub const PATTERNS: &[Pattern] = &[
         emit_slots_taken,
     ),
     on(
+        "Lost my last slot during slot migration. ..replica of {}",
+        "Lost my last slot during slot migration. Reconfiguring myself as a replica of b2b2b2b2",
+        emit_slots_taken,
+    ),
+    on(
         "A failover occurred in shard ..to node {}",
         "A failover occurred in shard 5e5e5e5e; node b2b2b2b2 () lost 5461 slot(s) to node d4d4d4d4 () with a config epoch of 7",
         |cx, [id, ..]| cx.emit_symptom(SymptomKind::Notice(Notice::ShardTakenOver), Some(id)),
@@ -145,6 +166,10 @@ fn emit_slots_taken(cx: &mut ParseContext, [id, ..]: Captures) {
     // The replicas of the former master log the same line.
     let notice = if role_letter(&cx.line) == Some('S') { Notice::ShardTakenOver } else { Notice::SlotsTaken };
     cx.emit_symptom(SymptomKind::Notice(notice), Some(id));
+}
+
+fn emit_told_to_follow(cx: &mut ParseContext, _: Captures) {
+    cx.emit_symptom(SymptomKind::ToldToFollow, None);
 }
 
 fn emit_master_timeout(cx: &mut ParseContext, _: Captures) {

@@ -64,6 +64,8 @@ pub enum SymptomKind {
     ConfigUpdate(Option<MemberId>),
     /// A sentinel told the peer, which claimed to be a master, to become a replica.
     Demoted,
+    /// A Redis server carried out a `REPLICAOF` command, which ends its role if it was a master.
+    ToldToFollow,
     /// The replica that a sentinel selected didn't become the master within the failover timeout.
     PromotionTimedOut,
     /// The peer sent a message that only a leader sends, but in a term that is over.

@@ -1,6 +1,6 @@
 //! Parsing shared by Kafka's two modes: the `[Controller id=1]` prefix of a message, and a server's start and stop.
 //!
-//! Untested: no Kafka log was recorded. The patterns are checked against Kafka's source, from 0.10 to 4.0.
+//! Untested: no Kafka log was recorded. The patterns are checked against Kafka's source, from 0.10 to 4.2.
 
 use crate::parse::LogEventKind;
 use crate::parse::context::ParseContext;
@@ -28,6 +28,9 @@ const NODE_COMPONENTS: &[&str] = &[
     "NodeToControllerChannelManager",
     "BrokerToControllerChannelManager",
 ];
+
+/// The components that stand for the whole process.
+const SERVERS: &[&str] = &["Kafka", "KafkaServer", "KafkaRaftServer", "BrokerServer", "ControllerServer"];
 
 /// The prefix that Kafka puts before a message, such as `[RaftManager id=1]` or `[Kafka Server 1],`.
 #[derive(Clone, Copy)]
@@ -67,15 +70,21 @@ pub fn is_kafka(line: &LogLine, context: Option<Context>) -> bool {
 }
 
 pub const PATTERNS: &[Pattern] = &[
-    on("Registered kafka:type=kafka.Log4jController", "Registered kafka:type=kafka.Log4jController MBean", |cx, _| {
-        cx.emit(LogEventKind::Started)
-    }),
+    // Recent versions put the name in backticks.
+    on(
+        "Registered ..kafka:type=kafka.Log4jController",
+        "Registered kafka:type=kafka.Log4jController MBean",
+        |cx, _| cx.emit(LogEventKind::Started),
+    ),
     on("Terminating process due to signal", "Terminating process due to signal SIGTERM", |cx, _| emit_shutdown(cx)),
     on("Starting controlled shutdown", "Starting controlled shutdown", |cx, _| emit_shutdown(cx)),
     on("shutting down$", "shutting down", |cx, _| {
-        // Every thread logs this as well.
+        // Every thread logs this as well. The controller stops a `RequestSendThread` whenever it loses a broker.
         let message = cx.line.message();
-        if split_context(&message).0.is_some_and(|context| context.node.is_some()) {
+        if split_context(&message)
+            .0
+            .is_some_and(|context| context.node.is_some() && SERVERS.contains(&context.component))
+        {
             emit_shutdown(cx);
         }
     }),

@@ -1,7 +1,7 @@
 //! Parser for Kafka's KRaft controller quorum: `[RaftManager id=1] Completed transition to Leader(..) from ..`.
 //!
-//! Untested: the patterns are checked against `QuorumState`, the state classes and `QuorumController` in Kafka 3.3 and
-//! 3.9, and against `ProspectiveState`, which Kafka 4.0 added for PreVote.
+//! Untested: the patterns are checked against `QuorumState`, the state classes and `QuorumController` in Kafka 3.3,
+//! 3.9 and 4.2.
 
 use super::kafka_common::{Context, VERSION_PREFIXES, is_kafka, parse_with, split_context};
 use crate::parse::context::ParseContext;
@@ -84,10 +84,14 @@ pub const PATTERNS: &[Pattern] = &[
     ),
     on(
         "..at epoch {} in ..Renouncing leadership and reverting",
-        "createTopics: event failed with IllegalStateException at epoch 7 in 90 microseconds. Renouncing leadership and reverting",
+        "createTopics: event failed with IllegalStateException (treated as UnknownServerException) at epoch 7 in 90 \
+         microseconds. Renouncing leadership and reverting to the last committed offset 700.",
         |cx, [epoch, ..]| {
-            cx.emit_leader_activity();
-            cx.emit_fatal_error(false);
+            // This exception only means that the Raft client had lost leadership first (`EventHandlerExceptionInfo`).
+            if !contains("NotLeaderException", cx.line.text) {
+                cx.emit_leader_activity();
+                cx.emit_fatal_error(false);
+            }
             emit_step_down(cx, parse_number(epoch), StepDownReason::Unknown);
         },
     ),
@@ -200,7 +204,7 @@ fn intern_node(cx: &mut ParseContext, node: u64) -> MemberId {
     cx.names.intern(&node.to_string())
 }
 
-/// Parses `Completed transition to NEW from OLD`. Kafka 3.3 logs only the new state.
+/// Parses `Completed transition to NEW from OLD`. Older versions log only the new state.
 fn parse_transition(cx: &mut ParseContext) {
     let message = cx.line.message();
     let Some((_, states)) = split_around("ransition to ", &message) else { return };

@@ -1,5 +1,5 @@
 //! Parser for Kubernetes leader election in the Python client and in client-go (tools/leaderelection), which most
-//! controllers use. Since version 0.32, client-go puts the lease and its holder in fields.
+//! controllers use. Since version 0.35, client-go puts the lease and its holder in fields.
 
 use super::lease_names::{name_lease, name_lost_lease};
 use crate::parse::context::ParseContext;
@@ -74,22 +74,17 @@ pub const PATTERNS: &[Pattern] = &[
         cx.source.leases.lost = None;
         cx.emit(Kind::Started);
     }),
-    on("..lock is held by and has not yet expired", "Lock is held by and has not yet expired", |cx, _| {
-        if let Some(holder) = cx.line.field("holder") {
-            saw_holder(cx, &holder);
-        }
-    })
-    .with_fields(&[("lock", "ops/widgets"), ("holder", "pod-2")]),
     on("..lock is held by {} and", "lock is held by pod-2 and has not yet expired", |cx, [holder, ..]| {
         saw_holder(cx, holder);
     }),
-    on("..lease is held by", "Lease is held by and has not yet expired", |cx, _| {
+    on("..lease is held ..has not yet expired", "Lease is held by and has not yet expired", |cx, _| {
         if let Some(holder) = cx.line.field("holder") {
             saw_holder(cx, &holder);
         }
     })
     .with_fields(&[("lock", "ops/widgets"), ("holder", "pod-2")]),
     on("..error initially creating leader election record", "error initially creating leader election record", ignore),
+    on("..error initially creating lease lock", "Error initially creating lease lock", ignore).with_fields(LOCK),
     on("..failed to acquire lease", "failed to acquire lease ops/widgets", |cx, _| name_lease(cx)),
     on("..successfully acquired lease", "successfully acquired lease ops/widgets", acquired),
     on("..successfully renewed lease", "Successfully renewed lease", |cx, _| {

@@ -132,7 +132,7 @@ pub const PATTERNS: &[Pattern] = &[
     ),
 ];
 
-/// The meta group's Raft messages, which appear only at debug level. Each follows a prefix such as
+/// The meta group's Raft messages, most of which appear only at debug level. Each follows a prefix such as
 /// `RAFT [fjFyEjc1 - _meta_] `.
 pub const RAFT_PATTERNS: &[Pattern] = &[
     on(
@@ -203,6 +203,8 @@ pub const RAFT_PATTERNS: &[Pattern] = &[
             }
         },
     ),
+    // The server stops its member of the group.
+    on("Critical write error: ", "Critical write error: input/output error", |cx, _| cx.emit_fatal_error(false)),
     on("Being asked to stepdown", "Being asked to stepdown", |cx, _| cx.emit(Kind::Handover { to: None })),
     on(
         "..leadership transfer",

@@ -145,7 +145,7 @@ pub const PATTERNS: &[Pattern] = &[
     on("no action. ", "no action.  i am a secondary and i am following a leader", ignore),
     on("following {} leader after trying", "following new leader after trying and failing to obtain lock", ignore),
     on("following a different leader", "following a different leader because i am not the healthiest node", ignore),
-    on("..leader race", "Postgresql is not allowed to take part in the leader race", ignore),
+    on("..leader race", "not healthy enough for leader race", ignore),
     // A replica's own timeline may be behind the primary's.
     on("Local timeline={} ", "Local timeline=2 lsn=0/3000060", |_, _| ()),
     on("primary_timeline={}", "primary_timeline=2", in_timeline),

@@ -28,6 +28,7 @@ const KEYWORDS: &[&str] = &[
     "as failing",
     "Needed quorum",
     "Manual failover",
+    "Forced failover",
     "failover occurred in shard",
     "Reconfiguring myself",
 ];
@@ -110,18 +111,24 @@ pub const PATTERNS: &[Pattern] = &[
         "Configuration change detected. Reconfiguring myself as a replica of d4d4d4d4",
         reconfigure,
     ),
-    on("Before turning into a replica", "Before turning into a replica, using my own master parameters", |cx, _| {
+    // Redis 4 says `slave`.
+    on("Before turning into a ", "Before turning into a replica, using my own master parameters", |cx, _| {
         cx.source.is_leader |= was_master(cx, &cx.line.message());
         step_down(cx);
     })
     .generic(),
     on("Manual failover user request", "Manual failover user request accepted.", handover),
     on("Manual failover requested by {} {}.", "Manual failover requested by replica d4d4d4d4.", |cx, [_, id, ..]| {
-        let to = Some(cx.names.intern(id));
-        cx.emit_leader_activity();
-        cx.emit(Kind::Handover { to });
+        request_handover(cx, id)
     }),
     on("Forced failover user request", "Forced failover user request accepted.", handover),
+    // Since Valkey 9, a master can ask a replica to take over when it shuts down.
+    on("Forced failover master request", "Forced failover master request accepted.", handover),
+    on(
+        "Perform auto failover to replica {} on shutdown",
+        "Perform auto failover to replica d4d4d4d4 on shutdown.",
+        |cx, [id, ..]| request_handover(cx, id),
+    ),
     on(
         "Start of election delayed",
         "Start of election delayed for 700 milliseconds (rank #0, offset 14).",
@@ -197,6 +204,13 @@ fn ready(cx: &mut ParseContext, _: Captures) {
 
 fn handover(cx: &mut ParseContext, _: Captures) {
     cx.emit(Kind::Handover { to: Some(cx.source.writer) });
+}
+
+/// Records that the writer, a master, is handing over to the replica `id`.
+fn request_handover(cx: &mut ParseContext, id: &str) {
+    let to = Some(cx.names.intern(id));
+    cx.emit_leader_activity();
+    cx.emit(Kind::Handover { to });
 }
 
 fn deny_vote(cx: &mut ParseContext, [id, ..]: Captures) {

@@ -25,6 +25,11 @@ pub const SERVER_PATTERNS: &[Pattern] = &[
         cx.source.port = Some(port.into());
         cx.emit(Kind::Started);
     }),
+    // The first lines of a crash report (debug.c).
+    on("Redis {} crashed by signal", "Redis 7.4.1 crashed by signal: 11, si_code: 1", crashed),
+    on("Valkey {} crashed by signal", "valkey 9.1.0 crashed by signal: 11, si_code: 1", crashed),
+    on("=== ASSERTION FAILED ===", "=== ASSERTION FAILED ===", crashed).generic(),
+    on("Guru Meditation: ", "Guru Meditation: Redis aborting for OUT OF MEMORY. Allocating 1073741824 bytes!", crashed),
     // Untested: Redis 7, server.c, `sigShutdownHandler` and `prepareForShutdown`.
     on("User requested shutdown", "User requested shutdown...", |cx, _| cx.emit(Kind::ShutdownRequested)),
     on("Received SIGTERM", "Received SIGTERM scheduling shutdown...", |cx, _| cx.emit(Kind::ShutdownRequested)),
@@ -154,6 +159,13 @@ fn started(cx: &mut ParseContext, _: Captures) {
     (cx.source.has_followers, cx.source.timed_out) = (false, false);
 }
 
+fn crashed(cx: &mut ParseContext, _: Captures) {
+    // The server outlives a child process that crashes while it saves the data.
+    if role_letter(&cx.line) != Some('C') {
+        cx.emit_fatal_error(false);
+    }
+}
+
 fn connecting(cx: &mut ParseContext, [master, ..]: Captures) {
     cx.source.leader = Some(cx.names.intern(master));
     if std::mem::take(&mut cx.source.timed_out) {
@@ -181,7 +193,7 @@ fn link_replication_id(cx: &mut ParseContext, master: MemberId, id: &str) {
 /// Whether the line reveals that a server of unknown role was a master (Redis, replication.c,
 /// `replicationCacheMasterUsingMyself`).
 pub fn was_master(cx: &ParseContext, text: &str) -> bool {
-    text.starts_with("Before turning into a replica") && !cx.source.has_role
+    text.starts_with("Before turning into a ") && !cx.source.has_role
 }
 
 /// The member id for the address `host:port`, registered on first use.

@@ -134,6 +134,45 @@ fn only_the_raft_clients_connection_errors_explain_failed_kraft_elections() {
 }
 
 #[test]
+fn a_thread_that_shuts_down_is_not_a_broker_that_shuts_down() {
+    let elected = "00:00,000 [Controller id=1] 1 successfully elected as the controller";
+    let with = |line| cause(&controller(&[elected, line, "05:00,100 [Controller id=1] Resigned"]));
+    assert_eq!(with("05:00,000 [RequestSendThread controllerId=1] Shutting down"), "unknown");
+    assert_eq!(with("05:00,000 [KafkaServer id=1] shutting down"), "shutdown");
+    assert_eq!(with("05:00,000 [Kafka Server 1], shutting down"), "shutdown");
+}
+
+#[test]
+fn a_write_that_fails_after_a_lost_election_is_not_a_fatal_error() {
+    let with = |exception: &str| {
+        let failure = format!(
+            "05:00,000 [QuorumController id=1] createTopics: event failed with {exception} at epoch 7 in 90 \
+             microseconds. Renouncing leadership and reverting to the last committed offset 700."
+        );
+        cause(&kraft(&["00:00,000 [QuorumController id=1] Becoming the active controller at epoch 7, next", &failure]))
+    };
+    assert_eq!(with("NotLeaderException (treated as NotControllerException)"), "unknown");
+    assert_eq!(with("IllegalStateException (treated as UnknownServerException)"), "fatal_error");
+}
+
+#[test]
+fn kafka_4_timeouts_and_startups_are_read() {
+    let timeout = kraft(&["00:00,000 [RaftManager id=1] Transitioning to Prospective state due to fetch timeout"]);
+    assert_eq!(cause(&timeout), "no_leader_contact");
+    let mismatch = kraft(&[
+        "00:00,000 [RaftManager id=1] A replica ReplicaKey(id=2, directoryId=AAAA) sent a voter key (Optional[ReplicaKey(id=1, directoryId=BBBB)]) in the VOTE request that doesn't match the local key (OptionalInt[1], CCCC); rejecting the vote",
+    ]);
+    assert_eq!(cause(&mismatch), "not_a_voter");
+    let restart = kraft(&[
+        "00:00,000 [QuorumController id=1] In the new epoch 7, the leader is 2.",
+        "05:00,000 Registered `kafka:type=kafka.Log4jController` MBean",
+        "05:01,000 [QuorumController id=1] In the new epoch 7, the leader is 2.",
+    ]);
+    let story = summarize(&restart)["story"].to_string();
+    assert!(story.contains("restarted at 10:05:00"), "{story}");
+}
+
+#[test]
 fn the_target_of_a_request_is_not_its_writer() {
     let text = "[2024-03-12 10:00:00,000] INFO [Controller id=7, targetBrokerId=5] Node 5 disconnected. (org.apache.kafka.clients.NetworkClient)
 [2024-03-12 10:00:00,001] WARN [RequestSendThread controllerId=7] Controller 7's connection to broker k5:9092 was unsuccessful (kafka.controller.RequestSendThread)\n";

@@ -3,6 +3,7 @@
 
 mod advice;
 mod causes;
+mod current_releases;
 mod incomplete_changes;
 mod kafka;
 mod notices;

@@ -43,3 +43,29 @@ fn a_requested_takeover_is_not_simulated_as_a_crash() {
 fn a_primary_that_retakes_its_own_lock_is_not_a_takeover() {
     assert_eq!(cause(&patroni(&["00:10,000 INFO: promoted self to leader because I had the session lock"])), "none");
 }
+
+const NOT_PROMOTED: [&str; 3] = [
+    "06:00,000 INFO: Lock owner: pg-a; I am pg-a",
+    "06:08,000 ERROR: failed to update leader lock",
+    "06:08,100 INFO: not promoting because failed to update leader lock in DCS",
+];
+
+/// patroni/patroni#2375
+#[test]
+fn a_second_failure_to_update_the_lock_is_given_as_the_reason_for_not_promoting() {
+    let demotion = [
+        "00:00,000 INFO: Lock owner: pg-a; I am pg-a",
+        "00:10,000 ERROR: failed to update leader lock",
+        "00:10,000 INFO: Demoting self (immediate-nolock)",
+        "00:12,000 INFO: demoted self because failed to update leader lock in DCS",
+    ];
+    let story = summarize(&(patroni(&demotion) + &patroni(&NOT_PROMOTED)))["story"].to_string();
+    let reason = "without serving as primary. Patroni didn't promote pg-a because it couldn't update the leader lock.";
+    assert!(story.contains(reason), "{story}");
+}
+
+#[test]
+fn a_failure_to_update_the_lock_is_reported_with_what_followed() {
+    assert_says(&diagnose(&patroni(&NOT_PROMOTED))["text"], &["at 10:06:08.000, so Patroni didn't promote it"]);
+    assert_says(&diagnose(&patroni(&NOT_PROMOTED[..2]))["text"], &["no line that shows what followed"]);
+}

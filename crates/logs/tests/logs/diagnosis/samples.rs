@@ -3,8 +3,9 @@
 use crate::recorded::parse_logs;
 use conclave_logs::samples::{Template, symptom_tables};
 
-/// These patterns only keep a later, shorter one from matching, depend on the stack trace below them, or need JSON.
-const IGNORED: [&str; 6] = [
+/// These patterns only keep a later, shorter one from matching, depend on a neighboring line, or need JSON.
+const IGNORED: [&str; 7] = [
+    "Cluster is currently down: I am part of a minority partition",
     "request stats$",
     "rejected connection on client endpoint",
     "failed to contact quorum",

@@ -16,7 +16,7 @@ pub const PATTERNS: &[Pattern] = &[
         cx.emit(Kind::Started);
     })
     .generic(),
-    on("..as node ID$", "generated random ID as node ID", |cx, _| {
+    on("..as node ID$", "Using random ID as node ID", |cx, _| {
         if let Some(id) = cx.line.field("id") {
             cx.add_alias(cx.source.owner, &id);
         }
@@ -47,7 +47,8 @@ pub const PATTERNS: &[Pattern] = &[
         }
     }),
     on("post-unseal setup failed", "post-unseal setup failed", |cx, _| release_lock(cx)),
-    on("stopping raft active node", "stopping raft active node", |cx, _| emit_serving(cx)),
+    // OpenBao's standby nodes log this too (vault/ha.go, which calls `preSeal` before a standby serves reads).
+    on("stopping raft active node", "stopping raft active node", ignore),
     on("..transferred leadership", "transferred leadership", |cx, _| {
         let to = cx.line.field("to_peer_addr").map(|to| cx.names.intern(&to));
         // This line is logged after the transfer has finished.

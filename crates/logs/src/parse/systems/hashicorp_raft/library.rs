@@ -110,7 +110,13 @@ pub const PATTERNS: &[Pattern] = &[
     on("updating configuration", "updating configuration", update_configuration)
         .with_fields(&[("command", "AddVoter"), ("server-id", "n4")])
         .generic(),
-    on("failed to commit logs", "failed to commit logs", |cx, _| emit_serving(cx)),
+    on("failed to commit logs", "failed to commit logs", |cx, _| {
+        emit_serving(cx);
+        // The leader couldn't write to its own log, and becomes a follower. One that is stopping may have closed it.
+        if !cx.emitted_within(30 * SECOND, |kind| kind == Kind::ShutdownRequested) {
+            cx.emit_fatal_error(false);
+        }
+    }),
     on("failed to heartbeat to", "Failed to heartbeat to 10.0.0.2:8300: connection refused", replication_failed),
     on("failed to appendEntries to", "failed to appendEntries to", replication_failed).with_fields(PEER),
     on("failed to contact quorum", "failed to contact quorum of nodes, stepping down", |cx, _| {
@@ -292,8 +298,12 @@ fn refuse_vote(cx: &mut ParseContext, [candidate, leader, ..]: Captures) {
     if !candidate.is_empty() {
         let candidate = cx.names.intern(candidate);
         cx.add_peer(candidate);
-        let has_leader = cx.line.message().contains("have a leader");
-        let reason = if has_leader { RefusalReason::HasLeader } else { RefusalReason::VotedOrBehind };
+        let reason = match cx.line.message() {
+            message if message.contains("have a leader") => RefusalReason::HasLeader,
+            message if message.contains("since our last") => RefusalReason::VotedOrBehind,
+            // The candidate isn't a voter in the writer's configuration.
+            _ => RefusalReason::Unknown,
+        };
         cx.emit(Kind::RefusedVote { candidate, term: None, reason });
     }
     let field = address_field(cx, "leader");
