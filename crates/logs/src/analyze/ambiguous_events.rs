@@ -155,7 +155,10 @@ pub fn drop_doubtful_events(system: &System, sources: &[LogSource], events: &mut
     let misplaced: BTreeSet<LineRef> = sources.iter().flat_map(misplaced_lines).collect();
     let starts = events.iter().filter(|event| event.kind == LogEventKind::Started);
     let starts: BTreeSet<(usize, LogTime)> = starts.map(|event| (event.source, event.at)).collect();
+    let joined =
+        if system.has_anonymous_lines { logs_with_conflicting_roles(sources, events) } else { BTreeSet::new() };
     events.retain(|event| match event.kind {
+        LogEventKind::ActedAsLeader if joined.contains(&event.source) => false,
         LogEventKind::Started => !misplaced.contains(&event.line),
         // A sentinel is never a master, so another process wrote the line.
         LogEventKind::ActedAsLeader => {
@@ -170,6 +173,19 @@ pub fn drop_doubtful_events(system: &System, sources: &[LogSource], events: &mut
         }
         _ => true,
     });
+}
+
+/// The indices of the logs that may join a leader's lines with a follower's: their file is the whole input, its lines are out
+/// of order, and no line records a change from one role to the other.
+fn logs_with_conflicting_roles(sources: &[LogSource], events: &[LogEvent]) -> BTreeSet<usize> {
+    let sources_with = |is_wanted: fn(LogEventKind) -> bool| -> BTreeSet<usize> {
+        events.iter().filter(|event| is_wanted(event.kind)).map(|event| event.source).collect()
+    };
+    let followers = sources_with(|kind| matches!(kind, LogEventKind::LostLeader { .. }));
+    let leaders = sources_with(|kind| matches!(kind, LogEventKind::BecameLeader { .. } | LogEventKind::SteppedDown(_)));
+    let is_one_file = sources.iter().all(|source| source.file == sources[0].file);
+    let is_reordered = |index: &usize| is_one_file && !sources[*index].line_refs.is_sorted();
+    followers.difference(&leaders).copied().filter(is_reordered).collect()
 }
 
 /// Drops the `Started` events that follow a sign of a running process too closely to be restarts.

@@ -5,11 +5,9 @@ use super::outages::{Outage, find_outages};
 use super::tenure::{StartEvidence, Tenure};
 use crate::line_ref::LineRef;
 use crate::parse::{LogEvent, LogEventKind, MemberId};
+use crate::split::MAX_JOINED_LINES;
 use crate::time::LogTime;
 use std::collections::BTreeSet;
-
-/// Longer logs that were joined can be split reliably.
-const MAX_JOINED_LINES: usize = 50;
 
 /// Whether members or lines may be missing from `log`. That is assumed unless the logs of all members begin at startup
 /// and account for every leader and term that they mention.
@@ -26,7 +24,13 @@ pub fn may_hide_writer(log: &ClusterLog, tenures: &[Tenure]) -> bool {
     let has_finding =
         || !tenures.is_empty() || log.events.iter().any(|event| event.kind == LogEventKind::ShutdownRequested);
     let has_restart = || !log.process_starts.is_empty() || find_outages(log).iter().any(is_restart);
-    log.files.len() == 1 && lacks_prefixes && (log.system.has_anonymous_lines && has_finding() || has_restart())
+    // Lines that merely show a leader at work rarely name their writer.
+    let rests_on_activity = |tenure: &Tenure| {
+        !tenure.reported_by_peers && tenure.start_evidence == StartEvidence::Observed && tenure.end.is_none()
+    };
+    let is_doubtful = log.system.has_anonymous_lines && has_finding()
+        || log.system.names_writer_at_startup && tenures.iter().any(rests_on_activity);
+    log.files.len() == 1 && lacks_prefixes && (is_doubtful || has_restart())
 }
 
 /// Whether the log of `member` is a short, reordered excerpt that is the whole input. It may be several members' lines.

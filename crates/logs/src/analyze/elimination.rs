@@ -102,9 +102,9 @@ pub fn identify_by_elimination(system: &System, names: &mut MemberNames, sources
         .map(|event| event.at)
         .max();
     for &log in followers.difference(&former_leaders) {
-        // A log that ends before the last change of leader may be that leader's.
-        let own = sources.iter().filter(|source| names.resolve(source.owner) == log);
-        if logs.contains(&log) && own.filter_map(LogSource::last_time).max() < last_change {
+        // Unless it shows a follower after the last change of leader, a log may be that leader's.
+        let follows = |event: &&LogEvent| named_leader(event.kind).is_some() && names.resolve(event.member) == log;
+        if logs.contains(&log) && events.iter().filter(follows).map(|event| event.at).max() < last_change {
             return;
         }
         peer_pairs.extend(leaders.iter().map(|&leader| (log, leader)));

@@ -185,6 +185,7 @@ pub fn own_claims(log: &ClusterLog) -> Vec<Claim> {
             if kind.term() == claim.tenure.term && !log.system.is_complete {
                 claim.end = Some(undate_late_role_change(log, &claim.tenure, (at, end)));
             }
+            claim.end = claim.end.map(|end| end_by_own_vote(log, &claim.tenure, end));
             // A prospective leader that never gathered a quorum did not serve.
             let is_prospective = claim.tenure.leader_kind == LeaderKind::Prospective;
             if !is_prospective && end != TenureEnd::SteppedDown(StepDownReason::NeverServed) {
@@ -215,6 +216,17 @@ pub fn undate_late_role_change(log: &ClusterLog, tenure: &Tenure, end: (LogTime,
         (at, TenureEnd::Followed) if is_late(at) => (at, TenureEnd::Lost),
         _ => end,
     }
+}
+
+/// Replaces `end` with a mere bound if the leader voted for another member well before it. The lines about its step-down
+/// are missing in that case, and `end` is some later event, such as a restart.
+pub fn end_by_own_vote(log: &ClusterLog, tenure: &Tenure, end: (LogTime, TenureEnd)) -> (LogTime, TenureEnd) {
+    let votes_for_other = |event: &&LogEvent| matches!(event.kind, LogEventKind::Voted { candidate, pre_vote: false, .. } if candidate != tenure.leader);
+    // In other systems, a leader may vote, or resend an old vote.
+    let must_step_down = log.system.uses_quorum && !log.system.resends_messages && end.1 == TenureEnd::Followed;
+    let mut earlier =
+        log.events_of(tenure.leader, tenure.last_seen.at).take_while(|event| event.at < end.0 - SLACK / 2);
+    earlier.find(votes_for_other).filter(|_| must_step_down).map_or(end, |vote| (vote.at, TenureEnd::Lost))
 }
 
 /// Whether another member also considered itself elected at about the time that `claim` begins.

@@ -8,6 +8,9 @@ use crate::parse::{Failure, LogEvent, LogEventKind, MemberId, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
+/// An election with a quorum usually succeeds within this time.
+pub const ROUND_TIME: LogTime = SECOND;
+
 /// A cause with the lines that support it.
 pub type Explanation = (Cause, Vec<LineRef>);
 
@@ -77,6 +80,13 @@ impl Evidence<'_> {
         let failures = named.iter().map(|&(peer, (failure, ..))| (failure, Some(peer))).collect();
         Some((Cause::Connections { member, failures }, lines))
     }
+}
+
+/// Keeps the `failures` that outlast an election round that began at `start`. Despite the others, that round may have
+/// succeeded with members that the lines don't mention.
+pub fn retain_lasting(failures: &mut Failures, start: LogTime) {
+    failures
+        .retain(|_, (failure, at, _)| failure.is_rejection() || *failure == Failure::Dns || *at > start + ROUND_TIME);
 }
 
 /// Lists all `failures` of `member`, without judging whether they are a cause. `None` if there are none.

@@ -1,11 +1,11 @@
 //! Finds the periods in which members tried and failed to elect a leader, and explains them.
 
 use super::Evidence;
-use super::connections::{Explanation, explain_failures};
+use super::connections::{Explanation, ROUND_TIME, explain_failures, retain_lasting};
 use super::finding::{Attempts, Cause, Finding, Incident};
 use crate::analyze::SLACK;
 use crate::line_ref::LineRef;
-use crate::parse::{Failure, LeaderKind, LogEvent, LogEventKind, MemberId, RefusalReason, SymptomKind};
+use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, RefusalReason, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,8 +15,6 @@ const STARTUP_TIME: LogTime = 60 * SECOND;
 const MIN_ROUNDS: usize = 3;
 /// The longest pause between two attempts. Redis Sentinel waits for twice its failover timeout of 3 minutes.
 const MAX_RETRY_DELAY: LogTime = 420 * SECOND;
-/// An election with a quorum usually succeeds within this time.
-const ROUND_TIME: LogTime = SECOND;
 /// How long before the first failed election its cause may have been logged.
 const LOOKBACK: LogTime = 15 * SECOND;
 
@@ -168,13 +166,15 @@ impl Evidence<'_> {
         }
         // A single round may have succeeded in lines that are missing, unless its obstacle outlasts it.
         let is_single_round = candidacy.rounds() < 2 && candidacy.failures.is_empty();
-        let outlasts_round = |at: LogTime| !is_single_round || at > first.at + ROUND_TIME;
-        failures
-            .retain(|_, (failure, at, _)| failure.is_rejection() || *failure == Failure::Dns || outlasts_round(*at));
+        if is_single_round {
+            retain_lasting(&mut failures, first.at);
+        }
         let explanation = (self.reported_obstacle(member, period.from, end))
             .or_else(|| self.missing_sentinels(member, first.at, last.at))
             .or_else(|| self.explain_missing_quorum(member, &failures))
-            .or_else(|| self.members_down(first.at, last.at).filter(|_| outlasts_round(end)));
+            .or_else(|| {
+                self.members_down(first.at, last.at).filter(|_| !is_single_round || end > first.at + ROUND_TIME)
+            });
         if let Some((cause, lines)) = explanation {
             return Some(vec![finding(incident, (cause, [lines, attempt_lines].concat()))]);
         }

@@ -1,7 +1,7 @@
 //! Explains logs that show no leader change and no failed election, from the conditions that the members state.
 
 use super::Evidence;
-use super::connections::explain_failures;
+use super::connections::{explain_failures, retain_lasting};
 use super::finding::{Cause, Finding, Incident};
 use super::warnings::MAX_EXCERPT_SPAN;
 use crate::line_ref::LineRef;
@@ -199,7 +199,10 @@ impl Evidence<'_> {
 
     /// The connection errors of a member without a leader, if they cover enough peers to cost it the quorum.
     fn missing_peers(&self, stated: &Stated) -> Option<(Cause, Vec<LineRef>)> {
-        let failures = self.failures(stated.member, stated.first - self.lead_time(), self.log.last, self.log.last);
+        let mut failures = self.failures(stated.member, stated.first - self.lead_time(), self.log.last, self.log.last);
+        if stated.notice == Notice::StoppedFollowing {
+            retain_lasting(&mut failures, stated.first);
+        }
         self.explain_missing_quorum(stated.member, &failures)?;
         explain_failures(stated.member, &failures)
     }

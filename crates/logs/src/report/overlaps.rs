@@ -28,6 +28,8 @@ impl Reporter<'_> {
                 let is_stale = tenure.resumed || self.is_returning_stale_leader(tenure);
                 let (replaced, successor) =
                     if is_stale || start(tenure) < start(other) { (tenure, other) } else { (other, tenure) };
+                // Before its log begins, the replaced leader may have been down.
+                let from = self.log.line_after(replaced.leader, LogTime::MIN).map_or(from, |first| first.max(from));
                 let until = end(tenure).min(end(other));
                 // A replaced Redis master logs nothing while it waits for a sentinel to demote it.
                 let is_end_shown = self.log.system.is_complete || self.is_demotion_dated(replaced);

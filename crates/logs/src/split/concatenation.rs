@@ -27,6 +27,9 @@ const MAX_UNNAMED_PAUSE: LogTime = SECOND;
 /// A log of up to this many lines can look like a few stray lines in its neighbor.
 const MAX_SHORT_LOG: usize = 10;
 
+/// Longer logs that were joined can be split reliably.
+pub const MAX_JOINED_LINES: usize = 50;
+
 /// The index of the first line of each log in `lines`, starting with 0. Interleaved logs count as one. A new
 /// PID without a startup belongs to another log if it appears within `max_gap`. Unless the file `is_sole` in the input, it
 /// takes another writer or PID to split it. `rarely_names_writer` means that a member's excerpt often has no line that names it.
@@ -79,7 +82,7 @@ pub fn attributable_lines(lines: &[OrderClue], log: Range<usize>) -> Range<usize
         |range: Range<usize>| lines[range].chunk_by(|one, other| one.at == other.at).take(MAX_SHORT_LOG + 1).count();
     let is_possible_boundary = |index: usize, unnamed: Range<usize>| {
         let goes_back = match is_split || count_times(unnamed) <= MAX_SHORT_LOG {
-            true => steps_back(&lines[..log.end], index),
+            true => steps_back(&lines[..log.end], index) || is_split && is_jump(lines, index),
             false => is_jump(lines, index) && !is_stray(&lines[log.clone()], index - log.start),
         };
         goes_back && !(has_pids && is_same_process(&lines[log.start..index], &lines[index..log.end]))
@@ -132,7 +135,11 @@ fn attributable_anonymous_lines(lines: &[OrderClue], log: Range<usize>) -> Range
     let from = from.unwrap_or(log.start);
     let mut bottom = (from + 1..log.end).rev().take(MAX_STRAY_LINES);
     let until = bottom.find(|&index| index - from > MAX_STRAY_LINES && lines[index].at < lines[from].at - SECOND);
-    let until = until.unwrap_or(log.end);
+    let mut until = until.unwrap_or(log.end);
+    // In a concatenation, any other step back may be the top of another short log.
+    if log.len() < lines.len() && log.len() <= MAX_JOINED_LINES {
+        until = (from + 1..until).find(|&index| is_jump(lines, index)).unwrap_or(until);
+    }
     from..hidden_start(lines, from..until).unwrap_or(until)
 }
 

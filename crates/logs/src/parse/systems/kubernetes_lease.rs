@@ -229,7 +229,9 @@ fn python_follower(cx: &mut ParseContext, [id, ..]: Captures) {
     } else if was_waiting && !has_held_lease && pause >= PYTHON_RETRY_TIME && was_steady(cx) {
         cx.emit(Kind::Started);
     } else {
-        cx.source.disconnected_at = (cx.source.is_leader && !was_waiting && was_steady(cx)).then_some(cx.at);
+        // In a filtered log, the lines that show a paused holder resuming may be missing.
+        let is_unfiltered = cx.source.has_start && was_steady(cx);
+        cx.source.disconnected_at = (cx.source.is_leader && !was_waiting && is_unfiltered).then_some(cx.at);
         cx.emit(Kind::BecameFollower { leader: None, term: None });
     }
 }
