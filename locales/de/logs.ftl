@@ -297,6 +297,11 @@ report-attribution =
         [one] Conclave nimmt an, dass alle diese Zeilen von einem Mitglied stammen.
        *[other] Zeilen, die ihren Urheber nicht nennen, wurden nach ihrer Position in der Datei zugeordnet.
     } Für die Logs mehrerer Mitglieder sind getrennte Dateien zuverlässiger.
+report-skipped-changes =
+    Conclave hat { $count ->
+        [one] eine Zeile übersprungen, die einen Leader-Wechsel zeigen könnte, weil unklar ist, von welchem Mitglied sie stammt.
+       *[other] einige Zeilen übersprungen, die einen Leader-Wechsel zeigen könnten, weil unklar ist, von welchem Mitglied sie stammen.
+    }
 report-absent-members =
     { $count ->
         [one] Kein Log ließ

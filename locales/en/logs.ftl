@@ -298,6 +298,11 @@ report-attribution =
         [one] The report assumes that one member wrote all of these lines.
        *[other] Lines that don't name their writer were attributed by their position in the file.
     } For several members, provide a separate file for each.
+report-skipped-changes =
+    Conclave skipped { $count ->
+        [one] a line that may show a change of leader, because it can't tell which member wrote that line.
+       *[other] some lines that may show a change of leader, because it can't tell which member wrote them.
+    }
 report-absent-members =
     No { $count ->
         [one] log was

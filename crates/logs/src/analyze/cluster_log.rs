@@ -86,6 +86,8 @@ pub struct ClusterLog {
     /// Members whose logs do not say who wrote them and that no other line refers to. Each may be the same process as a
     /// member that has no log.
     pub anonymous_members: Vec<MemberId>,
+    /// The lines about a change of leadership that were skipped because their writer is unknown, with their times.
+    pub(crate) skipped_changes: Vec<(LogTime, LineRef)>,
     /// Whether some file holds several members' lines without a prefix that tells them apart.
     pub(crate) has_shared_file: bool,
     pub(crate) aliases: Aliases,

@@ -168,6 +168,8 @@ pub fn identify_lost_peers(system: &System, names: &mut MemberNames, sources: &[
             && !(one.is_leader && replicas.contains(&peer))
             && (!has_sentinels || was_master(one) || is_demoted(one))
             && one.lines.last().is_some_and(|line| line.0 > at)
+            // A log that begins after the loss may lack its own report of it.
+            && (one.first_time() < Some(at) || is_demoted(one))
             && names.origin(one.owner).is_none()
         {
             names.merge(peer, one.owner);

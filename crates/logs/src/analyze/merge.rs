@@ -120,6 +120,7 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
         system,
         version,
         has_shared_file: sources.iter().any(LogSource::shares_file),
+        skipped_changes: sources.iter().flat_map(|source| source.skipped_changes.iter().copied()).collect(),
         aliases: Aliases::new(&names, &sources, &events, &members),
         names,
         members,

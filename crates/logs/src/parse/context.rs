@@ -120,6 +120,9 @@ impl ParseContext<'_> {
                 | LogEventKind::InTerm { .. }
         );
         if self.is_writer_uncertain() && member == self.source.writer && !is_writer_independent {
+            if matches!(kind, LogEventKind::BecameLeader { .. } | LogEventKind::SteppedDown(_)) {
+                self.source.record_skipped_change(self.at, self.line_ref);
+            }
             return;
         }
         match kind {

@@ -8,6 +8,9 @@ use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
+/// A report cites only a few lines, so there is no need to keep more.
+const MAX_SKIPPED_CHANGES: usize = 100;
+
 /// A place in the input, as (index among all events, index among the source's lines).
 pub type Position = (usize, usize);
 
@@ -34,6 +37,8 @@ pub struct LogSource {
     /// Whether this source holds the lines with an unknown writer in a file that several members share: those before
     /// the first line that names its writer.
     pub is_unattributed: bool,
+    /// The first few lines about a change of leadership that were skipped because their writer is unknown.
+    pub skipped_changes: Vec<(LogTime, LineRef)>,
     /// Whether this source is one of several logs in a concatenation. It may itself hide the start of another one.
     pub is_part: bool,
     /// This source holds only the leader-specific lines of one election winner, taken from a file that several members
@@ -132,6 +137,12 @@ pub struct LogSource {
 impl LogSource {
     pub fn new(owner: MemberId, file: usize, label: &str) -> LogSource {
         LogSource { owner, writer: owner, file, label: label.into(), is_caught_up: true, ..LogSource::default() }
+    }
+
+    pub(crate) fn record_skipped_change(&mut self, at: LogTime, line: LineRef) {
+        if self.skipped_changes.len() < MAX_SKIPPED_CHANGES {
+            self.skipped_changes.push((at, line));
+        }
     }
 
     pub(crate) fn first_time(&self) -> Option<LogTime> {

@@ -3,7 +3,7 @@
 use super::reporter::Reporter;
 use super::statement::Statement;
 use super::time_format::format_duration;
-use crate::analyze::may_hide_writer;
+use crate::analyze::{SLACK, may_hide_writer};
 use crate::line_ref::LineRef;
 use crate::parse::{MemberId, NameOrigin};
 use crate::time::{LogTime, SECOND};
@@ -67,6 +67,16 @@ impl Reporter<'_> {
             statements.push(Statement::new(text, guessed().map(|tenure| tenure.first_seen.line)));
         }
         statements
+    }
+
+    /// Points out the skipped lines about a change of leadership that no tenure accounts for.
+    pub(super) fn describe_skipped_changes(&self) -> Option<Statement> {
+        let bounds = self.tenures.iter().flat_map(|tenure| [tenure.from, tenure.until]).flatten();
+        let bounds: BTreeSet<LogTime> = bounds.collect();
+        let is_unreported = |at: LogTime| bounds.range(at - SLACK..at + SLACK).next().is_none();
+        let skipped = self.log.skipped_changes.iter().filter(|(at, _)| is_unreported(*at));
+        let lines: BTreeSet<LineRef> = skipped.map(|&(_, line)| line).collect();
+        (!lines.is_empty()).then(|| Statement::new(t!("report-skipped-changes", count = lines.len()), lines))
     }
 
     /// Says how lines that name no writer were attributed, if the input is a single file that could hide another log.

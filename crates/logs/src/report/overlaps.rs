@@ -23,13 +23,15 @@ impl Reporter<'_> {
         let mut overlaps: Vec<(LogTime, LogTime, &Tenure, &Tenure)> = Vec::new();
         for tenure in self.tenures {
             if let Some(other) = previous.filter(|other| other.leader != tenure.leader) {
-                let from =
-                    if self.stayed_master(tenure, other) { start(other) } else { start(tenure).max(start(other)) };
                 let is_stale = tenure.resumed || self.is_returning_stale_leader(tenure);
                 let (replaced, successor) =
                     if is_stale || start(tenure) < start(other) { (tenure, other) } else { (other, tenure) };
                 // Before its log begins, the replaced leader may have been down.
-                let from = self.log.line_after(replaced.leader, LogTime::MIN).map_or(from, |first| first.max(from));
+                let first_line = self.log.line_after(replaced.leader, LogTime::MIN).unwrap_or(LogTime::MIN);
+                let from = match self.stayed_master(tenure, other) {
+                    true => start(other),
+                    false => start(tenure).max(start(other)).max(first_line),
+                };
                 let until = end(tenure).min(end(other));
                 // A replaced Redis master logs nothing while it waits for a sentinel to demote it.
                 let is_end_shown = self.log.system.is_complete || self.is_demotion_dated(replaced);

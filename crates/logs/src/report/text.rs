@@ -118,6 +118,7 @@ pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
     lines.extend(reporter.describe_lost_leases());
     lines.extend(reporter.describe_clocks());
     lines.extend(reporter.describe_identities());
+    lines.extend(reporter.describe_skipped_changes());
     let request = diagnosis.as_ref().and_then(|diagnosis| diagnosis.missing.as_deref());
     lines.extend(reporter.describe_coverage(request.unwrap_or_default()));
     // The limits matter only if a leader disappeared without logging why, and the diagnosis doesn't say where to look.

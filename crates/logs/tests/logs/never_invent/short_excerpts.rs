@@ -96,3 +96,15 @@ fn a_follower_that_was_cut_off_is_not_reported_as_healthy() {
         assert_report(&one_log(text.clone()), &["lost contact with the", "again at"], &["lost leadership"]);
     }
 }
+
+#[test]
+fn a_skipped_promotion_is_pointed_out() {
+    let text = "2024-03-12 10:01:37.786 UTC [41] LOG:  server process (PID 907) was terminated by signal 9: Killed
+2024-03-12 10:00:45,518 INFO: promoted self to leader by acquiring session lock
+2024-03-12 10:01:37,179 INFO: Lock owner: pg2; I am pg1
+2024-03-12 10:01:37,371 INFO: demoting self because I do not have the lock and I was a leader\n";
+    let summary = summarize(text);
+    let is_note = |text: &serde_json::Value| text.as_str().is_some_and(|text| text.contains("skipped a line"));
+    let index = summary["story"].as_array().expect("a list").iter().position(is_note).expect("a note");
+    assert_eq!(summary["citations"][index][0]["line"], 2);
+}
