@@ -5,9 +5,11 @@ use super::outages::{Outage, find_outages};
 use super::tenure::{StartEvidence, Tenure};
 use crate::line_ref::LineRef;
 use crate::parse::{LogEvent, LogEventKind, MemberId};
-use crate::split::MAX_JOINED_LINES;
 use crate::time::LogTime;
 use std::collections::BTreeSet;
+
+/// Longer logs that were joined can be split reliably.
+const MAX_JOINED_LINES: usize = 50;
 
 /// Whether members or lines may be missing from `log`. That is assumed unless the logs of all members begin at startup
 /// and account for every leader and term that they mention.

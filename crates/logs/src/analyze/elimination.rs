@@ -88,7 +88,7 @@ pub fn identify_by_elimination(system: &System, names: &mut MemberNames, sources
     };
     let followers: BTreeSet<MemberId> = events
         .iter()
-        .filter(|event| named_leader(event.kind).is_some())
+        .filter(|event| named_leader(event.kind).is_some() && !may_name_itself(system, event.kind))
         .map(|event| names.resolve(event.member))
         .collect();
     let former_leaders: BTreeSet<MemberId> = events
@@ -119,6 +119,11 @@ pub fn identify_by_elimination(system: &System, names: &mut MemberNames, sources
     if logs.iter().all(|&log| members.iter().any(|&member| !peer_pairs.contains(&(log, member)))) {
         matches.into_iter().for_each(|(log, member)| names.merge(member, log));
     }
+}
+
+/// Whether the leader that an event names may be the writer. In hashicorp/raft, a leader uses the same words as a follower.
+pub fn may_name_itself(system: &System, kind: LogEventKind) -> bool {
+    system.has_anonymous_lines && matches!(kind, LogEventKind::SawLeader { .. })
 }
 
 /// The member that an event names as its writer's leader.

@@ -254,6 +254,20 @@ pub fn drop_repeated_wins(log: &ClusterLog, claims: &mut Vec<Claim>) {
     }
 }
 
+/// Drops the claim of a part of a file that names no writer and shows no takeover, if another leadership ends at the same
+/// time. The part is probably a few misplaced lines of that leader's log.
+pub fn drop_repeated_ends(log: &ClusterLog, claims: &mut Vec<Claim>) {
+    let is_fragment = |claim: &Claim| {
+        log.has_shared_file && claim.tenure.from.is_none() && log.anonymous_members.contains(&claim.tenure.leader)
+    };
+    let ends: BTreeSet<LogTime> =
+        claims.iter().filter(|claim| !is_fragment(claim)).filter_map(|claim| Some(claim.end?.0)).collect();
+    let is_repeated = |(at, _): (LogTime, TenureEnd)| ends.range(at - SECOND..at + SECOND).next().is_some();
+    if !log.system.is_sharded {
+        claims.retain(|claim| !(is_fragment(claim) && claim.end.is_some_and(is_repeated)));
+    }
+}
+
 /// Dates the takeover of a lock holder whose election is not in the logs, if peers named another holder earlier.
 pub fn order_undated_holders(log: &ClusterLog, claims: &mut [Claim]) {
     let is_undated_report = |claim: &&Claim| claim.tenure.from.is_none() && claim.tenure.reported_by_peers;

@@ -2,6 +2,7 @@
 
 use super::cluster_log::{ClusterLog, SLACK};
 use super::coverage::may_be_joined;
+use super::elimination::may_name_itself;
 use super::leadership_claims::{Claim, end_by_own_vote, undate_late_role_change};
 use super::tenure::{StartEvidence, TRANSITION_WINDOW, Tenure, TenureEnd};
 use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, NameOrigin, ZOOKEEPER};
@@ -186,6 +187,7 @@ fn may_be_anonymous_leader(log: &ClusterLog, claims: &mut [Claim], report: &Peer
             && !is_too_new
             && (claim.tenure.leader != report.event.member
                 || may_linger
+                || may_name_itself(log.system, report.event.kind)
                 || log.system.has_anonymous_lines && may_be_joined(log, claim.tenure.leader))
             && claim.alias.is_none_or(|alias| alias == report.leader)
             && !is_over

@@ -2,8 +2,8 @@
 
 use super::cluster_log::{ClusterLog, SLACK};
 use super::leadership_claims::{
-    Claim, drop_repeated_wins, drop_unconfirmed_returns, merge_continuations, order_undated_holders, own_claims,
-    start_at_monitoring,
+    Claim, drop_repeated_ends, drop_repeated_wins, drop_unconfirmed_returns, merge_continuations,
+    order_undated_holders, own_claims, start_at_monitoring,
 };
 use super::peer_reports::add_peer_reports;
 use super::silent_ends::undate_silent_ends;
@@ -19,6 +19,7 @@ use std::collections::BTreeMap;
 pub fn find_tenures(log: &ClusterLog) -> Vec<Tenure> {
     let mut claims = own_claims(log);
     drop_repeated_wins(log, &mut claims);
+    drop_repeated_ends(log, &mut claims);
     add_peer_reports(log, &mut claims);
     order_undated_holders(log, &mut claims);
     claims.sort_by_key(|claim| (claim.start(), claim.activity[0]));

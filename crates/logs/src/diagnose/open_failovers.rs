@@ -4,7 +4,7 @@ use super::Evidence;
 use super::finding::{Cause, Finding, Incident};
 use super::notices::Stated;
 use crate::analyze::SLACK;
-use crate::parse::{LogEvent, LogEventKind, MemberId, Notice, SymptomKind};
+use crate::parse::{LogEvent, LogEventKind, MemberId, Notice, Symptom, SymptomKind};
 use std::collections::BTreeSet;
 
 impl Evidence<'_> {
@@ -50,6 +50,14 @@ impl Evidence<'_> {
         };
         let (granted, denied) = (candidates(true), candidates(false));
         if self.tenures.iter().any(|tenure| granted.contains(&tenure.leader) && tenure.last_seen.at >= events[0].at) {
+            return None;
+        }
+        // A master that lost its slots to the candidate shows that it won.
+        let takes_slots = |(_, symptom): (&LogEvent, Symptom)| {
+            symptom.kind == SymptomKind::Notice(Notice::SlotsTaken)
+                && symptom.peer.is_some_and(|peer| granted.contains(&peer))
+        };
+        if self.symptoms(events[0].at, self.log.last).any(takes_slots) {
             return None;
         }
         if granted.is_empty() {

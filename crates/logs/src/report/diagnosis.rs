@@ -228,9 +228,12 @@ impl Reporter<'_> {
         // Two sightings of one leader can count as separate tenures with the same end.
         let ends = self.tenures.iter().filter(is_change).filter_map(|tenure| Some((tenure.leader, tenure.until?)));
         let count = ends.collect::<BTreeSet<_>>().len();
-        // An undated end may only be a leader that reappears under another name.
-        let is_in_doubt =
-            self.may_repeat_members() && self.tenures.iter().filter(is_change).any(|tenure| !tenure.is_end_dated);
+        // One leader may be counted under two names.
+        let changes = || self.tenures.iter().filter(is_change);
+        let leaders: BTreeSet<_> = changes().map(|tenure| tenure.leader).collect();
+        let has_alias = |&one| leaders.iter().any(|&other| one != other && self.log.aliases.may_be_same(one, other));
+        let is_in_doubt = self.may_repeat_members()
+            && (changes().any(|tenure| !tenure.is_end_dated) || leaders.iter().any(has_alias));
         (count > 1 && !is_in_doubt).then(|| Statement::new(t!("diagnosis-change-count", count), []))
     }
 

@@ -26,8 +26,9 @@ impl Reporter<'_> {
                 let is_stale = tenure.resumed || self.is_returning_stale_leader(tenure);
                 let (replaced, successor) =
                     if is_stale || start(tenure) < start(other) { (tenure, other) } else { (other, tenure) };
-                // Before its log begins, the replaced leader may have been down.
-                let first_line = self.log.line_after(replaced.leader, LogTime::MIN).unwrap_or(LogTime::MIN);
+                // Until its current process began to log, the replaced leader may have been down.
+                let restart = self.log.process_start(replaced.leader, LogTime::MIN, replaced.last_seen.at);
+                let first_line = restart.or(self.log.line_after(replaced.leader, LogTime::MIN)).unwrap_or(LogTime::MIN);
                 let from = match self.stayed_master(tenure, other) {
                     true => start(other),
                     false => start(tenure).max(start(other)).max(first_line),

@@ -27,8 +27,8 @@ const MAX_UNNAMED_PAUSE: LogTime = SECOND;
 /// A log of up to this many lines can look like a few stray lines in its neighbor.
 const MAX_SHORT_LOG: usize = 10;
 
-/// Longer logs that were joined can be split reliably.
-pub const MAX_JOINED_LINES: usize = 50;
+/// Within one log, time often goes back by this much, so such a step doesn't reveal the start of another.
+const MAX_SEAMLESS_STEP: LogTime = SECOND / 10;
 
 /// The index of the first line of each log in `lines`, starting with 0. Interleaved logs count as one. A new
 /// PID without a startup belongs to another log if it appears within `max_gap`. Unless the file `is_sole` in the input, it
@@ -136,9 +136,9 @@ fn attributable_anonymous_lines(lines: &[OrderClue], log: Range<usize>) -> Range
     let mut bottom = (from + 1..log.end).rev().take(MAX_STRAY_LINES);
     let until = bottom.find(|&index| index - from > MAX_STRAY_LINES && lines[index].at < lines[from].at - SECOND);
     let mut until = until.unwrap_or(log.end);
-    // In a concatenation, any other step back may be the top of another short log.
-    if log.len() < lines.len() && log.len() <= MAX_JOINED_LINES {
-        until = (from + 1..until).find(|&index| is_jump(lines, index)).unwrap_or(until);
+    // In a concatenation, any other step back may be the top of another log.
+    if log.len() < lines.len() {
+        until = (from + 1..until).find(|&index| step(lines, index) < -MAX_SEAMLESS_STEP).unwrap_or(until);
     }
     from..hidden_start(lines, from..until).unwrap_or(until)
 }

@@ -46,7 +46,9 @@ pub fn check_summary(summary: &Value, truth: &Truth) -> Vec<(&'static str, bool)
     }
     let elections = truth.leaders.iter().filter(|leader| leader.from_unix.is_some()).count();
     results.push(("elections", summary["elections"].as_u64() <= Some(elections as u64)));
-    let leaderless: f64 = truth.gaps().iter().map(|gap| gap + truth.estimate_tolerance()).sum();
+    // A sentinel that didn't run the failover learns of it from a hello message, which is sent every 2 s.
+    let margin = truth.estimate_tolerance() + if truth.system == "redis-sentinel" { 1.0 } else { 0.0 };
+    let leaderless: f64 = truth.gaps().iter().map(|gap| gap + margin).sum();
     results.push(("leaderless time", summary["leaderless_ms"].as_f64() <= Some(1000.0 * leaderless)));
     // Only a report that says so, and gives no count, may list a member by its ID, its address and its log's name.
     let names_each = if summary["story"][0].to_string().contains("may refer to the same member") { 3 } else { 1 };
