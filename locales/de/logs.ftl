@@ -386,11 +386,13 @@ logs-unused-unreadable = Die Datei lässt sich nicht lesen: { $error }.
 
 ## Status next to a member
 
+logs-member-unnamed = unbenannt
 logs-status-unknown = noch keine Daten
 logs-status-down = ausgefallen
 logs-status-down-inferred = ausgefallen (abgeleitet)
-logs-status-unresponsive = reagiert nicht
-logs-status-unresponsive-inferred = reagiert nicht (abgeleitet)
+logs-status-paused = pausiert
+logs-status-unreachable = nicht erreichbar
+logs-status-role-unknown = Rolle unbekannt
 logs-status-no-leader = kein Leader
 logs-status-follows = folgt { $leader }
 logs-status-monitors = überwacht { $leader }
@@ -407,11 +409,12 @@ logs-headline-leader-in-term = { $who } ist { $role } in { $term } { $number }
 # For systems that normally have several leaders, such as the masters of a Redis Cluster.
 logs-headline-leaders = { $count } { $role }: { $names }
 logs-headline-overlapping-leaders = { $count } { $role } gleichzeitig: { $names }
-logs-headline-leader-unresponsive = Leader { $who } reagiert nicht
+logs-headline-leader-paused = Leader { $who } ist pausiert
+logs-headline-leader-unreachable = Leader { $who } ist nicht erreichbar
 logs-headline-no-leader = Es gibt keinen { $role }
-logs-headline-no-known-leader = Zu diesem Zeitpunkt ist kein { $role } bekannt
+logs-headline-no-known-leader = Diese Logs zeigen nicht, ob es zu diesem Zeitpunkt einen { $role } gibt
 logs-headline-next-leader = { $who } wird um { $at } { $role }.
-logs-headline-leader-unknown = Der { $role } ist noch nicht bekannt
+logs-headline-leader-unknown = Diese Logs nennen bis zu diesem Zeitpunkt keinen { $role }
 
 ## Events. $in_term is empty or reads like " in term 3".
 
@@ -419,6 +422,8 @@ logs-event-inferred = {" "}(abgeleitet)
 logs-event-starts = { $who } startet
 logs-event-down = { $who } fällt aus
 logs-event-unresponsive = { $who } reagiert nicht mehr
+logs-event-unreachable = { $who } ist nicht mehr erreichbar
+logs-event-paused = { $who } wird pausiert
 logs-event-already-leader = { $who } ist bereits { $role }{ $in_term }
 logs-event-becomes-leader = { $who } wird { $role }{ $in_term }
 logs-event-follows = { $who } folgt { $leader }{ $in_term }

@@ -387,11 +387,13 @@ logs-unused-unreadable = The file can't be read: { $error }.
 
 ## Status next to a member
 
+logs-member-unnamed = unnamed
 logs-status-unknown = no data yet
 logs-status-down = down
 logs-status-down-inferred = down (inferred)
-logs-status-unresponsive = unresponsive
-logs-status-unresponsive-inferred = unresponsive (inferred)
+logs-status-paused = paused
+logs-status-unreachable = unreachable
+logs-status-role-unknown = role unknown
 logs-status-no-leader = no leader
 logs-status-follows = following { $leader }
 logs-status-monitors = monitoring { $leader }
@@ -417,11 +419,12 @@ logs-headline-overlapping-leaders =
         [primary] primaries
        *[other] { $role }s
     } at once: { $names }
-logs-headline-leader-unresponsive = Leader { $who } is unresponsive
+logs-headline-leader-paused = Leader { $who } is paused
+logs-headline-leader-unreachable = Leader { $who } is unreachable
 logs-headline-no-leader = There is no { $role }
-logs-headline-no-known-leader = No known { $role } at this point
+logs-headline-no-known-leader = These logs don't show whether there is a { $role } at this point
 logs-headline-next-leader = { $who } becomes { $role } at { $at }.
-logs-headline-leader-unknown = The { $role } isn't known yet
+logs-headline-leader-unknown = These logs don't name a { $role } up to this point
 
 ## Events. $in_term is empty or reads like " in term 3".
 
@@ -429,6 +432,8 @@ logs-event-inferred = {" "}(inferred)
 logs-event-starts = { $who } starts
 logs-event-down = { $who } goes down
 logs-event-unresponsive = { $who } stops responding
+logs-event-unreachable = { $who } becomes unreachable
+logs-event-paused = { $who } is paused
 logs-event-already-leader = { $who } is already { $role }{ $in_term }
 logs-event-becomes-leader = { $who } becomes { $role }{ $in_term }
 logs-event-follows = { $who } follows { $leader }{ $in_term }

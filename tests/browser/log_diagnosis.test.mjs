@@ -23,12 +23,75 @@ test("a pasted excerpt gets a diagnosis whose evidence opens on click", { at: AT
   for (const cited of await page.locator(".logs-cited").all()) {
     assert.equal(await cited.locator("code").first().isVisible(), false);
     await cited.locator("summary").click();
-    for (const quote of await cited.locator(".logs-quote").all()) {
-      const number = Number((await quote.locator("b").innerText()).replace("Line ", ""));
-      assert.equal(await quote.locator("code").innerText(), log.split("\n")[number - 1]);
-    }
+    const numbers = (await cited.locator("summary").innerText()).match(/\d+/g);
+    assert.deepEqual(await cited.locator(".logs-quote mark").allInnerTexts(), numbers);
+    const nearby = log.trimEnd().split("\n").map((text, index) => [String(index + 1), text]).filter(([line]) => numbers.some((number) => Math.abs(number - line) <= 2));
+    assert.deepEqual(await cited.locator(".logs-passage p").evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent))), nearby);
   }
   assert.ok((await page.locator(".logs-quote:visible").count()) > 2);
+});
+
+test("Space opens a citation instead of starting playback", { at: AT }, async ({ page }) => {
+  await paste(page, excerpt("etcd35-slow-disk"));
+  await page.locator(".logs-page:focus").waitFor();
+  await page.locator(".logs-cited summary").first().press("Space");
+  await page.locator(".logs-context").first().waitFor();
+  assert.equal(await page.locator("[data-act=Play]").innerText(), "Play");
+});
+
+test("the lines around a citation survive a reload, but aren't exported", { at: AT }, async ({ page }) => {
+  await paste(page, excerpt("etcd35-slow-disk").replace("\n", "\nan unrelated line\n"));
+  await page.waitForFunction(() => sessionStorage.getItem("conclave.logs"));
+  await page.reload();
+  await page.locator(".logs-context", { hasText: "an unrelated line" }).first().waitFor({ state: "attached" });
+  await page.locator("[data-tab=sources]").click();
+  const [file] = await Promise.all([page.waitForEvent("download"), page.locator("[data-act=SaveTrace]").click()]);
+  assert.doesNotMatch(readFileSync(await file.path(), "utf8"), /"kind":"context"/);
+});
+
+testLooks("the diagnosis comes first and outranks the status", { at: AT, viewports: ["desktop", "projector", "phone", "embed"], themes: ["light"] }, async ({ page }) => {
+  await paste(page, excerpt("kafka-kraft"));
+  await page.locator(".logs-page:focus").waitFor();
+  const [lead, status] = [page.locator(".logs-cause strong"), page.locator(".logs-sight h1")];
+  assert.equal(await lead.textContent(), "Node 1 lost leadership at 10:00:00.000. Likely cause: loss of quorum.");
+  assert.equal(await status.textContent(), "These logs don't show whether there is a leader at this point");
+  const fontSize = (text) => text.evaluate((element) => parseFloat(getComputedStyle(element).fontSize));
+  assert.ok((await fontSize(lead)) > (await fontSize(status)));
+  const [leadBox, statusBox] = [await lead.boundingBox(), await status.boundingBox()];
+  assert.ok(leadBox.y >= 0 && leadBox.y + leadBox.height <= page.viewportSize().height, "the diagnosis is in view");
+  assert.ok(leadBox.x < statusBox.x || statusBox.y < 0, "the status is to its right or out of view");
+});
+
+testLooks("an unreachable master isn't shown as paused, and its address stays on one line", { at: AT, viewports: ["desktop", "projector", "phone", "embed"], themes: ["light"] }, async ({ page }) => {
+  await paste(page, excerpt("sentinel-no-majority-of-sentinels"));
+  const status = page.locator(".logs-sight h1");
+  assert.equal(await status.textContent(), "Leader 192.0.2.11:6379 is unreachable");
+  await page.locator(".scene .badge.unreachable").waitFor();
+  assert.equal(await page.locator(".scene .badge .bars").count(), 0);
+  const linesOfAddress = (element) => {
+    const [range, text] = [new Range(), [...element.childNodes].find((node) => node.nodeType === Node.TEXT_NODE)];
+    range.setStart(text, "Leader ".length);
+    range.setEnd(text, "Leader 192.0.2.11:6379".length);
+    return range.getClientRects().length;
+  };
+  assert.equal(await status.evaluate(linesOfAddress), 1);
+});
+
+test("the stage and the events name members as the report does", { at: AT }, async ({ page }) => {
+  await paste(page, excerpt("kafka-kraft"));
+  assert.match(await page.locator(".headline-why").textContent(), /Node 2 becomes leader at/);
+  await page.locator(".logs-band").press("End");
+  await becomes(() => page.locator(".logs-sight h1").textContent(), "Node 2 is leader in epoch 8");
+  await page.locator("[data-tab=events]").click();
+  await page.locator(".ev", { hasText: "Node 2 becomes leader in epoch 8" }).waitFor();
+});
+
+test("other logs open on their diagnosis, whichever tab was selected", { at: AT }, async ({ page }) => {
+  await paste(page, excerpt("etcd35-slow-disk"));
+  await page.locator("[data-tab=events]").click();
+  await page.locator("[data-act=OtherLogs]").click();
+  await paste(page, excerpt("kafka-kraft"));
+  assert.match(await page.locator(".logs-cause").textContent(), /loss of quorum/);
 });
 
 test("the user can switch between the groups in one log", { at: AT }, async ({ page }) => {

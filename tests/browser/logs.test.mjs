@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { becomes, expectAccessible, test, testLooks } from "./harness.mjs";
 
+const NO_KNOWN_LEADER = "These logs don't show whether there is a leader at this point";
 const text = (case_, member) => readFileSync(`tests/golden/logs/${case_}/${member}.log`, "utf8");
 const files = (case_, members) => members.map((member) => ({ name: `${member}.log`, mimeType: "text/plain", buffer: Buffer.from(text(case_, member)) }));
 const headline = (page) => page.locator(".logs-sight h1").textContent();
@@ -30,7 +31,7 @@ test("opened logs are on the stage, and every event can be gone to", { at: "#/lo
   await becomes(() => headline(page), "n3 is leader in term 8");
   assert.equal(await clock(page), "23:38:47.704");
   await page.locator("[data-act=StepBack]").click();
-  await becomes(() => headline(page), "No known leader at this point");
+  await becomes(() => headline(page), NO_KNOWN_LEADER);
 });
 
 test("the story can be copied, and what was read opens again", { at: "#/logs", alone: true }, async ({ page }) => {
@@ -61,7 +62,7 @@ test("one can go back from a leader to what led to it, and keep that as a pictur
   await page.locator(".ev", { hasText: "n3 becomes leader in term 8" }).click();
   await page.locator("[data-act=Why]").click();
   await page.locator(".why-step", { hasText: "n2 goes down" }).click();
-  await becomes(() => headline(page), "No known leader at this point");
+  await becomes(() => headline(page), NO_KNOWN_LEADER);
   assert.match(await page.locator(".why-step").first().textContent(), /n3 becomes leader/, "the chain stays");
   await page.locator("[data-tab=story]").click();
   const [file] = await Promise.all([page.waitForEvent("download"), page.locator("[data-act=SaveSvg]").click()]);

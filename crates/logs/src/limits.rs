@@ -16,5 +16,9 @@ pub const MAX_UNPACKED_BYTES_IN_MEMORY: u64 = 512 << 20;
 pub const MAX_UNPACKED_BYTES_ON_DISK: u64 = 4096 << 20;
 /// How many lines are kept in memory so that citations can quote them.
 pub const MAX_QUOTED_LINES: usize = 20_000;
+/// How many lines the web app shows before and after a cited line.
+pub const CONTEXT_LINES: usize = 2;
+/// How many cited lines get that context.
+pub const MAX_LINES_WITH_CONTEXT: usize = 300;
 /// A longer quote ends with an ellipsis.
 pub const MAX_QUOTE_BYTES: usize = 1_000;

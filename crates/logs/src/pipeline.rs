@@ -5,8 +5,9 @@ use crate::decode::TextFile;
 pub use crate::decode::{LogInput, ReadSeek, Scratch};
 use crate::input_problems::{InputError, InputWarning, UnusedFile, UnusedReason, describe_problems};
 pub use crate::parse::GroupInfo;
-use crate::parse::{Detection, ParsedInput, Selection, fetch_quotes, find_group};
+use crate::parse::{Detection, ParsedInput, Selection, fetch_passages, fetch_quotes, find_group};
 use crate::progress::Progress;
+use crate::replay::annotate_trace;
 use crate::report::{build_report, format_trace};
 use crate::split::group_rotations;
 use crate::time::LogTime;
@@ -78,11 +79,15 @@ pub fn parse_logs_with_progress(
     group: Option<&str>,
     on_progress: &mut dyn FnMut(usize, usize),
 ) -> Result<ClusterLog, LogError> {
+    parse_input(decode_files(files)?, now, group, on_progress)
+}
+
+fn decode_files<'a>(files: &[LogFile<'a>]) -> Result<LogInput<'a>, InputError> {
     let mut input = LogInput::in_memory();
     for file in files {
         input.add_bytes(file.name, file.bytes)?;
     }
-    parse_input(input, now, group, on_progress)
+    Ok(input)
 }
 
 /// Parses and merges the logs of `group`, or of the most active group. `now` supplies the year if timestamps lack it.
@@ -97,6 +102,15 @@ pub fn parse_input(
     group: Option<&str>,
     on_progress: &mut dyn FnMut(usize, usize),
 ) -> Result<ClusterLog, LogError> {
+    parse_and_keep_files(input, now, group, on_progress).map(|(log, _)| log)
+}
+
+fn parse_and_keep_files<'a>(
+    input: LogInput<'a>,
+    now: LogTime,
+    group: Option<&str>,
+    on_progress: &mut dyn FnMut(usize, usize),
+) -> Result<(ClusterLog, Vec<TextFile<'a>>), LogError> {
     // 1. Decoding happened when the files were added.
     let LogInput { files, mut unused_files, mut warnings, .. } = input;
     let total_bytes = files.iter().map(TextFile::byte_count).sum::<u64>().try_into().unwrap_or(usize::MAX);
@@ -142,7 +156,7 @@ pub fn parse_input(
     log.group = Some(groups[index].id.clone()).filter(|id| groups.len() > 1 || id != system);
     (log.groups, log.quotes, log.unused_files, log.input_warnings) = (groups, quotes, unused_files, warnings);
     (log.related, log.time_basis) = (related, time_basis);
-    Ok(log)
+    Ok((log, files))
 }
 
 /// Analyzes the leader changes in `log` and returns the trace: the JSON lines that `ObservedRun::parse` reads.
@@ -151,4 +165,27 @@ pub fn render_trace(log: &ClusterLog) -> String {
     // 5. Diagnose and 6. report.
     let report = build_report(log, &tenures);
     format_trace(log, &tenures, &report)
+}
+
+/// Runs all stages for the web app. The trace also has the members' labels and the lines around each citation.
+///
+/// # Errors
+/// Fails as `parse_input` does.
+pub fn render_annotated_trace(
+    files: &[LogFile],
+    now: LogTime,
+    group: Option<&str>,
+    on_progress: &mut dyn FnMut(usize, usize),
+) -> Result<String, LogError> {
+    let (log, files) = parse_and_keep_files(decode_files(files)?, now, group, on_progress)?;
+    let tenures = find_tenures(&log);
+    let report = build_report(&log, &tenures);
+    let of_diagnosis = report
+        .diagnosis
+        .iter()
+        .flat_map(|diagnosis| diagnosis.lines.iter().chain(diagnosis.also.iter().flat_map(|cause| &cause.lines)));
+    let cited = of_diagnosis.chain(report.lines.iter().flat_map(|statement| &statement.lines));
+    let mut trace = format_trace(&log, &tenures, &report);
+    annotate_trace(&mut trace, &log, fetch_passages(&files, cited.copied())?);
+    Ok(trace)
 }

@@ -1,29 +1,34 @@
-//! Shows the log lines that support a statement.
+//! Shows the log lines that support a statement, with the lines around them.
 
 use super::import::PASTED_FILE_NAME;
+use conclave_logs::replay::{CitedPassage, ObservedRun, PassageLine};
 use conclave_logs::report::Citation;
 use conclave_text::t;
 use leptos::prelude::*;
 
 /// The file names and line numbers of `lines`. Clicking them reveals the lines themselves.
-#[component]
-pub fn CitedLines(lines: Vec<Citation>) -> impl IntoView {
-    let quote = |line: &Citation| {
-        view! {
-            <p class="logs-quote">
-                <b>{describe_places(std::slice::from_ref(line))}</b>
-                <code>{line.text.clone()}</code>
-            </p>
-        }
-    };
+pub fn cited_lines(run: &ObservedRun, lines: &[Citation]) -> impl IntoView + use<> {
     (!lines.is_empty()).then(|| {
         view! {
             <details class="logs-cited">
-                <summary>{describe_places(&lines)}</summary>
-                {lines.iter().map(quote).collect_view()}
+                <summary>{describe_places(lines)}</summary>
+                {run.cited_passages(lines).into_iter().map(passage_view).collect_view()}
             </details>
         }
     })
+}
+
+fn passage_view(CitedPassage { file, lines }: CitedPassage) -> impl IntoView {
+    let file = (file != PASTED_FILE_NAME).then(|| view! { <b>{file}</b> });
+    view! { <div class="logs-passage">{file}{lines.into_iter().map(line_view).collect_view()}</div> }
+}
+
+fn line_view(PassageLine { number, text, is_cited }: PassageLine) -> impl IntoView {
+    let (class, number) = match is_cited {
+        true => ("logs-quote", view! { <mark>{number}</mark> }.into_any()),
+        false => ("logs-context", view! { <span>{number}</span> }.into_any()),
+    };
+    view! { <p class=class>{number}<code>{text}</code></p> }
 }
 
 /// Lists line numbers by file, as in `n1.log, lines 3, 8; n2.log, line 5`. Pasted text has no file name.

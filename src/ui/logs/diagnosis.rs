@@ -1,16 +1,17 @@
 //! The card at the top of the report: the likely cause, its evidence and what to check next.
 
-use super::cited_lines::CitedLines;
-use conclave_logs::replay::{ObservedCheck, ObservedDiagnosis};
+use super::cited_lines::cited_lines;
+use conclave_logs::replay::{ObservedCheck, ObservedDiagnosis, ObservedRun};
 use conclave_text::t;
 use leptos::prelude::*;
 
-#[component]
-pub fn DiagnosisCard(diagnosis: ObservedDiagnosis) -> impl IntoView {
+pub fn diagnosis_card(run: &ObservedRun, diagnosis: ObservedDiagnosis) -> impl IntoView + use<> {
+    let (lead, details) = diagnosis.split_lead();
+    let (lead, details) = (lead.to_owned(), details.to_owned());
     let further_causes = diagnosis
         .also
         .into_iter()
-        .map(|cause| view! { <p>{cause.text}</p><CitedLines lines=cause.lines/> })
+        .map(|cause| view! { <p>{cause.text}</p>{cited_lines(run, &cause.lines)} })
         .collect_view();
     let checks = (!diagnosis.checks.is_empty()).then(|| {
         view! {
@@ -28,8 +29,8 @@ pub fn DiagnosisCard(diagnosis: ObservedDiagnosis) -> impl IntoView {
     view! {
         <section class="logs-diagnosis" aria-labelledby="logs-diagnosis-title">
             <h2 id="logs-diagnosis-title">{t!("logs-diagnosis-heading")}</h2>
-            <p class="logs-cause">{diagnosis.text}</p>
-            <CitedLines lines=diagnosis.lines/>
+            <p class="logs-cause"><strong>{lead}</strong>{details}</p>
+            {cited_lines(run, &diagnosis.lines)}
             {further_causes}
             {diagnosis.missing.map(|text| view! { <p>{text}</p> })}
             {checks}

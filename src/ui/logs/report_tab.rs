@@ -1,7 +1,7 @@
 //! The Report tab of the Logs page: the diagnosis, the incident report with its evidence, and the safety checks.
 
-use super::cited_lines::CitedLines;
-use super::diagnosis::DiagnosisCard;
+use super::cited_lines::cited_lines;
+use super::diagnosis::diagnosis_card;
 use super::group_picker::GroupPicker;
 use super::image_export::ImageExport;
 use super::state::{Incident, LogViewer};
@@ -40,7 +40,7 @@ pub fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
         ms => t!("logs-totals", elections, leaderless = format_duration(ms as i64 * 1000)),
     };
     let lines = statements(run)
-        .map(|(text, lines)| view! { <li>{text.to_owned()}<CitedLines lines=lines.to_vec()/></li> })
+        .map(|(text, lines)| view! { <li>{text.to_owned()}{cited_lines(run, lines)}</li> })
         .collect_view();
     let invariants: Vec<PropertyRow> =
         run.check_invariants().into_iter().enumerate().map(|invariant| invariant_row(run, invariant)).collect();
@@ -76,7 +76,7 @@ pub fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     });
     view! {
         <GroupPicker viewer incident=Arc::clone(&incident)/>
-        {run.diagnosis.clone().map(|diagnosis| view! { <DiagnosisCard diagnosis/> })}
+        {run.diagnosis.clone().map(|diagnosis| diagnosis_card(run, diagnosis))}
         <p class="logs-sum">{totals}</p>
         <ol class="logs-story">{lines}</ol>
         {invariants}

@@ -5,7 +5,7 @@ use super::state::{Incident, LogViewer, SidebarTab};
 use crate::ui::files::export::download;
 use crate::ui::panels::event_log::EventLog;
 use crate::ui::panels::why_panel::ExplanationPanel;
-use conclave_logs::replay::scene;
+use conclave_logs::replay::{scene, without_context};
 use conclave_text::t;
 use leptos::prelude::*;
 use std::sync::Arc;
@@ -77,7 +77,7 @@ fn InputTab(incident: Arc<Incident>) -> impl IntoView {
     let all_recognized = (run.unparsed_lines == 0).then(|| view! { <p>{t!("logs-all-lines-recognized")}</p> });
     let member_limit_note = (run.members.len() > scene::MAX_DRAWN_MEMBERS)
         .then(|| view! { <p>{t!("logs-members-shown", count = scene::MAX_DRAWN_MEMBERS)}</p> });
-    let text = incident.trace.clone();
+    let text = without_context(&incident.trace);
     let save = move |_| {
         let _ = download("incident.jsonl", &text, "application/x-ndjson");
     };

@@ -4,7 +4,6 @@ use super::state::{Incident, LogViewer};
 use crate::ui::app::font_size::root_font_size;
 use crate::ui::panels::headline::HeadlineView;
 use crate::ui::reactive::{SetIfChanged, render_effect};
-use conclave_render::export::render_static_stage;
 use conclave_render::stage::SVG_DEFS;
 use conclave_render::stage::layout::{Layout, StageConfig};
 use conclave_text::headline::{Headline, Severity};
@@ -56,8 +55,8 @@ pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoVie
     let states = Memo::new(move |_| viewer.member_states());
     let shared = Arc::clone(&incident);
     let markup = move || {
-        let scene = states.with(|states| shared.run.scene(states));
-        layout.with(|layout| format!("<defs>{SVG_DEFS}</defs>{}", render_static_stage(&scene, layout).concat()))
+        let fragments = states.with(|states| layout.with(|layout| shared.run.render_stage(states, layout)));
+        format!("<defs>{SVG_DEFS}</defs>{}", fragments.concat())
     };
     let view_box = move || {
         let (width, height) = size.get();
@@ -77,9 +76,10 @@ pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoVie
         }
     });
     let has_margins = move || layout.with(|layout| layout.config.has_margins());
+    let has_diagnosis = incident.run.diagnosis.is_some();
     let aria_label = move || headline.with(|headline| headline.title.clone());
     view! {
-        <section class="stage-area logs-sight" aria-label=t!("logs-stage") class:roomy=has_margins class:alarmed=move || headline.with(|headline| headline.severity > Severity::Normal)>
+        <section class="stage-area logs-sight" aria-label=t!("logs-stage") class:secondary=has_diagnosis class:roomy=has_margins class:alarmed=move || headline.with(|headline| headline.severity > Severity::Normal)>
             <HeadlineView headline layout why_button/>
             <section class="stage" node_ref=element>
                 <svg class="scene" role="img" aria-label=aria_label viewBox=view_box inner_html=markup></svg>

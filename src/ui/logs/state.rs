@@ -165,6 +165,7 @@ impl LogViewer {
         let start = run.initial_time();
         self.now.set(start);
         self.event_count.set(run.events_until(start));
+        self.tab.set(SidebarTab::Report);
         self.filter.set(EventFilter::default());
         self.question.set(None);
         self.state.set(LoadState::Loaded(Arc::new(Incident { run, lanes, trace: text })));

@@ -109,7 +109,7 @@ pub fn LeadershipTimeline(viewer: LogViewer, incident: Arc<Incident>) -> impl In
 /// Whether a key press may control playback: no modifier is held and no field or button has focus.
 pub fn is_shortcut_allowed(event: &KeyboardEvent) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let is_control =
-        target.is_some_and(|target| target.matches("input,textarea,select,button,a,[role=tab]").unwrap_or(false));
+    let is_control = target
+        .is_some_and(|target| target.matches("input,textarea,select,button,a,summary,[role=tab]").unwrap_or(false));
     !is_control && !event.ctrl_key() && !event.meta_key() && !event.alt_key()
 }

@@ -1,7 +1,7 @@
 //! The log parsing task that runs in a web worker.
 
 use crate::ui::loading::chunk_macro::chunk;
-use conclave_logs::pipeline::{LogError, LogFile, parse_logs_with_progress, render_trace};
+use conclave_logs::pipeline::{LogError, LogFile, render_annotated_trace};
 use conclave_logs::replay::ObservedRun;
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
@@ -40,9 +40,8 @@ fn logs_to_trace(files: &Array, group: Option<&str>, on_progress: &Function) -> 
     }
     let files: Vec<LogFile> = contents.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
     let now = (js_sys::Date::now() * 1000.0) as i64;
-    let record = parse_logs_with_progress(&files, now, group, &mut |read, total| {
+    render_annotated_trace(&files, now, group, &mut |read, total| {
         let progress = read as f64 / total.max(1) as f64;
         let _ = on_progress.call1(&JsValue::NULL, &progress.min(1.0).into());
-    })?;
-    Ok(render_trace(&record))
+    })
 }

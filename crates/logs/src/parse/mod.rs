@@ -27,7 +27,7 @@ pub(crate) use event::{LeaderKind, LogEvent, LogEventKind, RefusalReason, StepDo
 pub use groups::GroupInfo;
 pub(crate) use member_names::{MemberId, MemberNames, NameOrigin};
 pub(crate) use parsed_logs::ParsedLogs;
-pub(crate) use quotes::fetch_quotes;
+pub(crate) use quotes::{Passage, fetch_passages, fetch_quotes};
 pub(crate) use registry::{Detection, SYSTEMS};
 pub use related::{RelatedEvent, RelatedKind};
 pub(crate) use selection::{ParsedInput, Selection, find_group};

@@ -1,15 +1,18 @@
-//! Fetches the text of the lines that a report may cite.
+//! Fetches the text of the lines that a report may cite, and of the lines around them.
 
 use super::groups::is_routine;
 use super::parsed_logs::ParsedLogs;
 use super::related::RelatedEvent;
 use crate::decode::{TextFile, decode_line};
 use crate::input_problems::InputError;
-use crate::limits::{MAX_QUOTE_BYTES, MAX_QUOTED_LINES};
+use crate::limits::{CONTEXT_LINES, MAX_LINES_WITH_CONTEXT, MAX_QUOTE_BYTES, MAX_QUOTED_LINES};
 use crate::line_ref::LineRef;
 use crate::split::normalize_text;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::ControlFlow;
+
+/// Consecutive lines of one file, with their text.
+pub type Passage = Vec<(LineRef, Box<str>)>;
 
 /// The text of the lines in `parsed` and `related`. If there are too many, those most likely to be cited are kept.
 pub fn fetch_quotes(
@@ -17,7 +20,43 @@ pub fn fetch_quotes(
     parsed: &ParsedLogs,
     related: &[RelatedEvent],
 ) -> Result<BTreeMap<LineRef, Box<str>>, InputError> {
-    let wanted = choose_lines(parsed, related);
+    read_lines(files, &choose_lines(parsed, related))
+}
+
+/// The `cited` lines and their neighbors. If there are too many, the first ones are kept.
+pub fn fetch_passages(files: &[TextFile], cited: impl Iterator<Item = LineRef>) -> Result<Vec<Passage>, InputError> {
+    let cited = first_distinct(cited, MAX_LINES_WITH_CONTEXT);
+    let mut passages: Vec<Vec<LineRef>> = Vec::new();
+    for (file, text) in (0..).zip(files) {
+        // Line numbers have gaps where a record of an export spans several lines, and repeat where records share one.
+        let numbers = (0..text.line_count()).map(|index| text.line_number(index));
+        let (mut previous, mut uncovered, mut still_wanted) = (None, VecDeque::new(), 0);
+        let mut is_adjacent = false;
+        for line in numbers.filter(|&number| previous.replace(number) != Some(number)) {
+            let line = LineRef { file, line };
+            if cited.contains(&line) {
+                still_wanted = CONTEXT_LINES + 1;
+            }
+            uncovered.push_back(line);
+            if still_wanted > 0 {
+                still_wanted -= 1;
+                match passages.last_mut().filter(|_| is_adjacent) {
+                    Some(passage) => passage.extend(uncovered.drain(..)),
+                    None => passages.push(uncovered.drain(..).collect()),
+                }
+                is_adjacent = true;
+            } else if uncovered.len() > CONTEXT_LINES {
+                uncovered.pop_front();
+                is_adjacent = false;
+            }
+        }
+    }
+    let mut quotes = read_lines(files, &passages.iter().flatten().copied().collect())?;
+    let add_text = |lines: Vec<LineRef>| lines.iter().filter_map(|line| quotes.remove_entry(line)).collect();
+    Ok(passages.into_iter().map(add_text).collect())
+}
+
+fn read_lines(files: &[TextFile], wanted: &BTreeSet<LineRef>) -> Result<BTreeMap<LineRef, Box<str>>, InputError> {
     let mut quotes = BTreeMap::new();
     for (file, text) in (0..).zip(files) {
         let lines = wanted.range(LineRef { file, line: 0 }..LineRef { file: file + 1, line: 0 });
@@ -60,9 +99,13 @@ fn choose_lines(parsed: &ParsedLogs, related: &[RelatedEvent]) -> BTreeSet<LineR
         .chain(related.iter().map(|event| event.line))
         .chain(around_gaps)
         .chain(source_lines().flatten().copied());
+    first_distinct(candidates, MAX_QUOTED_LINES)
+}
+
+fn first_distinct(lines: impl Iterator<Item = LineRef>, limit: usize) -> BTreeSet<LineRef> {
     let mut chosen = BTreeSet::new();
-    for line in candidates {
-        if chosen.insert(line) && chosen.len() == MAX_QUOTED_LINES {
+    for line in lines {
+        if chosen.insert(line) && chosen.len() == limit {
             break;
         }
     }

@@ -11,8 +11,16 @@ use conclave_text::messages::{log_page, log_report};
 use conclave_text::{EventLine, Topic, t};
 
 impl ObservedRun {
+    /// The name by which the report refers to `member`.
     pub(super) fn name(&self, member: usize) -> &str {
-        self.members.get(member).map_or("", String::as_str)
+        let label = self.member_details.get(member).map(|details| &details.label);
+        label.or(self.members.get(member)).map_or("", String::as_str)
+    }
+
+    /// The name of `member` in drawings, which truncate long names.
+    pub(super) fn short_name(&self, member: usize) -> &str {
+        let name = self.name(member);
+        if name == t!("report-member-unnamed") { t!("logs-member-unnamed") } else { name }
     }
 
     /// Whether each shard has its own leader.
@@ -70,7 +78,8 @@ impl ObservedRun {
             |member: &MemberState| member.liveness == Liveness::Unresponsive && member.role == Some(Role::Leader);
         let title = match leaders.as_slice() {
             [] => match states.iter().position(is_unresponsive_leader) {
-                Some(index) => t!("logs-headline-leader-unresponsive", who = self.name(index)),
+                Some(index) if states[index].inferred => t!("logs-headline-leader-unreachable", who = self.name(index)),
+                Some(index) => t!("logs-headline-leader-paused", who = self.name(index)),
                 None if !self.has_had_leader(at) => t!("logs-headline-leader-unknown", role = vocab.leader),
                 None if self.excerpt => t!("logs-headline-no-known-leader", role = vocab.leader),
                 None => t!("logs-headline-no-leader", role = vocab.leader),
@@ -120,8 +129,12 @@ impl ObservedRun {
         };
         let text = match (event.kind, peer) {
             (ObservedKind::Started, _) => t!("logs-event-starts", who),
+            (ObservedKind::Down, _) if self.is_only_unreachable(event.node, Liveness::Down, event.inferred) => {
+                t!("logs-event-unreachable", who)
+            }
             (ObservedKind::Down, _) => t!("logs-event-down", who),
-            (ObservedKind::Unresponsive, _) => t!("logs-event-unresponsive", who),
+            (ObservedKind::Unresponsive, _) if event.inferred => t!("logs-event-unresponsive", who),
+            (ObservedKind::Unresponsive, _) => t!("logs-event-paused", who),
             (ObservedKind::SteppedDown(_), _) if event.inferred => {
                 t!("logs-event-no-longer-leader", who, role = vocab.leader)
             }

@@ -9,7 +9,8 @@ pub enum Liveness {
     #[default]
     Unknown,
     Up,
-    /// The member is paused or cut off from its peers, and keeps its last known role.
+    /// The member is paused or cut off from its peers, and keeps its last known role. Only a pause is ever logged
+    /// rather than inferred.
     Unresponsive,
     Down,
 }
@@ -46,6 +47,12 @@ impl MemberState {
 }
 
 impl ObservedRun {
+    /// Whether the logs show only that peers couldn't reach `member`, and not that it was paused or down.
+    pub(super) fn is_only_unreachable(&self, member: usize, liveness: Liveness, is_inferred: bool) -> bool {
+        let lacks_log = || self.member_details.get(member).is_some_and(|details| !details.has_log);
+        is_inferred && (liveness == Liveness::Unresponsive || liveness == Liveness::Down && lacks_log())
+    }
+
     pub fn member_states(&self, event_count: usize) -> Vec<MemberState> {
         let mut members = vec![MemberState::default(); self.members.len()];
         let mut tenure_count = 0;

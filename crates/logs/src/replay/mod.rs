@@ -3,7 +3,10 @@
 //! An `ObservedRun` is built from the trace and summary alone, so the web app can show a trace from any source.
 
 mod animation;
+mod annotations;
+mod cited_passages;
 mod descriptions;
+mod diagnosis_lead;
 mod embed_status;
 mod explanations;
 mod inferred_faults;
@@ -19,6 +22,9 @@ mod to_scenario;
 mod trace_schema;
 mod what_if;
 
+pub(crate) use annotations::annotate_trace;
+pub use annotations::{MemberDetails, without_context};
+pub use cited_passages::{CitedPassage, PassageLine};
 pub use embed_status::ObservedStatus;
 pub use invariants::{ObservedInvariant, find_violations};
 pub use member_state::{Liveness, MemberState};

@@ -1,5 +1,6 @@
 //! The events and summary of a real cluster's run, parsed from a trace.
 
+use super::annotations::{MemberDetails, read_annotations};
 use super::trace_schema::{EventJson, ObservedDiagnosis, SummaryJson};
 use crate::parse::{SYSTEMS, System};
 use crate::report::{Citation, GroupSummary, UnixTime, UnparsedJson, UnusedFileSummary};
@@ -15,6 +16,8 @@ pub struct ObservedRun {
     /// The system's software version, or empty if the logs do not state it.
     pub version: String,
     pub members: Vec<String>,
+    /// More about each of the `members`. Empty unless the trace comes from the web app.
+    pub member_details: Vec<MemberDetails>,
     /// All logged and inferred events, in time order.
     pub events: Vec<ObservedEvent>,
     /// The Unix time of the first line in microseconds, or 0 if the logs have no date.
@@ -30,6 +33,8 @@ pub struct ObservedRun {
     pub report: Vec<String>,
     /// For each entry of `report`, the log lines that it cites, with file names shortened for display.
     pub citations: Vec<Vec<Citation>>,
+    /// Runs of consecutive log lines that contain the cited ones. Empty for an imported trace.
+    pub context: Vec<Vec<Citation>>,
     pub diagnosis: Option<ObservedDiagnosis>,
     /// Whether the logs may be missing members or lines.
     pub excerpt: bool,
@@ -116,8 +121,12 @@ pub enum Reason {
 }
 
 /// Shortens the file names that the report and the diagnosis cite. Events keep their full paths.
-fn shorten_files(report: &mut [Vec<Citation>], diagnosis: Option<&mut ObservedDiagnosis>, events: &[ObservedEvent]) {
-    let mut cited: Vec<&mut Citation> = report.iter_mut().flatten().collect();
+fn shorten_files<'a>(
+    report: impl Iterator<Item = &'a mut Vec<Citation>>,
+    diagnosis: Option<&'a mut ObservedDiagnosis>,
+    events: &[ObservedEvent],
+) {
+    let mut cited: Vec<&mut Citation> = report.flatten().collect();
     if let Some(ObservedDiagnosis { lines, also, .. }) = diagnosis {
         cited.extend(lines.iter_mut().chain(also.iter_mut().flat_map(|cause| &mut cause.lines)));
     }
@@ -148,7 +157,8 @@ impl ObservedRun {
         let mut citations = summary.citations;
         citations.resize(summary.report.len(), Vec::new());
         let (events, mut diagnosis) = (parse_events(text.lines(), &summary.members), summary.diagnosis);
-        shorten_files(&mut citations, diagnosis.as_mut(), &events);
+        let (details, mut context) = read_annotations(text);
+        shorten_files(citations.iter_mut().chain(&mut context.passages), diagnosis.as_mut(), &events);
         Some(ObservedRun {
             system: summary.system,
             version: summary.version.unwrap_or_default(),
@@ -160,6 +170,7 @@ impl ObservedRun {
             causes: times.chain(std::iter::repeat(None)).zip(summary.causes).collect(),
             report: summary.report,
             citations,
+            context: context.passages,
             diagnosis,
             excerpt: summary.excerpt,
             group: summary.group,
@@ -171,6 +182,7 @@ impl ObservedRun {
             unparsed_lines: summary.unparsed_lines,
             unparsed_samples: unparsed.map_or(Vec::new(), |unparsed| unparsed.lines.into_owned()),
             members: summary.members,
+            member_details: details.members,
         })
     }
 

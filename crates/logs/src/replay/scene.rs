@@ -4,8 +4,10 @@ use super::member_state::{Liveness, MemberState};
 use super::observed_run::ObservedRun;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
 use conclave_engine::sim::{CastVote, DisplayValue, ProcessId, Status};
+use conclave_render::export::render_static_stage;
+use conclave_render::stage::layout::Layout;
 use conclave_render::stage::scene::Scene;
-use conclave_render::stage::{NodeModel, ObservedMember};
+use conclave_render::stage::{NodeModel, ObservedMember, Point, fmt_num};
 use conclave_text::messages::log_report;
 use conclave_text::t;
 
@@ -22,8 +24,31 @@ impl ObservedRun {
         Scene { nodes, ..Scene::default() }
     }
 
+    /// Draws the scene as SVG fragments: the background, and then one for each member.
+    pub fn render_stage(&self, states: &[MemberState], layout: &Layout) -> Vec<String> {
+        let is_unreachable =
+            |&(index, _): &(usize, _)| self.is_only_unreachable(index, states[index].liveness, states[index].inferred);
+        let mut scene = self.scene(states);
+        let unreachable: Vec<_> =
+            layout.spots.iter().take(scene.nodes.len()).enumerate().filter(is_unreachable).collect();
+        // A narrow stage has no room for captions, so the word goes inside the node.
+        for &(index, _) in unreachable.iter().filter(|(_, spot)| spot.block.is_none()) {
+            scene.nodes[index].subtitle = Some(("", DisplayValue::Text(t!("logs-status-unreachable").into())));
+        }
+        let mut fragments = render_static_stage(&scene, layout);
+        for (index, spot) in unreachable {
+            fragments[index + 1].push_str(&render_unreachable_badge(spot.badge));
+        }
+        fragments
+    }
+
     fn node_model(&self, index: usize, member: &MemberState, states: &[MemberState]) -> NodeModel {
-        let name = |member: usize| self.members.get(member).cloned().unwrap_or_default();
+        let name = |member: usize| self.short_name(member).to_owned();
+        if self.is_only_unreachable(index, member.liveness, member.inferred) {
+            let caption = t!("logs-status-unreachable").to_owned();
+            let observed = Some(ObservedMember { name: name(index), caption, ..ObservedMember::default() });
+            return NodeModel { process: Some(process_id(index)), observed, ..NodeModel::default() };
+        }
         let follows = member.follows.filter(|&leader| leader != index && leader < MAX_DRAWN_MEMBERS);
         let is_running = matches!(member.liveness, Liveness::Up | Liveness::Unresponsive);
         // Hide votes from earlier terms.
@@ -33,8 +58,7 @@ impl ObservedRun {
             Liveness::Unknown => t!("logs-status-unknown").to_owned(),
             Liveness::Down if member.inferred => t!("logs-status-down-inferred").to_owned(),
             Liveness::Down => t!("logs-status-down").to_owned(),
-            Liveness::Unresponsive if member.inferred => t!("logs-status-unresponsive-inferred").to_owned(),
-            Liveness::Unresponsive => t!("logs-status-unresponsive").to_owned(),
+            Liveness::Unresponsive => t!("logs-status-paused").to_owned(),
             Liveness::Up => match (member.role, member.follows) {
                 (Some(Role::Follower), Some(leader)) => t!("logs-status-follows", leader = name(leader)),
                 (Some(Role::Follower), None) => t!("logs-status-no-leader").to_owned(),
@@ -45,6 +69,7 @@ impl ObservedRun {
                     t!("logs-status-followers", count = followers.count())
                 }
                 (None, Some(leader)) => t!("logs-status-monitors", leader = name(leader)),
+                (None, None) => t!("logs-status-role-unknown").to_owned(),
                 _ => String::new(),
             },
         };
@@ -78,4 +103,13 @@ impl ObservedRun {
             ..NodeModel::default()
         }
     }
+}
+
+/// A question mark in the place of the role badge. The simulator has no such state, because it knows every fault.
+fn render_unreachable_badge(at: Point) -> String {
+    let [x, y, baseline] = [at.x, at.y, at.y + 4.3].map(fmt_num);
+    format!(
+        "<g class=\"badge unreachable\"><circle class=\"bd\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/>\
+         <text class=\"bdt\" x=\"{x}\" y=\"{baseline}\">?</text></g>"
+    )
 }

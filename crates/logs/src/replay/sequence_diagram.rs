@@ -17,7 +17,8 @@ const MAX_EVENTS: usize = 240;
 impl ObservedRun {
     pub fn export_sequence_diagram(&self, window: TimeRange, sheets: &Stylesheets, theme: Theme) -> String {
         let diagram = self.build_diagram(window);
-        let names = self.members.iter().take(MEMBERS).map(|name| truncate_start(name, 14)).collect();
+        let names =
+            (0..self.members.len().min(MEMBERS)).map(|member| truncate_start(self.short_name(member), 14)).collect();
         let format_time = |at| self.format_time(at);
         let options = SequenceOptions { left_margin: 110.0, names, format_time: &format_time, unit: "" };
         let (size, body) = render_sequence(&diagram, &options);
@@ -31,7 +32,8 @@ impl ObservedRun {
     pub fn export_mermaid(&self, window: TimeRange) -> String {
         let title = t!("logs-image-credit", cluster = self.describe_cluster());
         let format_time = |at| self.format_time(at);
-        let options = MermaidOptions { title: &title, names: &self.members, format_time: &format_time, link: "" };
+        let names: Vec<String> = (0..self.members.len()).map(|member| self.name(member).into()).collect();
+        let options = MermaidOptions { title: &title, names: &names, format_time: &format_time, link: "" };
         format_mermaid(&self.build_diagram(window), &options)
     }
 

@@ -1,12 +1,13 @@
 //! Exports one moment as a standalone SVG with the headline, the stage and the timeline.
 
 use super::observed_run::ObservedRun;
+use super::scene::MAX_DRAWN_MEMBERS;
 use super::timeline::TimeRange;
 use conclave_engine::sim::Micros;
 use conclave_render::Theme;
 use conclave_render::export::{
     DocumentInfo, FOOTER_HEIGHT_PX, HEADER_HEIGHT_PX, REM_PX, STAGE_WIDTH_PX, Stylesheets, render_desktop_headline,
-    render_document_with, render_static_stage, write_shapes,
+    render_document_with, write_shapes,
 };
 use conclave_render::stage::layout::{Layout, StageConfig};
 use conclave_render::stage::{SVG_DEFS, fmt_num};
@@ -49,11 +50,10 @@ impl ObservedRun {
 
     pub(super) fn snapshot(&self, (at, event_count): (Micros, usize)) -> Snapshot {
         let states = self.member_states(event_count);
-        let scene = self.scene(&states);
-        let nodes = u8::try_from(scene.nodes.len()).unwrap_or(u8::MAX);
+        let nodes = u8::try_from(states.len().min(MAX_DRAWN_MEMBERS)).unwrap_or(u8::MAX);
         let config = StageConfig { width: STAGE_WIDTH_PX, height: STAGE_HEIGHT_PX, nodes, ..StageConfig::default() };
         let layout = Layout::without_side_column(config);
-        Snapshot { headline: self.headline(&states, at), stage: render_static_stage(&scene, &layout) }
+        Snapshot { headline: self.headline(&states, at), stage: self.render_stage(&states, &layout) }
     }
 
     pub(super) fn export_layout(&self, window: TimeRange) -> TimelineLayout {

@@ -84,7 +84,7 @@ impl ObservedRun {
         let count = self.members.len();
         // Lanes are identified by row, because there may be more members than node ids.
         let lanes = vec![Lane::Node(0); count];
-        let longest = self.members.iter().map(|name| name.chars().count()).max().unwrap_or(2) as f64;
+        let longest = (0..count).map(|member| self.short_name(member).chars().count()).max().unwrap_or(2) as f64;
         let name_width = (longest * 0.46 * rem + 1.1 * rem).clamp(2.5 * rem, (width * 0.22).max(3.0 * rem));
         let window = layout::TimeWindow { from: window.from as f64, length: window.length.max(1) as f64 };
         let base = TimelineLayout { width, height: 0.0, rem, window, lanes, label_width: name_width, slim: false };
@@ -145,7 +145,7 @@ impl LaneSource for ObservedLanes<'_> {
 
     fn lane_name(&self, row: usize) -> String {
         let max_chars = (self.layout.gutter() / self.layout.rem - 0.9) / 0.45;
-        truncate_start(&self.run.members[row], max_chars as usize)
+        truncate_start(self.run.short_name(row), max_chars as usize)
     }
 
     fn bar_labels(&self, _row: usize, span: &Span) -> [String; 2] {

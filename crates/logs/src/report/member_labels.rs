@@ -13,7 +13,7 @@ const SHORT_ID_LENGTH: usize = 8;
 
 /// Labels for the members whose names would read badly in a sentence: bare numbers, long IDs, and the name of the only
 /// file.
-pub(super) fn label_members(log: &ClusterLog) -> BTreeMap<MemberId, String> {
+pub(crate) fn label_members(log: &ClusterLog) -> BTreeMap<MemberId, String> {
     let names: Vec<&str> = log.members.iter().map(|&id| full_name(log, id)).collect();
     let is_unique = |short: &&str| names.iter().filter(|name| name.starts_with(*short)).count() == 1;
     let label = |id: MemberId| match full_name(log, id) {

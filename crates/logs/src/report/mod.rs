@@ -31,6 +31,7 @@ mod trace_events;
 mod unnamed_leaders;
 
 pub use diagnosis::{Check, Diagnosis, FurtherCause};
+pub(crate) use member_labels::label_members;
 pub use statement::{Citation, Statement, append_citations, cite_briefly};
 pub(crate) use summary::UnixTime;
 pub use summary::{GroupSummary, LogSummary, UnusedFileSummary};

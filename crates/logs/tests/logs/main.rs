@@ -1,5 +1,6 @@
 //! Tests of the log pipeline, mostly on recordings of real clusters in `tests/golden/logs`.
 
+mod annotated_traces;
 mod archives;
 mod claims;
 mod clock_skew;
