@@ -3,7 +3,7 @@
 use super::cluster_log::SLACK;
 use crate::line_ref::LineRef;
 use crate::parse::{LogEvent, LogEventKind, LogSource, MemberId, StepDownReason, System};
-use crate::split::MIN_RESTART_TIME;
+use crate::split::{MAX_SEAMLESS_STEP, MIN_RESTART_TIME};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -181,10 +181,15 @@ fn logs_with_conflicting_roles(sources: &[LogSource], events: &[LogEvent]) -> BT
     let sources_with = |is_wanted: fn(LogEventKind) -> bool| -> BTreeSet<usize> {
         events.iter().filter(|event| is_wanted(event.kind)).map(|event| event.source).collect()
     };
-    let followers = sources_with(|kind| matches!(kind, LogEventKind::LostLeader { .. }));
+    let followers =
+        sources_with(|kind| matches!(kind, LogEventKind::LostLeader { .. } | LogEventKind::ShutdownRequested));
     let leaders = sources_with(|kind| matches!(kind, LogEventKind::BecameLeader { .. } | LogEventKind::SteppedDown(_)));
     let is_one_file = sources.iter().all(|source| source.file == sources[0].file);
-    let is_reordered = |index: &usize| is_one_file && !sources[*index].line_refs.is_sorted();
+    let is_reordered = |&index: &usize| {
+        let LogSource { lines, line_refs, .. } = &sources[index];
+        is_one_file
+            && (!line_refs.is_sorted() || lines.windows(2).any(|pair| pair[1].0 < pair[0].0 - MAX_SEAMLESS_STEP))
+    };
     followers.difference(&leaders).copied().filter(is_reordered).collect()
 }
 

@@ -254,15 +254,20 @@ pub fn drop_repeated_wins(log: &ClusterLog, claims: &mut Vec<Claim>) {
     }
 }
 
-/// Drops the claim of a part of a file that names no writer and shows no takeover, if another leadership ends at the same
-/// time. The part is probably a few misplaced lines of that leader's log.
+/// Drops the claim of a part of a file that names no writer and shows no takeover, if it may repeat another claim. Such
+/// a part is often just a few lines of that leader's log.
 pub fn drop_repeated_ends(log: &ClusterLog, claims: &mut Vec<Claim>) {
     let is_fragment = |claim: &Claim| {
         log.has_shared_file && claim.tenure.from.is_none() && log.anonymous_members.contains(&claim.tenure.leader)
     };
     let ends: BTreeSet<LogTime> =
         claims.iter().filter(|claim| !is_fragment(claim)).filter_map(|claim| Some(claim.end?.0)).collect();
-    let is_repeated = |(at, _): (LogTime, TenureEnd)| ends.range(at - SECOND..at + SECOND).next().is_some();
+    // Another member's line may name the leader whose own lines are in the part.
+    let is_unmatched = |claim: &&Claim| claim.end.is_none() && !log.has_log(claim.tenure.leader);
+    let unmatched_since = claims.iter().filter(is_unmatched).map(|claim| claim.tenure.first_seen.at).min();
+    let is_repeated = |(at, _): (LogTime, TenureEnd)| {
+        ends.range(at - SECOND..at + SECOND).next().is_some() || unmatched_since.is_some_and(|since| since <= at)
+    };
     if !log.system.is_sharded {
         claims.retain(|claim| !(is_fragment(claim) && claim.end.is_some_and(is_repeated)));
     }

@@ -140,7 +140,14 @@ fn resumes_as_leader(log: &ClusterLog, claim: &Claim, next: LogTime, resumed_at:
         && log.losses_of(leader).iter().any(|loss| loss.closed);
     // A new PID shows a restart, even if the startup lines are missing.
     let has_restarted = log.process_start(leader, next, resumed_at + SECOND).is_some();
-    !(may_be_repeat || may_have_restarted || has_restarted || may_be_joined(log, leader))
+    let mut own_events =
+        log.events_of(leader, next).take_while(|event| claim.end.is_some_and(|(end, _)| event.at < end));
+    let knows_successor = log.system.uses_quorum
+        && own_events.any(|event| {
+            event.at <= resumed_at
+                && matches!(event.kind, LogEventKind::SawLeader { leader: seen, .. } if seen != leader)
+        });
+    !(knows_successor || may_be_repeat || may_have_restarted || has_restarted || may_be_joined(log, leader))
 }
 
 /// How long an election is assumed to take at most if a quorum is available.

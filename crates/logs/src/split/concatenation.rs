@@ -28,7 +28,7 @@ const MAX_UNNAMED_PAUSE: LogTime = SECOND;
 const MAX_SHORT_LOG: usize = 10;
 
 /// Within one log, time often goes back by this much, so such a step doesn't reveal the start of another.
-const MAX_SEAMLESS_STEP: LogTime = SECOND / 10;
+pub const MAX_SEAMLESS_STEP: LogTime = SECOND / 10;
 
 /// The index of the first line of each log in `lines`, starting with 0. Interleaved logs count as one. A new
 /// PID without a startup belongs to another log if it appears within `max_gap`. Unless the file `is_sole` in the input, it

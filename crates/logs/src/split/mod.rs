@@ -18,7 +18,7 @@ mod timestamp;
 mod unknown_header;
 mod unknown_prefix;
 
-pub(crate) use concatenation::{MIN_RESTART_TIME, attributable_lines, find_log_starts};
+pub(crate) use concatenation::{MAX_SEAMLESS_STEP, MIN_RESTART_TIME, attributable_lines, find_log_starts};
 pub use file_clock::{KnownDate, TimeBasis};
 pub use line::{Level, LogLine};
 pub(crate) use normalize::normalize_text;
