@@ -142,6 +142,7 @@ diagnosis-higher-term =
        *[false] { $peer } hatte eine höhere Nummer ({ $term }), sodass { $who } zurücktreten musste.
     }
 diagnosis-rejected-for-leader = { $who } erhielt von { $names } keine Stimme, weil es noch einen Leader gab, und { $leader } arbeitete danach als Leader weiter.
+diagnosis-rejected-repeatedly = { $who } erhielt von { $names } in mehreren Runden keine Stimme, weil diese noch einen Leader hatten.
 diagnosis-leader-no-contact = { $leader } meldete außerdem, { $who } nicht zu erreichen.
 diagnosis-ineligible = { $who } meldete, dass die verfügbaren Replikate zu weit zurücklagen, nicht verbunden oder vom Failover ausgeschlossen waren.
 diagnosis-zxid-rollover = Der 32-Bit-Transaktionszähler lief über. ZooKeeper erzwang deshalb eine Wahl, um eine neue Epoche zu beginnen. Das ist so vorgesehen.

@@ -203,6 +203,7 @@ report-leaderless = Es gab { $duration } lang keinen Leader.
 report-leaderless-shown = Die Logs zeigen { $duration } lang keinen Leader.
 report-leaderless-to-end = In den letzten { $duration } der Logs ist kein Leader bekannt.
 report-no-lines = Für { $duration } dieser Zeit gibt es allerdings von keinem Mitglied Zeilen.
+report-omitted-lines = Allerdings sind für { $duration } dieser Zeit Zeilen in der Eingabe als ausgelassen markiert.
 report-quorum-restored = Ein Quorum gab es erst wieder, als { $who } um { $at } zurückkam.
 report-no-quorum = Ohne { $names } können die bekannten Mitglieder kein Quorum bilden.
 report-voter-returned = Der Failover war erst möglich, als { $who } um { $at } zurückkam.

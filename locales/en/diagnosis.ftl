@@ -142,6 +142,7 @@ diagnosis-higher-term =
        *[false] { $peer } had a higher { $term }, which forced { $who } to step down.
     }
 diagnosis-rejected-for-leader = { $names } refused to vote for { $who } because there was still a leader, and { $leader } kept acting as leader afterward.
+diagnosis-rejected-repeatedly = { $names } refused to vote for { $who } in several rounds because they still had a leader.
 diagnosis-leader-no-contact = { $leader } also logged that it couldn't contact { $who }.
 diagnosis-ineligible = { $who } reported that the available replicas were too far behind, disconnected or excluded from failover.
 diagnosis-zxid-rollover = The 32-bit transaction counter overflowed, so ZooKeeper forced an election to start a new epoch. This is expected behavior.

@@ -204,6 +204,7 @@ report-leaderless = There was no leader for { $duration }.
 report-leaderless-shown = The logs show no leader for { $duration }.
 report-leaderless-to-end = There is no known leader in the last { $duration } of the logs.
 report-no-lines = However, { $duration } of that time has no lines from any member.
+report-omitted-lines = However, { $duration } of that time falls where the input marks lines as omitted.
 report-quorum-restored = Quorum wasn't restored until { $who } came back at { $at }.
 report-no-quorum = Without { $names }, the known members can't form a quorum.
 report-voter-returned = Failover couldn't proceed until { $who } came back at { $at }.

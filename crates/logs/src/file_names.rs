@@ -51,6 +51,11 @@ pub fn parse_file_header(line: &str) -> Option<&str> {
     line.strip_prefix("==> ")?.trim_end().strip_suffix(" <==").map(file_stem)
 }
 
+/// The header for which `parse_file_header` returns `stem`.
+pub fn format_file_header(stem: &str) -> String {
+    format!("==> {stem}.log <==")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -8,7 +8,7 @@ pub use crate::parse::GroupInfo;
 use crate::parse::{Detection, ParsedInput, Selection, fetch_quotes, find_group};
 use crate::progress::Progress;
 use crate::report::{build_report, format_trace};
-use crate::split::group_rotations;
+use crate::split::{group_rotations, rejoin_wrapped_lines};
 use crate::time::LogTime;
 use conclave_text::messages::log_report;
 use conclave_text::t;
@@ -99,6 +99,7 @@ pub fn parse_input(
 ) -> Result<ClusterLog, LogError> {
     // 1. Decoding happened when the files were added.
     let LogInput { files, mut unused_files, mut warnings, .. } = input;
+    let files = files.into_iter().map(|file| rejoin_wrapped_lines(file, now)).collect::<Result<Vec<_>, _>>()?;
     let total_bytes = files.iter().map(TextFile::byte_count).sum::<u64>().try_into().unwrap_or(usize::MAX);
     let mut progress = Progress { bytes_read: 0, total_bytes, on_progress };
     let detection = Detection::sample(&files, now)?;

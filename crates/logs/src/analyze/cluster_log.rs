@@ -8,7 +8,7 @@ use crate::line_ref::LineRef;
 use crate::parse::{GroupInfo, LogEvent, LogEventKind, MemberId, MemberNames, RelatedEvent, SymptomKind, System};
 use crate::split::TimeBasis;
 use crate::time::{LogTime, SECOND};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Tolerance for matching log lines: lines about the same occurrence are logged within this time of each other.
 pub const SLACK: LogTime = 2 * SECOND;
@@ -89,6 +89,8 @@ pub struct ClusterLog {
     /// Whether some file holds several members' lines without a prefix that tells them apart.
     pub(crate) has_shared_file: bool,
     pub(crate) aliases: Aliases,
+    /// The lines, such as `...`, that stand for omitted lines.
+    pub(super) omissions: BTreeSet<LineRef>,
     pub unparsed_lines: u64,
     /// The first few unparsed lines.
     pub unparsed_samples: Vec<String>,

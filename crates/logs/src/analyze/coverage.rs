@@ -56,6 +56,7 @@ pub(super) fn has_whole_logs(log: &ClusterLog) -> bool {
     let lacks_sentinels =
         log.system.has_sentinels && log.events.iter().all(|event| event.kind != LogEventKind::MonitoringStarted);
     log.members.len() >= min_members
+        && log.omissions.is_empty()
         && !lacks_sentinels
         && log.members.iter().all(|member| begins_with_startup(member) && shows_every_start(member))
 }

@@ -251,6 +251,7 @@ fn infer_unlogged_cause(
             EndCause::Stopped { back_at: restart.until, stop_kind: StopKind::LogGap }
         }
         None if !tenure.is_end_dated && !tenure.ends_in_silence => EndCause::Unknown,
+        None if tenure.ends_in_silence && log.omission_at(leader, at).is_some() => EndCause::Unknown,
         // A new PID rules out a pause and a partition, but the lines about the restart are missing.
         None if resumed_at.is_some_and(|resumed_at| log.process_start(leader, at, resumed_at + SECOND).is_some()) => {
             EndCause::Unknown

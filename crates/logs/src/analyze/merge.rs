@@ -20,7 +20,8 @@ use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
-    let ParsedLogs { system, version, mut names, mut sources, mut events, unparsed_lines, unparsed_samples } = parsed;
+    let ParsedLogs { system, version, mut names, mut sources, mut events, unparsed_lines, unparsed_samples, .. } =
+        parsed;
 
     // Work out which ids refer to the same member.
     identity::strip_compose_suffixes(&mut sources);
@@ -143,6 +144,7 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
         duplicate_members,
         unknown_leaders,
         anonymous_members,
+        omissions: parsed.omissions,
         unparsed_lines,
         unparsed_samples,
         // The pipeline fills in what concerns the input as a whole.

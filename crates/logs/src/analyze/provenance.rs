@@ -34,6 +34,15 @@ impl ClusterLog {
         })
     }
 
+    /// A mark for omitted lines between the last line of `member` up to the time `at` and its next one.
+    pub(crate) fn omission_at(&self, member: MemberId, at: LogTime) -> Option<LineRef> {
+        let (times, lines) = self.lines.get(&member).zip(self.line_refs.get(&member))?;
+        let index = times.partition_point(|&time| time <= at);
+        let before = lines[index.checked_sub(1)?];
+        let after = lines.get(index).copied().unwrap_or(LineRef { line: u32::MAX, ..before });
+        self.omissions.range(before.min(after)..before.max(after)).next().copied()
+    }
+
     /// Sentences on the parts of the input that the analysis leaves out: other groups, unused files and skipped lines.
     pub fn input_notes(&self) -> Vec<String> {
         let is_selected = |group: &&GroupInfo| Some(&group.id) == self.group.as_ref() && group.system == self.system.id;

@@ -36,6 +36,8 @@ pub fn unwrap_export<'a>(file: &TextFile<'a>, spool: &mut Spool) -> Result<Expor
         }
         Some(record) if is_native_json_line(record) => {}
         _ if !first.starts_with(['{', '[']) => unwrap_csv(file, &head, &mut out)?,
+        // The parser would accept a line break inside a string, but that is a wrapped line, which a later stage rejoins.
+        _ if first.starts_with("{\"") && file.line_count() > 1 && sample().any(ends_inside_string) => {}
         _ if file.byte_count() > MAX_DOCUMENT_BYTES => {
             return Ok(if is_document { Export::TooLarge } else { Export::None });
         }
@@ -44,6 +46,10 @@ pub fn unwrap_export<'a>(file: &TextFile<'a>, spool: &mut Spool) -> Result<Expor
         _ => unwrap_json_document(file, &mut out)?,
     }
     Ok(out.finish()?.map_or(Export::None, Export::Document))
+}
+
+fn ends_inside_string(line: &str) -> bool {
+    line.replace("\\\\", "").replace("\\\"", "").matches('"').count() % 2 == 1
 }
 
 #[cfg(test)]

@@ -5,14 +5,15 @@ use super::line_reader::LineReader;
 use super::spool::CHUNK_BYTES;
 use crate::input_problems::InputError;
 use crate::limits::{MAX_LINE_BYTES, MAX_LINES};
-use std::io::{self, Read};
+use std::io::{self, Cursor, Read};
 use std::ops::ControlFlow;
+use std::rc::Rc;
 
 pub struct TextFile<'a> {
     pub name: String,
     pub(super) blob: Blob<'a>,
     pub(super) shape: TextShape,
-    /// For an export, the line of the original file that each line came from. Empty for other files.
+    /// For an export or a repaired file, the line of the original file that each line came from. Empty for other files.
     pub(super) original_lines: Vec<u32>,
 }
 
@@ -20,6 +21,13 @@ impl<'a> TextFile<'a> {
     pub(super) fn new(name: &str, blob: Blob<'a>) -> Result<TextFile<'a>, InputError> {
         let shape = TextShape::measure(&blob).map_err(|error| InputError::read(name, &error))?;
         Ok(TextFile { name: name.into(), blob, shape, original_lines: Vec::new() })
+    }
+
+    /// A file in memory that consists of `lines`, each with its number in the original file.
+    pub fn from_lines(name: &str, lines: &[(u32, String)]) -> Result<TextFile<'a>, InputError> {
+        let bytes: Rc<[u8]> = lines.iter().flat_map(|(_, text)| text.bytes().chain([b'\n'])).collect();
+        let blob = Blob::new(bytes.len() as u64, move || Ok(Box::new(Cursor::new(Rc::clone(&bytes)))));
+        Ok(TextFile { original_lines: lines.iter().map(|&(number, _)| number).collect(), ..TextFile::new(name, blob)? })
     }
 
     pub fn byte_count(&self) -> u64 {

@@ -1,21 +1,27 @@
-//! Explains a manual Redis failover if the logs don't show the old master, or end before the promotion.
+//! Explains a manual Redis or Patroni failover if the logs don't show the old master, or end before the promotion.
 
 use super::Evidence;
 use super::finding::{Cause, Finding, Incident};
-use crate::analyze::{SLACK, StartEvidence, TRANSITION_WINDOW};
+use crate::analyze::{SLACK, StartEvidence, TRANSITION_WINDOW, Tenure};
 use crate::parse::LogEventKind;
 
 impl Evidence<'_> {
     /// The finding for the last request for a failover.
     pub(super) fn explain_manual_failover(&self) -> Option<Finding> {
         // In other systems, a leader also starts transfers on its own.
-        if !matches!(self.log.system.id, "redis-cluster" | "redis-sentinel") {
+        if !matches!(self.log.system.id, "redis-cluster" | "redis-sentinel" | "patroni") {
             return None;
         }
         let (request, target) = self.log.events.iter().rev().find_map(|event| match event.kind {
             LogEventKind::Handover { to } => Some((event, to)),
             _ => None,
         })?;
+        // Patroni's lines name the old primary, so any outcome is explained as a leader change.
+        let is_later =
+            |tenure: &Tenure| tenure.until.max(tenure.from).max(Some(tenure.last_seen.at - SLACK)) >= Some(request.at);
+        if self.log.system.id == "patroni" && self.tenures.iter().any(is_later) {
+            return None;
+        }
         let window = request.at - SLACK..=request.at + TRANSITION_WINDOW;
         let promotion = self.tenures.iter().find(|tenure| {
             let is_new = tenure.planned && tenure.start_evidence != StartEvidence::Observed;

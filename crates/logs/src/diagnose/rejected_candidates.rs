@@ -5,7 +5,11 @@ use super::finding::{Attempts, Cause, Finding, Incident};
 use super::warnings::MAX_EXCERPT_SPAN;
 use crate::analyze::may_be_joined;
 use crate::parse::{LogEvent, LogEventKind, MemberId, RefusalReason, SymptomKind};
+use crate::time::LogTime;
 use std::collections::BTreeSet;
+
+/// A voter gives up on a dead leader before a candidate has timed out this many times.
+const MIN_ROUNDS: usize = 3;
 
 impl Evidence<'_> {
     /// A finding for a short excerpt in which voters reject a candidate because they have a leader.
@@ -21,9 +25,17 @@ impl Evidence<'_> {
         // Voters keep a dead leader until their own timeouts expire, so the leader must have acted soon afterward.
         let mut next_events =
             log.events_of(tenure.leader, first.at + 1).take_while(|event| event.at < first.at + self.lead_time());
-        let is_alive = tenure.until.is_none() && next_events.any(|event| event.kind == LogEventKind::ActedAsLeader);
-        let is_alive = is_alive && !may_be_joined(log, tenure.leader);
-        if !is_alive || tenure.from > Some(first.at - self.timeout) || candidate == tenure.leader {
+        let is_alive = match log.has_log(tenure.leader) {
+            true => {
+                next_events.any(|event| event.kind == LogEventKind::ActedAsLeader) && !may_be_joined(log, tenure.leader)
+            }
+            false => self.is_rejected_persistently(candidate),
+        };
+        if !is_alive
+            || tenure.until.is_some()
+            || tenure.from > Some(first.at - self.timeout)
+            || candidate == tenure.leader
+        {
             return None;
         }
         let mut voters = BTreeSet::new();
@@ -54,6 +66,14 @@ impl Evidence<'_> {
         let voters = voters.into_iter().collect();
         let cause = Cause::IsolatedFollower { leader: tenure.leader, voters, attempts, is_mutual: silence.is_some() };
         Some(Finding { incident: Incident::Warning, member: candidate, at: first.at, cause, lines, leaderless: 0 })
+    }
+
+    /// Whether several voters rejected `candidate` for longer than they would have kept a dead leader.
+    fn is_rejected_persistently(&self, candidate: MemberId) -> bool {
+        let rejections = || self.log.events.iter().filter(|event| rejected_candidate(event) == Some(candidate));
+        let mut rounds: Vec<LogTime> = rejections().map(|event| event.at).collect();
+        rounds.dedup_by(|later, earlier| *later - *earlier < self.timeout);
+        rounds.len() >= MIN_ROUNDS && rejections().map(|event| event.member).collect::<BTreeSet<_>>().len() > 1
     }
 }
 

@@ -10,6 +10,7 @@ use crate::line_ref::LineRef;
 use crate::split::{LogLine, clamp_coarse_time};
 use crate::strings::contains;
 use crate::time::{LogTime, SECOND};
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 /// How many unparsed lines are kept as samples.
@@ -29,6 +30,8 @@ pub struct ParsedLogs {
     pub names: MemberNames,
     pub sources: Vec<LogSource>,
     pub events: Vec<LogEvent>,
+    /// The lines, such as `...`, that stand for omitted lines.
+    pub omissions: BTreeSet<LineRef>,
     pub unparsed_lines: u64,
     /// The first few unparsed lines.
     pub unparsed_samples: Vec<String>,
@@ -42,6 +45,7 @@ impl ParsedLogs {
             names: MemberNames::default(),
             sources: Vec::new(),
             events: Vec::new(),
+            omissions: BTreeSet::new(),
             unparsed_lines: 0,
             unparsed_samples: Vec::new(),
         }

@@ -16,7 +16,7 @@ use crate::file_names::parse_file_header;
 use crate::input_problems::{InputError, LineProblem};
 use crate::line_ref::{LineRef, LineSet};
 use crate::progress::Progress;
-use crate::split::{FileGroup, LinePlace, LogLine, normalize_text};
+use crate::split::{FileGroup, LinePlace, LogLine, is_omission, normalize_text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many invalid lines are described. The rest are only counted.
@@ -191,6 +191,10 @@ impl SystemReader {
             return None;
         }
         let line = scope.detection.headers[line_ref.file as usize].apply(clock.read_line(&text));
+        if line.at.is_none() && is_omission(line.text) {
+            self.parsed.omissions.insert(line_ref);
+            return None;
+        }
         if line.is_continuation {
             match pass.continued_source(&line) {
                 LineAbove::Source(index) => {

@@ -98,6 +98,7 @@ impl Reporter<'_> {
                 vec![t!("diagnosis-failover-aborted").into(), t!("diagnosis-likely-cause", cause), evidence]
             }
             Incident::FailedElections { attempts, until } => {
+                let since = if let Attempts::Terms(..) = attempts { finding.at } else { self.log.first };
                 let headline = match until {
                     _ if matches!(finding.cause, Cause::StoreUnreachable(_)) => t!("diagnosis-store-failed", who, at),
                     Some(until) if self.log.system.has_sentinels => {
@@ -105,7 +106,7 @@ impl Reporter<'_> {
                     }
                     None if self.log.system.has_sentinels => t!("diagnosis-no-failover", at),
                     Some(until) => t!("diagnosis-no-leader-until", role, at, until = self.format_time(*until)),
-                    None if self.log.last - self.log.first < SECOND => t!("diagnosis-no-leader-at-end", role, at),
+                    None if self.log.last - since < SECOND => t!("diagnosis-no-leader-at-end", role, at),
                     None => t!("diagnosis-no-leader", role, at),
                 };
                 let cause = if is_unknown { String::new() } else { t!("diagnosis-likely-cause", cause) };
@@ -261,9 +262,13 @@ impl Reporter<'_> {
                 t!("diagnosis-higher-term", who, peer = self.name(*peer), rejoined, term = self.vocab.term)
             }
             Cause::IsolatedFollower { leader, voters, attempts, is_mutual } => {
+                let has_log = self.log.has_log(*leader);
                 let (leader, names) = (self.name(*leader), self.list(voters.clone()));
                 let attempts = attempts.as_ref().map(|attempts| self.describe_attempts(finding, attempts));
-                let rejection = t!("diagnosis-rejected-for-leader", names, who, leader);
+                let rejection = match has_log {
+                    true => t!("diagnosis-rejected-for-leader", names, who, leader),
+                    false => t!("diagnosis-rejected-repeatedly", names, who),
+                };
                 let silence = is_mutual.then(|| t!("diagnosis-leader-no-contact", leader, who));
                 attempts.into_iter().chain([rejection]).chain(silence).collect::<Vec<_>>().join(" ")
             }

@@ -114,7 +114,7 @@ impl Reporter<'_> {
                     (StopKind::Requested, back) => log_report::shut_down(&at, name, back.filter(|_| has_restarted)),
                     (StopKind::LogGap, Some(back)) => {
                         let last_line = back_at.and_then(|back_at| self.log.line_before(tenure.leader, back_at));
-                        match format_time(last_line) {
+                        match format_time(last_line.filter(|&at| self.log.omission_at(tenure.leader, at).is_none())) {
                             Some(at) => t!("report-log-gap", at, who = name, back),
                             None => t!("report-stopped-undated", who = name, back),
                         }
@@ -124,6 +124,8 @@ impl Reporter<'_> {
                 }
             }
             EndCause::Silent { resumed_at } => {
+                let resumed_at =
+                    resumed_at.filter(|&back_at| self.log.omission_at(tenure.leader, back_at - 1).is_none());
                 let is_noticed = !self.losses_around(tenure.leader, until).is_empty();
                 let may_have_restarted = self.may_have_restarted(tenure.leader, resumed_at);
                 log_report::unresponsive(&at, name, format_time(resumed_at).as_deref(), is_noticed, may_have_restarted)

@@ -59,7 +59,11 @@ impl Reporter<'_> {
         let after = log.members.iter().filter_map(|&id| log.line_after(id, middle)).fold(end, LogTime::min);
         (after - before > shortest.max((end - from) / 2)).then(|| {
             let lines = log.lines_at(before).max().into_iter().chain(log.lines_at(after).min());
-            Statement::new(t!("report-no-lines", duration = format_duration(after - before)), lines)
+            let duration = format_duration(after - before);
+            match log.members.iter().find_map(|&id| log.omission_at(id, middle)) {
+                Some(mark) => Statement::new(t!("report-omitted-lines", duration), lines.chain([mark])),
+                None => Statement::new(t!("report-no-lines", duration), lines),
+            }
         })
     }
 

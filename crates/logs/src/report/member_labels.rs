@@ -42,8 +42,11 @@ fn abbreviate(name: &str) -> Option<&str> {
 /// file, such as `paste.txt`, rarely says anything about its writer.
 fn stated_identity(log: &ClusterLog, member: MemberId) -> Option<&str> {
     let [file] = &log.files[..] else { return None };
-    let is_named_after_file =
-        log.names.origin(member) != Some(NameOrigin::Stated) && log.name(member) == file_stem(file);
+    let is_named_after_file = match log.names.origin(member) {
+        Some(NameOrigin::Stated) => false,
+        // For standard input, the program and its PID stand in for the file's name.
+        _ => log.name(member) == file_stem(file) || log.name(member).ends_with(']'),
+    };
     let is_alone = log.members.iter().all(|&other| other == member || !log.has_log(other));
     let id = Some(log.names.logged_id(member)).filter(|id| !id.is_empty());
     let is_unique = |name: &&str| log.members.iter().all(|&other| log.name(other) != *name);

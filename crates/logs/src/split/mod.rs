@@ -1,6 +1,7 @@
 //! Stage 2, text to lines: groups rotated files, takes each line's layout apart and restores the time order.
 
-mod clipped_line;
+mod captions;
+mod clipped_lines;
 mod concatenation;
 mod dateless;
 mod file_clock;
@@ -10,19 +11,24 @@ mod line;
 mod logfmt;
 mod months;
 mod normalize;
+mod omissions;
 mod ordering;
+mod paste;
 mod prefixes;
 mod rfc5424;
 mod rotation;
 mod timestamp;
 mod unknown_header;
 mod unknown_prefix;
+mod wrapped_lines;
 
 pub(crate) use concatenation::{MIN_RESTART_TIME, attributable_lines, find_log_starts};
 pub use file_clock::{KnownDate, TimeBasis};
 pub use line::{Level, LogLine};
 pub(crate) use normalize::normalize_text;
+pub(crate) use omissions::is_omission;
 pub(crate) use ordering::{OrderClue, clamp_coarse_time, is_shuffled, time_order};
 pub use prefixes::strip_prefixes;
 pub(crate) use rotation::{FileGroup, LinePlace, group_rotations, time_basis};
 pub(crate) use unknown_header::guess_messages;
+pub(crate) use wrapped_lines::rejoin_wrapped_lines;

@@ -1,10 +1,12 @@
 //! Groups rotated files, such as `n1.log` and `n1.log.1`, into one log, and reads that log's lines.
 
-use super::clipped_line::restore_first_line;
+use super::captions::find_captions;
+use super::clipped_lines::{drop_clipped_words, restore_first_line};
 use super::file_clock::{FileClock, KnownDate, TimeBasis, share_clocks};
 use super::normalize_text;
+use super::paste::read_paste;
 use crate::decode::{LineReader, TextFile, decode_line};
-use crate::file_names::{file_label, rotation_base};
+use crate::file_names::{file_label, format_file_header, rotation_base};
 use crate::input_problems::InputError;
 use crate::line_ref::LineRef;
 use crate::time::LogTime;
@@ -32,8 +34,8 @@ struct Part<'f, 'a> {
     first_line: usize,
     clock: FileClock,
     basis: TimeBasis,
-    /// The first line, if its clipped date was restored.
-    restored_line: Option<String>,
+    /// The text to read in place of clipped lines and captions, by index in the file.
+    replacements: BTreeMap<usize, String>,
 }
 
 /// Where a line is.
@@ -50,7 +52,7 @@ impl Part<'_, '_> {
     }
 
     fn restore<'l>(&'l self, index_in_file: usize, line: &'l [u8]) -> &'l [u8] {
-        self.restored_line.as_ref().filter(|_| index_in_file == 0).map_or(line, String::as_bytes)
+        self.replacements.get(&index_in_file).map_or(line, String::as_bytes)
     }
 }
 
@@ -129,17 +131,17 @@ pub fn group_rotations<'f, 'a>(files: &'f [TextFile<'a>], now: LogTime) -> Resul
     let names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();
     let mut groups: Vec<FileGroup> = Vec::new();
     let mut by_base: BTreeMap<&str, usize> = BTreeMap::new();
-    let (mut clocks, mut restored_lines) = (Vec::new(), Vec::new());
+    let (mut clocks, mut replacements) = (Vec::new(), Vec::new());
     for file in files {
         let lines = file.first_lines(CLOCK_SEARCH_LINES)?;
         let lines: Vec<String> = lines.iter().map(|line| normalize_text(line).into_owned()).collect();
         clocks.push(FileClock::infer(&lines, now));
-        restored_lines.push(restore_first_line(&lines, now));
+        replacements.push(find_replacements(file, &lines, now)?);
     }
     share_clocks(&mut clocks);
-    for (index, ((clock, basis), restored_line)) in clocks.into_iter().zip(restored_lines).enumerate() {
+    for (index, ((clock, basis), replacements)) in clocks.into_iter().zip(replacements).enumerate() {
         let text = &files[index];
-        let part = Part { index, text, first_line: 0, clock, basis, restored_line };
+        let part = Part { index, text, first_line: 0, clock, basis, replacements };
         let known = rotation_base(&text.name).map(|base| *by_base.entry(base).or_insert(groups.len()));
         // Files with the very same name come from different folders, whose names a browser doesn't reveal.
         let is_rotation = |group: &&mut FileGroup| group.parts.iter().all(|other| other.text.name != text.name);
@@ -159,6 +161,14 @@ pub fn group_rotations<'f, 'a>(files: &'f [TextFile<'a>], now: LogTime) -> Resul
         }
     }
     Ok(groups)
+}
+
+/// Repairs the clipped lines of `file`, which begins with `start`, and turns its captions into `tail`'s file headers.
+fn find_replacements(file: &TextFile, start: &[String], now: LogTime) -> Result<BTreeMap<usize, String>, InputError> {
+    let lines = read_paste(file, now)?;
+    let headers = find_captions(&lines).into_iter().map(|(index, name)| (index, format_file_header(&name)));
+    let first_line = restore_first_line(start, now).map(|line| (0, line));
+    Ok(drop_clipped_words(&lines).into_iter().chain(headers).chain(first_line).collect())
 }
 
 fn first_timestamp(part: &Part) -> Result<LogTime, InputError> {

@@ -14,6 +14,7 @@ mod line_parts;
 mod never_invent;
 mod observed_runs;
 mod partial_evidence;
+mod pastes;
 mod recorded;
 mod shared_files;
 mod stage_order;

@@ -82,6 +82,12 @@ pub const PATTERNS: &[Pattern] = &[
         "createTopics: event failed with NotControllerException. Exception message: The active controller appears to be node 2.",
         |cx, [leader, ..]| emit_saw_leader(cx, leader.trim_end_matches('.')),
     ),
+    // The Raft client had already lost its leadership, so this is no failure.
+    on(
+        "..NotLeaderException..at epoch {} in ..Renouncing leadership",
+        "writeNoOpRecord: event failed with NotLeaderException at epoch 7 in 90 microseconds. Renouncing leadership",
+        |cx, [epoch, ..]| emit_step_down(cx, parse_number(epoch), StepDownReason::Unknown),
+    ),
     on(
         "..at epoch {} in ..Renouncing leadership and reverting",
         "createTopics: event failed with IllegalStateException at epoch 7 in 90 microseconds. Renouncing leadership and reverting",

@@ -35,7 +35,8 @@ pub fn mentioned_peer(cx: &mut ParseContext) -> Option<MemberId> {
     let field = address_field(cx, "peer").or_else(|| address_field(cx, "target"));
     let in_message = || {
         let before_error = message.split(": ").next()?;
-        before_error.split_once("peer ").or_else(|| before_error.rsplit_once(" to ")).map(|(_, rest)| rest)
+        let after_to = || before_error.rsplit_once(" to ").filter(|(verb, _)| !verb.eq_ignore_ascii_case("failed"));
+        before_error.split_once("peer ").or_else(after_to).map(|(_, rest)| rest)
     };
     let text = field.as_deref().or_else(in_message)?;
     let peer = match match_pattern("{{} {} {}", text) {
