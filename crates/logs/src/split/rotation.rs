@@ -27,6 +27,9 @@ pub struct FileGroup<'f, 'a> {
     parts: Vec<Part<'f, 'a>>,
 }
 
+/// The text to read in place of clipped lines and captions, by index in the file.
+type Replacements = BTreeMap<usize, String>;
+
 struct Part<'f, 'a> {
     index: usize,
     text: &'f TextFile<'a>,
@@ -34,8 +37,7 @@ struct Part<'f, 'a> {
     first_line: usize,
     clock: FileClock,
     basis: TimeBasis,
-    /// The text to read in place of clipped lines and captions, by index in the file.
-    replacements: BTreeMap<usize, String>,
+    replacements: Replacements,
 }
 
 /// Where a line is.
@@ -164,7 +166,7 @@ pub fn group_rotations<'f, 'a>(files: &'f [TextFile<'a>], now: LogTime) -> Resul
 }
 
 /// Repairs the clipped lines of `file`, which begins with `start`, and turns its captions into `tail`'s file headers.
-fn find_replacements(file: &TextFile, start: &[String], now: LogTime) -> Result<BTreeMap<usize, String>, InputError> {
+fn find_replacements(file: &TextFile, start: &[String], now: LogTime) -> Result<Replacements, InputError> {
     let lines = read_paste(file, now)?;
     let headers = find_captions(&lines).into_iter().map(|(index, name)| (index, format_file_header(&name)));
     let first_line = restore_first_line(start, now).map(|line| (0, line));
