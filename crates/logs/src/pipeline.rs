@@ -9,7 +9,7 @@ use crate::parse::{Detection, ParsedInput, Selection, fetch_passages, fetch_quot
 use crate::progress::Progress;
 use crate::replay::annotate_trace;
 use crate::report::{build_report, format_trace};
-use crate::split::group_rotations;
+use crate::split::{group_rotations, rejoin_wrapped_lines};
 use crate::time::LogTime;
 use conclave_text::messages::log_report;
 use conclave_text::t;
@@ -113,6 +113,7 @@ fn parse_and_keep_files<'a>(
 ) -> Result<(ClusterLog, Vec<TextFile<'a>>), LogError> {
     // 1. Decoding happened when the files were added.
     let LogInput { files, mut unused_files, mut warnings, .. } = input;
+    let files = files.into_iter().map(|file| rejoin_wrapped_lines(file, now)).collect::<Result<Vec<_>, _>>()?;
     let total_bytes = files.iter().map(TextFile::byte_count).sum::<u64>().try_into().unwrap_or(usize::MAX);
     let mut progress = Progress { bytes_read: 0, total_bytes, on_progress };
     let detection = Detection::sample(&files, now)?;
