@@ -30,7 +30,7 @@ pub fn may_hide_writer(log: &ClusterLog, tenures: &[Tenure]) -> bool {
     let rests_on_activity = |tenure: &Tenure| {
         !tenure.reported_by_peers && tenure.start_evidence == StartEvidence::Observed && tenure.end.is_none()
     };
-    let is_doubtful = log.system.has_anonymous_lines && has_finding()
+    let is_doubtful = (log.system.has_anonymous_lines || log.has_shared_file) && has_finding()
         || log.system.names_writer_at_startup && tenures.iter().any(rests_on_activity);
     log.files.len() == 1 && lacks_prefixes && (is_doubtful || has_restart())
 }

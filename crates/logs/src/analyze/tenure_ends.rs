@@ -7,7 +7,7 @@ use super::outages::startup_time;
 use super::silence::{final_shutdown, gone_since, last_renewal, lost_since, silent_since};
 use super::suspicions::{has_known_witness, is_only_suspected, is_unconfirmed_until};
 use super::tenure::{MIN_TENURE, StartEvidence, Tenure, TenureEnd};
-use crate::parse::{LogEvent, LogEventKind, Notice, SymptomKind};
+use crate::parse::{LogEvent, LogEventKind, Notice, SymptomKind, ZOOKEEPER};
 use crate::time::{LogTime, SECOND};
 
 /// The tenure of `claim`, and the period in which its leader resumed as a stale leader, if it did. `successor` is the claim
@@ -128,10 +128,12 @@ fn end_by_replacement(log: &ClusterLog, claim: &Claim, successor: &Claim) -> (Te
 fn resumes_as_leader(log: &ClusterLog, claim: &Claim, next: LogTime, resumed_at: LogTime) -> bool {
     let leader = claim.tenure.leader;
     // A leader that resumes steps down at once. A later line may repeat a step-down whose first line is missing.
+    // Only ZooKeeper takes a moment, in which it may log nothing about its role.
+    let grace = if log.system.id == ZOOKEEPER.id { SECOND } else { 0 };
     let may_be_repeat = claim.end.is_some_and(|(end, _)| {
         let acts_meanwhile = claim.activity.iter().any(|at| (resumed_at..end).contains(at));
         let shows_no_leader = |kind| log.system.id == "nats-jetstream" || kind == SymptomKind::Notice(Notice::NoLeader);
-        log.system.uses_quorum && end - resumed_at > SECOND && !acts_meanwhile
+        log.system.uses_quorum && end - resumed_at > grace && !acts_meanwhile
             || log.symptoms_of(leader, next, end).any(shows_no_leader)
     });
     // A Redis master keeps its role when it restarts, which refused connections suggest.

@@ -96,7 +96,11 @@ pub fn arrange(
             let end = starts.get(number + 1).copied().unwrap_or(lines.len());
             // One of several files is one member's log, unless it names another writer.
             let is_whole = is_trace || is_shuffled || !is_sole && starts.len() == 1;
-            let mut own = if is_whole { start..end } else { attributable_lines(&lines, start..end) };
+            let mut own = if is_whole {
+                start..end
+            } else {
+                attributable_lines(&lines, start..end, parsed.system.has_anonymous_lines)
+            };
             if let Some(restart) = doubtful_restart(source).filter(|&index| !is_reversed && index > own.start) {
                 own.end = own.end.min(restart);
             }

@@ -27,7 +27,7 @@ impl Reporter<'_> {
                 let (replaced, successor) =
                     if is_stale || start(tenure) < start(other) { (tenure, other) } else { (other, tenure) };
                 // Until its current process began to log, the replaced leader may have been down.
-                let restart = self.log.process_start(replaced.leader, LogTime::MIN, replaced.last_seen.at);
+                let restart = self.log.process_start(replaced.leader, LogTime::MIN, end(replaced));
                 let first_line = restart.or(self.log.line_after(replaced.leader, LogTime::MIN)).unwrap_or(LogTime::MIN);
                 let from = match self.stayed_master(tenure, other) {
                     true => start(other),

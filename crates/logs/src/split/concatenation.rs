@@ -30,6 +30,9 @@ const MAX_SHORT_LOG: usize = 10;
 /// Within one log, time often goes back by this much, so such a step doesn't reveal the start of another.
 pub const MAX_SEAMLESS_STEP: LogTime = SECOND / 10;
 
+/// A single line that goes back further than this probably uses another time zone.
+const MIN_ZONE_OFFSET: LogTime = 600 * SECOND;
+
 /// The index of the first line of each log in `lines`, starting with 0. Interleaved logs count as one. A new
 /// PID without a startup belongs to another log if it appears within `max_gap`. Unless the file `is_sole` in the input, it
 /// takes another writer or PID to split it. `rarely_names_writer` means that a member's excerpt often has no line that names it.
@@ -64,7 +67,7 @@ pub fn find_log_starts(lines: &[OrderClue], is_sole: bool, max_gap: LogTime, rar
 
 /// The lines of `log`, a range between two log starts, that belong to the writer that it names. The lines before and after
 /// them name no writer and lie beyond a possible boundary, so they may be another member's.
-pub fn attributable_lines(lines: &[OrderClue], log: Range<usize>) -> Range<usize> {
+pub fn attributable_lines(lines: &[OrderClue], log: Range<usize>, rarely_names_writer: bool) -> Range<usize> {
     let is_named = |index: &usize| lines[*index].writer.is_some();
     let Some((first, last)) = log.clone().find(is_named).zip(log.clone().rfind(is_named)) else {
         return attributable_anonymous_lines(lines, log);
@@ -85,7 +88,9 @@ pub fn attributable_lines(lines: &[OrderClue], log: Range<usize>) -> Range<usize
             true => steps_back(&lines[..log.end], index) || is_split && is_jump(lines, index),
             false => is_jump(lines, index) && !is_stray(&lines[log.clone()], index - log.start),
         };
-        goes_back && !(has_pids && is_same_process(&lines[log.start..index], &lines[index..log.end]))
+        let may_be_join =
+            rarely_names_writer && (MAX_SEAMLESS_STEP + 1..MIN_ZONE_OFFSET).contains(&-step(lines, index));
+        (goes_back || may_be_join) && !(has_pids && is_same_process(&lines[log.start..index], &lines[index..log.end]))
     };
     // Without a step back in time, a startup or a new PID, the boundary between two named writers is a guess.
     let is_guess = |index: usize| {
