@@ -92,15 +92,15 @@ pub fn arrange(
         } else {
             find_log_starts(&lines, is_sole, max_gap, parsed.system.has_anonymous_lines)
         };
+        // A prefix names the writer of every line.
+        let rarely_names_writer =
+            parsed.system.has_anonymous_lines && source.process.is_none() && source.label == log.label;
         for (number, &start) in starts.iter().enumerate() {
             let end = starts.get(number + 1).copied().unwrap_or(lines.len());
             // One of several files is one member's log, unless it names another writer.
             let is_whole = is_trace || is_shuffled || !is_sole && starts.len() == 1;
-            let mut own = if is_whole {
-                start..end
-            } else {
-                attributable_lines(&lines, start..end, parsed.system.has_anonymous_lines)
-            };
+            let mut own =
+                if is_whole { start..end } else { attributable_lines(&lines, start..end, rarely_names_writer) };
             if let Some(restart) = doubtful_restart(source).filter(|&index| !is_reversed && index > own.start) {
                 own.end = own.end.min(restart);
             }

@@ -108,3 +108,13 @@ fn a_skipped_promotion_is_pointed_out() {
     let index = summary["story"].as_array().expect("a list").iter().position(is_note).expect("a note");
     assert_eq!(summary["citations"][index][0]["line"], 2);
 }
+
+#[test]
+fn lines_with_one_host_and_process_stay_together_in_any_order() {
+    let text = "Mar 12 10:00:46 db-1 patroni[900]: 2024-03-12 10:00:46,564 WARNING: Loop time exceeded, rescheduling immediately.
+Mar 12 10:00:46 db-1 patroni[900]: 2024-03-12 10:00:46,562 INFO: starting after demotion in progress
+Mar 12 10:00:46 db-1 patroni[900]: 2024-03-12 10:00:34,561 INFO: Lock owner: pg1; I am pg1
+Mar 12 10:00:44 db-1 patroni[900]: 192.0.2.11:5432 - accepting connections
+Mar 12 10:00:42 db-1 patroni[900]: 192.0.2.11:5432 - rejecting connections\n";
+    assert_eq!(summarize(text)["diagnosis"]["cause"], "demoted");
+}
