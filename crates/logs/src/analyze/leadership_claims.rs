@@ -218,8 +218,8 @@ pub fn undate_late_role_change(log: &ClusterLog, tenure: &Tenure, end: (LogTime,
     }
 }
 
-/// Replaces `end` with a mere bound if the leader voted for another member well before it. The lines about its step-down
-/// are missing in that case, and `end` is some later event, such as a restart.
+/// If the leader voted for another member well before `end`, returns the time of that vote as an upper bound on the end of
+/// its tenure. The lines about its step-down are missing in that case, and `end` is a later event, such as a restart.
 pub fn end_by_own_vote(log: &ClusterLog, tenure: &Tenure, end: (LogTime, TenureEnd)) -> (LogTime, TenureEnd) {
     let votes_for_other = |event: &&LogEvent| matches!(event.kind, LogEventKind::Voted { candidate, pre_vote: false, .. } if candidate != tenure.leader);
     // In other systems, a leader may vote, or resend an old vote.
