@@ -66,20 +66,15 @@ impl LogError {
 /// # Errors
 /// Fails as `parse_input` does.
 pub fn parse_logs(files: &[LogFile], now: LogTime) -> Result<ClusterLog, LogError> {
-    parse_logs_with_progress(files, now, None, &mut |_, _| ())
+    parse_group(files, now, None)
 }
 
 /// Like `parse_input`, for files and archives that are in memory.
 ///
 /// # Errors
 /// Fails as `parse_input` does.
-pub fn parse_logs_with_progress(
-    files: &[LogFile],
-    now: LogTime,
-    group: Option<&str>,
-    on_progress: &mut dyn FnMut(usize, usize),
-) -> Result<ClusterLog, LogError> {
-    parse_input(decode_files(files)?, now, group, on_progress)
+pub fn parse_group(files: &[LogFile], now: LogTime, group: Option<&str>) -> Result<ClusterLog, LogError> {
+    parse_input(decode_files(files)?, now, group, &mut |_, _| ())
 }
 
 fn decode_files<'a>(files: &[LogFile<'a>]) -> Result<LogInput<'a>, InputError> {

@@ -3,7 +3,7 @@
 use crate::recorded::{NOW_US, leaders};
 use conclave_logs::analyze::{ClusterLog, find_tenures};
 use conclave_logs::input_problems::UnusedReason;
-use conclave_logs::pipeline::{LogError, LogFile, parse_logs_with_progress};
+use conclave_logs::pipeline::{LogError, LogFile, parse_group};
 
 const SENTINEL: &str = "\
 1:X 12 Mar 2024 10:00:00.000 # +monitor master queue 192.0.2.15 6379 quorum 2
@@ -28,7 +28,7 @@ I0312 10:01:44.001000       1 leaderelection.go:285] failed to renew lease kube-
 
 fn parse(files: &[(&str, &str)], group: Option<&str>) -> Result<ClusterLog, LogError> {
     let files: Vec<LogFile> = files.iter().map(|(name, text)| LogFile { name, bytes: text.as_bytes() }).collect();
-    parse_logs_with_progress(&files, NOW_US, group, &mut |_, _| ())
+    parse_group(&files, NOW_US, group)
 }
 
 fn leader_names(log: &ClusterLog) -> Vec<&str> {

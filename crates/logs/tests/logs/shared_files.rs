@@ -3,7 +3,7 @@
 
 use crate::recorded::NOW_US;
 use conclave_logs::analyze::{ClusterLog, find_tenures};
-use conclave_logs::pipeline::{LogFile, parse_logs_with_progress};
+use conclave_logs::pipeline::{LogFile, parse_group};
 use conclave_logs::report::build_report;
 
 /// March 12, 2024, 10:00:00 UTC.
@@ -25,7 +25,7 @@ F0312 11:00:00.500000 7 server.go:200] leaderelection lost
 
 fn parse(text: &str, group: Option<&str>) -> ClusterLog {
     let files = [LogFile { name: "n1.log", bytes: text.as_bytes() }];
-    parse_logs_with_progress(&files, NOW_US, group, &mut |_, _| ()).expect("logs of a known system")
+    parse_group(&files, NOW_US, group).expect("logs of a known system")
 }
 
 #[track_caller]
