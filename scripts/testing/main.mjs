@@ -28,5 +28,5 @@ try {
 }
 
 const results = await runStages(stages, (text) => process.stdout.write(text));
-console.log(summary(results));
+console.log(summary(results, process.uptime()));
 process.exitCode = results.some(({ failed }) => failed > 0) ? 1 : 0;

@@ -10,6 +10,7 @@ import { spawn } from "node:child_process";
  * @property {Record<string, string>} [env]
  * @property {boolean} [runsTests] Count the tests that the commands report. Otherwise each command counts as one check.
  * @property {string[]} [needs] Earlier stages that must pass first.
+ * @property {boolean} [background] Run alongside the following stages, until one of them needs this one.
  * @property {() => string | undefined} [skipReason] Returns why the stage can't run on this machine, if it can't.
  */
 
@@ -72,12 +73,12 @@ function execute([program, ...args], env, print) {
 
 /**
  * @param {Stage} stage
- * @param {Result[]} earlier
+ * @param {Result[]} prerequisites
  * @param {(text: string) => void} print
  * @returns {Promise<Counts & { notes: string[] }>}
  */
-async function runStage(stage, earlier, print) {
-  const blocker = earlier.find(({ name, passed, failed }) => stage.needs?.includes(name) && (failed > 0 || passed === 0));
+async function runStage(stage, prerequisites, print) {
+  const blocker = prerequisites.find(({ passed, failed }) => failed > 0 || passed === 0);
   const skipReason = blocker ? `${blocker.name} did not pass` : stage.skipReason?.();
   if (skipReason) return { passed: 0, failed: 0, skipped: 1, notes: [skipReason] };
 
@@ -99,22 +100,35 @@ async function runStage(stage, earlier, print) {
 }
 
 /**
- * Runs the stages in order, continuing after failures.
+ * @param {Stage} stage
+ * @param {Result[]} prerequisites
+ * @param {(text: string) => void} print
+ * @returns {Promise<Result>}
+ */
+async function runTimed(stage, prerequisites, print) {
+  print(`\n== ${stage.name}: ${stage.description}\n`);
+  const start = performance.now();
+  const outcome = await runStage(stage, prerequisites, print);
+  const result = { ...outcome, name: stage.name, seconds: (performance.now() - start) / 1000 };
+  print(`== ${stage.name}: ${status(result)} (${duration(result.seconds)})\n`);
+  return result;
+}
+
+/**
+ * Starts the stages in order, continuing after failures.
  * @param {Stage[]} stages
  * @param {(text: string) => void} print
  */
 export async function runStages(stages, print) {
-  /** @type {Result[]} */
-  const results = [];
+  /** @type {Map<string, Promise<Result>>} */
+  const started = new Map();
   for (const stage of stages) {
-    print(`\n== ${stage.name}: ${stage.description}\n`);
-    const start = performance.now();
-    const outcome = await runStage(stage, results, print);
-    const result = { ...outcome, name: stage.name, seconds: (performance.now() - start) / 1000 };
-    print(`== ${stage.name}: ${status(result)} (${duration(result.seconds)})\n`);
-    results.push(result);
+    const needed = await Promise.all((stage.needs ?? []).flatMap((name) => started.get(name) ?? []));
+    const result = runTimed(stage, needed, print);
+    started.set(stage.name, result);
+    if (!stage.background) await result;
   }
-  return results;
+  return Promise.all(started.values());
 }
 
 /** @param {Counts} counts */
@@ -132,10 +146,11 @@ function duration(seconds) {
 /**
  * Formats a table of the stages, the reasons for failures and skips, and a last line with the totals.
  * @param {Result[]} results
+ * @param {number} seconds The time for the whole run, in which stages may overlap.
  */
-export function summary(results) {
-  const sum = (/** @type {keyof Counts | "seconds"} */ key) => results.reduce((total, result) => total + result[key], 0);
-  const total = { name: "total", seconds: sum("seconds"), passed: sum("passed"), failed: sum("failed"), skipped: sum("skipped") };
+export function summary(results, seconds) {
+  const sum = (/** @type {keyof Counts} */ key) => results.reduce((total, result) => total + result[key], 0);
+  const total = { name: "total", seconds, passed: sum("passed"), failed: sum("failed"), skipped: sum("skipped") };
   const rows = [
     ["Stage", "Result", "Time", "Passed", "Failed", "Skipped"],
     ...[...results, total].map((row) => [row.name, status(row), duration(row.seconds), row.passed, row.failed, row.skipped]),

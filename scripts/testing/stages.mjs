@@ -81,6 +81,14 @@ export const STAGES = [
     runsTests: true,
   },
   {
+    name: "release-build",
+    tier: "release",
+    description: "release build of the web app and its size budget",
+    commands: [["scripts/build.sh"]],
+    // Most of this build uses one core. Browser tests have timeouts, so keep them out of the stages that overlap with it.
+    background: true,
+  },
+  {
     name: "extra-lints",
     tier: "release",
     description: "Clippy on the library without features, the build tool and the raft-rs comparison",
@@ -120,25 +128,19 @@ export const STAGES = [
     runsTests: true,
   },
   {
-    name: "trunk",
-    tier: "release",
-    description: "main user journeys on the output of trunk build and trunk serve",
-    commands: [["node", "tests/browser/trunk.mjs"]],
-    runsTests: true,
-  },
-  {
-    name: "release-build",
-    tier: "release",
-    description: "release build of the web app and its size budget",
-    commands: [["scripts/build.sh"]],
-  },
-  {
     name: "chromium",
     tier: "release",
     description: "full browser suite, including the npm package and the site generators",
     needs: ["release-build"],
     commands: [["node", "tests/browser/run.mjs"]],
     env: { PAGE: "dist" },
+    runsTests: true,
+  },
+  {
+    name: "trunk",
+    tier: "release",
+    description: "main user journeys on the output of trunk build and trunk serve",
+    commands: [["node", "tests/browser/trunk.mjs"]],
     runsTests: true,
   },
   {

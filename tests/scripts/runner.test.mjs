@@ -1,12 +1,15 @@
 // The test runner must never report success for a stage that failed, crashed or didn't run.
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { countTests, runStages, selectStages, summary } from "../../scripts/testing/runner.mjs";
 import { STAGES } from "../../scripts/testing/stages.mjs";
 
 const prints = (text, exitCode = 0) => ["sh", "-c", `echo "$0"; exit ${exitCode}`, text];
 const stage = (name, commands, options) => ({ name, tier: "quick", description: name, commands, ...options });
-const report = async (...stages) => summary(await runStages(stages, () => {}));
+const report = async (...stages) => summary(await runStages(stages, () => {}), 0);
 const totals = async (...stages) => (await report(...stages)).split("\n").at(-1);
 const names = (...args) => selectStages(STAGES, args).map(({ name }) => name);
 
@@ -58,4 +61,18 @@ test("selects stages with their prerequisites", () => {
 
 test("runs every stage in exactly one tier", () => {
   assert.deepEqual([...names("--quick"), ...names("--release")], STAGES.map(({ name }) => name));
+});
+
+test("runs a background stage alongside the next one, and waits for it where it is needed", async (t) => {
+  const directory = mkdtempSync(join(tmpdir(), "conclave-"));
+  t.after(() => rmSync(directory, { recursive: true }));
+  const shell = (script) => [["sh", "-c", `cd "$0" && ${script}`, directory]];
+  const waitForNext = "for _ in $(seq 300); do sleep 0.1; [ -e next ] && break; done; mv next built";
+  const build = stage("build", shell(waitForNext), { background: true });
+  const dependent = stage("dependent", shell("test -e built"), { needs: ["build"] });
+  assert.equal(await totals(build, stage("next", shell("touch next")), dependent), "3 passed, 0 failed, 0 skipped");
+});
+
+test("reports the failure of a background stage that no other stage needs", async () => {
+  assert.equal(await totals(stage("a", [["false"]], { background: true })), "0 passed, 1 failed, 0 skipped");
 });
