@@ -48,8 +48,8 @@ pub fn identify_by_elimination(system: &System, names: &mut MemberNames, sources
     }
     // With fewer logs than the smallest usual cluster has members, equal counts are a coincidence.
     let min_logs = if system.uses_lock { 2 } else { 3 };
-    let has_all_logs =
-        writers.len() >= min_logs || known.len() >= min_logs && sources.iter().any(LogSource::is_interleaved);
+    let has_merged_logs = sources.iter().any(|source| source.is_interleaved() && !source.is_unattributed);
+    let has_all_logs = writers.len() >= min_logs || known.len() >= min_logs && has_merged_logs;
     // The member without a log may be the one whose file is empty.
     let has_empty_file = sources.iter().any(|source| source.lines.is_empty());
     // A bare address may be that of a writer whose log gives only an ID.
@@ -204,10 +204,12 @@ pub fn name_remaining(
         || events.iter().any(|event| matches!(event.kind, LogEventKind::BecameLeader { .. }) && is_covered(event.at));
     let is_forced =
         server_logs > 1 && has_election() && members.len() >= 3 && members.len() % 2 == 1 && logs().all(is_identified);
+    // The file may be a sentinel's unless those have their own, or that of a node that no line mentions.
+    let may_be_unlisted = system.is_sharded || system.has_sentinels && logs().count() - server_logs < 3;
     for &id in &unnamed {
         let number = names.name(id).to_owned();
         let same_number = silent.iter().find(|label| id_in_label(system, label) == Some(&number));
-        let only = silent.first().filter(|_| is_forced && silent.len() == 1 && unnamed.len() == 1);
+        let only = silent.first().filter(|_| is_forced && !may_be_unlisted && silent.len() == 1 && unnamed.len() == 1);
         if let Some(label) = same_number.or(only) {
             names.set_name(id, NameOrigin::Elimination, label);
         }

@@ -7,6 +7,7 @@ use super::outages::Outage;
 use super::tenure::{Tenure, TenureEnd};
 use crate::parse::{LogEvent, LogEventKind, MemberId, StepDownReason, ZOOKEEPER};
 use crate::time::{LogTime, SECOND};
+use std::collections::BTreeSet;
 
 /// How long a restart, handover request or store failure remains a plausible cause of a leader change.
 const CAUSE_WINDOW: LogTime = 30 * SECOND;
@@ -197,8 +198,11 @@ fn was_given_up(log: &ClusterLog, tenure: &Tenure, at: LogTime) -> bool {
         LogEventKind::Voted { candidate, pre_vote: false, .. } => ![tenure.leader, event.member].contains(&candidate),
         _ => false,
     };
+    let losses = log.losses_between(tenure.leader, tenure.last_seen.at - SLACK, at - 2 * SLACK).iter();
+    let followers: BTreeSet<MemberId> = losses.filter(|loss| loss.as_leader).map(|loss| loss.reporter).collect();
     // A leader whose connections were closed may have restarted.
-    log.losses_between(tenure.leader, tenure.last_seen.at + 1, at - SECOND / 2).iter().any(|loss| loss.closed)
+    followers.len() > 1
+        || log.losses_between(tenure.leader, tenure.last_seen.at + 1, at - SECOND / 2).iter().any(|loss| loss.closed)
         || log.events_between(tenure.last_seen.at, at - 2 * SLACK).iter().any(names_other)
 }
 

@@ -13,6 +13,7 @@ use super::host_names::identify_by_host_name;
 use super::member_identity as identity;
 use super::membership::Membership;
 use super::provenance::index_lines;
+use super::role_gaps::drop_leadership_before_role_gaps;
 use crate::parse::{
     LeaderKind, LogEvent, LogEventKind as Kind, LogSource, MemberId, MemberNames, NameOrigin, ParsedLogs,
 };
@@ -44,6 +45,9 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
     let (mut time_zones, clock_skews): (Vec<_>, Vec<_>) = offsets.into_iter().partition(ClockOffset::is_time_zone);
     time_zones.extend(align_time_zones(&names, &mut sources, &mut events));
 
+    if system.logs_step_downs {
+        drop_leadership_before_role_gaps(&mut sources, &mut events);
+    }
     drop_doubtful_events(system, &sources, &mut events);
     if !system.is_complete {
         drop_repeated_starts(&mut events);

@@ -22,6 +22,7 @@ mod outage_index;
 mod outages;
 mod peer_reports;
 mod provenance;
+mod role_gaps;
 mod silence;
 mod silent_ends;
 mod successors;

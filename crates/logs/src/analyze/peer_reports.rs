@@ -133,7 +133,17 @@ pub fn add_peer_reports(log: &ClusterLog, claims: &mut Vec<Claim>) {
                 && tenure.start_evidence == StartEvidence::Logged
                 && log.aliases.may_be_same(tenure.leader, leader)
         };
-        if !log.system.is_sharded && claims.last().is_some_and(names_same_tenure) {
+        let current = claims.iter().rfind(|claim| claim.start() <= at);
+        if !log.system.is_sharded && claims.last().into_iter().chain(current).any(names_same_tenure) {
+            continue;
+        }
+        // The leader's own lines may begin a little after its election.
+        let is_seen_soon = |next: &Claim| {
+            next.tenure.leader == leader
+                && next.tenure.start_evidence == StartEvidence::Observed
+                && next.start() < at + TRANSITION_WINDOW
+        };
+        if log.system.uses_lock && !is_past && upcoming.peek().is_some_and(is_seen_soon) {
             continue;
         }
         let is_later = !is_first || is_reelection || is_announced || report.follows_election(log);

@@ -6,7 +6,10 @@ use super::mixed_files::{LeaderHint, WriterHints};
 use super::parsed_logs::ParsedLogs;
 use super::source::LogSource;
 use crate::line_ref::LineRef;
-use crate::split::{FileGroup, OrderClue, RoleClue, attributable_lines, find_log_starts, is_shuffled, time_order};
+use crate::split::{
+    FileGroup, OrderClue, RoleClue, attributable_lines, find_log_starts, is_shuffled, split_at_new_processes,
+    time_order,
+};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
@@ -51,14 +54,13 @@ pub fn arrange(
     is_sole: bool,
 ) -> Option<Arrangement> {
     let sources = &parsed.sources[first_source..];
-    // A startup that lacks the usual line that names its writer may be the top of the next log.
-    let doubtful_restart = |source: &LogSource| {
-        source.unconfirmed_restart.filter(|_| parsed.system.names_writer_at_startup && is_sole && sources.len() == 1)
+    // A startup or a change of role that lacks the usual line that names its writer may be from the next log.
+    let doubtful_from = |source: &LogSource| {
+        source.unconfirmed_from.filter(|_| parsed.system.names_writer_at_startup && is_sole && sources.len() == 1)
     };
     let is_short = hints.len() <= MAX_EXCERPT_LINES;
     let has_paragraphs = |source: &LogSource| is_short && source.writers.len() > 1 && !blank_lines.is_empty();
-    let is_suspect =
-        |source| may_need_arranging(source) || has_paragraphs(source) || doubtful_restart(source).is_some();
+    let is_suspect = |source| may_need_arranging(source) || has_paragraphs(source) || doubtful_from(source).is_some();
     if !sources.iter().any(is_suspect) {
         return None;
     }
@@ -97,11 +99,14 @@ pub fn arrange(
         has_shuffled |= is_shuffled;
         // The events of a trace all use one clock.
         let is_trace = parsed.system.is_complete;
-        let starts = if is_trace {
+        let mut starts = if is_trace {
             vec![0]
         } else {
             find_log_starts(&lines, is_sole, max_gap, parsed.system.has_anonymous_lines)
         };
+        if !is_reversed && !is_shuffled && !has_prefix(source) {
+            split_at_new_processes(&lines, &source.fingerprint_changes, &mut starts);
+        }
         let rarely_names_writer = parsed.system.has_anonymous_lines && !has_prefix(source);
         for (number, &start) in starts.iter().enumerate() {
             let end = starts.get(number + 1).copied().unwrap_or(lines.len());
@@ -109,8 +114,8 @@ pub fn arrange(
             let is_whole = is_trace || is_shuffled || !is_sole && starts.len() == 1;
             let mut own =
                 if is_whole { start..end } else { attributable_lines(&lines, start..end, rarely_names_writer) };
-            if let Some(restart) = doubtful_restart(source).filter(|&index| !is_reversed && index > own.start) {
-                own.end = own.end.min(restart);
+            if let Some(from) = doubtful_from(source).filter(|&index| !is_reversed && index > own.start) {
+                own.end = own.end.min(from);
             }
             let ranges = [(start..own.start, true), (own.clone(), false), (own.end..end, true)];
             for (range, is_unattributed) in ranges.into_iter().filter(|(range, _)| !range.is_empty()) {

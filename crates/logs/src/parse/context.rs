@@ -56,7 +56,7 @@ impl ParseContext<'_> {
 
     pub(crate) fn set_writer_id(&mut self, id: MemberId) {
         self.names_writer = true;
-        self.source.unconfirmed_restart = None;
+        self.source.unconfirmed_from = None;
         if self.source.writer != id {
             self.source.writer = id;
             self.source.writers.insert(id);
@@ -74,6 +74,28 @@ impl ParseContext<'_> {
     /// Whether the line's writer is in doubt: several members share the log, and this line names none of them.
     pub(crate) fn is_writer_uncertain(&self) -> bool {
         self.source.is_mixed && !self.names_writer
+    }
+
+    /// Records that the current line doesn't fit the ones above it, so it may begin another member's excerpt.
+    pub(crate) fn doubt_writer(&mut self) {
+        if !self.source.has_prefix {
+            self.source.unconfirmed_from.get_or_insert(self.source.lines.len() - 1);
+        }
+    }
+
+    /// Records a setting that stays the same when the writer restarts, such as its port. Other members may share it.
+    pub(crate) fn set_fingerprint(&mut self, value: &str) {
+        let (hash, index) = (stable_hash(value.bytes()), self.source.lines.len() - 1);
+        if let Some((previous, previous_index)) = self.source.fingerprint.replace((hash, index))
+            && previous != hash
+        {
+            self.source.fingerprint_changes.push(previous_index + 1..index + 1);
+        }
+    }
+
+    /// Whether more than `duration` has passed since the previous line.
+    pub(crate) fn follows_pause(&self, duration: LogTime) -> bool {
+        matches!(self.source.lines[..], [.., (previous, _), _] if self.at - previous > duration)
     }
 
     /// Records that `alias` is another name for `member`.
@@ -127,9 +149,9 @@ impl ParseContext<'_> {
         }
         match kind {
             LogEventKind::Started if self.source.has_role && !self.names_writer && self.source.pid.is_none() => {
-                self.source.unconfirmed_restart.get_or_insert(self.source.lines.len() - 1);
+                self.source.unconfirmed_from.get_or_insert(self.source.lines.len() - 1);
             }
-            LogEventKind::BecameFollower { .. } => self.source.unconfirmed_restart = None,
+            LogEventKind::BecameFollower { .. } => self.source.unconfirmed_from = None,
             _ => {}
         }
         if kind == LogEventKind::Started {
@@ -138,6 +160,7 @@ impl ParseContext<'_> {
         }
         match kind {
             LogEventKind::BecameLeader { .. } => {
+                self.source.elected_at = Some(self.at);
                 (self.source.is_leader, self.source.has_role, self.source.store_failed) = (true, true, false)
             }
             LogEventKind::Started

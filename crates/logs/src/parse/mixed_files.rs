@@ -112,9 +112,11 @@ struct LeaderTracker {
     count: u32,
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 struct CurrentLeader {
     number: u32,
+    name: Option<MemberId>,
+    has_other_role: bool,
     is_established: bool,
     /// Whether an earlier leader may still be active, so that the next step-down line could be its own.
     has_rival: bool,
@@ -122,6 +124,10 @@ struct CurrentLeader {
 
 impl LeaderTracker {
     fn attribute(&mut self, hints: &WriterHints) -> Option<Attribution> {
+        // A leader names itself again only as it enters another state.
+        if let Some(leader) = self.last.get_mut(&hints.source).filter(|_| hints.names_writer) {
+            leader.has_other_role |= leader.name == hints.named_writer() && hints.leader_hint.is_none();
+        }
         let leader_hint =
             hints.leader_hint.filter(|&hint| hint != LeaderHint::Campaigning && self.count < MAX_LEADERS)?;
         if leader_hint == LeaderHint::LeaderTimedOut {
@@ -140,9 +146,13 @@ impl LeaderTracker {
         {
             self.count += 1;
             let has_rival = !self.vacant.remove(&hints.source);
-            self.last.insert(hints.source, CurrentLeader { number: self.count, is_established: false, has_rival });
+            self.last.insert(hints.source, CurrentLeader { number: self.count, has_rival, ..CurrentLeader::default() });
         }
         let leader = self.last.get_mut(&hints.source)?;
+        if leader.has_other_role && leader_hint == LeaderHint::Serving {
+            return None;
+        }
+        leader.name = leader.name.or(hints.named_writer());
         leader.is_established |= leader_hint != LeaderHint::WonElection;
         let number = leader.number;
         if leader_hint == LeaderHint::SteppedDown {

@@ -62,6 +62,7 @@ impl ParsedLogs {
     pub(super) fn add_source(&mut self, file: usize, label: &str, line: &LogLine, attribution: Attribution) -> usize {
         let mut source = LogSource::new(self.names.new_id(), file, label);
         source.process = line.process.map(|(host, program)| (host.into(), program.into()));
+        source.has_prefix = line.process.is_some() || line.container.is_some();
         if let Attribution::Process(pid) = attribution {
             source.process.get_or_insert_with(|| (String::new(), format!("[{pid}]")));
         }

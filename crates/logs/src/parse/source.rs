@@ -6,7 +6,7 @@ use super::systems::lease_names::Leases;
 use crate::line_ref::LineRef;
 use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 /// A report cites only a few lines, so there is no need to keep more.
 const MAX_SKIPPED_CHANGES: usize = 100;
@@ -28,6 +28,8 @@ pub struct LogSource {
     pub label: String,
     /// The (host, program) that wrote this log, if several processes write to one file.
     pub process: Option<(String, String)>,
+    /// Whether each line has a prefix that names its host or container.
+    pub has_prefix: bool,
     pub port: Option<String>,
     /// The process's own network address, from which it responds to peers, if the log reveals it. It helps identify the
     /// member that wrote the log.
@@ -65,14 +67,21 @@ pub struct LogSource {
     pub process_starts: Vec<(LogTime, MemberId)>,
     pub term: Option<u64>,
     pub is_leader: bool,
+    pub elected_at: Option<LogTime>,
     /// Whether the lines so far have shown if the member is the leader or not.
     pub has_role: bool,
+    /// Whether an etcd member has lost its leader or heard of a higher term.
+    pub has_seen_election: bool,
     /// The log includes a process start.
     pub has_start: bool,
     /// The PID in the latest line about a startup.
     pub started_pid: Option<u32>,
-    /// The index in `lines` of a restart that no later line confirms by naming its writer or giving its role.
-    pub unconfirmed_restart: Option<usize>,
+    /// The index in `lines` at which another log may begin, unless a later line names the same writer.
+    pub unconfirmed_from: Option<usize>,
+    /// The hash from the latest `ParseContext::set_fingerprint`, and the index of that line in `lines`.
+    pub fingerprint: Option<(u64, usize)>,
+    /// The ranges of `lines` within which the fingerprint changes, so that another member's log begins there.
+    pub fingerprint_changes: Vec<Range<usize>>,
     /// ZooKeeper's `tickTime`, from a line that doesn't give the whole timeout.
     pub tick_time: Option<LogTime>,
     /// A ZooKeeper follower's latest read timeout, while its length is unknown.

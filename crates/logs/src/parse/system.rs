@@ -30,6 +30,8 @@ pub struct System {
     pub names_writer_at_startup: bool,
     /// Most lines about leadership don't say which member wrote them, and have no process ID either.
     pub has_anonymous_lines: bool,
+    /// A leader logs that it stepped down before it logs anything as a follower or a candidate.
+    pub logs_step_downs: bool,
     /// A member that starts logs all past membership changes again.
     pub replays_membership: bool,
     /// The logs record the end of every leadership explicitly, so no outages or step-downs need to be inferred.
@@ -62,6 +64,7 @@ impl System {
             resends_messages: false,
             names_writer_at_startup: false,
             has_anonymous_lines: false,
+            logs_step_downs: false,
             replays_membership: false,
             is_complete: false,
             simulation: None,

@@ -73,6 +73,20 @@ pub fn find_log_starts(lines: &[OrderClue], is_sole: bool, max_gap: LogTime, rar
     starts
 }
 
+/// Adds to `starts` the first line of a new process in each of the `ranges`, in which another log is known to begin.
+pub fn split_at_new_processes(lines: &[OrderClue], ranges: &[Range<usize>], starts: &mut Vec<usize>) {
+    if ranges.is_empty() || ranges.len() >= MAX_ANONYMOUS_LOGS {
+        return;
+    }
+    let processes = changes(lines, |line| line.pid).unwrap_or_default();
+    for range in ranges {
+        if !starts.iter().any(|start| range.contains(start)) {
+            starts.extend(processes.iter().filter(|process| range.contains(process)));
+        }
+    }
+    starts.sort_unstable();
+}
+
 /// The steps back in time within `log` that have a leader's lines on one side and a follower's later lines on the other.
 /// Reading both as one member's would invent a loss of leadership.
 fn role_conflicts(lines: &[OrderClue], log: Range<usize>) -> Vec<usize> {
@@ -223,7 +237,10 @@ fn process_boundaries(lines: &[OrderClue], changes: Vec<usize>, max_gap: LogTime
             let own = lines[index..].iter().take_while(|line| line.pid.is_none_or(|pid| Some(pid) == lines[index].pid));
             own.take(MAX_SHORT_LOG).any(|line| line.writer.is_some())
         };
-        may_be_restart(index) && start.map_or_else(states_id, |start| lines[index - 1].at - start.at > SECOND)
+        // A wrong guess would give a leader the name of the next log's writer.
+        let has_led = lines[from..index].iter().any(|line| line.role == Some(RoleClue::Leader));
+        may_be_restart(index)
+            && start.map_or_else(|| !has_led && states_id(), |start| lines[index - 1].at - start.at > SECOND)
     };
     let processes = [0].iter().chain(&changes).zip(&changes);
     let mut changes: Vec<usize> =
@@ -277,7 +294,9 @@ fn anonymous_starts(lines: &[OrderClue], rarely_names_writer: bool) -> Vec<usize
     // With nothing to show that one member wrote both sides, only a single line counts as out of order.
     let is_nameless = rarely_names_writer && lines.iter().all(|line| line.writer.is_none());
     let separates_runs = |index: usize| {
-        is_nameless && index > 1 && lines.get(index + 1).is_some_and(|next| next.at < lines[index - 2].at - SECOND)
+        let is_earlier = |next: &OrderClue| next.at < lines[index - 2].at - SECOND;
+        let is_rival_win = || lines[index].is_win && lines[..index].iter().any(|line| line.is_win);
+        is_nameless && index > 1 && (lines.get(index + 1).is_some_and(is_earlier) || is_rival_win())
     };
     let is_candidate = |&index: &usize| {
         is_jump(lines, index) && (lines[index].is_start || !is_stray(lines, index) || separates_runs(index))

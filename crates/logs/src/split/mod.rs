@@ -22,7 +22,9 @@ mod unknown_header;
 mod unknown_prefix;
 mod wrapped_lines;
 
-pub(crate) use concatenation::{MAX_SEAMLESS_STEP, MIN_RESTART_TIME, attributable_lines, find_log_starts};
+pub(crate) use concatenation::{
+    MAX_SEAMLESS_STEP, MIN_RESTART_TIME, attributable_lines, find_log_starts, split_at_new_processes,
+};
 pub use file_clock::{KnownDate, TimeBasis};
 pub use line::{Level, LogLine};
 pub(crate) use normalize::normalize_text;

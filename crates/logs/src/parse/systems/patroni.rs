@@ -33,7 +33,7 @@ pub const PATTERNS: &[Pattern] = &[
         // Patroni repeats this while it repairs the stopped database, so the line alone doesn't date a startup.
         let state = std::mem::take(&mut cx.source.state);
         let is_startup = cx.source.configured_at.take().is_some_and(|at| (0..SECOND).contains(&(cx.at - at)));
-        if is_startup || state != REWINDING && cx.source.is_leader && follows_pause(cx) {
+        if is_startup || state != REWINDING && cx.source.is_leader && cx.follows_pause(3 * SECOND) {
             cx.emit(Kind::Started);
         }
     }),
@@ -307,11 +307,6 @@ fn is_primary(cx: &ParseContext) -> bool {
         _ => None,
     });
     role == Some(true)
-}
-
-/// Whether the line follows a pause of a few seconds.
-fn follows_pause(cx: &ParseContext) -> bool {
-    matches!(cx.source.lines[..], [.., (previous, _), _] if cx.at - previous > 3 * SECOND)
 }
 
 fn follow(cx: &mut ParseContext, leader: &str) {

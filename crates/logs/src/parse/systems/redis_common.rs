@@ -29,6 +29,7 @@ pub const SERVER_PATTERNS: &[Pattern] = &[
     on("Server started, Redis version", "Server started, Redis version 3.2.1", started),
     on("Running mode=..port={}.", "Running mode=standalone, port=6379.", |cx, [port, ..]| {
         cx.source.port = Some(port.into());
+        cx.set_fingerprint(port);
         cx.emit(Kind::Started);
     }),
     // The first lines of a crash report (debug.c).
@@ -157,6 +158,10 @@ pub fn link_servers(cx: &mut ParseContext, message: &str) {
         && let Some([address]) = match_pattern("..laddr={} ", message)
     {
         cx.add_alias(cx.source.owner, address);
+        // With TLS, a server can listen on a second port.
+        if cx.source.port.is_none() || cx.source.started_pid != cx.source.pid {
+            cx.set_fingerprint(address.rsplit(':').next().unwrap_or(address));
+        }
     }
 }
 

@@ -93,6 +93,7 @@ pub const PATTERNS: &[Pattern] = &[
         if leader == cx.source.writer && (cx.source.is_leader || !cx.source.has_role) {
             cx.emit(Kind::SteppedDown(StepDownReason::Unknown));
         }
+        cx.source.has_seen_election = true;
         // An election timeout means that the leader had been silent for that long.
         if cx.source.timed_out && follows_timeout(cx) {
             let timeout = cx.source.timeout.unwrap_or(DEFAULT_TIMEOUT);
@@ -163,6 +164,7 @@ fn became_follower(cx: &mut ParseContext, [_, term, ..]: Captures) {
 }
 
 fn saw_higher_term(cx: &mut ParseContext, [_, old, kind, from, new, ..]: Captures) {
+    cx.source.has_seen_election = true;
     cx.emit(Kind::InTerm { term: parse_number(old) });
     // Only a leader receives these responses.
     if ["MsgAppResp", "MsgHeartbeatResp"].contains(&kind) {

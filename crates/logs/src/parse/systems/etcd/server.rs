@@ -272,7 +272,8 @@ fn knows_peer(cx: &mut ParseContext, captures: Captures) {
 
 /// Only the leader sends heartbeats. These warnings come in bursts, so just the first one is recorded as activity.
 fn sent_heartbeat(cx: &mut ParseContext, captures: Captures) {
-    if !cx.source.has_role {
+    // After an election that the writer didn't win, this may be the start of the former leader's log.
+    if !cx.source.has_role && !cx.source.has_seen_election {
         cx.emit_leader_activity();
     }
     knows_peer(cx, captures);

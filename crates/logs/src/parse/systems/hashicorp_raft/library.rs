@@ -59,17 +59,14 @@ pub const PATTERNS: &[Pattern] = &[
     })
     .with_fields(&[("term", "8")]),
     on("pre-vote campaign failed", "pre-vote campaign failed, waiting for election timeout", |cx, _| {
+        campaigning(cx);
         pre_votes::retract_election(cx);
     }),
     on("asking for pre-vote", "asking for pre-vote", |cx, _| pre_votes::retract_election(cx)),
     on("pre-voting for self", "pre-voting for self", |cx, _| pre_votes::retract_election(cx)),
     on("pre-vote denied", "pre-vote denied", |cx, _| pre_votes::retract_election(cx)).generic(),
     on("Election timeout reached", "Election timeout reached, restarting election", |cx, _| {
-        // Only a candidate logs this, so the lines about the end of any leadership are missing.
-        cx.leader_hint = Some(LeaderHint::Campaigning);
-        if cx.source.is_leader || !cx.source.has_role {
-            cx.emit(Kind::NotLeading);
-        }
+        campaigning(cx);
         cx.source.heartbeat_timeout_at = None;
     }),
     // Followers write this too.
@@ -88,6 +85,10 @@ pub const PATTERNS: &[Pattern] = &[
     .generic(),
     on("election won", "Election won. Tally: 2", |cx, _| {
         cx.leader_hint = Some(LeaderHint::WonElection);
+        // Without the line about the candidate state, the win may be from another member's log.
+        if cx.source.state == "follower" && !cx.source.writers.is_empty() {
+            cx.doubt_writer();
+        }
         if let term @ Some(_) = term_field(cx) {
             cx.source.term = term;
             cx.emit(Kind::InTerm { term });
@@ -148,8 +149,13 @@ pub const PATTERNS: &[Pattern] = &[
         if let Some(peer) = cx.line.field("server-id").and_then(|id| cx.names.find(&id)) {
             cx.add_peer(peer);
         }
+        let Some(silence) = time_without_contact(cx) else { return };
+        // A leader counts from its election, so a longer silence is from an earlier leader's log.
+        if cx.source.elected_at.is_some_and(|at| (0..silence - 2 * SECOND).contains(&(cx.at - at))) {
+            cx.doubt_writer();
+        }
         if cx.line.logger == "storage.raft" && cx.source.timeout.is_none() {
-            infer_timeout(cx);
+            infer_timeout(cx, silence);
         }
     })
     .with_fields(&[("server-id", "n2"), ("time", "2.5s")]),
@@ -242,6 +248,17 @@ fn candidate(cx: &mut ParseContext, [address, ..]: Captures) {
     pre_votes::emit_candidacy(cx, previous_term);
 }
 
+/// Records a line that only a candidate writes. If the writer had led, the lines about its step-down are missing.
+fn campaigning(cx: &mut ParseContext) {
+    cx.leader_hint = Some(LeaderHint::Campaigning);
+    if cx.source.is_leader && !cx.source.writers.is_empty() {
+        cx.doubt_writer();
+    }
+    if cx.source.is_leader || !cx.source.has_role {
+        cx.emit(Kind::NotLeading);
+    }
+}
+
 /// Whether a heartbeat timeout was logged just before this line. In a shared file, it may count as another source's.
 fn follows_heartbeat_timeout(cx: &mut ParseContext) -> bool {
     let mut recent = cx.events.iter().rev().take_while(|event| (0..SECOND / 10).contains(&(cx.at - event.at)));
@@ -273,7 +290,7 @@ fn step_down(cx: &mut ParseContext, reason: StepDownReason) {
 
 fn heartbeat_timeout(cx: &mut ParseContext, [quoted, ..]: Captures) {
     // Only followers have heartbeat timeouts.
-    cx.source.is_inconsistent |= matches!(cx.source.state, "leader" | "candidate");
+    cx.source.is_inconsistent |= cx.source.state == "leader" || cx.source.state == "candidate" && !cx.source.is_leader;
     cx.leader_hint = Some(LeaderHint::NoLeader);
     cx.source.heartbeat_timeout_at = Some(cx.at);
     let field = ["last-leader", "last-leader-addr"].iter().find_map(|name| cx.line.field(name));
@@ -296,6 +313,10 @@ fn heartbeat_timeout(cx: &mut ParseContext, [quoted, ..]: Captures) {
 
 fn received_vote(cx: &mut ParseContext, voter: &str, term: Option<u64>) {
     let (voter, candidate) = (cx.names.intern(voter), cx.source.writer);
+    // A line that is out of order may follow the win that it led to.
+    if cx.source.is_leader && cx.follows_pause(SECOND) {
+        campaigning(cx);
+    }
     if !cx.is_writer_uncertain() {
         cx.emit_for(voter, Kind::Voted { candidate, term, pre_vote: false });
     }
@@ -360,13 +381,15 @@ fn update_configuration(cx: &mut ParseContext, _: Captures) {
     cx.emit_for(member, change);
 }
 
+fn time_without_contact(cx: &ParseContext) -> Option<LogTime> {
+    let time = cx.line.field("time")?;
+    // JSON logs give the time in nanoseconds.
+    parse_duration(&time).or_else(|| LogTime::try_from(parse_number(&time)? / 1000).ok())
+}
+
 /// Infers the election timeout from a `failed to contact` line, which a leader logs after half the timeout. Vault's
 /// timeout can be five times the Raft library's.
-fn infer_timeout(cx: &mut ParseContext) {
-    let Some(time) = cx.line.field("time") else { return };
-    // JSON logs give the time in nanoseconds.
-    let nanoseconds = || LogTime::try_from(parse_number(&time)? / 1000).ok();
-    let Some(silence) = parse_duration(&time).or_else(nanoseconds) else { return };
+fn infer_timeout(cx: &mut ParseContext, silence: LogTime) {
     let timeout = (2 * silence / SECOND).max(1) * SECOND;
     cx.source.timeout = Some(timeout);
     for (peer, (at, _)) in std::mem::take(&mut cx.source.lost_peers) {

@@ -17,6 +17,7 @@ pub const SYSTEM: System = System {
     uses_terms: true,
     has_anonymous_lines: true,
     names_writer_at_startup: true,
+    logs_step_downs: true,
     simulation: Some(SimulationProfile::HASHICORP),
     ..System::new("hashicorp-raft", score, parse)
 };
