@@ -117,6 +117,8 @@ diagnosis-members-down =
         [one] war
        *[other] waren
     } nicht verfügbar.
+diagnosis-votes-unanswered = Eine frühere Wahl lief ab, weil { $who } keine Antwort von { $names } erhielt.
+diagnosis-sentinel-not-elected = { $who } brach einen Failover wegen zu weniger Stimmen ab. Nötig sind sowohl das konfigurierte Quorum als auch eine Mehrheit aller bekannten Sentinels, einschließlich ausgefallener oder ersetzter.
 diagnosis-sentinels-down =
     { $count } der { $total } bekannten Sentinels { $count ->
         [one] war

@@ -194,7 +194,7 @@ report-unknown-cause = { $at }: { $who } verlor die Leader-Rolle.
 report-contact-lost = { $at }: { $witness } hatte spätestens jetzt den Kontakt zu { $who } verloren.
 report-lost-by-peers = { $at }: Für { $names } war { $who } nicht mehr der { $role }.
 report-replaced-undated = { $who } wurde als Master abgelöst. Conclave fand keine Zeile, die zeigt, warum das geschah oder wann der Server die Rolle aufgab.
-report-end-undated = { $who } verlor die Leader-Rolle zu einem unbekannten Zeitpunkt.
+report-end-undated = { $who } verlor die Leader-Rolle, aber die Logs zeigen nicht, wann.
 report-lease-reacquired = { $who } erwarb die Lease um { $at } erneut, und Conclave fand keine Zeile über einen Verlust dazwischen. Möglicherweise teilen sich zwei Kandidaten dieses Log, oder der Prozess wurde neu gestartet.
 
 ## Incident report: time without a leader, and its causes
@@ -280,6 +280,11 @@ report-clock-skew =
         [true] vor
        *[false] nach
     } (abgeleitet aus Nachrichtenlaufzeiten oder Warnungen zur Uhrabweichung). Die Zeitstempel wurden korrigiert.
+report-peer-clock-skew =
+    Laut Warnungen zur Uhrabweichung ging die Uhr von { $who } gegenüber diesen Logs { $offset } { $ahead ->
+        [true] vor
+       *[false] nach
+    }. Die Zeitsynchronisation sollte auf allen Hosts geprüft werden.
 report-time-zone =
     { $who } loggt offenbar in einer Zeitzone, die { $offset } { $ahead ->
         [true] voraus ist

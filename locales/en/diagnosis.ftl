@@ -117,6 +117,8 @@ diagnosis-members-down =
         [one] was
        *[other] were
     } unavailable.
+diagnosis-votes-unanswered = An earlier election timed out because { $who } got no answer from { $names }.
+diagnosis-sentinel-not-elected = { $who } aborted a failover because it got too few votes. It needs both the configured quorum and a majority of all the sentinels that it knows, including any that are down or have been replaced.
 diagnosis-sentinels-down =
     { $count } of the { $total } known sentinels { $count ->
         [one] was

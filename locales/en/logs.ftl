@@ -195,7 +195,7 @@ report-unknown-cause = { $at }: { $who } lost leadership.
 report-contact-lost = { $at }: { $witness } had lost contact with { $who } by this time.
 report-lost-by-peers = { $at }: { $names } stopped treating { $who } as { $role }.
 report-replaced-undated = { $who } was replaced as master. Conclave found no line that shows why, or when it gave up that role.
-report-end-undated = { $who } lost leadership at an unknown time.
+report-end-undated = { $who } lost leadership, but the logs don't show when.
 report-lease-reacquired = { $who } acquired the lease again at { $at }, and Conclave found no line about losing it in between. Two candidates may share this log, or the process may have restarted.
 
 ## Incident report: time without a leader, and its causes
@@ -281,6 +281,11 @@ report-clock-skew =
         [true] ahead
        *[false] behind
     } (inferred from message timing or clock drift warnings). Its timestamps have been corrected.
+report-peer-clock-skew =
+    According to clock drift warnings, the clock on { $who } was { $offset } { $ahead ->
+        [true] ahead of
+       *[false] behind
+    } the time in these logs. Check time synchronization on all hosts.
 report-time-zone =
     { $who } appears to use a time zone that is { $offset } { $ahead ->
         [true] ahead of

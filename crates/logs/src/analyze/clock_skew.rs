@@ -31,7 +31,10 @@ pub fn correct_skew(
         let mut group = offsets_relative_to(first, &min_delays);
         let connected = offsets_from_connections(names, events, &group);
         group.extend(connected.into_iter().filter(|(member, _)| !compared.contains(member)));
-        let mut sorted: Vec<LogTime> = group.values().copied().collect();
+        // Two clocks don't show which one is wrong, so keep the timestamps of a log that has no other to be aligned with.
+        let has_log = |member| sources.iter().any(|source| names.resolve(source.writer) == member);
+        let references = group.iter().filter(|(member, _)| group.len() > 2 || has_log(**member));
+        let mut sorted: Vec<LogTime> = references.map(|(_, &offset)| offset).collect();
         sorted.sort_unstable();
         let median = sorted.get(sorted.len().saturating_sub(1) / 2).copied().unwrap_or(0);
         // An offset of almost exactly whole hours is a time zone.

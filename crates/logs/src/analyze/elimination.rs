@@ -206,10 +206,20 @@ pub fn name_remaining(
         server_logs > 1 && has_election() && members.len() >= 3 && members.len() % 2 == 1 && logs().all(is_identified);
     // The file may be a sentinel's unless those have their own, or that of a node that no line mentions.
     let may_be_unlisted = system.is_sharded || system.has_sentinels && logs().count() - server_logs < 3;
+    // A member that took part in the last election has logged that, so its file wouldn't be empty.
+    let last_win =
+        events.iter().rfind(|event| matches!(event.kind, LogEventKind::BecameLeader { .. })).map(|event| event.at);
+    let was_active = events.iter().filter(|event| Some(event.at + SECOND) > last_win).any(|event| match event.kind {
+        LogEventKind::Voted { candidate, .. } => unnamed.contains(&candidate) || unnamed.contains(&event.member),
+        LogEventKind::SawLeader { leader, term: Some(_) } => unnamed.contains(&leader),
+        _ => false,
+    });
     for &id in &unnamed {
         let number = names.name(id).to_owned();
         let same_number = silent.iter().find(|label| id_in_label(system, label) == Some(&number));
-        let only = silent.first().filter(|_| is_forced && !may_be_unlisted && silent.len() == 1 && unnamed.len() == 1);
+        let only = silent
+            .first()
+            .filter(|_| is_forced && !may_be_unlisted && !was_active && silent.len() == 1 && unnamed.len() == 1);
         if let Some(label) = same_number.or(only) {
             names.set_name(id, NameOrigin::Elimination, label);
         }

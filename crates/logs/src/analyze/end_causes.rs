@@ -7,7 +7,6 @@ use super::outages::Outage;
 use super::tenure::{Tenure, TenureEnd};
 use crate::parse::{LogEvent, LogEventKind, MemberId, StepDownReason, ZOOKEEPER};
 use crate::time::{LogTime, SECOND};
-use std::collections::BTreeSet;
 
 /// How long a restart, handover request or store failure remains a plausible cause of a leader change.
 const CAUSE_WINDOW: LogTime = 30 * SECOND;
@@ -133,7 +132,9 @@ pub fn end_cause(log: &ClusterLog, outages: &Outages, tenure: &Tenure, next: Opt
         _ if log.system.uses_quorum && !may_have_restarted && learned_of_successor_late(log, leader, at) => {
             EndCause::Isolated { isolation: Isolation { until: None, with: None }, is_logged: true }
         }
-        _ => match find_rival(log, tenure, at).filter(|_| log.system.uses_quorum && !was_given_up(log, tenure, at)) {
+        _ => match find_rival(log, tenure, at)
+            .filter(|&rival| log.system.uses_quorum && !was_given_up(log, tenure, rival, at))
+        {
             Some(by) => {
                 let back_at = outages.of(by, LogTime::MIN, LogTime::MAX).rev().find_map(|outage| outage.until);
                 let back_at = back_at.filter(|&back_at| back_at < at && at - back_at < CAUSE_WINDOW);
@@ -187,8 +188,8 @@ fn find_rival(log: &ClusterLog, tenure: &Tenure, at: LogTime) -> Option<MemberId
 }
 
 /// Whether the peers lost this leader or chose another one well before `at`, with no later sign that this one led. An
-/// election at `at` then didn't end its `tenure`.
-fn was_given_up(log: &ClusterLog, tenure: &Tenure, at: LogTime) -> bool {
+/// election that `rival` started at `at` then didn't end its `tenure`.
+fn was_given_up(log: &ClusterLog, tenure: &Tenure, rival: MemberId, at: LogTime) -> bool {
     let names_other = |event: &LogEvent| match event.kind {
         LogEventKind::SawLeader { leader: other, .. } => other != tenure.leader,
         LogEventKind::LostLeader { leader: Some(lost), .. } => {
@@ -198,10 +199,10 @@ fn was_given_up(log: &ClusterLog, tenure: &Tenure, at: LogTime) -> bool {
         LogEventKind::Voted { candidate, pre_vote: false, .. } => ![tenure.leader, event.member].contains(&candidate),
         _ => false,
     };
-    let losses = log.losses_between(tenure.leader, tenure.last_seen.at - SLACK, at - 2 * SLACK).iter();
-    let followers: BTreeSet<MemberId> = losses.filter(|loss| loss.as_leader).map(|loss| loss.reporter).collect();
+    let mut losses = log.losses_between(tenure.leader, tenure.last_seen.at - SLACK, at - 2 * SLACK).iter();
+    let has_other_witness = losses.any(|loss| loss.as_leader && !log.aliases.may_be_same(loss.reporter, rival));
     // A leader whose connections were closed may have restarted.
-    followers.len() > 1
+    has_other_witness
         || log.losses_between(tenure.leader, tenure.last_seen.at + 1, at - SECOND / 2).iter().any(|loss| loss.closed)
         || log.events_between(tenure.last_seen.at, at - 2 * SLACK).iter().any(names_other)
 }

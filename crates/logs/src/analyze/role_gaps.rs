@@ -20,6 +20,15 @@ pub fn drop_leadership_before_role_gaps(sources: &mut [LogSource], events: &mut 
         let (source, evidence) = (&mut sources[event.source], &mut leadership[event.source]);
         match event.kind {
             _ if source.has_prefix || source.is_interleaved() => {}
+            // Sorting the lines may have put another member's name above a win.
+            Kind::BecameLeader { .. } | Kind::ActedAsLeader
+                if !is_in_order[event.source] && is_unconfirmed(source, event) =>
+            {
+                doubtful.insert(event.line);
+                if is_win(event) {
+                    source.record_skipped_change(event.at, event.line);
+                }
+            }
             Kind::BecameLeader { .. } | Kind::ActedAsLeader => evidence.push(event),
             Kind::SteppedDown(_) | Kind::BecameFollower { .. } | Kind::Started => evidence.clear(),
             Kind::BecameCandidate { .. } | Kind::LostLeader { .. } | Kind::NotLeading => {
@@ -43,6 +52,10 @@ pub fn drop_leadership_before_role_gaps(sources: &mut [LogSource], events: &mut 
     let states_role =
         |kind| matches!(kind, Kind::BecameLeader { .. } | Kind::ActedAsLeader | Kind::BecameCandidate { .. });
     events.retain(|event| !(states_role(event.kind) && doubtful.contains(&event.line)));
+}
+
+fn is_unconfirmed(source: &LogSource, event: &LogEvent) -> bool {
+    source.unconfirmed_from.and_then(|index| source.lines.get(index)).is_some_and(|&(from, _)| event.at >= from)
 }
 
 fn is_win(event: &LogEvent) -> bool {

@@ -42,14 +42,14 @@ fn skips_regular_lines(log: &ClusterLog) -> bool {
     })
 }
 
-/// Whether a member that logs its attempts to take the lock skips some before the holder in `tenure` is replaced.
+/// Whether some or all of the other members' attempts to take the lock are missing before the holder in `tenure` is replaced.
 fn has_uneven_polls(log: &ClusterLog, tenure: &Tenure) -> bool {
     let replaced_at = tenure.until.and_then(|until| log.replaced_at(tenure.leader, until));
     let Some(replaced_at) = replaced_at.filter(|_| log.system.uses_lock) else { return false };
-    log.members.iter().filter(|&&member| member != tenure.leader).any(|&member| {
-        let lines = log.lines_between(member, tenure.first_seen.at, replaced_at);
-        latest_gaps(lines).count() >= MIN_GAPS && steady_interval(lines).is_none()
-    })
+    let others = log.members.iter().filter(|&&member| member != tenure.leader);
+    let logs = others.map(|&member| log.lines_between(member, tenure.first_seen.at, replaced_at));
+    let mut polls = logs.filter(|lines| latest_gaps(lines).count() >= MIN_GAPS).peekable();
+    polls.peek().is_none() || polls.any(|lines| steady_interval(lines).is_none())
 }
 
 /// The interval between the latest `times`, if it was steady. After bursts of lines, or lines with holes between them,

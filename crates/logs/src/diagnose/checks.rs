@@ -241,6 +241,19 @@ pub fn checks_for(log: &ClusterLog, finding: &Finding) -> Vec<CheckEntry> {
     if checks.is_empty() && !advice.is_empty() { with_advice(&Advice::Members) } else { checks }
 }
 
+/// The disk check for the service that holds a lease, lock or session: `slow_store`, which logged a slow disk, or else
+/// etcd if it returned the error in `finding`.
+pub fn store_disk_check(slow_store: Option<&str>, finding: &Finding) -> Option<CheckEntry> {
+    let entries = match (slow_store, &finding.cause) {
+        (Some("zookeeper"), _) => ZOOKEEPER,
+        (Some("etcd"), _) | (_, Cause::LeaseRenewal(Some(Failure::Etcd)) | Cause::StoreUnreachable(Failure::Etcd)) => {
+            ETCD
+        }
+        _ => return None,
+    };
+    entries.iter().copied().find(|entry| entry.0 == Advice::DiskLatency)
+}
+
 /// The checks for the product that most of the relevant lines point to, or else for the library.
 fn hashicorp_checks(log: &ClusterLog) -> &'static [CheckEntry] {
     let count =
@@ -280,7 +293,7 @@ fn relevant_advice(finding: &Finding) -> &'static [Advice] {
         Cause::Unknown if matches!(finding.incident, Incident::FailedElections { .. }) => {
             &[Advice::SentinelQuorum, Members, Network]
         }
-        Cause::LostQuorum { .. } | Cause::Unknown => &[Members, Network],
+        Cause::LostQuorum { .. } | Cause::VotesUnanswered { .. } | Cause::Unknown => &[Members, Network],
         Cause::MasterDown { .. } => &[Members, Timeout],
         Cause::StillRunning { .. } => &[DiskLatency, Load, Network, Timeout],
         Cause::PromotionTimedOut => &[Advice::Promotion, Members],

@@ -43,6 +43,31 @@ impl Evidence<'_> {
         failures
     }
 
+    /// The voters that ignored the last election that `member` gave up within `from..=until`, if that cost it the quorum.
+    pub(super) fn silent_voters(&self, member: MemberId, from: LogTime, until: LogTime) -> Option<Explanation> {
+        let unanswered = || {
+            self.symptoms(from, until)
+                .filter(|(event, symptom)| event.member == member && symptom.kind == SymptomKind::VoteUnanswered)
+        };
+        let line = unanswered().last()?.0.line;
+        let voters: Vec<MemberId> =
+            unanswered().filter(|(event, _)| event.line == line).filter_map(|(_, symptom)| symptom.peer).collect();
+        self.log
+            .blocks_quorum(voters.len(), self.log.members.len())
+            .then(|| (Cause::VotesUnanswered { voters }, vec![line]))
+    }
+
+    /// The connection error with the only known peer of `member`, if it was logged at `since` or later.
+    pub(super) fn only_peer_unreachable(
+        &self,
+        member: MemberId,
+        failures: &Failures,
+        since: LogTime,
+    ) -> Option<Explanation> {
+        let persists = failures.iter().any(|(peer, &(_, at, _))| peer.is_some() && at >= since);
+        explain_failures(member, failures).filter(|_| persists && failures.len() == 1 && self.log.members.len() == 2)
+    }
+
     /// Whether the writer of `event` had just started, and went on to lead. Its peers may have started a moment later.
     fn is_cluster_starting(&self, event: &LogEvent) -> bool {
         let mut recent = self.log.events_of(event.member, event.at - SECOND).take_while(|own| own.at <= event.at);

@@ -179,6 +179,12 @@ impl Evidence<'_> {
             .or_else(|| self.explain_missing_quorum(member, &failures))
             .or_else(|| {
                 self.members_down(first.at, last.at).filter(|_| !is_single_round || end > first.at + ROUND_TIME)
+            })
+            .or_else(|| self.silent_voters(member, first.at, end))
+            .or_else(|| {
+                // The cluster may have other members, so one unreachable peer explains only elections that keep failing.
+                let keeps_failing = !is_over && candidacy.rounds() >= MIN_ROUNDS && self.log.system.uses_quorum;
+                self.only_peer_unreachable(member, &failures, first.at.midpoint(last.at)).filter(|_| keeps_failing)
             });
         if let Some((cause, lines)) = explanation {
             return Some(vec![finding(incident, (cause, [lines, attempt_lines].concat()))]);

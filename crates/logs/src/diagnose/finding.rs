@@ -104,6 +104,10 @@ pub enum Cause {
     LostQuorum {
         down: Vec<MemberId>,
     },
+    /// An election timed out with no answer from `voters`, and the other voters are too few for a quorum.
+    VotesUnanswered {
+        voters: Vec<MemberId>,
+    },
     /// A failover got only `votes` votes because the sentinels in `down` were unavailable.
     SentinelsDown {
         down: Vec<MemberId>,
@@ -167,6 +171,7 @@ impl Finding {
             Cause::Unresponsive | Cause::StillRunning { .. } | Cause::MasterDown { .. } => "unresponsive_leader",
             Cause::Connections { failures, .. } => connection_cause_id(failures),
             Cause::LostQuorum { .. } | Cause::SentinelsDown { .. } => "lost_quorum",
+            Cause::VotesUnanswered { .. } => "unreachable_peers",
             Cause::LeaseRenewal(_) => "lease_renewal",
             Cause::StoreUnreachable(_) => "store_unreachable",
             Cause::SessionExpired => "session_expired",

@@ -23,7 +23,7 @@ mod unresponsive_leaders;
 mod warnings;
 mod witnessed_elections;
 
-pub(crate) use checks::{Advice, checks_for};
+pub(crate) use checks::{Advice, CheckEntry, checks_for, store_disk_check};
 pub(crate) use finding::{Attempts, Cause, Finding, Incident};
 pub(crate) use notices::Stated;
 pub(crate) use simulations::simulation_for;

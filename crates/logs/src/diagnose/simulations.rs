@@ -59,6 +59,7 @@ fn simulated_fault(finding: &Finding) -> Option<Fault> {
         Cause::Connections { .. } if is_leader_change && finding.id() != "lost_quorum" => Fault::LeaderIsolated,
         Cause::Connections { .. } | Cause::LostQuorum { .. } | Cause::SentinelsDown { .. } => Fault::NoQuorum,
         Cause::HigherTerm { .. } | Cause::SawHigherTerm | Cause::IsolatedFollower { .. } => Fault::Disruption,
+        Cause::VotesUnanswered { .. } => Fault::NoQuorum,
         Cause::FollowerTimedOut { .. } => Fault::Disruption,
         Cause::PlannedTransfer { .. } => Fault::Transfer,
         _ => return None,

@@ -115,6 +115,11 @@ impl Evidence<'_> {
             {
                 explain(votes)
             }
+            (Incident::FailedElections { until: None, .. }, Cause::Unknown)
+                if let Some(errors) = self.replica_errors(finding) =>
+            {
+                explain(errors)
+            }
             (Incident::FailedElections { until: None, .. }, Cause::Unknown) => {
                 let stalls = self.stalls(finding.at - self.lead_time(), self.log.last, self.log.last);
                 let stall = stalls.into_iter().find(|stall| stall.is_long && stall.member == finding.member)?;
@@ -123,6 +128,15 @@ impl Evidence<'_> {
             _ => return None,
         };
         Some(Finding { incident: Incident::Circumstance, cause, lines, ..finding.clone() })
+    }
+
+    /// A Redis replica's failed attempts to reach its master during the failed elections that `finding` is about.
+    fn replica_errors(&self, finding: &Finding) -> Option<Stated> {
+        let is_wanted = |_, notice| matches!(notice, Notice::MasterUnreachable(_));
+        self.stated(finding.at - SLACK, self.log.last, is_wanted)
+            .into_iter()
+            .next()
+            .filter(|_| self.log.system.has_sentinels)
     }
 
     /// The most votes that a Redis replica counted in the failed elections that `finding` is about.

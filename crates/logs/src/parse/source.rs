@@ -106,6 +106,8 @@ pub struct LogSource {
     pub vote_seen_at: Option<LogTime>,
     /// The replication offset from which a Redis replica asked to resync, kept to match the master's reply.
     pub resync_offset: String,
+    /// When a Redis replica lost a master that no line has named yet.
+    pub master_lost_at: Option<LogTime>,
     pub has_followers: bool,
     /// Whether a Redis sentinel wrote this log, as opposed to a server that could be a master.
     pub is_sentinel: bool,

@@ -1,9 +1,11 @@
 //! The closing statements of the report: corrected clocks, uncertain identities and what the input may be missing.
 
+use super::diagnosis::is_about_end;
 use super::reporter::Reporter;
 use super::statement::Statement;
 use super::time_format::format_duration;
-use crate::analyze::{SLACK, may_hide_writer};
+use crate::analyze::{SLACK, TenureEnd, may_hide_writer};
+use crate::diagnose::Cause;
 use crate::line_ref::LineRef;
 use crate::parse::{LogEventKind, MemberId, NameOrigin, ZOOKEEPER};
 use crate::time::{LogTime, SECOND};
@@ -16,7 +18,10 @@ impl Reporter<'_> {
         let mut statements = Vec::new();
         for clock in &self.log.clock_skews {
             let (who, offset) = (self.name(clock.member), format_duration(clock.offset.abs()));
-            let text = t!("report-clock-skew", who, offset, ahead = clock.offset > 0);
+            let text = match self.log.has_log(clock.member) {
+                true => t!("report-clock-skew", who, offset, ahead = clock.offset > 0),
+                false => t!("report-peer-clock-skew", who, offset, ahead = clock.offset > 0),
+            };
             statements.push(Statement::new(text, clock.lines.iter().copied()));
         }
         for zone in &self.log.time_zones {
@@ -80,9 +85,20 @@ impl Reporter<'_> {
     }
 
     /// Says how lines that name no writer were attributed, if the input is a single file that could hide another log.
-    fn describe_attribution(&self) -> Option<Statement> {
+    pub(super) fn describe_attribution(&self) -> Option<Statement> {
         let writers = self.log.members.iter().filter(|&&id| self.log.has_log(id)).count();
         may_hide_writer(self.log, self.tenures).then(|| Statement::new(t!("report-attribution", count = writers), []))
+    }
+
+    /// Whether the diagnosed leader change shows only in a later startup or role in the leader's own log. If another
+    /// member wrote that line, there was no such change.
+    pub(super) fn diagnosis_depends_on_attribution(&self) -> bool {
+        let Some(main) = self.findings.first().filter(|_| self.is_excerpt) else { return false };
+        let ended = self.tenures.iter().find(|tenure| is_about_end(main, tenure));
+        matches!(main.cause, Cause::Unknown | Cause::LeaderDown)
+            && ended.is_some_and(|tenure| {
+                !tenure.reported_by_peers && !matches!(tenure.end, Some(TenureEnd::SteppedDown(_)))
+            })
     }
 
     /// Warns that the input may be an excerpt, and names the members that have no log in it, except those in the
@@ -116,7 +132,7 @@ impl Reporter<'_> {
             let text = t!("report-anonymous-logs", names = self.list(anonymous.clone()), count = anonymous.len());
             statement.extend([Statement::new(text, [])]);
         }
-        statement.extend(self.describe_attribution());
+        statement.extend(self.describe_attribution().filter(|_| !self.diagnosis_depends_on_attribution()));
         statement.extend(self.assumes_timeout().then(|| Statement::new(t!("report-assumed-timeout"), [])));
         statement.extend(self.request_for_undiagnosed().map(|text| Statement::new(text, [])));
         Some(statement)

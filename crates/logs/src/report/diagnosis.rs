@@ -145,7 +145,7 @@ impl Reporter<'_> {
         let is_lead = |other: &&Finding| other.incident == Incident::Circumstance && other.at == main.at;
         let lead = others.iter().find(is_lead).filter(|_| main.cause == Cause::Unknown);
         let mut checks = lead.map_or_else(Vec::new, |lead| checks_for(self.log, lead));
-        for check in checks_for(self.log, main) {
+        for check in self.check_store_disk(main).into_iter().chain(checks_for(self.log, main)) {
             if !checks.contains(&check) {
                 checks.push(check);
             }
@@ -173,6 +173,7 @@ impl Reporter<'_> {
         if let Some(count) = self.describe_change_count() {
             statement.extend(self.describe_first_failure(main, &further).into_iter().chain([count]));
         }
+        statement.extend(self.describe_attribution().filter(|_| self.diagnosis_depends_on_attribution()));
         let Statement { text, lines } = statement;
         Some(Diagnosis {
             cause: cause.into(),

@@ -245,6 +245,10 @@ impl Reporter<'_> {
             Cause::LostQuorum { down } => {
                 t!("diagnosis-members-down", names = self.list(down.clone()), count = down.len())
             }
+            Cause::VotesUnanswered { voters } => {
+                t!("diagnosis-votes-unanswered", who, names = self.list(voters.clone()))
+            }
+            Cause::Unknown if let Some(text) = self.describe_lost_sentinel_election(finding) => text,
             Cause::SentinelsDown { down, votes } => {
                 let (names, count) = (self.list(down.clone()), down.len());
                 t!("diagnosis-sentinels-down", names, count, total = count + votes, votes)

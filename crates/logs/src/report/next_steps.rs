@@ -79,7 +79,9 @@ impl Reporter<'_> {
                 t!("diagnosis-missing-network", who)
             }
             Cause::LostQuorum { down } if down.is_empty() => others(),
-            Cause::Unknown | Cause::SawHigherTerm | Cause::FollowerTimedOut { .. } => others(),
+            Cause::Unknown | Cause::VotesUnanswered { .. } | Cause::SawHigherTerm | Cause::FollowerTimedOut { .. } => {
+                others()
+            }
             _ => return None,
         })
     }

@@ -3,7 +3,7 @@
 use super::reporter::Reporter;
 use super::statement::Statement;
 use super::time_format::format_duration;
-use crate::diagnose::{Cause, Finding};
+use crate::diagnose::{Cause, CheckEntry, Finding, store_disk_check};
 use crate::parse::{RelatedEvent, RelatedKind};
 use crate::time::{LogTime, SECOND};
 use conclave_text::messages::log_report::{format_names, vocabulary};
@@ -29,20 +29,30 @@ impl Reporter<'_> {
         Some(t!("report-master-name", group))
     }
 
+    /// The events of other groups around `finding`, if it is about a lost lease, lock or session.
+    fn related_to(&self, finding: &Finding) -> impl Iterator<Item = &RelatedEvent> {
+        let involves_store =
+            matches!(finding.cause, Cause::LeaseRenewal(_) | Cause::StoreUnreachable(_) | Cause::SessionExpired);
+        self.log.related.iter().filter(move |event| {
+            involves_store
+                && event.at >= finding.at - LOOKBACK
+                && event.at - duration_of(event) <= finding.at + LOOKAHEAD
+        })
+    }
+
+    /// How to check the disk of the service behind a lease, lock or session, if the lines point to it.
+    pub(super) fn check_store_disk(&self, finding: &Finding) -> Option<CheckEntry> {
+        let slow_store = self.related_to(finding).find_map(|event| match event.kind {
+            RelatedKind::SlowDisk { system, .. } => Some(system),
+            _ => None,
+        });
+        store_disk_check(slow_store, finding)
+    }
+
     /// Describes the trouble that the service behind a lease, lock or session had at the time of `finding`.
     pub(super) fn describe_store_trouble(&self, finding: &Finding) -> Vec<Statement> {
-        if !matches!(finding.cause, Cause::LeaseRenewal(_) | Cause::StoreUnreachable(_) | Cause::SessionExpired) {
-            return Vec::new();
-        }
-        let duration_of = |event: &RelatedEvent| match event.kind {
-            RelatedKind::SlowDisk { duration, .. } | RelatedKind::SlowRequest { duration } => duration,
-            _ => 0,
-        };
-        let is_near = |event: &&RelatedEvent| {
-            event.at >= finding.at - LOOKBACK && event.at - duration_of(event) <= finding.at + LOOKAHEAD
-        };
         let worst = |is_wanted: fn(&RelatedKind) -> bool| {
-            let events = self.log.related.iter().filter(is_near).filter(|event| is_wanted(&event.kind));
+            let events = self.related_to(finding).filter(|event| is_wanted(&event.kind));
             events.min_by_key(|event| (-duration_of(event), event.at))
         };
         let slowest = worst(|kind| matches!(kind, RelatedKind::SlowDisk { .. }))
@@ -83,5 +93,12 @@ impl Reporter<'_> {
             let text = t!("report-leases-lost", leases = format_names(&leases), count = leases.len());
             Statement::new(text, losses.iter().map(|(_, event)| event.line))
         })
+    }
+}
+
+fn duration_of(event: &RelatedEvent) -> LogTime {
+    match event.kind {
+        RelatedKind::SlowDisk { duration, .. } | RelatedKind::SlowRequest { duration } => duration,
+        _ => 0,
     }
 }

@@ -4,7 +4,7 @@ use super::diagnosis::is_about_end;
 use super::reporter::Reporter;
 use super::statement::Statement;
 use crate::analyze::{SLACK, TRANSITION_WINDOW, Tenure};
-use crate::diagnose::{Cause, Finding};
+use crate::diagnose::{Cause, Finding, Incident};
 use crate::line_ref::LineRef;
 use crate::parse::{LogEvent, LogEventKind, Symptom, SymptomKind};
 use crate::time::LogTime;
@@ -24,6 +24,18 @@ impl Reporter<'_> {
         let (at, who, previous) = (self.format_time(from), self.name(tenure.leader), self.name(previous));
         let sentences = [t!("diagnosis-sentinel-switched", at, who, previous)].into_iter();
         Some(sentences.chain(self.describe_origin(switch, lines)).collect::<Vec<_>>().join(" "))
+    }
+
+    /// Explains the `-failover-abort-not-elected` line that `finding` cites, if there is one.
+    pub(super) fn describe_lost_sentinel_election(&self, finding: &Finding) -> Option<String> {
+        if !self.log.system.has_sentinels || !matches!(finding.incident, Incident::FailedElections { .. }) {
+            return None;
+        }
+        let mut aborts =
+            self.symptoms_since(finding.at).filter(|(_, symptom)| symptom.kind == SymptomKind::ElectionFailed);
+        aborts
+            .any(|(event, _)| finding.lines.contains(&event.line))
+            .then(|| t!("diagnosis-sentinel-not-elected", who = self.name(finding.member)))
     }
 
     /// Says in which epoch and from whom the writer of `switch` learned of the failover, unless it ran for election itself.

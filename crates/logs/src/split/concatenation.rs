@@ -266,6 +266,11 @@ fn changes(lines: &[OrderClue], identity: fn(&OrderClue) -> Option<NonZeroU32>) 
     let mut boundaries = Vec::new();
     // One line that is out of place in another process's log is no sign of interleaving.
     let is_misplaced = |index: usize| {
+        if index == 0 {
+            let mut others = lines.iter().skip(1).filter_map(identity);
+            let own = identity(&lines[0]);
+            return others.next() != own && others.any(|other| Some(other) == own) && is_jump(lines, 1);
+        }
         (1..lines.len() - 1).contains(&index)
             && identity(&lines[index - 1]).is_some_and(|around| identity(&lines[index + 1]) == Some(around))
             && identity(&lines[index - 1]) != identity(&lines[index])

@@ -27,6 +27,8 @@ pub enum SymptomKind {
     Store(Failure),
     /// The leader has not heard from the peer recently. The fault may be on either side.
     NoContact,
+    /// The peer had not answered a vote request when the election timed out.
+    VoteUnanswered,
     /// The peer announced that it was leaving the cluster, as it does when it shuts down gracefully.
     PeerLeft,
     /// An etcd member was in this term when it gave up on its leader, whose term is therefore no higher.

@@ -6,7 +6,7 @@
 use super::kafka_common::{Context, VERSION_PREFIXES, is_kafka, parse_with, split_context};
 use crate::parse::context::ParseContext;
 use crate::parse::patterns::{Pattern, STRONG_MATCH, find_pattern, on, parse_number, pattern_score};
-use crate::parse::{LogEventKind, MemberId, RefusalReason, StepDownReason, System};
+use crate::parse::{LogEventKind, MemberId, RefusalReason, StepDownReason, Symptom, SymptomKind, System};
 use crate::split::LogLine;
 use crate::strings::{contains, split_around};
 use crate::time::{LogTime, SECOND};
@@ -201,6 +201,13 @@ impl State<'_> {
         self.number(&["leaderId=OptionalInt["]).is_some()
     }
 
+    /// The voters that a candidate has no answer from, as in `voteStates={1=GRANTED, 2=UNRECORDED}`.
+    fn silent_voters(self) -> impl Iterator<Item = u64> {
+        let list = split_around("voteStates={", self.0).and_then(|(_, rest)| rest.split_once('}'));
+        let entries = list.into_iter().flat_map(|(list, _)| list.split(", "));
+        entries.filter_map(|entry| parse_number(entry.strip_suffix("=UNRECORDED")?))
+    }
+
     fn vote(self) -> Option<u64> {
         self.number(&["votedId=", "votedKey=ReplicaKey(id=", "votedKey=Optional[ReplicaKey(id="])
     }
@@ -242,6 +249,10 @@ fn parse_transition(cx: &mut ParseContext) {
         cx.emit_elected(term);
     } else if new.is("Candidate") || new.is("Prospective") {
         cx.emit(LogEventKind::BecameCandidate { term, pre_vote: new.is("Prospective") });
+        for voter in old.silent_voters() {
+            let peer = Some(intern_node(cx, voter));
+            cx.emit(LogEventKind::Symptom(Symptom { kind: SymptomKind::VoteUnanswered, peer, duration: None }));
+        }
     } else if let Some(leader) = new.followed_leader() {
         // After a failed PreVote, a node returns to its old leader without having heard from it.
         if !old.is("Prospective") || old.epoch() != term {

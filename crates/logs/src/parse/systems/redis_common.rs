@@ -46,8 +46,8 @@ pub const SERVER_PATTERNS: &[Pattern] = &[
         // A replica that is being promoted logs this as a master.
         if role_letter(&cx.line) == Some('S') {
             // In a log that starts mid-run, the lost master is named two lines later.
-            cx.source.timed_out = cx.source.leader.is_none();
-            if !cx.source.timed_out {
+            cx.source.master_lost_at = cx.source.leader.is_none().then_some(cx.at);
+            if cx.source.leader.is_some() {
                 cx.emit(Kind::LostLeader { leader: cx.source.leader, term: None });
             }
         }
@@ -167,7 +167,7 @@ pub fn link_servers(cx: &mut ParseContext, message: &str) {
 
 fn started(cx: &mut ParseContext, _: Captures) {
     cx.emit(Kind::Started);
-    (cx.source.has_followers, cx.source.timed_out) = (false, false);
+    (cx.source.has_followers, cx.source.timed_out, cx.source.master_lost_at) = (false, false, None);
 }
 
 fn loading(cx: &mut ParseContext, captures: Captures) {
@@ -192,7 +192,8 @@ fn crashed(cx: &mut ParseContext, _: Captures) {
 
 fn connecting(cx: &mut ParseContext, [master, ..]: Captures) {
     cx.source.leader = Some(cx.names.intern(master));
-    if std::mem::take(&mut cx.source.timed_out) {
+    // A replica reconnects within about a second, so a later line may name the next master.
+    if cx.source.master_lost_at.take().is_some_and(|at| cx.at - at < 3 * SECOND / 2) {
         cx.emit(Kind::LostLeader { leader: cx.source.leader, term: None });
     }
     cx.emit(Kind::BecameFollower { leader: cx.source.leader, term: None });

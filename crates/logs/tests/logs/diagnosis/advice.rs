@@ -1,6 +1,6 @@
 //! What a diagnosis suggests next: the checks and the simulation.
 
-use super::{diagnose, excerpt, summarize_logs};
+use super::{assert_says, diagnose, excerpt, summarize_logs};
 use crate::recorded::{RECORDED_CASES, load_fixture, parse_logs};
 use conclave_engine::sim::Fault;
 use conclave_formats::RunSource;
@@ -154,7 +154,7 @@ fn each_hashicorp_product_gets_its_own_advice() {
     for (logger, command) in products {
         let line =
             format!("2024-03-12T10:00:00.100Z [WARN]  {logger}: failed to contact quorum of nodes, stepping down");
-        super::assert_says(&diagnose(&line)["checks"][0]["text"], &[command]);
+        assert_says(&diagnose(&line)["checks"][0]["text"], &[command]);
     }
 }
 
@@ -173,4 +173,19 @@ fn the_text_report_leads_with_the_diagnosis_and_gives_the_command() {
         "{advice:?}"
     );
     assert_eq!(lines.iter().filter(|line| line.contains("A disk sync")).count(), 1);
+}
+
+#[test]
+fn a_lease_that_was_lost_to_etcd_gets_the_disk_check_of_etcd() {
+    let first_check = |above: &str, error: &str| {
+        let text = format!(
+            "{above}E0312 10:00:05.100000       1 leaderelection.go:369] Failed to update lock: {error}\n\
+             I0312 10:00:06.100000       1 leaderelection.go:285] failed to renew lease ops/widgets: timed out waiting for the condition\n"
+        );
+        diagnose(&text)["checks"][0]["text"].take()
+    };
+    let slow_sync = "{\"level\":\"warn\",\"ts\":\"2024-03-12T10:00:04.100Z\",\"caller\":\"wal/wal.go:805\",\"msg\":\"slow fdatasync\",\"took\":\"9s\"}\n";
+    assert_says(&first_check("", "etcdserver: request timed out"), &["etcd_disk_wal_fsync"]);
+    assert_says(&first_check(slow_sync, "context deadline exceeded"), &["etcd_disk_wal_fsync"]);
+    assert_says(&first_check("", "context deadline exceeded"), &["rest_client_request"]);
 }

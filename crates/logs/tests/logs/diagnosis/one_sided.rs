@@ -163,3 +163,12 @@ fn an_estimate_says_that_it_assumes_a_timeout() {
     ]));
     assert_says(&report, &["10:00:00.100 (estimated)", "The logs don't state the timeout"]);
 }
+
+#[test]
+fn clock_drift_against_one_peer_leaves_the_timestamps_as_they_are() {
+    let text = etcd(&[
+        "10:00:30.5 raft: A1 became leader at term 7",
+        "10:00:31.5 rafthttp: the clock difference against peer B2 is too high [11.07s > 1s]",
+    ]);
+    assert_says(&report(&text), &["10:00:30.500: ", "was 11.0 s behind the time in these logs"]);
+}

@@ -152,7 +152,9 @@ pub const RULES: &[Rule] = &[
             if claim.parts[1].starts_with("about ") { claim.last } else { claim.time(1) },
         )
     }),
-    ("{} lost leadership at an unknown time", |claim| claim.truth.has_lost_leadership(claim.who(), claim.last)),
+    ("{} lost leadership, but the logs don't show when", |claim| {
+        claim.truth.has_lost_leadership(claim.who(), claim.last)
+    }),
     ("{} lost leadership at about {}", |claim| claim.truth.has_lost_leadership(claim.who(), claim.last)),
     ("{} lost leadership at {}", |claim| claim.truth.has_lost_leadership(claim.who(), claim.time(1))),
     ("{} was replaced as leader", |claim| claim.truth.is_replaced(claim.who(), claim.last)),

@@ -224,6 +224,8 @@ fn received_vote(cx: &mut ParseContext, [id, kind, from, term, ..]: Captures) {
         let (voter, candidate) = (cx.names.intern(from), cx.source.writer);
         retract_timeout(cx, voter);
         cx.emit_for(voter, Kind::Voted { candidate, term: parse_number(term), pre_vote: false });
+    } else if id != from && kind == "MsgPreVoteResp" {
+        cx.emit_peer(from);
     }
 }
 
