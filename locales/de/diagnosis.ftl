@@ -214,6 +214,7 @@ diagnosis-notice-bind-failed = { $who } konnte { $when } seinen Wahl-Port oder Q
 diagnosis-notice-no-callback = { $who } erreichte { $names } wiederholt, erhielt aber keine Verbindung zurück. Bei einer Wahl in ZooKeeper muss der Server mit der höheren ID die Verbindung aufbauen.
 diagnosis-notice-not-healthiest = { $who } verzichtete { $when } auf den freien Leader-Lock, weil es nicht der am besten geeignete Knoten war. Womöglich liegt es zurück, ist kein synchrones Standby, oder ein anderes Mitglied ist weiter.
 diagnosis-notice-promotion-barred = { $who } meldete { $when }, nicht Primary werden zu können, weil das Tag nofailover gesetzt, der Watchdog unbrauchbar oder das Skript pre_promote fehlgeschlagen war.
+diagnosis-notice-follower-unreachable = Der Leader { $who } erreichte seinen Follower { $names } { $when } nicht ({ $error }). Conclave fand keinen Leader-Wechsel. Ein Leader behält seine Rolle, solange er ein Quorum erreicht.
 diagnosis-notice-lock-lost = { $who } stellte fest, dass es den Leader-Lock nicht mehr hielt, und stufte sich herab.
 diagnosis-notice-database-failed = Patroni auf { $who } gab um { $at } den Leader-Lock auf, weil PostgreSQL abgestürzt war oder nicht rechtzeitig startete.
 diagnosis-notice-renewal-canceled = { $who } brach die eigene Lease-Verlängerung ab (context canceled), wie es ein Prozess beim Beenden tut.

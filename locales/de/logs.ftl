@@ -449,6 +449,7 @@ logs-event-unresponsive = { $who } reagiert nicht mehr
 logs-event-unreachable = { $who } ist nicht mehr erreichbar
 logs-event-paused = { $who } wird pausiert
 logs-event-already-leader = { $who } ist bereits { $role }{ $in_term }
+logs-event-role-unknown = Die Logs zeigen nicht, ob { $who } noch { $role } ist
 logs-event-becomes-leader = { $who } wird { $role }{ $in_term }
 logs-event-follows = { $who } folgt { $leader }{ $in_term }
 logs-event-becomes-follower = { $who } wird Follower{ $in_term }
@@ -542,15 +543,18 @@ logs-cluster =
     }, { $from } bis { $until }{ $on_date }
 logs-election-count =
     { $elections ->
-        [0] Kein neuer Leader gewählt
         [one] 1 abgeschlossene Wahl
        *[other] { $elections } abgeschlossene Wahlen
     }
 logs-totals = { $elections }; geschätzt { $leaderless } ohne Leader
+logs-add = Weitere Logs hinzufügen
+logs-add-intro = Öffne weitere Logs oder füge sie ein, etwa die eines anderen Mitglieds. Conclave analysiert sie zusammen mit den Logs des aktuellen Berichts.
+logs-add-cancel = Zurück zum Bericht
 logs-open-other = Andere Logs öffnen
 logs-stage = Clusterzustand zum gewählten Zeitpunkt
 logs-playback = Wiedergabe
 logs-legend-overlap = mehrere Leader
+logs-legend-last-known = Jede Zeile zeigt den letzten bekannten Zustand.
 logs-selected-time = Gewählter Zeitpunkt
 logs-play = Abspielen
 logs-pause = Anhalten
@@ -574,7 +578,7 @@ logs-cited-file =
 logs-diagnosis-heading = Diagnose
 logs-checks-heading = Was du prüfen solltest
 logs-simulate-cause = Ähnlichen Vorfall simulieren
-logs-simulate-cause-hint = Öffnet einen Beispielcluster in einem neuen Tab. Er verwendet deine Logs nicht und stellt eine langsame Festplatte oder Überlast als Pause dar.
+logs-simulate-cause-hint = Öffnet in einem neuen Tab ein allgemeines Beispiel mit derselben Auswirkung auf den Leader. Knoten, Zeiten und der genaue Fehler stammen nicht aus deinen Logs.
 logs-group = Bericht für
 logs-group-option =
     { $name } ({ $count ->
@@ -595,7 +599,7 @@ logs-events-all =
        *[other] { $count } Ereignisse in zeitlicher Reihenfolge. Wähle eines, um dorthin zu springen.
     }
 logs-events-nearby = { $count } Ereignisse in zeitlicher Reihenfolge. Angezeigt werden nur die um den gewählten Zeitpunkt.
-logs-all-lines-recognized = Alle Zeilen wurden erkannt.
+logs-all-lines-recognized = Alle Zeilen haben ein bekanntes Format. Der Bericht verwendet nur Meldungen, die Conclave der Leader-Rolle zuordnen kann.
 logs-skipped-lines =
     { $count ->
         [one] 1 nicht erkannte Zeile

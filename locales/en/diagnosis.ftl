@@ -214,6 +214,7 @@ diagnosis-notice-bind-failed = { $who } failed to listen on its election port or
 diagnosis-notice-no-callback = { $who } repeatedly reached { $names }, but got no connection in return. In a ZooKeeper election, the server with the higher ID must open the connection.
 diagnosis-notice-not-healthiest = { $who } declined to take the vacant leader lock { $when } because it wasn't the healthiest node. It may be lagging or not a synchronous standby, or another member may be ahead of it.
 diagnosis-notice-promotion-barred = { $who } reported { $when } that it couldn't be promoted, because of its nofailover tag, an unusable watchdog or a failed pre_promote script.
+diagnosis-notice-follower-unreachable = The leader, { $who }, couldn't reach its follower { $names } { $when } ({ $error }). Conclave found no leader change. A leader keeps its role as long as it can reach a quorum.
 diagnosis-notice-lock-lost = { $who } found that it no longer held the leader lock, and demoted itself.
 diagnosis-notice-database-failed = Patroni on { $who } gave up the leader lock at { $at } because PostgreSQL had crashed or didn't start in time.
 diagnosis-notice-renewal-canceled = { $who } canceled its own lease renewal (context canceled), as a process does when it exits.

@@ -459,6 +459,7 @@ logs-event-unresponsive = { $who } stops responding
 logs-event-unreachable = { $who } becomes unreachable
 logs-event-paused = { $who } is paused
 logs-event-already-leader = { $who } is already { $role }{ $in_term }
+logs-event-role-unknown = The logs don't show whether { $who } is still { $role }
 logs-event-becomes-leader = { $who } becomes { $role }{ $in_term }
 logs-event-follows = { $who } follows { $leader }{ $in_term }
 logs-event-becomes-follower = { $who } becomes a follower{ $in_term }
@@ -552,15 +553,18 @@ logs-cluster =
     }, { $from } to { $until }{ $on_date }
 logs-election-count =
     { $elections ->
-        [0] No new leader elected
         [one] 1 completed election
        *[other] { $elections } completed elections
     }
 logs-totals = { $elections }; an estimated { $leaderless } without a leader
+logs-add = Add more logs
+logs-add-intro = Open or paste more logs, such as those of another member. Conclave analyzes them together with the logs in your current report.
+logs-add-cancel = Back to the report
 logs-open-other = Open other logs
 logs-stage = Cluster state at the selected time
 logs-playback = Playback
 logs-legend-overlap = more than one leader
+logs-legend-last-known = Each row shows the last known state.
 logs-selected-time = Selected time
 logs-play = Play
 logs-pause = Pause
@@ -584,7 +588,7 @@ logs-cited-file =
 logs-diagnosis-heading = Diagnosis
 logs-checks-heading = What to check
 logs-simulate-cause = Simulate a similar incident
-logs-simulate-cause-hint = Opens an example cluster in a new tab. It doesn't use your logs, and it shows a slow disk or an overload as a pause.
+logs-simulate-cause-hint = Opens a generic example with the same effect on leadership in a new tab. Its nodes, timing and exact fault don't come from your logs.
 logs-group = Report on
 logs-group-option =
     { $name } ({ $count ->
@@ -605,7 +609,7 @@ logs-events-all =
        *[other] { $count } events in chronological order. Select one to jump to that time.
     }
 logs-events-nearby = { $count } events in chronological order. Only those near the selected time are shown.
-logs-all-lines-recognized = All lines were recognized.
+logs-all-lines-recognized = All lines are in a known format. The report uses only the messages that Conclave can relate to leadership.
 logs-skipped-lines =
     Skipped { $count ->
         [one] 1 unrecognized line

@@ -100,9 +100,38 @@ test("the user can switch between the groups in one log", { at: AT }, async ({ p
   assert.match(await picker.inputValue(), /cache/);
   assert.match(await page.locator(".logs-sum").textContent(), /^1 completed election/);
   await picker.selectOption({ index: 1 });
-  await page.locator(".logs-sum", { hasText: /^No new leader elected/ }).waitFor();
+  await page.locator(".logs-story", { hasText: "The master name is queue" }).waitFor();
+  assert.equal(await page.locator(".logs-sum").count(), 0);
   assert.match(await picker.inputValue(), /queue/);
   await becomes(() => page.evaluate(() => document.activeElement.dataset.act), "Group");
+});
+
+const primaryLog = (name, ...seconds) =>
+  seconds.map((second) => `2024-03-12 10:00:${second},100 INFO: no action. I am (${name}), the leader with the lock\n`).join("");
+
+test("more logs can be added to a report, and other logs replace it", { at: AT }, async ({ page }) => {
+  const add = page.getByRole("button", { name: "Add more logs" });
+  const members = (count) => page.locator(".logs-what", { hasText: `${count} known member` }).waitFor();
+  await paste(page, primaryLog("pg1", 10, 40));
+  await add.click();
+  await page.getByRole("button", { name: "Back to the report" }).click();
+  await members(1);
+  assert.doesNotMatch(await page.locator(".logs-legend").textContent(), /more than one leader/);
+  await add.press("Enter");
+  await page.locator("textarea:focus").waitFor();
+  await paste(page, primaryLog("pg2", 30, 50));
+  await members(2);
+  assert.match(await page.locator(".logs-legend").textContent(), /more than one leader/);
+  for (const count of [3, 4]) {
+    await add.click();
+    const file = { name: "patroni.log", mimeType: "text/plain", buffer: Buffer.from(primaryLog(`pg${count}`, 50 + count)) };
+    await page.locator("input[multiple]").setInputFiles(file);
+    await members(count);
+  }
+  assert.match(await page.locator(".logs-story").textContent(), /file-4-log\/patroni\.log/);
+  await page.locator("[data-act=OtherLogs]").click();
+  await paste(page, primaryLog("pg2", 30));
+  await members(1);
 });
 
 test("a folder opens, and citations leave out its path", { at: AT }, async ({ page }) => {

@@ -1,11 +1,12 @@
 //! The card at the top of the report: the likely cause, its evidence and what to check next.
 
 use super::cited_lines::cited_lines;
+use super::state::LogViewer;
 use conclave_logs::replay::{ObservedCheck, ObservedDiagnosis, ObservedRun};
 use conclave_text::t;
 use leptos::prelude::*;
 
-pub fn diagnosis_card(run: &ObservedRun, diagnosis: ObservedDiagnosis) -> impl IntoView + use<> {
+pub fn diagnosis_card(viewer: LogViewer, run: &ObservedRun, diagnosis: ObservedDiagnosis) -> impl IntoView + use<> {
     let (lead, details) = diagnosis.split_lead();
     let (lead, details) = (lead.to_owned(), details.to_owned());
     let further_causes = diagnosis
@@ -32,11 +33,18 @@ pub fn diagnosis_card(run: &ObservedRun, diagnosis: ObservedDiagnosis) -> impl I
             <p class="logs-cause"><strong>{lead}</strong>{details}</p>
             {cited_lines(run, &diagnosis.lines)}
             {further_causes}
-            {diagnosis.missing.map(|text| view! { <p>{text}</p> })}
+            {diagnosis.missing.map(|text| view! { <p>{text}</p>{add_logs_button(viewer)} })}
             {checks}
             {simulation}
         </section>
     }
+}
+
+/// The button for adding logs to the report, if the report's own files are still available.
+pub fn add_logs_button(viewer: LogViewer) -> impl IntoView {
+    viewer.has_input().then(|| {
+        view! { <button class="btn" data-act="AddLogs" on:click=move |_| viewer.start_adding()>{t!("logs-add")}</button> }
+    })
 }
 
 /// One thing to check, with a link to its source that is labeled with the site's name.

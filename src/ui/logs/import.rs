@@ -30,6 +30,21 @@ async fn read_entries(files: &[NamedFile]) -> Result<Array, UnreadableFile> {
     Ok(entries)
 }
 
+/// Joins two arrays of alternating names and byte arrays. An added file gets another name if its own is taken.
+/// Such a name doesn't end in a number, which would be read as a server ID.
+pub fn append_entries(earlier: &Array, added: &Array) -> Array {
+    let entries = earlier.concat(added);
+    for index in (earlier.length()..entries.length()).step_by(2) {
+        let (name, number) = (entries.get(index).as_string().unwrap_or_default(), index / 2 + 1);
+        if name == PASTED_FILE_NAME {
+            entries.set(index, format!("paste-{number}-log").into());
+        } else if earlier.iter().any(|other| other.as_string().as_ref() == Some(&name)) {
+            entries.set(index, format!("file-{number}-log/{name}").into());
+        }
+    }
+    entries
+}
+
 fn describe_unreadable(UnreadableFile(name): UnreadableFile) -> String {
     t!("logs-error-browser-read", name)
 }

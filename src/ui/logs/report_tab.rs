@@ -1,7 +1,7 @@
 //! The Report tab of the Logs page: the diagnosis, the incident report with its evidence, and the safety checks.
 
 use super::cited_lines::cited_lines;
-use super::diagnosis::diagnosis_card;
+use super::diagnosis::{add_logs_button, diagnosis_card};
 use super::group_picker::GroupPicker;
 use super::image_export::ImageExport;
 use super::state::{Incident, LogViewer};
@@ -76,12 +76,13 @@ pub fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     });
     view! {
         <GroupPicker viewer incident=Arc::clone(&incident)/>
-        {run.diagnosis.clone().map(|diagnosis| diagnosis_card(run, diagnosis))}
-        <p class="logs-sum">{totals}</p>
+        {run.diagnosis.clone().map(|diagnosis| diagnosis_card(viewer, run, diagnosis))}
+        {(run.elections > 0).then(|| view! { <p class="logs-sum">{totals}</p> })}
         <ol class="logs-story">{lines}</ol>
         {invariants}
         <div class="logs-acts">
             <button class="btn primary" data-act="CopyStory" on:click=copy>{label}</button>
+            {run.diagnosis.as_ref().is_none_or(|diagnosis| diagnosis.missing.is_none()).then(|| add_logs_button(viewer))}
             <button class="btn logs-again" data-act="OtherLogsToo" on:click=move |_| viewer.clear()>{t!("logs-open-other")}</button>
         </div>
         {simulation}

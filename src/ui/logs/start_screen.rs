@@ -21,6 +21,11 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
     let folder_input: NodeRef<html::Input> = NodeRef::new();
     folder_input.on_load(|input| drop(input.set_attribute("webkitdirectory", "")));
     let lines: NodeRef<html::Textarea> = NodeRef::new();
+    let is_adding = viewer.is_adding();
+    // The button that had the focus is gone.
+    if is_adding {
+        lines.on_load(|lines| request_animation_frame(move || drop(lines.focus())));
+    }
     warm_up_worker();
     on_cleanup(stop_warm_worker);
     let open_picker = move |input: NodeRef<html::Input>| {
@@ -61,13 +66,14 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
     view! {
         <main class="logs-ask" id="logs-main" tabindex="-1">
             <div class="logs-door">
-                <h1>{t!("logs-heading")}</h1>
-                <p class="logs-lead">{t!("logs-intro")}</p>
+                <h1>{if is_adding { t!("logs-add") } else { t!("logs-heading") }}</h1>
+                <p class="logs-lead">{if is_adding { t!("logs-add-intro") } else { t!("logs-intro") }}</p>
                 <p class="logs-wrong" role="alert">{error}</p>
                 <div class="logs-acts">
                     <button class="btn primary" data-act="OpenLogs" on:click=move |_| open_picker(input)>{t!("logs-open-files")}</button>
                     <button class="btn" data-act="OpenFolder" on:click=move |_| open_picker(folder_input)>{t!("logs-open-folder")}</button>
-                    <button class="btn" data-act="Example" on:click=load_example>{t!("logs-show-example")}</button>
+                    {(!is_adding).then(|| view! { <button class="btn" data-act="Example" on:click=load_example>{t!("logs-show-example")}</button> })}
+                    {is_adding.then(|| view! { <button class="btn" data-act="CancelAdding" on:click=move |_| viewer.cancel_adding()>{t!("logs-add-cancel")}</button> })}
                     <input node_ref=input type="file" multiple class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(input)/>
                     <input node_ref=folder_input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(folder_input)/>
                 </div>

@@ -1,5 +1,6 @@
 //! The state of the Logs page: the loaded incident and the playback position.
 
+use super::import::append_entries;
 use super::worker_client::{ParseUpdate, parse_logs};
 use crate::ui::panels::event_provider::EventFilter;
 use conclave_engine::playback::timeline::Lanes;
@@ -47,7 +48,7 @@ pub struct LogViewer {
     pub filter: RwSignal<EventFilter>,
     /// The "Why?" question whose explanation is open, if any.
     pub question: RwSignal<Option<Question>>,
-    /// The files behind the current report. They are kept only if they contain other groups to switch to.
+    /// The files behind the current report, for switching to another group or adding more logs.
     input: StoredValue<Option<LogInput>, LocalStorage>,
 }
 
@@ -58,6 +59,8 @@ struct LogInput {
     description: String,
     /// The group that the user chose, if any.
     group: Option<String>,
+    /// The report on these files, while the user chooses more logs to add to it.
+    suspended: Option<Arc<Incident>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -99,7 +102,31 @@ impl LogViewer {
     /// Starts parsing logs. `entries` alternates file names and byte arrays, and `description` names the input while it
     /// is being parsed.
     pub fn parse(self, entries: Array, description: String) {
-        self.parse_input(LogInput { entries, description, group: None });
+        let (entries, group) = match self.input.get_value().filter(|input| input.suspended.is_some()) {
+            Some(earlier) => (append_entries(&earlier.entries, &entries), earlier.group),
+            None => (entries, None),
+        };
+        self.parse_input(LogInput { entries, description, group, suspended: None });
+    }
+
+    /// Shows the import form. The next logs are analyzed together with the current ones.
+    pub fn start_adding(self) {
+        self.playing.set(false);
+        self.input
+            .set_value(self.input.get_value().map(|input| LogInput { suspended: self.incident_untracked(), ..input }));
+        self.state.set(LoadState::Empty);
+    }
+
+    pub fn is_adding(self) -> bool {
+        self.input.get_value().is_some_and(|input| input.suspended.is_some())
+    }
+
+    pub fn cancel_adding(self) {
+        let mut input = self.input.get_value();
+        if let Some(incident) = input.as_mut().and_then(|input| input.suspended.take()) {
+            self.input.set_value(input);
+            self.state.set(LoadState::Loaded(incident));
+        }
     }
 
     /// Parses the current files again to report on another group in them.
@@ -109,7 +136,7 @@ impl LogViewer {
         }
     }
 
-    /// Whether the files are still available for `select_group`. They don't survive a reload.
+    /// Whether the files are still available for `select_group` and `start_adding`. They don't survive a reload.
     pub fn has_input(self) -> bool {
         self.input.with_value(Option::is_some)
     }
@@ -129,8 +156,7 @@ impl LogViewer {
             }),
             ParseUpdate::Done(Ok(text)) => {
                 self.load_trace(text);
-                let has_groups = self.incident_untracked().is_some_and(|incident| incident.run.groups.len() > 1);
-                self.input.set_value(has_groups.then(|| input.clone()));
+                self.input.set_value(Some(input.clone()));
                 // Render first, and save to storage afterward.
                 request_animation_frame(move || {
                     let save = move || {

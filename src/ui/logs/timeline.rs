@@ -113,6 +113,7 @@ pub fn LeadershipTimeline(viewer: LogViewer, incident: Arc<Incident>) -> impl In
             <li data-state="unreachable">{t!("logs-status-unreachable")}</li>
             <li data-state="down">{t!("logs-status-down")}</li>
             {has_overlap.then(|| view! { <li data-state="overlap">{t!("logs-legend-overlap")}</li> })}
+            {incident.run.excerpt.then(|| view! { <li class="logs-legend-note">{t!("logs-legend-last-known")}</li> })}
         </ul>
     }
 }

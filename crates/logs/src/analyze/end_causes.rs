@@ -200,9 +200,15 @@ fn was_given_up(log: &ClusterLog, tenure: &Tenure, rival: MemberId, at: LogTime)
         _ => false,
     };
     let mut losses = log.losses_between(tenure.leader, tenure.last_seen.at - SLACK, at - 2 * SLACK).iter();
-    let has_other_witness = losses.any(|loss| loss.as_leader && !log.aliases.may_be_same(loss.reporter, rival));
+    // The rival alone may have been cut off. If only it names this leader and it then wins, the leader may have been down.
+    let follows_rival =
+        |event: &LogEvent| matches!(event.kind, LogEventKind::SawLeader { leader, .. } if leader == rival);
+    let may_have_been_down =
+        tenure.reported_by_peers && log.events_between(at, at + SECOND / 10).iter().any(follows_rival);
+    let was_lost =
+        losses.any(|loss| loss.as_leader && (may_have_been_down || !log.aliases.may_be_same(loss.reporter, rival)));
     // A leader whose connections were closed may have restarted.
-    has_other_witness
+    was_lost
         || log.losses_between(tenure.leader, tenure.last_seen.at + 1, at - SECOND / 2).iter().any(|loss| loss.closed)
         || log.events_between(tenure.last_seen.at, at - 2 * SLACK).iter().any(names_other)
 }

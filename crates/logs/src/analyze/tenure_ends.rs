@@ -132,6 +132,8 @@ fn end_by_replacement(log: &ClusterLog, claim: &Claim, successor: &Claim) -> (Te
         && log.lost_after(leader, claim.start()).is_none();
     let dated = silent.or_else(|| last_renewal(log, claim, next)).filter(|_| !may_be_cut_off);
     let bound = log.line_before(leader, next).filter(|&last| last > claim.start()).unwrap_or(next);
+    // The leader's own lines may end before a peer first names it.
+    let bound = claim.named_at.map_or(bound, |named_at| bound.max(named_at.min(next)));
     let tenure = inferred_end(claim, dated, bound, !has_missed_election && lost_since(log, claim, next).is_none());
     let resumed = resumed_at.filter(|&at| is_stale && resumes_as_leader(log, claim, next, at)).map(|at| {
         let (until, end) = claim.end.unzip();

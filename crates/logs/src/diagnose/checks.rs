@@ -293,7 +293,8 @@ fn relevant_advice(finding: &Finding) -> &'static [Advice] {
         Cause::Unknown if matches!(finding.incident, Incident::FailedElections { .. }) => {
             &[Advice::SentinelQuorum, Members, Network]
         }
-        Cause::LostQuorum { .. } | Cause::VotesUnanswered { .. } | Cause::Unknown => &[Members, Network],
+        Cause::VotesUnanswered { .. } => &[Names, Members],
+        Cause::LostQuorum { .. } | Cause::Unknown => &[Members, Network],
         Cause::MasterDown { .. } => &[Members, Timeout],
         Cause::StillRunning { .. } => &[DiskLatency, Load, Network, Timeout],
         Cause::PromotionTimedOut => &[Advice::Promotion, Members],

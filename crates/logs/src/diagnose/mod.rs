@@ -58,7 +58,7 @@ pub(crate) fn diagnose(log: &ClusterLog, tenures: &[Tenure], outages: &Outages) 
         findings.extend(evidence.find_stalled_election());
         evidence.add_notices(&mut findings);
         if findings.is_empty() {
-            findings.extend(evidence.explain_contact_loss());
+            findings.extend(evidence.explain_contact_loss().or_else(|| evidence.find_unreachable_follower()));
         }
     }
     findings.splice(..0, evidence.explain_unused_lock());

@@ -36,7 +36,7 @@ pub(super) fn notice_id(notice: Notice) -> &'static str {
         Notice::StoppedFollowing | Notice::LeaderTimedOut | Notice::MasterUnreachable(_) => "no_leader_contact",
         Notice::LeaderUnreachable(_) | Notice::NoCallback | Notice::SlowRoute => "unreachable_peers",
         Notice::FollowerLost | Notice::NodeFailed | Notice::SentinelDown => "peer_lost",
-        Notice::MasterRestarted => "peer_lost",
+        Notice::MasterRestarted | Notice::FollowerUnreachable(_) => "peer_lost",
         Notice::StoreFailed(_) => "store_unreachable",
         Notice::Behind | Notice::SlowRequest => "slow_member",
         Notice::GroupStalled | Notice::PartitionElection => "group_without_leader",

@@ -3,12 +3,16 @@
 use super::Evidence;
 use super::connections::explain_failures;
 use super::finding::{Cause, Finding, Incident};
-use crate::parse::{Failure, LogEvent, LogEventKind, SymptomKind};
+use super::notices::Stated;
+use crate::parse::{Failure, LogEvent, LogEventKind, Notice, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
 /// Warnings in a longer log are diagnosed only if they span at least half of it.
 pub(super) const MAX_EXCERPT_SPAN: LogTime = 300 * SECOND;
+
+/// A follower that is unreachable for less time may merely be restarting.
+const MIN_FOLLOWER_OUTAGE: LogTime = 5 * SECOND;
 
 impl Evidence<'_> {
     /// The warnings that could cause a leader change. Empty if the logs show a cluster that starts, elects or follows
@@ -55,6 +59,46 @@ impl Evidence<'_> {
         }
         findings.extend(self.long_stalls());
         findings
+    }
+
+    /// A leader's repeated errors in connecting to one follower, in a short excerpt of its log that shows no recovery.
+    pub(super) fn find_unreachable_follower(&self) -> Option<Finding> {
+        let (log, [tenure]) = (self.log, self.tenures) else { return None };
+        let member = tenure.leader;
+        let is_only_log = log.members.iter().all(|&other| other == member || !log.has_log(other));
+        if !log.system.uses_quorum
+            || !is_only_log
+            || tenure.from.or(tenure.until).is_some()
+            || log.last - log.first > MAX_EXCERPT_SPAN
+        {
+            return None;
+        }
+        let failures = Vec::from_iter(self.failures(member, log.first, log.last, log.last));
+        let [(Some(peer), (failure, last, last_line))] = failures[..] else { return None };
+        let (first, _) = self
+            .symptoms(log.first, last)
+            .find(|(_, symptom)| matches!(symptom.kind, SymptomKind::Connection(_)) && symptom.peer == Some(peer))?;
+        let lines = vec![first.line, last_line];
+        let stated = Stated {
+            notice: Notice::FollowerUnreachable(failure),
+            member,
+            peers: vec![peer],
+            rejected: Vec::new(),
+            first: first.at,
+            last,
+            duration: None,
+            is_at_startup: false,
+            lines: lines.clone(),
+        };
+        let finding = Finding {
+            incident: Incident::Stated(stated),
+            member,
+            at: first.at,
+            cause: Cause::Unknown,
+            lines,
+            leaderless: 0,
+        };
+        (last - first.at >= MIN_FOLLOWER_OUTAGE).then_some(finding)
     }
 
     /// The long stalls in a short excerpt that shows the start of an election, but no startup and no winner.

@@ -164,6 +164,7 @@ impl ObservedRun {
             (ObservedKind::Joined { is_learner: false }, _) => t!("logs-event-joins", who),
             (ObservedKind::Joined { .. }, _) => t!("logs-event-joins-learner", who),
             (ObservedKind::Left, _) => t!("logs-event-leaves", who),
+            (ObservedKind::RoleUnknown, _) => t!("logs-event-role-unknown", who, role = vocab.leader),
             (ObservedKind::StoreFailed, _) => t!("logs-event-store-fails", who),
             (ObservedKind::LostLeader, None) => t!("logs-event-loses-leader", who),
             (_, None) => who.to_owned(),
@@ -184,7 +185,9 @@ impl ObservedEvent {
         use ObservedKind::*;
         match self.kind {
             Started | Down | Unresponsive | ShutdownRequested | FatalError(_) | Joined { .. } | Left => Topic::Actions,
-            BecameLeader { .. } | BecameFollower | SteppedDown(_) | BecameCandidate { .. } => Topic::Leadership,
+            BecameLeader { .. } | BecameFollower | SteppedDown(_) | RoleUnknown | BecameCandidate { .. } => {
+                Topic::Leadership
+            }
             LostLeader | Handover => Topic::Leadership,
             Voted { .. } | RefusedVote(_) => Topic::Messages,
             FoundPeer | LostPeer | SawLeader | StoreFailed | Committed { .. } => Topic::Internal,

@@ -37,6 +37,8 @@ pub struct MemberState {
     pub inferred: bool,
     /// When the member entered its current liveness state (up, unresponsive or down).
     pub since: Micros,
+    /// Whether the member led until it became unreachable, so that it may turn out to be a stale leader.
+    may_resume: bool,
 }
 
 impl MemberState {
@@ -87,13 +89,19 @@ pub(super) fn apply_event(
     let shows_liveness = !event.inferred
         || matches!(event.kind, ObservedKind::Down | ObservedKind::Unresponsive | ObservedKind::BecameLeader { .. });
     if member.liveness != liveness && shows_liveness {
+        // A leader that was unreachable may have restarted or stepped down in lines that are missing.
+        if member.inferred && member.role == Some(Role::Leader) && liveness == Liveness::Up {
+            (member.role, member.follows, member.may_resume) = (None, None, true);
+        }
         (member.liveness, member.inferred, member.since) = (liveness, event.inferred, event.at);
     }
     match event.kind {
         ObservedKind::Started | ObservedKind::Down => (member.role, member.follows, member.vote) = (None, None, None),
         ObservedKind::BecameLeader { .. } => {
             // A leader that resumes continues its tenure.
-            let is_same_tenure = event.term.is_none() && member.role == Some(Role::Leader);
+            let is_same_tenure =
+                event.term.is_none() && (member.role == Some(Role::Leader) || member.may_resume && event.inferred);
+            member.may_resume = false;
             if !is_same_tenure {
                 *tenure_count += 1;
                 (member.term, member.term_color) = (event.term, event.term.or(Some(*tenure_count)));
@@ -101,6 +109,7 @@ pub(super) fn apply_event(
             member.role = Some(Role::Leader);
             member.follows = Some(event.node);
         }
+        ObservedKind::RoleUnknown if member.is_leader() => (member.role, member.follows) = (None, None),
         // The logs show only that the member no longer leads.
         ObservedKind::SteppedDown(_) if event.inferred => (member.role, member.follows) = (None, None),
         ObservedKind::BecameFollower | ObservedKind::SteppedDown(_) => {

@@ -74,7 +74,7 @@ pub enum ObservedKind {
     Started,
     Down,
     Unresponsive,
-    /// The member became leader. `already` is true if it was leading before the logs begin, and `own_term` is true if
+    /// The member became leader. `already` is true if its election isn't in the logs, and `own_term` is true if
     /// no other member can lead in this term.
     BecameLeader {
         already: bool,
@@ -107,6 +107,8 @@ pub enum ObservedKind {
     },
     Left,
     StoreFailed,
+    /// The logs don't show whether the member still leads.
+    RoleUnknown,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -243,6 +245,7 @@ fn parse_event(line: &EventJson, member_indices: &BTreeMap<&str, usize>) -> Opti
             "joins" => ObservedKind::Joined { is_learner: false },
             "learns" => ObservedKind::Joined { is_learner: true },
             "leaves" => ObservedKind::Left,
+            "role_unknown" => ObservedKind::RoleUnknown,
             "store_fails" => ObservedKind::StoreFailed,
             _ => return None,
         },

@@ -66,6 +66,7 @@ impl LatestEvents {
                 .or(self.vacancy),
             TraceEvent::Down | TraceEvent::Unresponsive => latest(&self.stopping, member),
             TraceEvent::TenureEnd => self.handover,
+            TraceEvent::RoleUnknown => None,
             TraceEvent::Logged(kind) => match *kind {
                 Kind::Voted { candidate, .. } | Kind::RefusedVote { candidate, .. } => {
                     latest(&self.candidacy, candidate).max(latest(&self.pre_vote, candidate)).or(self.handover)
@@ -112,6 +113,7 @@ impl LatestEvents {
                 }
             }
             TraceEvent::TenureEnd => self.vacancy = Some(index),
+            TraceEvent::RoleUnknown => {}
             TraceEvent::Logged(kind) => match *kind {
                 Kind::Started => {
                     self.started.insert(member, index);

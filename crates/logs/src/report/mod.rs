@@ -20,6 +20,7 @@ mod other_groups;
 mod overlaps;
 mod reporter;
 mod sentinel_failovers;
+mod shown_tenures;
 mod shutdowns;
 mod statement;
 mod summary;

@@ -1,9 +1,10 @@
 //! Describes two members that considered themselves leader at the same time.
 
 use super::reporter::Reporter;
+use super::sentinel_failovers::with_symptom;
 use super::statement::Statement;
 use super::time_format::format_duration;
-use crate::analyze::{Tenure, TenureEnd};
+use crate::analyze::{ClusterLog, Tenure, TenureEnd};
 use crate::diagnose::{Cause, Finding};
 use crate::parse::{LeaderKind, StepDownReason, SymptomKind};
 use crate::time::{LogTime, SECOND};
@@ -26,36 +27,24 @@ impl Reporter<'_> {
                 let is_stale = tenure.resumed || self.is_returning_stale_leader(tenure);
                 let (replaced, successor) =
                     if is_stale || start(tenure) < start(other) { (tenure, other) } else { (other, tenure) };
-                // Until its current process began to log, the replaced leader may have been down.
-                let restart = self.log.process_start(replaced.leader, LogTime::MIN, end(replaced));
-                let first_line = restart.or(self.log.line_after(replaced.leader, LogTime::MIN)).unwrap_or(LogTime::MIN);
                 let from = match self.stayed_master(tenure, other) {
                     true => start(other),
-                    false => start(tenure).max(start(other)).max(first_line),
+                    false => start(tenure).max(start(other)).max(running_since(self.log, replaced)),
                 };
                 let until = end(tenure).min(end(other));
                 // A replaced Redis master logs nothing while it waits for a sentinel to demote it.
-                let is_end_shown = self.log.system.is_complete || self.is_demotion_dated(replaced);
+                let is_end_shown = self.log.system.is_complete || is_demotion_dated(self.log, replaced);
                 let until = if is_end_shown { until } else { until.min(replaced.last_seen.at) };
                 // A leader whose takeover is missing is known to have led only while it was seen.
                 let is_glimpse = successor.from.is_none() && !self.log.system.is_complete;
                 let until = if is_glimpse { until.min(successor.last_seen.at) } else { until };
-                // hashicorp/raft's replication threads can log a newer term long after their leader has stepped down.
-                let is_end_late = self.is_excerpt
-                    && self.log.system.id == "hashicorp-raft"
-                    && replaced.end == Some(TenureEnd::SteppedDown(StepDownReason::HigherTerm));
-                let is_anonymous = |tenure: &Tenure| self.log.anonymous_members.contains(&tenure.leader);
-                let is_unidentified =
-                    successor.reported_by_peers || successor.from.is_none() && is_anonymous(successor);
-                // One line that is out of place can make a member's log look like two.
-                let is_fragment = |tenure: &Tenure| tenure.from.is_none() && is_anonymous(tenure);
-                let is_one_file = tenure.first_seen.line.file == other.first_seen.line.file;
-                let may_be_same = self.log.aliases.may_be_same(tenure.leader, other.leader)
-                    || is_unidentified && is_anonymous(replaced)
-                    || is_one_file && (is_fragment(tenure) || is_fragment(other));
                 // Redis servers that both start as masters may have nothing to do with each other.
                 let are_unrelated = [tenure, other].iter().all(|tenure| tenure.leader_kind == LeaderKind::Configured);
-                let is_shown = !replaced.reported_by_peers && !may_be_same && !are_unrelated && !is_end_late;
+                let is_end_late = self.is_excerpt && is_step_down_late(self.log, replaced);
+                let is_shown = !replaced.reported_by_peers
+                    && !may_be_same_leader(self.log, replaced, successor)
+                    && !are_unrelated
+                    && !is_end_late;
                 overlaps.extend(is_shown.then_some((until - from, from, replaced, successor)));
             }
             previous = previous.filter(|other| end(other) > end(tenure)).or(Some(tenure));
@@ -74,21 +63,6 @@ impl Reporter<'_> {
         Some(statement)
     }
 
-    /// Whether `tenure` is a Redis master's and ends with its demotion. If lines are missing, the first one that shows it as a
-    /// replica may come much later, so the command must have been logged at that time.
-    fn is_demotion_dated(&self, tenure: &Tenure) -> bool {
-        let is_confirmed = |until: LogTime| {
-            let mut recent =
-                self.symptoms_since(until - SECOND / 2).take_while(|(event, _)| event.at < until + SECOND / 2);
-            recent.any(|(event, symptom)| match symptom.kind {
-                SymptomKind::Demoted => symptom.peer == Some(tenure.leader),
-                SymptomKind::ToldToFollow => event.member == tenure.leader,
-                _ => false,
-            })
-        };
-        self.log.system.has_sentinels && has_logged_end(tenure) && tenure.until.is_some_and(is_confirmed)
-    }
-
     /// Whether the Redis master that reappears in `stale` was partitioned, and so kept serving when `successor` took over.
     fn stayed_master(&self, stale: &Tenure, successor: &Tenure) -> bool {
         let was_partitioned = |finding: &Finding| {
@@ -103,4 +77,42 @@ impl Reporter<'_> {
 /// Whether the leader of `tenure` logged when it gave up its role.
 fn has_logged_end(tenure: &Tenure) -> bool {
     tenure.is_end_dated && matches!(tenure.end, Some(TenureEnd::SteppedDown(_) | TenureEnd::Followed))
+}
+
+/// Whether `tenure` is a Redis master's and ends with its demotion. If lines are missing, the first one that shows it as a
+/// replica may come much later, so the command must have been logged at that time.
+pub(super) fn is_demotion_dated(log: &ClusterLog, tenure: &Tenure) -> bool {
+    let is_confirmed = |until: LogTime| {
+        let later = &log.symptoms[log.symptoms.partition_point(|event| event.at < until - SECOND / 2)..];
+        let mut recent = later.iter().filter_map(with_symptom).take_while(|(event, _)| event.at < until + SECOND / 2);
+        recent.any(|(event, symptom)| match symptom.kind {
+            SymptomKind::Demoted => symptom.peer == Some(tenure.leader),
+            SymptomKind::ToldToFollow => event.member == tenure.leader,
+            _ => false,
+        })
+    };
+    log.system.has_sentinels && has_logged_end(tenure) && tenure.until.is_some_and(is_confirmed)
+}
+
+/// hashicorp/raft's replication threads can log a newer term long after their leader has stepped down.
+pub(super) fn is_step_down_late(log: &ClusterLog, tenure: &Tenure) -> bool {
+    log.system.id == "hashicorp-raft" && tenure.end == Some(TenureEnd::SteppedDown(StepDownReason::HigherTerm))
+}
+
+/// When the last process of the leader in `tenure` began to log. Until then, that member may have been down.
+pub(super) fn running_since(log: &ClusterLog, tenure: &Tenure) -> LogTime {
+    let restart = log.process_start(tenure.leader, LogTime::MIN, tenure.until.unwrap_or(log.last));
+    restart.or(log.line_after(tenure.leader, LogTime::MIN)).unwrap_or(LogTime::MIN)
+}
+
+/// Whether two tenures may be one leader's, under different names.
+pub(super) fn may_be_same_leader(log: &ClusterLog, replaced: &Tenure, successor: &Tenure) -> bool {
+    let is_anonymous = |tenure: &Tenure| log.anonymous_members.contains(&tenure.leader);
+    let is_unidentified = successor.reported_by_peers || successor.from.is_none() && is_anonymous(successor);
+    // One line that is out of place can make a member's log look like two.
+    let is_fragment = |tenure: &Tenure| tenure.from.is_none() && is_anonymous(tenure);
+    let is_one_file = replaced.first_seen.line.file == successor.first_seen.line.file;
+    log.aliases.may_be_same(replaced.leader, successor.leader)
+        || is_unidentified && is_anonymous(replaced)
+        || is_one_file && (is_fragment(replaced) || is_fragment(successor))
 }

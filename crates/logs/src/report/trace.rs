@@ -123,6 +123,11 @@ fn to_lines(log: &ClusterLog, events: Vec<TraceEntry>) -> impl Iterator<Item = T
                 ..line
             },
             TraceEvent::Down | TraceEvent::Unresponsive => TraceLine { inferred: Some(true), ..line },
+            TraceEvent::RoleUnknown => TraceLine {
+                details: Details::Event { name: "role_unknown", peer: None, term: None },
+                inferred: Some(true),
+                ..line
+            },
             TraceEvent::TenureEnd => TraceLine {
                 details: Details::Role { role: "follower", term: None, follows: None },
                 reason: Some("unknown"),
@@ -142,7 +147,7 @@ fn kind_id(event: &TraceEvent) -> &'static str {
         TraceEvent::Logged(Kind::BecameFollower { .. } | Kind::BecameCandidate { .. } | Kind::SteppedDown(_)) => {
             "became"
         }
-        TraceEvent::Logged(_) => "told",
+        TraceEvent::Logged(_) | TraceEvent::RoleUnknown => "told",
     }
 }
 

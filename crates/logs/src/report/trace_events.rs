@@ -1,5 +1,6 @@
 //! Selects the logged and inferred events that a trace contains.
 
+use super::shown_tenures::{UnsupportedOverlap, shown_from, unsupported_overlaps};
 use crate::analyze::{
     ClusterLog, EndCause, Outage, Outages, StartEvidence, StopKind, Tenure, TenureEnd, end_cause, find_outages,
     next_tenure,
@@ -19,6 +20,8 @@ pub enum TraceEvent {
     Unresponsive,
     /// The member no longer leads, but the logs do not show what happened to it.
     TenureEnd,
+    /// Another leader has appeared, and the logs do not show whether the member still leads.
+    RoleUnknown,
 }
 
 /// An event's time, the member that it is about, the event, and the line that states it or that it is inferred from.
@@ -57,6 +60,10 @@ pub fn collect_events(log: &ClusterLog, tenures: &[Tenure]) -> Vec<TraceEntry> {
         events.extend(unlogged_end(log, &outages, tenure, next_tenure(log, tenures, index)));
         events.extend(missed_takeover(log, tenures, index));
     }
+    for UnsupportedOverlap { tenure, from, until } in unsupported_overlaps(log, tenures) {
+        events.push((from, tenure.leader, TraceEvent::RoleUnknown, Some(tenure.last_seen.line)));
+        events.extend(until.map(|at| tenure_start(log, &Tenure { from: Some(at), resumed: true, ..tenure.clone() })));
+    }
     sort_entries(events)
 }
 
@@ -72,16 +79,15 @@ fn logged_entry(event: &LogEvent) -> TraceEntry {
 }
 
 fn tenure_start(log: &ClusterLog, tenure: &Tenure) -> TraceEntry {
-    // The leader may have been lost before the first line.
-    let first = log.first.min(tenure.until.unwrap_or(log.first));
     let line = tenure.from.filter(|_| tenure.resumed).and_then(|from| log.line_at(tenure.leader, from));
     let start = TraceEvent::TenureStart(Box::new(tenure.clone()));
-    (tenure.from.unwrap_or(first), tenure.leader, start, line.or(Some(tenure.first_seen.line)))
+    (shown_from(log, tenure), tenure.leader, start, line.or(Some(tenure.first_seen.line)))
 }
 
 fn sort_entries(mut events: Vec<TraceEntry>) -> Vec<TraceEntry> {
     // Break ties: the initial leader first, then failures and what peers noticed, and a winner after its votes.
     events.sort_by_key(|(at, _, event, _)| match event {
+        TraceEvent::RoleUnknown => (*at, -1),
         TraceEvent::TenureStart(tenure) if tenure.from.is_none() => (*at, 0),
         TraceEvent::Down
         | TraceEvent::Unresponsive

@@ -2,7 +2,6 @@
 
 use crate::recorded::{load_fixture, parse_logs};
 use conclave_engine::playback::Recording;
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Fault, ProcessId, Target};
 use conclave_formats::document::parse_experiment;
 use conclave_formats::embed::{Event, EventTracker};
@@ -127,8 +126,6 @@ fn simulator_continues_with_the_same_leader_and_term() {
         ("kubernetes-two-leaders", None),
     ] {
         let run = load_observed(directory);
-        let first = run.member_states(run.events.len().min(1));
-        assert!(first.iter().any(|member| member.role == Some(Role::Leader)) || directory != "zookeeper");
         let (recording, moment) = run.to_recording().expect("a matching algorithm");
         let Recording { scenario, actions: interventions } = &recording;
         let mut sim = scenario.open_with_history(100_000).expect("a valid scenario");
@@ -335,4 +332,25 @@ fn a_takeover_on_the_last_line_has_a_bar() {
     let timeline = run.render_timeline(&run.lanes(), &run.timeline_layout(2000.0, 16.0, run.initial_range()));
     let is_label = |shape: &Shape| matches!(shape, Shape::Text(text) if text.text.ends_with("term 8"));
     assert!(timeline.shapes.iter().any(is_label), "{timeline:?}");
+}
+
+#[test]
+fn a_leader_without_a_logged_election_is_shown_from_its_first_line_until_another_appears() {
+    let log = |name: &str, seconds: &[u32]| {
+        let line = |second| {
+            format!("2024-03-12 10:00:{second},100 INFO: no action. I am ({name}), the leader with the lock\n")
+        };
+        (format!("{name}.log"), seconds.iter().map(line).collect::<Vec<_>>().concat())
+    };
+    let observe = |seconds| {
+        ObservedRun::parse(&render_trace(&parse_logs(&vec![log("pg1", seconds), log("pg2", &[30, 50])])))
+            .expect("a run")
+    };
+    let run = observe(&[10, 25]);
+    assert_eq!(headline_at(&run, "10:00:20"), "pg1 is the primary");
+    assert_eq!(headline_at(&run, "10:00:35"), "pg2 is the primary");
+    // Lines from both leaders do show an overlap.
+    let run = observe(&[10, 40]);
+    assert!(headline_at(&run, "10:00:35").ends_with("at once: pg1 and pg2"));
+    assert_eq!(headline_at(&run, "10:00:45"), "pg2 is the primary");
 }

@@ -21,6 +21,8 @@ pub enum Notice {
     LeaderTimedOut,
     /// A ZooKeeper server in the LEADING state timed out waiting for a follower.
     FollowerLost,
+    /// The leader keeps failing to connect to the peer, one of its followers.
+    FollowerUnreachable(Failure),
     /// A NATS server has fallen behind the meta leader.
     Behind,
     /// A NATS stream or consumer, which has its own Raft group, has no quorum.

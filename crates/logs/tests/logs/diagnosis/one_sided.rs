@@ -172,3 +172,17 @@ fn clock_drift_against_one_peer_leaves_the_timestamps_as_they_are() {
     ]);
     assert_says(&report(&text), &["10:00:30.500: ", "was 11.0 s behind the time in these logs"]);
 }
+
+#[test]
+fn a_leader_that_keeps_failing_to_reach_a_follower_gets_a_diagnosis() {
+    let line = |second: u32, message: &str| format!("2024-03-12T10:00:{second}.100Z [ERROR] storage.raft: {message}\n");
+    let error = |second| {
+        line(second, "failed to heartbeat to: peer=10.0.0.2:8201 error=\"dial tcp 10.0.0.2:8201: i/o timeout\"")
+    };
+    let diagnosis = diagnose(&(error(10) + &error(30)));
+    assert_says(&diagnosis["text"], &["couldn't reach its follower 10.0.0.2:8201", "no leader change"]);
+    assert_says(&diagnosis["checks"][0]["text"], &["vault operator raft list-peers"]);
+    assert_eq!(cause(&error(10)), "none");
+    let recovery = line(31, "pipelining replication: peer=\"{Voter n2 10.0.0.2:8201}\"");
+    assert_eq!(cause(&(error(10) + &error(30) + &recovery)), "none");
+}

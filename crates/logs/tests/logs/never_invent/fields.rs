@@ -20,6 +20,11 @@ fn text<'a>(value: &'a Value, field: &str) -> &'a str {
     value[field].as_str().unwrap_or_default()
 }
 
+/// How early a reported tenure may begin. A Redis server starts as a master before it joins a cluster.
+fn start_margin(truth: &Truth) -> f64 {
+    truth.estimate_tolerance() + if truth.system.starts_with("redis") { 1.0 } else { 0.0 }
+}
+
 /// Returns the name of each check on the summary, and whether it passed.
 pub fn check_summary(summary: &Value, truth: &Truth) -> Vec<(&'static str, bool)> {
     let mut results = vec![("safety violations", list(summary, "broken").is_empty())];
@@ -27,8 +32,7 @@ pub fn check_summary(summary: &Value, truth: &Truth) -> Vec<(&'static str, bool)
         let tenures = || truth.tenures(text(leader, "member"));
         let (term, from) = (leader["term"].as_u64(), leader["from_unix"].as_f64());
         let has_term = |real: &Leader| term.zip(real.term).is_none_or(|(term, real)| term == real);
-        // A Redis server starts as a master before it joins a cluster.
-        let margin = truth.estimate_tolerance() + if truth.system.starts_with("redis") { 1.0 } else { 0.0 };
+        let margin = start_margin(truth);
         results.extend([
             ("leader", tenures().next().is_some()),
             ("term", tenures().next().is_none() || tenures().any(has_term)),
@@ -87,6 +91,11 @@ pub fn check_event(event: &Value, truth: &Truth, files: &Logs) -> Vec<(&'static 
     match text(event, "kind") {
         "crashed" => results.push(("crashed event", truth.is_unavailable(member, at))),
         "paused" => results.push(("paused event", truth.is_unavailable(member, at))),
+        // The timeline draws the member as leader from this event on.
+        "became" if text(event, "role") == "leader" => {
+            let has_begun = |real: &Leader| real.from() < at + start_margin(truth);
+            results.push(("leader event", truth.tenures(member).any(has_begun)));
+        }
         _ => {}
     }
     results

@@ -17,6 +17,7 @@ mod selection;
 mod sentences;
 mod short_excerpts;
 mod tally;
+mod timeline;
 mod truth;
 
 use crate::recorded::{Logs, parse_files, parse_logs};
@@ -45,6 +46,7 @@ fn check(files: &Logs, truth: &Truth) -> Option<(Vec<(&'static str, bool)>, Stri
     let span = (summary["first_unix"].as_f64().expect("a time"), summary["last_unix"].as_f64().expect("a time"));
     let mut results = fields::check_summary(&summary, truth);
     results.extend(fields::check_citations(&summary, files, log.input_notes().len()));
+    results.extend(timeline::check_overlaps(&run, span.0, truth));
     // The timeline leaves out the causes that the diagnosis covers.
     let statements = report.lines.iter().map(|statement| &statement.text).chain(&report.causes);
     results.extend(statements.flat_map(|statement| sentences::check_statement(statement, truth, span)));
