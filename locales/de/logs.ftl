@@ -522,7 +522,7 @@ logs-error-browser-read = Der Browser konnte „{ $name }“ nicht lesen. Wenn e
 logs-error-empty-folder = Der Ordner enthält keine Dateien.
 logs-supported = Unterstützte Logs
 # Each of the following is shown after the name of the system.
-logs-supported-etcd = 3.4 und 3.5, als JSON oder im Textformat
+logs-supported-etcd = 2.0 bis 3.6, als JSON oder im Textformat
 logs-supported-zookeeper = 3.4 bis 3.9
 logs-supported-hashicorp = und andere Systeme auf Basis von hashicorp/raft
 logs-supported-redis = Sentinel oder Cluster

@@ -532,7 +532,7 @@ logs-error-browser-read = The browser couldn't read “{ $name }”. If it is a 
 logs-error-empty-folder = The folder contains no files.
 logs-supported = Supported logs
 # Each of the following is shown after the name of the system.
-logs-supported-etcd = 3.4 and 3.5, in JSON or plain-text format
+logs-supported-etcd = 2.0 to 3.6, in JSON or plain-text format
 logs-supported-zookeeper = 3.4 to 3.9
 logs-supported-hashicorp = and other systems built on hashicorp/raft
 logs-supported-redis = Sentinel or Cluster

@@ -57,11 +57,10 @@ pub const PATTERNS: &[Pattern] = &[
         |cx, [peer, ..]| cx.emit_connection_error(Some(peer)),
     ),
     on(
-        "error posting to {}: ",
+        "error posting to {}: dial tcp",
         "error posting to b2b2b2b2b2b2b2b2: dial tcp 192.0.2.12:2380: i/o timeout",
         |cx, [peer, ..]| cx.emit_connection_error(Some(peer)),
-    )
-    .generic(),
+    ),
     on("failed to reach the peer URL", "failed to reach the peer URL", |cx, _| emit_error(cx, "remote-member-id"))
         .with_fields(&[("remote-member-id", PEER), ("error", NO_ROUTE)]),
     on(

@@ -85,8 +85,10 @@ pub const PATTERNS: &[Pattern] = &[
     .generic(),
     on("election won", "Election won. Tally: 2", |cx, _| {
         cx.leader_hint = Some(LeaderHint::WonElection);
-        // Without the line about the candidate state, the win may be from another member's log.
-        if cx.source.state == "follower" && !cx.source.writers.is_empty() {
+        // Unless the line about the candidate state is above it, the win may be from another member's log.
+        let is_reordered =
+            matches!(cx.source.line_refs[..], [.., previous, own] if previous.file == own.file && previous > own);
+        if (cx.source.state == "follower" || is_reordered) && !cx.source.writers.is_empty() {
             cx.doubt_writer();
         }
         if let term @ Some(_) = term_field(cx) {
