@@ -43,6 +43,7 @@ impl PeerReport<'_> {
         !self.is_past
             && own_events(at).any(|event| matches!(event.kind, LogEventKind::LeaderChanged { .. }))
             && !own_events(at - TRANSITION_WINDOW).any(|event| event.kind == LogEventKind::Started)
+            && log.process_start(member, at - TRANSITION_WINDOW, at).is_none()
     }
 
     /// Whether the votes for the named leader's term were cast long before this line, as when its writer was paused.

@@ -20,8 +20,8 @@ pub fn drop_leadership_before_role_gaps(sources: &mut [LogSource], events: &mut 
         let (source, evidence) = (&mut sources[event.source], &mut leadership[event.source]);
         match event.kind {
             _ if source.has_prefix || source.is_interleaved() => {}
-            // Sorting the lines may have put another member's name above a win.
-            Kind::BecameLeader { .. } | Kind::ActedAsLeader
+            // Sorting the lines may have put another member's name above a win or a startup.
+            Kind::BecameLeader { .. } | Kind::ActedAsLeader | Kind::Started
                 if !is_in_order[event.source] && is_unconfirmed(source, event) =>
             {
                 doubtful.insert(event.line);
@@ -49,8 +49,9 @@ pub fn drop_leadership_before_role_gaps(sources: &mut [LogSource], events: &mut 
         }
     }
     // The line about a win also implies a candidacy, which would now seem to have failed.
-    let states_role =
-        |kind| matches!(kind, Kind::BecameLeader { .. } | Kind::ActedAsLeader | Kind::BecameCandidate { .. });
+    let states_role = |kind| {
+        matches!(kind, Kind::BecameLeader { .. } | Kind::ActedAsLeader | Kind::BecameCandidate { .. } | Kind::Started)
+    };
     events.retain(|event| !(states_role(event.kind) && doubtful.contains(&event.line)));
 }
 
