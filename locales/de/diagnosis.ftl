@@ -119,6 +119,7 @@ diagnosis-members-down =
     } nicht verfügbar.
 diagnosis-votes-unanswered = Eine frühere Wahl lief ab, weil { $who } keine Antwort von { $names } erhielt.
 diagnosis-sentinel-not-elected = { $who } brach einen Failover wegen zu weniger Stimmen ab. Nötig sind sowohl das konfigurierte Quorum als auch eine Mehrheit aller bekannten Sentinels, einschließlich ausgefallener oder ersetzter.
+diagnosis-sentinel-vote-count = Die Wahl ging trotz { $count } Stimmen verloren. Prüfe daher mit SENTINEL SENTINELS, ob veraltete Sentinels eingetragen sind.
 diagnosis-sentinels-down =
     { $count } der { $total } bekannten Sentinels { $count ->
         [one] war
@@ -214,7 +215,7 @@ diagnosis-notice-bind-failed = { $who } konnte { $when } seinen Wahl-Port oder Q
 diagnosis-notice-no-callback = { $who } erreichte { $names } wiederholt, erhielt aber keine Verbindung zurück. Bei einer Wahl in ZooKeeper muss der Server mit der höheren ID die Verbindung aufbauen.
 diagnosis-notice-not-healthiest = { $who } verzichtete { $when } auf den freien Leader-Lock, weil es nicht der am besten geeignete Knoten war. Womöglich liegt es zurück, ist kein synchrones Standby, oder ein anderes Mitglied ist weiter.
 diagnosis-notice-promotion-barred = { $who } meldete { $when }, nicht Primary werden zu können, weil das Tag nofailover gesetzt, der Watchdog unbrauchbar oder das Skript pre_promote fehlgeschlagen war.
-diagnosis-notice-follower-unreachable = Der Leader { $who } erreichte seinen Follower { $names } { $when } nicht ({ $error }). Conclave fand keinen Leader-Wechsel. Ein Leader behält seine Rolle, solange er ein Quorum erreicht.
+diagnosis-notice-follower-unreachable = Der Leader { $who } erreichte seinen Follower { $names } spätestens ab { $at } nicht ({ $error }). Conclave fand weder eine Erholung noch einen Leader-Wechsel. Ein Leader behält seine Rolle, solange er ein Quorum erreicht.
 diagnosis-notice-lock-lost = { $who } stellte fest, dass es den Leader-Lock nicht mehr hielt, und stufte sich herab.
 diagnosis-notice-database-failed = Patroni auf { $who } gab um { $at } den Leader-Lock auf, weil PostgreSQL abgestürzt war oder nicht rechtzeitig startete.
 diagnosis-notice-renewal-canceled = { $who } brach die eigene Lease-Verlängerung ab (context canceled), wie es ein Prozess beim Beenden tut.
@@ -309,7 +310,7 @@ diagnosis-missing-holder = Füge das Patroni-Log von { $who } für die Minute da
 diagnosis-missing-previous-holder = Füge das Patroni-Log des vorherigen Primary für die Minute davor hinzu, um zu sehen, ob der Prozess abstürzte, hing, den Lock-Dienst nicht erreichte oder den Lock freigab.
 diagnosis-missing-stall = Füge das Log von { $who } aus demselben Zeitraum hinzu, um zu sehen, ob eine langsame Festplatte, Überlastung oder das Netzwerk die Heartbeats verzögerte.
 diagnosis-missing-sentinels = Füge die Logs aller Sentinels für die Minute davor hinzu, um zu sehen, ob sie den Master für ausgefallen hielten oder ob jemand den Failover anforderte.
-diagnosis-missing-votes = Füge die Logs der anderen Sentinels aus demselben Zeitraum hinzu, um zu sehen, wie und wann sie abgestimmt haben.
+diagnosis-missing-votes = Füge die Logs der anderen Sentinels aus demselben Zeitraum hinzu, um zu sehen, welche davon liefen und abstimmen konnten.
 diagnosis-missing-epoch = Füge die Logs aller Server seit ihrem letzten Neustart hinzu, um zu sehen, wo die Epochen auseinanderliefen, etwa beim Wiederherstellen oder Löschen eines Datenverzeichnisses.
 diagnosis-missing-context = Füge die vollständigen Logs von { $who } für die Minute davor hinzu, einschließlich Warnungen und Meldungen zum Herunterfahren.
 diagnosis-missing-outcome = Füge die späteren Zeilen von { $who } hinzu, um zu sehen, ob ein Replikat zum Master wurde.

@@ -119,6 +119,7 @@ diagnosis-members-down =
     } unavailable.
 diagnosis-votes-unanswered = An earlier election timed out because { $who } got no answer from { $names }.
 diagnosis-sentinel-not-elected = { $who } aborted a failover because it got too few votes. It needs both the configured quorum and a majority of all the sentinels that it knows, including any that are down or have been replaced.
+diagnosis-sentinel-vote-count = It lost despite { $count } votes, so check for stale sentinels with SENTINEL SENTINELS.
 diagnosis-sentinels-down =
     { $count } of the { $total } known sentinels { $count ->
         [one] was
@@ -214,7 +215,7 @@ diagnosis-notice-bind-failed = { $who } failed to listen on its election port or
 diagnosis-notice-no-callback = { $who } repeatedly reached { $names }, but got no connection in return. In a ZooKeeper election, the server with the higher ID must open the connection.
 diagnosis-notice-not-healthiest = { $who } declined to take the vacant leader lock { $when } because it wasn't the healthiest node. It may be lagging or not a synchronous standby, or another member may be ahead of it.
 diagnosis-notice-promotion-barred = { $who } reported { $when } that it couldn't be promoted, because of its nofailover tag, an unusable watchdog or a failed pre_promote script.
-diagnosis-notice-follower-unreachable = The leader, { $who }, couldn't reach its follower { $names } { $when } ({ $error }). Conclave found no leader change. A leader keeps its role as long as it can reach a quorum.
+diagnosis-notice-follower-unreachable = By { $at }, the leader { $who } couldn't reach its follower { $names } ({ $error }). Conclave found no recovery and no leader change. A leader keeps its role as long as it can reach a quorum.
 diagnosis-notice-lock-lost = { $who } found that it no longer held the leader lock, and demoted itself.
 diagnosis-notice-database-failed = Patroni on { $who } gave up the leader lock at { $at } because PostgreSQL had crashed or didn't start in time.
 diagnosis-notice-renewal-canceled = { $who } canceled its own lease renewal (context canceled), as a process does when it exits.
@@ -309,7 +310,7 @@ diagnosis-missing-holder = Add the Patroni log of { $who } for the preceding min
 diagnosis-missing-previous-holder = Add the Patroni log of the previous primary for the preceding minute to see whether it crashed, stalled, couldn't reach the lock service or released the lock.
 diagnosis-missing-stall = Add the log of { $who } from the same period to see whether a slow disk, overload or the network delayed its heartbeats.
 diagnosis-missing-sentinels = Add the logs of all sentinels for the preceding minute to see whether they found the master down or someone requested the failover.
-diagnosis-missing-votes = Add the logs of the other sentinels from the same period to see how and when they voted.
+diagnosis-missing-votes = Add the logs of the other sentinels from the same period to see which of them were running and could vote.
 diagnosis-missing-epoch = Add the logs of all servers since their last restart to see where the epochs diverged, for example when a data directory was restored or wiped.
 diagnosis-missing-context = Add the complete logs of { $who } for the preceding minute, including warnings and shutdown messages.
 diagnosis-missing-outcome = Add the later lines from { $who } to see whether a replica was promoted.

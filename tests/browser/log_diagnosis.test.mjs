@@ -128,7 +128,7 @@ test("more logs can be added to a report, and other logs replace it", { at: AT }
     await page.locator("input[multiple]").setInputFiles(file);
     await members(count);
   }
-  assert.match(await page.locator(".logs-story").textContent(), /file-4-log\/patroni\.log/);
+  assert.match(await page.locator(".logs-story").textContent(), /\(file 4\)\/patroni\.log/);
   await page.locator("[data-act=OtherLogs]").click();
   await paste(page, primaryLog("pg2", 30));
   await members(1);

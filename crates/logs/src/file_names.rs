@@ -24,6 +24,11 @@ pub fn file_label(name: &str, all: &[&str]) -> String {
     }
 }
 
+/// Whether a label says nothing about the log's writer: `-` for standard input, or a placeholder such as `(paste 2)`.
+pub fn is_placeholder(label: &str) -> bool {
+    label == "-" || label.starts_with('(') && label.ends_with(')')
+}
+
 /// The directories of a path, innermost first.
 fn parent_dirs(name: &str) -> Vec<&str> {
     name.rsplit(['/', '\\']).skip(1).collect()

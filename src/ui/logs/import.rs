@@ -31,15 +31,15 @@ async fn read_entries(files: &[NamedFile]) -> Result<Array, UnreadableFile> {
 }
 
 /// Joins two arrays of alternating names and byte arrays. An added file gets another name if its own is taken.
-/// Such a name doesn't end in a number, which would be read as a server ID.
+/// Parentheses keep the analysis from naming a member after pasted text.
 pub fn append_entries(earlier: &Array, added: &Array) -> Array {
     let entries = earlier.concat(added);
     for index in (earlier.length()..entries.length()).step_by(2) {
         let (name, number) = (entries.get(index).as_string().unwrap_or_default(), index / 2 + 1);
         if name == PASTED_FILE_NAME {
-            entries.set(index, format!("paste-{number}-log").into());
+            entries.set(index, format!("(paste {number})").into());
         } else if earlier.iter().any(|other| other.as_string().as_ref() == Some(&name)) {
-            entries.set(index, format!("file-{number}-log/{name}").into());
+            entries.set(index, format!("(file {number})/{name}").into());
         }
     }
     entries

@@ -1,5 +1,6 @@
 //! Works out which ids, addresses and files belong to the same member, and names each member.
 
+use crate::file_names::is_placeholder;
 use crate::parse::{LogEvent, LogEventKind, LogSource, MemberId, MemberNames, NameOrigin, System, ZOOKEEPER};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
@@ -301,7 +302,7 @@ pub fn name_from_labels(names: &mut MemberNames, sources: &[LogSource]) {
     }
     for ((_, label), members) in labeled {
         if let (1, Some(&member)) = (members.len(), members.first())
-            && label != "-"
+            && !is_placeholder(label)
         {
             names.set_name(member, NameOrigin::File, label);
         }

@@ -75,9 +75,9 @@ impl Evidence<'_> {
         }
         let failures = Vec::from_iter(self.failures(member, log.first, log.last, log.last));
         let [(Some(peer), (failure, last, last_line))] = failures[..] else { return None };
-        let (first, _) = self
-            .symptoms(log.first, last)
-            .find(|(_, symptom)| matches!(symptom.kind, SymptomKind::Connection(_)) && symptom.peer == Some(peer))?;
+        let (first, _) = self.symptoms(log.first, last).find(|(_, symptom)| {
+            matches!(symptom.kind, SymptomKind::Connection(_) | SymptomKind::NoContact) && symptom.peer == Some(peer)
+        })?;
         let lines = vec![first.line, last_line];
         let stated = Stated {
             notice: Notice::FollowerUnreachable(failure),

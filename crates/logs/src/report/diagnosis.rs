@@ -160,6 +160,7 @@ impl Reporter<'_> {
         let store_trouble = self.describe_store_trouble(main);
         let missing = self.describe_missing(main).filter(|_| store_trouble.is_empty());
         statement.extend(store_trouble);
+        statement.extend(self.describe_unanimous_loss(main));
         if let Some(loss) = self.contact_loss()
             && let Some([lost, restored]) = self.describe_contact_loss(loss)
         {

@@ -72,7 +72,7 @@ impl Reporter<'_> {
             let in_term = log_report::in_term(&self.vocab, tenure.term);
             return t!("report-leader-undated", who, role = self.vocab.leader, in_term);
         }
-        let at = self.is_excerpt.then(|| self.format_time(seen_at));
+        let at = (self.is_excerpt || seen_at > self.log.first + SECOND).then(|| self.format_time(seen_at));
         log_report::earlier_leader(who, &self.vocab, tenure.term, at.as_deref())
     }
 

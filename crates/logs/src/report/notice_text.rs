@@ -31,7 +31,7 @@ impl Reporter<'_> {
             Notice::LeaderTimedOut => t!("diagnosis-notice-leader-timed-out", who, when),
             Notice::FollowerLost => t!("diagnosis-notice-follower-lost", who, when),
             Notice::FollowerUnreachable(failure) => {
-                t!("diagnosis-notice-follower-unreachable", who, names, when, error = error_label(failure))
+                t!("diagnosis-notice-follower-unreachable", who, names, at, error = error_label(failure))
             }
             Notice::StoreFailed(failure) => {
                 t!("diagnosis-notice-store-failed", who, store = self.vocab.store, when, error = error_label(failure))

@@ -38,6 +38,24 @@ impl Reporter<'_> {
             .then(|| t!("diagnosis-sentinel-not-elected", who = self.name(finding.member)))
     }
 
+    /// Counts the votes in the last election that a sentinel lost in `finding`, if all the logged votes went to it.
+    pub(super) fn describe_unanimous_loss(&self, finding: &Finding) -> Option<Statement> {
+        self.describe_lost_sentinel_election(finding).filter(|_| finding.cause == Cause::Unknown)?;
+        let (abort, _) = self
+            .symptoms_since(finding.at)
+            .filter(|(event, symptom)| {
+                symptom.kind == SymptomKind::ElectionFailed && finding.lines.contains(&event.line)
+            })
+            .last()?;
+        let events = self.log.events_between(finding.at, abort.at);
+        let epoch = events.iter().filter_map(|event| event.kind.term()).max();
+        let votes =
+            || events.iter().filter(|event| matches!(event.kind, LogEventKind::Voted { term, .. } if term == epoch));
+        let count = votes().map(|vote| vote.member).collect::<BTreeSet<_>>().len();
+        (count > 1 && votes().all(|vote| vote.kind.other_member() == Some(finding.member)))
+            .then(|| Statement::new(t!("diagnosis-sentinel-vote-count", count), votes().map(|vote| vote.line)))
+    }
+
     /// Says in which epoch and from whom the writer of `switch` learned of the failover, unless it ran for election itself.
     fn describe_origin(&self, switch: &LogEvent, lines: &mut Vec<LineRef>) -> Option<String> {
         let since = switch.at - TRANSITION_WINDOW;

@@ -15,7 +15,7 @@ const HANDOVER_TIME: LogTime = SECOND / 2;
 pub fn shown_from(log: &ClusterLog, tenure: &Tenure) -> LogTime {
     let until = tenure.until.unwrap_or(LogTime::MAX);
     let seen = tenure.first_seen.at.min(until - MIN_SHOWN_TENURE);
-    let is_at_start = log.system.is_complete || seen < log.first + MIN_SHOWN_TENURE;
+    let is_at_start = seen < log.first + MIN_SHOWN_TENURE;
     // The leader may have been lost before the first line.
     tenure.from.unwrap_or(if is_at_start { log.first.min(until) } else { seen })
 }

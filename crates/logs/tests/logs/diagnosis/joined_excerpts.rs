@@ -77,3 +77,12 @@ fn a_late_heartbeat_does_not_make_a_leader_of_a_member_that_lost_its_own() {
     ]);
     assert_eq!(leaders(&text), [super::B2]);
 }
+
+#[test]
+fn a_second_paste_does_not_rename_its_writer() {
+    let logs = vec![
+        ("-".into(), etcd(&["10:00:01.5 raft: A1 became follower at term 8"])),
+        ("(paste 2)".into(), etcd(&["10:00:01.6 raft: B2 became leader at term 8"])),
+    ];
+    assert_eq!(super::summarize_logs(&logs)["leaders"][0]["member"], super::B2);
+}

@@ -41,3 +41,20 @@ fn a_sentinel_that_is_not_elected_needs_a_majority() {
     assert_says(&diagnosis["text"], &["too few votes", "a majority of all the sentinels"]);
     assert_says(&diagnosis["also"].to_string().into(), &["no route to host"]);
 }
+
+#[test]
+fn a_sentinel_that_loses_with_every_logged_vote_may_know_stale_sentinels() {
+    let [own, second, third] = ["a1", "b2", "c3"].map(|id| id.repeat(20));
+    let text = |choice: &str| {
+        let log = format!(
+            "811:X 12 Mar 2024 10:00:00.100 # +try-failover master cache 10.0.0.1 6379\n\
+             811:X 12 Mar 2024 10:00:00.101 # +vote-for-leader {own} 4\n\
+             811:X 12 Mar 2024 10:00:00.102 # {second} voted for {own} 4\n\
+             811:X 12 Mar 2024 10:00:00.103 # {third} voted for {choice} 4\n\
+             811:X 12 Mar 2024 10:00:10.100 # -failover-abort-not-elected master cache 10.0.0.1 6379\n"
+        );
+        diagnose(&log)["text"].to_string()
+    };
+    assert!(text(&own).contains("despite 3 votes"));
+    assert!(!text(&third).contains("despite"));
+}
