@@ -1,6 +1,6 @@
 //! One file that may hold the excerpts of two members, with no step back in time between them.
 
-use super::{assert_says, cause, diagnose, etcd, report, summarize};
+use super::{assert_says, cause, diagnose, etcd, leaders, report};
 
 const REPLICATING: &str = "10:00:01.100Z [WARN]  raft: failed to contact: server-id=n2 time=500ms";
 const WON: &str = "10:00:01.100Z [INFO]  raft: election won: tally=2";
@@ -11,16 +11,6 @@ const FOLLOWER: &str =
 
 fn raft(prefix: &str, lines: &[&str]) -> String {
     lines.iter().flat_map(|line| [prefix, "2024-03-12T", line, "\n"]).collect()
-}
-
-fn leaders(text: &str) -> Vec<String> {
-    let summary = summarize(text);
-    summary["leaders"]
-        .as_array()
-        .expect("leaders")
-        .iter()
-        .filter_map(|leader| Some(leader["member"].as_str()?.into()))
-        .collect()
 }
 
 #[test]

@@ -53,6 +53,16 @@ fn report(text: &str) -> Value {
     summary["story"].as_array().expect("a report").iter().filter_map(Value::as_str).collect::<Vec<_>>().join(" ").into()
 }
 
+fn leaders(text: &str) -> Vec<String> {
+    let summary = summarize(text);
+    summary["leaders"]
+        .as_array()
+        .expect("leaders")
+        .iter()
+        .map(|leader| leader["member"].as_str().expect("a name").into())
+        .collect()
+}
+
 fn diagnose(text: &str) -> Value {
     summarize(text)["diagnosis"].take()
 }

@@ -1,6 +1,6 @@
 //! Short excerpts in the shape of public bug reports, with other names, addresses and times.
 
-use super::{A1, B2, cause, cited_lines, diagnose, etcd, summarize};
+use super::{A1, B2, cause, cited_lines, diagnose, etcd, leaders, summarize};
 use serde_json::Value;
 
 /// Puts `prefix`, which ends with the start of a timestamp, in front of each line.
@@ -18,16 +18,6 @@ fn hclog(text: &[&str]) -> String {
 
 fn replica(text: &[&str]) -> String {
     lines("7:S 12 Mar 2024 10:", text)
-}
-
-fn leaders(text: &str) -> Vec<String> {
-    let summary = summarize(text);
-    summary["leaders"]
-        .as_array()
-        .expect("leaders")
-        .iter()
-        .map(|leader| leader["member"].as_str().expect("a name").into())
-        .collect()
 }
 
 /// The kinds of all further causes.
