@@ -36,7 +36,7 @@ pub fn drop_leadership_before_role_gaps(sources: &mut [LogSource], events: &mut 
                 match evidence.iter().find(|event| is_win(event)) {
                     // An earlier line names the winner.
                     Some(win) if win.member != source.owner => continue,
-                    // A later win shows that this leadership ended, and there is no name to get wrong.
+                    // A later win shows that this tenure ended, and the log names no writer to misattribute it to.
                     Some(_) if last_win >= Some(event.at) && source.writers.is_empty() && is_in_order[event.source] => {
                         continue;
                     }

@@ -20,7 +20,7 @@ pub fn shown_from(log: &ClusterLog, tenure: &Tenure) -> LogTime {
     tenure.from.unwrap_or(if is_at_start { log.first.min(until) } else { seen })
 }
 
-/// A part of a tenure in which another member leads too, and no line shows that this one still does.
+/// An interval in which a tenure overlaps another, with no evidence that its member is still the leader.
 pub struct UnsupportedOverlap<'t> {
     pub tenure: &'t Tenure,
     pub from: LogTime,
