@@ -1,6 +1,6 @@
 //! The height that a figure's stage needs for everything that its run can show.
 
-use super::layout::{CAPTION_GAP_PX, RANKING_PX, TITLE_PX};
+use super::layout::{RANKING_PX, TITLE_PX, caption_gap};
 use super::{Layers, StageLayer, StageState};
 
 /// One row of nodes with their labels above them.
@@ -24,9 +24,10 @@ impl StageState {
             (3..=6, 0..=2) => 340.0,
             _ => 400.0,
         };
+        let store = extra(self.store.is_some(), StageLayer::Store, STORE_PX);
         cluster
-            + CAPTION_GAP_PX
-            + extra(self.store.is_some(), StageLayer::Store, STORE_PX)
+            + store
+            + caption_gap(nodes, has_hub || store > 0.0)
             + extra(self.ranking.is_some(), StageLayer::Votes, RANKING_PX)
     }
 }

@@ -37,11 +37,24 @@ impl Legend {
     /// `clock_ms` is the viewer's time.
     pub fn observe(&mut self, picture: &Picture, sprites: &[Sprite], now: Micros, clock_ms: u64) {
         self.entries.retain(|(_, seen_at_ms)| seen_at_ms + LINGER_MS >= clock_ms);
+        let node_colors = || {
+            picture.nodes.iter().filter_map(|node| match node.body.first()? {
+                Mark::Colored(Some(term), _) => Some(*term),
+                _ => None,
+            })
+        };
         let mut add = |name: &str, rank: u8, icon: &dyn Fn() -> (Vec<Mark>, f64)| {
             let index = self.entries.iter().position(|(known, _)| known.name == name);
             match index.map(|index| &mut self.entries[index]) {
-                // An entry keeps its look, even if messages of several terms are in flight.
-                Some((known, seen_at_ms)) if known.rank <= rank => *seen_at_ms = clock_ms,
+                Some((known, seen_at_ms)) if known.rank <= rank => {
+                    *seen_at_ms = clock_ms;
+                    // An entry keeps its color as long as a node has it, even if messages of several terms are in flight.
+                    if let [Mark::Colored(Some(term), _)] = known.icon[..]
+                        && node_colors().all(|color| color != term)
+                    {
+                        (known.icon, known.icon_width) = icon();
+                    }
+                }
                 _ => {
                     let (icon, icon_width) = icon();
                     self.entries.retain(|(known, _)| known.name != name);
@@ -87,10 +100,7 @@ impl Legend {
             }
             add(t!("legend-quorum"), 2, &|| (vec![Mark::Path("M0-5v10".to_owned(), "st-quorum")], 6.0));
         }
-        let mut colors = picture.nodes.iter().filter_map(|node| match node.body.first()? {
-            Mark::Colored(Some(term), _) => Some(*term),
-            _ => None,
-        });
+        let mut colors = node_colors();
         if let Some(first) = colors.next()
             && let Some(other) = colors.find(|&term| term_class(Some(term)) != term_class(Some(first)))
         {

@@ -56,6 +56,18 @@ fn words_appear_only_with_the_layer_that_explains_them() {
 }
 
 #[test]
+fn only_a_slow_link_is_dotted() {
+    let is_dotted = |fault: &str| {
+        let fields =
+            format!("algorithm: bully, nodes: 2, script: [{{ at: 1s, {fault} }}], figure: {{ show: [roles] }}");
+        let svg = snapshot(&fields, 1_100, ImageSize::Desktop);
+        svg.contains("st-link st-slow") || svg.contains("st-link st-severed")
+    };
+    assert!(is_dotted("link: { from: 1, to: 2, latency: 900ms }"));
+    assert!(!is_dotted("cut: { from: 1, to: 2 }"));
+}
+
+#[test]
 fn a_name_that_does_not_fit_in_its_node_is_spelled_out() {
     let fields = "algorithm: raft, nodes: [the-first-scheduler, b], figure: {}";
     for size in [ImageSize::Desktop, ImageSize::Phone] {

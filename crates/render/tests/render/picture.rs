@@ -1,5 +1,6 @@
 //! The stage says what is happening, and its places stay put.
 
+use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND, Simulation};
 use conclave_formats::document::parse_scenario;
 use conclave_render::picture::{Boxes, Layers, Legend, Mark, Picture, StageLayer, StageOptions, StageState, labels_in};
@@ -206,6 +207,26 @@ fn the_legend_keeps_an_entry_between_heartbeats() {
     assert!(first.len() > 1, "{first:?}");
     assert_eq!(names_at(&[], 2_000), first);
     assert_eq!(names_at(&[], 9_000), ["Election timer"]);
+}
+
+#[test]
+fn the_legend_draws_heartbeats_in_the_new_leaders_color() {
+    let mut run = run("{algorithm: raft, script: [{at: 1s, crash: leader}]}", 0);
+    let mut legend = Legend::default();
+    let heartbeats = |sim: &dyn Simulation| {
+        messages(sim).into_iter().filter(|message| message.shape == Shape::Heartbeat).collect::<Vec<_>>()
+    };
+    let [before, after] = [900 * MILLISECOND, 3 * SECOND].map(|time| {
+        run.run_until(time);
+        assert!(run.ever_holds(time + SECOND, |sim| !heartbeats(sim).is_empty()));
+        let picture = picture(run.sim.as_ref(), &laptop());
+        let sprites = picture.sprites(&heartbeats(run.sim.as_ref()));
+        legend.observe(&picture, &sprites, run.sim.now(), 0);
+        let entry = legend.entries().find(|entry| entry.name == sprites[0].name).expect("the heartbeat's entry");
+        assert!(matches!(entry.icon[..], [Mark::Colored(color, _)] if color == sprites[0].color), "at {time}");
+        sprites[0].color
+    });
+    assert_ne!(before, after);
 }
 
 #[test]

@@ -17,11 +17,14 @@ use conclave_engine::sim::ProcessId;
 /// Above this many nodes, the picture shows names only.
 const MAX_DETAILED_NODES: usize = 9;
 const MARGIN_PX: f64 = 6.0;
-/// The room between a figure's stage and its caption.
-pub(super) const CAPTION_GAP_PX: f64 = 5.0;
 /// The height of the title of a side or region.
 pub(super) const TITLE_PX: f64 = 32.0;
 pub(super) const RANKING_PX: f64 = 48.0;
+
+/// The room between a figure's stage and its caption. A lone row of nodes has less, which keeps its figure small.
+pub(super) fn caption_gap(nodes: usize, has_box: bool) -> f64 {
+    if nodes <= 2 && !has_box { 5.0 } else { 14.0 }
+}
 
 /// Everything that determines a layout. A caller can keep its layout for as long as this stays equal.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -108,7 +111,8 @@ impl StageLayout {
         let (bounds, is_figure) = (arrangement.view_box(), arrangement.is_figure);
         let mut layout = StageLayout { arrangement, bounds, ..StageLayout::default() };
         let mut free = bounds.inflate(if is_figure { -1.0 } else { -MARGIN_PX });
-        free.h -= if is_figure { CAPTION_GAP_PX } else { 0.0 };
+        let Arrangement { nodes, has_hub, has_store, .. } = layout.arrangement;
+        free.h -= if is_figure { caption_gap(nodes, has_hub || has_store) } else { 0.0 };
         if layout.arrangement.has_ranking {
             layout.ranking = Some(Rect { h: RANKING_PX - 8.0, ..free });
             free = Rect { y: free.y + RANKING_PX, h: free.h - RANKING_PX, ..free };
