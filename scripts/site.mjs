@@ -10,7 +10,7 @@ import { writeElement } from "./build/element.mjs";
 import { writeGallery } from "./build/gallery.mjs";
 import { LOCALES, SOURCE_LANGUAGE, catalog, catalogNames, languages, pageText, translate } from "./locales.mjs";
 import { writeStaticPages } from "./pages/index.mjs";
-import { buildSearchIndex } from "./site_search/index.mjs";
+import { writeSearchIndexes } from "./site_search/write.mjs";
 
 const ASSETS = join(import.meta.dirname, "../assets");
 /** The folders of assets/ whose JSON files contain text. */
@@ -53,7 +53,6 @@ export function completeSite(root, locales = LOCALES) {
 function localize(folder, language, locales, modules) {
   writeContent(folder, language, locales);
   writeGallery(folder, join(locales, language));
-  writeFileSync(join(folder, "search-index.json"), JSON.stringify(buildSearchIndex(language, locales)));
   const catalogs = writeCatalogs(folder, language, locales, modules);
   const text = pageText(language, locales);
   for (const script of SCRIPTS) rewrite(join(folder, script), (code) => fill(code, (id) => escapeScript(text(id))));
@@ -153,5 +152,6 @@ if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) 
   const root = process.argv[2] ?? process.env.TRUNK_STAGING_DIR;
   if (!root) throw new Error("Usage: node scripts/site.mjs FOLDER");
   completeSite(root);
+  await writeSearchIndexes(root);
   await writeStaticPages(root);
 }

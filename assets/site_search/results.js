@@ -8,8 +8,6 @@ import { SENTENCE_BREAK } from "./analyzer.js";
  * @typedef {{ kind: string, page: string, heading: MarkedText, excerpt: MarkedText, url: string | null }} Result
  */
 
-/** Stands for a value in a lesson's caption that only the simulation knows. */
-export const GAP = "…";
 const EXCERPT_LENGTH = 260;
 const QUOTE_LENGTH = 60;
 /** If the query matches this share of a heading, it asks the heading's question, and the answer starts at the top. */
@@ -24,8 +22,7 @@ const SAME_QUESTION_SHARE = 0.6;
 export function toResult({ passage, terms, headingShare }, analyzer, hasPage) {
   const { kind, page, heading, text, url, quote } = passage;
   const sentences = text.split(SENTENCE_BREAK);
-  const start =
-    headingShare >= SAME_QUESTION_SHARE && !text.includes(GAP) ? 0 : bestSentence(sentences, terms, analyzer);
+  const start = headingShare >= SAME_QUESTION_SHARE ? 0 : bestSentence(sentences, terms, analyzer);
   const excerpt = hasPage ? excerptFrom(sentences, start) : sentences.join(" ");
   const quoted = quote && (quote === "heading" ? heading : sentences[start]).slice(0, QUOTE_LENGTH).trim();
   const link = quoted ? `${url}${url.includes("?") ? "&" : "?"}find=${encodeURIComponent(quoted)}` : url;
@@ -40,10 +37,9 @@ export function toResult({ passage, terms, headingShare }, analyzer, hasPage) {
  * @returns {number} The index of the first sentence that matches best.
  */
 function bestSentence(sentences, terms, analyzer) {
-  const scores = sentences.map((sentence) => {
-    const score = [...new Set(analyzer.terms(sentence))].reduce((sum, term) => sum + (terms.get(term) ?? 0), 1);
-    return score / sentence.split(GAP).length ** 2;
-  });
+  const scores = sentences.map((sentence) =>
+    [...new Set(analyzer.terms(sentence))].reduce((sum, term) => sum + (terms.get(term) ?? 0), 0),
+  );
   return scores.indexOf(Math.max(...scores));
 }
 
@@ -56,7 +52,7 @@ function excerptFrom(sentences, start) {
   let excerpt = sentences[start];
   for (const sentence of sentences.slice(start + 1)) {
     const isFull = excerpt.length > EXCERPT_LENGTH / 3 && excerpt.length + sentence.length > EXCERPT_LENGTH;
-    if (isFull || sentence.includes(GAP)) break;
+    if (isFull) break;
     excerpt += ` ${sentence}`;
   }
   return excerpt;

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { minify } from "terser";
 import { pageOptions, writeStaticPages } from "../pages/index.mjs";
 import { completeSite } from "../site.mjs";
+import { writeSearchIndexes } from "../site_search/write.mjs";
 import { COMPILE_TOOL } from "./module-tool.mjs";
 import { programName, writePage } from "./page.mjs";
 import { checkBudgets, CHUNK_FILES } from "./size.mjs";
@@ -71,6 +72,7 @@ async function build() {
     writeFileSync(join(DIST, script), code);
   }
   completeSite(DIST);
+  await writeSearchIndexes(DIST);
   await writeStaticPages(DIST);
   renameSync(`${STAMP}.new`, STAMP);
 }

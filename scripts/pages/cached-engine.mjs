@@ -5,7 +5,10 @@ import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { openEngine } from "../../npm/engine.mjs";
 
-/** @typedef {ReturnType<typeof openEngine>} Engine */
+/**
+ * @typedef {ReturnType<typeof openEngine>} Engine
+ * @typedef {{ micros: number, title: string, caption: string }} Step
+ */
 
 const CACHE = join(import.meta.dirname, "../../target/stills");
 
@@ -20,10 +23,13 @@ export class CachedEngine {
   #file;
   #version;
 
-  /** @param {import("./edition.mjs").Edition} edition */
-  constructor(edition) {
+  /**
+   * @param {import("./edition.mjs").Edition} edition
+   * @param {string} purpose Each purpose has its own cache.
+   */
+  constructor(edition, purpose) {
     this.#edition = edition;
-    this.#file = join(CACHE, `${basename(resolve(edition.site))}-${edition.language}.json`);
+    this.#file = join(CACHE, `${basename(resolve(edition.site))}-${edition.language}-${purpose}.json`);
     this.#earlier = existsSync(this.#file) ? JSON.parse(readFileSync(this.#file, "utf8")) : {};
     // Both names contain a hash of the content.
     const page = readFileSync(join(edition.folder, "index.html"), "utf8");
@@ -44,6 +50,20 @@ export class CachedEngine {
     this.#used[hash] ??=
       this.#earlier[hash] ?? (await compute((this.#engine ??= openEngine(pathToFileURL(`${site}/`), language))));
     return /** @type {T} */ (this.#used[hash]);
+  }
+
+  /**
+   * Plays a run and its steps, as in a lesson.
+   *
+   * @param {{ run: object, steps: object[] }} walkthrough
+   * @param {string} name The content file, for error messages.
+   * @returns {Promise<Step[]>} The steps, with their placeholders filled in.
+   */
+  play({ run, steps }, name) {
+    const walkthrough = JSON.stringify({ run, steps });
+    const compute = async (/** @type {Engine} */ engine) =>
+      JSON.parse(await engine.work({ kind: "site", walkthrough }));
+    return this.ask(walkthrough, compute).catch((cause) => Promise.reject(new Error(`${name}: ${cause.message}`)));
   }
 
   /** Saves the answers that this build used, and forgets the others. */

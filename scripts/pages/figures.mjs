@@ -3,13 +3,13 @@ import { Html, markup } from "./html.mjs";
 
 /**
  * @typedef {{ svg: string, width: number, height: number }} Still
- * @typedef {{ micros: number, title: string, caption: string }} Step
+ * @typedef {import("./cached-engine.mjs").Step} Step
  * @typedef {{ run: object, steps: object[], key?: number }} Walkthrough A run and its steps, as in a lesson. `key` is
  *   the number of the step to draw, which is the last one by default.
  * @typedef {{ name: string, line: number }} Origin Where a scenario is written. Its first line follows `line`.
  */
 
-/** A wide and a narrow picture. style/article.css shows the one that fits. */
+/** A wide and a narrow picture. style/article-figures.css shows the one that fits. */
 const STILLS = [{ theme: /** @type {const} */ ("light") }, { theme: /** @type {const} */ ("light"), phone: true }];
 
 export class Figures {
@@ -58,11 +58,7 @@ export class Figures {
    * @returns {Promise<{ steps: Step[], shown: number, picture: Html }>}
    */
   async still({ run, steps: templates, key }, { name, href }) {
-    const walkthrough = JSON.stringify({ run, steps: templates });
-    /** @type {Step[]} */
-    const steps = await this.#engine
-      .ask(walkthrough, async (engine) => JSON.parse(await engine.work({ kind: "site", walkthrough })))
-      .catch((cause) => Promise.reject(new Error(`${name}: ${cause.message}`)));
+    const steps = await this.#engine.play({ run, steps: templates }, name);
     const shown = key ?? steps.length;
     if (!steps[shown - 1]) throw new Error(`${name}: "key" must be the number of a step`);
     const task = { scenario: JSON.stringify({ ...run, figure: {} }), at: `${steps[shown - 1].micros}us` };

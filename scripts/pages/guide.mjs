@@ -18,6 +18,7 @@ export function guidePage({ name, title, description, tokens, anchors, lineOf })
     path: "guide/",
     title,
     description,
+    inlinesAssets: true,
     async body({ figures }) {
       const inline = (/** @type {{ tokens: Token[] }} */ parent) => new Html(Parser.parseInline(parent.tokens));
       const blocks = [];

@@ -57,7 +57,7 @@ async function writeEdition(edition, editions, { pages: choice, publicUrl }) {
   const pages = [...(guide ? [guidePage(guide)] : []), ...(choice === "all" ? referencePages(edition) : [])];
   const setting = { edition, editions, publicUrl, files: writeSharedFiles(edition.folder) };
   const previewImage = publicUrl && (await import("./preview.mjs")).previewImage;
-  const engine = new CachedEngine(edition);
+  const engine = new CachedEngine(edition, "pages");
   /** @type {Figures["preview"]} */
   let firstFigure;
   try {

@@ -1,11 +1,13 @@
 // The HTML document around a static page's content.
+import { createHash } from "node:crypto";
 import { SOURCE_LANGUAGE } from "../locales.mjs";
 import { header } from "./header.mjs";
-import { markup } from "./html.mjs";
+import { Html, markup } from "./html.mjs";
 
 /**
  * @typedef {import("./edition.mjs").Edition} Edition
- * @typedef {import("./html.mjs").Html} Html
+ * @typedef {import("./shared-files.mjs").SharedFiles} SharedFiles
+ * @typedef {{ tags: Html, policy: string }} Assets `policy` is the part of the Content Security Policy that allows them.
  * @typedef {{ language: string, name: string, href: string }} Translation
  *
  * @typedef {object} Page
@@ -14,6 +16,7 @@ import { markup } from "./html.mjs";
  * @property {string} description
  * @property {{ path: string, title: string }} [parent] The page that lists this one.
  * @property {boolean} [isWide] Whether the page has a table that needs the whole window.
+ * @property {boolean} [inlinesAssets] Whether the page contains its script and styles, so that it shows without a second round trip.
  * @property {(context: Context) => Promise<Html>} body
  *
  * @typedef {object} Context
@@ -23,7 +26,7 @@ import { markup } from "./html.mjs";
  * @typedef {object} Setting
  * @property {Edition} edition
  * @property {Edition[]} editions
- * @property {import("./shared-files.mjs").SharedFiles} files
+ * @property {SharedFiles} files
  * @property {string} [publicUrl]
  */
 
@@ -32,8 +35,6 @@ export const PREVIEW = { file: "preview.png", width: 1200, height: 630 };
 /** As in index.html, without what only the app needs. */
 const POLICY = [
   "default-src 'none'",
-  "script-src 'self'",
-  "style-src 'self'",
   "style-src-attr 'unsafe-inline'",
   "img-src 'self'",
   "font-src 'self'",
@@ -72,11 +73,12 @@ export function layout(page, body, { root, figures }, setting) {
     (subset) =>
       markup`<link rel="preload" as="font" type="font/woff2" href="${root}fonts/atkinson-hyperlegible-next-${subset}.woff2" crossorigin>`,
   );
+  const assets = page.inlinesAssets ? inlineAssets(files, root) : linkedAssets(files, root);
   return markup`<!doctype html>
     <html lang="${language}">
     <head>
     <meta charset="utf-8">
-    <meta http-equiv="Content-Security-Policy" content="${POLICY}">
+    <meta http-equiv="Content-Security-Policy" content="${POLICY}; ${assets.policy}">
     <meta name="viewport" content="width=device-width,initial-scale=1">
     <title>${page.title} | Conclave</title>
     <meta name="description" content="${page.description}">
@@ -85,11 +87,10 @@ export function layout(page, body, { root, figures }, setting) {
     <meta property="og:title" content="${page.title}">
     <meta property="og:description" content="${page.description}">
     ${publicLinks(page, figures.preview?.alt, setting)}
-    <script src="${root}${files.script}"></script>
-    <link rel="stylesheet" href="${root}${files.styles}">
-    <link rel="icon" href="${root}${files.icon}" type="image/svg+xml">
+    <link rel="icon" href="${root}${files.icon.name}" type="image/svg+xml">
     ${fonts}
     ${figures.isLive && markup`<script src="${root}embed.js" defer></script>`}
+    ${assets.tags}
     </head>
     <body>
     ${header(edition, { root, isGuide: page.path === "guide/", translations })}
@@ -105,6 +106,32 @@ export function layout(page, body, { root, figures }, setting) {
     </footer>
     </body>
     </html>\n`.markup;
+}
+
+/**
+ * @param {SharedFiles} files
+ * @param {string} root
+ * @returns {Assets}
+ */
+function linkedAssets({ script, styles }, root) {
+  return {
+    tags: markup`<script src="${root}${script.name}"></script><link rel="stylesheet" href="${root}${styles.name}">`,
+    policy: "script-src 'self'; style-src 'self'",
+  };
+}
+
+/**
+ * @param {SharedFiles} files
+ * @param {string} root
+ * @returns {Assets}
+ */
+function inlineAssets({ script, styles }, root) {
+  const css = styles.text.replaceAll("url(fonts/", `url(${root}fonts/`);
+  const hash = (/** @type {string} */ text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+  return {
+    tags: new Html(`<script>${script.text}</script><style>${css}</style>`),
+    policy: `script-src 'self' ${hash(script.text)}; style-src ${hash(css)}`,
+  };
 }
 
 /**

@@ -4,9 +4,13 @@ import { join } from "node:path";
 import { transformSync } from "esbuild";
 import { writeHashed } from "../build/page.mjs";
 
-/** @typedef {{ styles: string, script: string, icon: string }} SharedFiles File names within an edition's folder. */
+/**
+ * @typedef {{ name: string, text: string }} SharedFile `name` is relative to an edition's folder.
+ * @typedef {{ styles: SharedFile, script: SharedFile, icon: SharedFile }} SharedFiles
+ */
 
-const SHEETS = ["tokens", "base", "controls", "header", "menus", "stage", "article"];
+const APP_SHEETS = ["tokens", "base", "controls", "header", "menus", "stage"];
+const SHEETS = [...APP_SHEETS, "article", "article-figures", "article-reference", "article-media"];
 const DARK_THEME = /:root\[data-theme="dark"\](\{[^}]*\})/;
 /** Paper is always light. Without JavaScript there is no `data-theme`, and the system's setting applies. */
 const DARK_ON_SCREEN = "@media screen{$&}@media screen and (prefers-color-scheme:dark){:root:not([data-theme])$1}";
@@ -18,8 +22,10 @@ const read = (/** @type {string} */ path) => readFileSync(join(import.meta.dirna
  * @returns {SharedFiles}
  */
 export function writeSharedFiles(folder) {
-  const write = (/** @type {string} */ name, /** @type {string} */ content) =>
-    writeHashed(folder, name, content).slice("./".length);
+  const write = (/** @type {string} */ name, /** @type {string} */ text) => ({
+    name: writeHashed(folder, name, text).slice("./".length),
+    text,
+  });
   const css = SHEETS.map((name) => read(`style/${name}.css`)).join("\n");
   return {
     styles: write(

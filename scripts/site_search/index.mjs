@@ -10,17 +10,17 @@ import { referencePassages } from "./reference-passages.mjs";
 
 /**
  * @param {string} language
- * @param {string} [locales]
- * @returns {import("../../assets/site_search/ranking.js").IndexFile}
+ * @param {import("./learn-passages.mjs").PlayLesson} play
+ * @returns {Promise<import("../../assets/site_search/ranking.js").IndexFile>}
  */
-export function buildSearchIndex(language, locales = LOCALES) {
-  const messages = loadMessages(language, locales);
+export async function buildSearchIndex(language, play) {
+  const messages = loadMessages(language);
   const read = (/** @type {string} */ name) => {
     const english = JSON.parse(readFileSync(join(import.meta.dirname, "../../assets", `${name}.en.json`), "utf8"));
-    const overlay = join(locales, language, "content", `${name}.json`);
+    const overlay = join(LOCALES, language, "content", `${name}.json`);
     return existsSync(overlay) ? translate(english, JSON.parse(readFileSync(overlay, "utf8")), overlay) : english;
   };
-  const passages = [...learnPassages(read, messages.text), ...referencePassages(language, messages)];
+  const passages = [...(await learnPassages(read, messages.text, play)), ...referencePassages(language, messages)];
   const index = new MiniSearch(new Analyzer(language).indexOptions());
   index.addAll(passages.map((passage, id) => ({ ...passage, id })));
   return { language, passages, index: index.toJSON() };
@@ -28,12 +28,11 @@ export function buildSearchIndex(language, locales = LOCALES) {
 
 /**
  * @param {string} language
- * @param {string} locales
  * @returns {import("./reference-passages.mjs").Messages}
  */
-function loadMessages(language, locales) {
+function loadMessages(language) {
   const source = catalogNames()
-    .map((name) => catalog(language, name, locales))
+    .map((name) => catalog(language, name))
     .join("\n");
   const resource = new FluentResource(source);
   const bundle = new FluentBundle(language, { useIsolating: false });

@@ -1,24 +1,32 @@
 // The searchable passages of the Learn pages.
-import { GAP } from "../../assets/site_search/results.js";
 
 /**
  * @typedef {import("../../assets/site_search/ranking.js").Passage} Passage
  * @typedef {(name: string) => any} ReadContent Returns a translated content file, such as `lessons/index`.
  * @typedef {{ id: string, title: string, about: string }} Card
+ * @typedef {{ title: string, caption: string }} Step
+ * @typedef {(lesson: { run: object, steps: Step[] }, name: string) => Promise<Step[]>} PlayLesson Fills in the steps' placeholders.
  * @typedef {{ q: string, a: string }} QuestionAndAnswer
  */
 
 /**
  * @param {ReadContent} read
  * @param {(id: string) => string} message
- * @returns {Passage[]}
+ * @param {PlayLesson} play
+ * @returns {Promise<Passage[]>}
  */
-export function learnPassages(read, message) {
+export async function learnPassages(read, message, play) {
   /** @type {(folder: string, list: string) => Card[]} */
   const cards = (folder, list) => read(`${folder}/index`)[list];
+  const lessons = [];
+  for (const card of cards("lessons", "lessons")) {
+    const name = `lessons/${card.id}`;
+    const lesson = read(name);
+    lessons.push(...lessonPassages(card, { ...lesson, steps: await play(lesson, name) }, message));
+  }
   const passages = [
     ...cards("interview", "questions").flatMap(({ id }) => questionPassages(id, read(`interview/${id}`), message)),
-    ...cards("lessons", "lessons").flatMap((card) => lessonPassages(card, read(`lessons/${card.id}`), message)),
+    ...lessons,
     ...cards("wild", "systems").flatMap(({ id }) => systemPassages(id, read(`wild/${id}`), message)),
     ...read("incidents/index").incidents.map(incidentPassage),
     ...cards("exercises", "exercises").map(exercisePassage),
@@ -51,7 +59,7 @@ function questionPassages(id, { title, question, aloud, points, strong, wrong, f
 
 /**
  * @param {Card} card
- * @param {{ steps: { title: string, caption: string }[], teacher: { goals: string[], mistakes: string[], questions: QuestionAndAnswer[] } }} lesson
+ * @param {{ steps: Step[], teacher: { goals: string[], mistakes: string[], questions: QuestionAndAnswer[] } }} lesson
  * @param {(id: string) => string} message
  * @returns {Passage[]}
  */
@@ -71,8 +79,8 @@ function lessonPassages({ id, title, about }, { steps, teacher }, message) {
     ...steps.map((step, index) => ({
       kind: "lesson",
       page: title,
-      heading: withoutPlaceholders(step.title),
-      text: withoutPlaceholders(step.caption),
+      heading: step.title,
+      text: step.caption,
       url: `${group}/${index + 1}`,
       group,
     })),
@@ -163,11 +171,6 @@ function answered(kind, page, url) {
 function misconception(text) {
   const [, heading, correction] = /^(.+?[.?!][”“"]?) \p{Lu}\p{L}+(?: \p{L}+)?: (.*)$/su.exec(text) ?? [];
   return heading ? { heading, text: correction } : { heading: text.split(/(?<=[.?!][”“"]?) /)[0], text };
-}
-
-/** @param {string} caption */
-function withoutPlaceholders(caption) {
-  return caption.replace(/\{([NS]\d)\}/g, "$1").replace(/\{[^}]*\}/g, GAP);
 }
 
 /** @param {string} text Text with Markdown links. */

@@ -3,11 +3,27 @@ import { writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { assemble } from "../../assets/offline.js";
+import { createSearch } from "../../assets/site_search/site_search.js";
+import { QUESTION_SETS } from "../scripts/site_search_questions.mjs";
 import { SearchPage } from "./pages/site_search.mjs";
 import { appStarted, openApp } from "./support/app.mjs";
 import { openFromDisk } from "./support/offline_export.mjs";
 import { checkScreens } from "./support/screens.mjs";
 import { BUILD, expect, test } from "./support/test.mjs";
+
+for (const [language, folder] of Object.entries({ en: "", de: "de" })) {
+  test(`the built index has the lessons' names and numbers, and finds the answers (${language})`, async () => {
+    const index = JSON.parse(await readFile(join(BUILD, folder, "search-index.json"), "utf8"));
+    const lessons = index.passages.filter(({ kind }) => kind === "lesson").map(({ heading, text }) => heading + text);
+    expect(lessons.filter((text) => text.includes("{"))).toEqual([]);
+    expect(lessons.filter((text) => /N\d/.test(text)).length).toBeGreaterThan(100);
+    const search = createSearch(index);
+    for (const { check } of QUESTION_SETS.filter((set) => set.language === language)) {
+      const { misses, allowedMisses } = check(search);
+      expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(allowedMisses);
+    }
+  });
+}
 
 test("/ starts a search on Play, and a result opens at its passage", async ({ page, requests }) => {
   const search = new SearchPage(page);

@@ -46,6 +46,7 @@ test.describe("without JavaScript", () => {
     await page.emulateMedia({ media: "print" });
     await expect(page.locator("body")).toHaveCSS("color", "rgb(23, 32, 42)");
     await expect(header).toBeHidden();
+    await expect(figures.locator(".st-newest").first()).toHaveCSS("animation-name", "none");
   });
 });
 
@@ -53,7 +54,8 @@ for (const [language, prefix] of Object.entries(EDITIONS)) {
   test(`the guide and all that it loads before the engine fit in 60 KiB with gzip (${language})`, () => {
     const path = `${prefix}guide/`;
     const files = [join(BUILD, path, "index.html"), ...localUrls(path, "link|script").map(fileOf)];
-    expect(files.join()).toMatch(/\.css.*\.woff2.*embed\.js/);
+    expect(files.join()).toMatch(/\.woff2.*embed\.js/);
+    expect(files.join(), "the first paint waits for no other file").not.toMatch(/\.css|pages-\w+\.js/);
     const size = files.reduce((sum, file) => sum + gzipSync(readFileSync(file)).length, 0);
     expect(size).toBeLessThan(FIRST_SCREEN_BUDGET);
   });

@@ -5,33 +5,24 @@ import { test } from "node:test";
 import { createSearch } from "../../assets/site_search/site_search.js";
 import { languages } from "../../scripts/locales.mjs";
 import { buildSearchIndex } from "../../scripts/site_search/index.mjs";
+import { QUESTION_SETS } from "./site_search_questions.mjs";
 
-const files = Object.fromEntries(languages().map((tag) => [tag, JSON.parse(JSON.stringify(buildSearchIndex(tag)))]));
+/** Stands in for the engine. tests/browser/site_search.spec.mjs checks the built index, which has the real captions. */
+const withoutPlaceholders = ({ steps }) => JSON.parse(JSON.stringify(steps).replace(/\{[^{}"]+\}/g, ""));
+
+const files = {};
+for (const tag of languages())
+  files[tag] = JSON.parse(JSON.stringify(await buildSearchIndex(tag, withoutPlaceholders)));
 const searches = Object.fromEntries(languages().map((tag) => [tag, createSearch(files[tag])]));
 const plain = (marked) => marked.map(([piece]) => piece).join("");
 const marks = (marked) => marked.filter(([, isMatch]) => isMatch).map(([piece]) => piece);
 const quoteOf = ({ url }) => new URLSearchParams(url.split("?")[1]).get("find");
 
-/** The section that guides changes to the ranking may have a few misses, so that a new page doesn't fail the test. */
-const ALLOWED_MISSES = { "for judging changes to the ranking": 3 };
-
-const sections = readFileSync(new URL("site_search_questions.txt", import.meta.url), "utf8")
-  .split(/^\[/m)
-  .slice(1);
-for (const section of sections) {
-  const [title, ...lines] = section.trim().split("\n");
-  const [language, name] = title.slice(0, -1).split(": ");
+for (const { language, name, check } of QUESTION_SETS) {
   test(`the first three results have the answer (${language}: ${name})`, (context) => {
-    const misses = lines.flatMap((line) => {
-      const [query, pages] = line.split(" | ");
-      const answer = new RegExp(`(${pages.replaceAll(" ", "|")})(?![a-z0-9])`);
-      const urls = searches[language](query)
-        .slice(0, 3)
-        .map(({ url }) => url);
-      return urls.some((url) => answer.test(url)) ? [] : [`${query} leads to ${urls.join(" ")}`];
-    });
-    context.diagnostic(`${lines.length - misses.length} of ${lines.length}`);
-    assert.ok(misses.length <= (ALLOWED_MISSES[name] ?? 0), misses.join("\n"));
+    const { count, misses, allowedMisses } = check(searches[language]);
+    context.diagnostic(`${count - misses.length} of ${count}`);
+    assert.ok(misses.length <= allowedMisses, misses.join("\n"));
   });
 }
 
