@@ -77,7 +77,7 @@ impl NodeView {
         Some(NodeView {
             place: *place,
             halo: is_selected
-                .then_some(Mark::Circle(ORIGIN, place.outer_radius + 1.0, "st-halo"))
+                .then_some(Mark::Circle(ORIGIN, (place.outer_radius + 1.0).max(place.radius + 8.0), "st-halo"))
                 .into_iter()
                 .collect(),
             body: colored(body(node, place.radius, look, timer.is_some())),

@@ -4,7 +4,7 @@
 use super::model::{LinkModel, MAX_STRIP_CELLS, Membership, NodeModel};
 use super::service::{ServiceModel, service_model};
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::{Inspection, Job, LinkConfig, ProcessId, Simulation, Status, TimerProgress};
+use conclave_engine::sim::{DisplayValue, Inspection, Job, LinkConfig, ProcessId, Simulation, Status, TimerProgress};
 use conclave_text::headline::notes;
 
 /// Everything on the stage at one instant, apart from messages.
@@ -75,9 +75,18 @@ fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection)
         token: kernel.workers.get(slot).and_then(|worker| worker.token).filter(|_| is_writing(sim, slot)),
         tally: inspection.quorum.as_ref().map(|tally| (super::tally::granted_votes(tally), tally.needed)),
         joint_tally: notes::joint_tally(inspection),
-        membership: Membership::from_members(kernel.members, process),
+        membership: match Membership::from_members(kernel.members, process) {
+            Membership::Learner if lists_itself_as_voter(inspection, process) => Membership::Voter,
+            membership => membership,
+        },
         observed: None,
     }
+}
+
+/// A node goes by its own configuration, which the rest of the cluster may not have heard of.
+fn lists_itself_as_voter(inspection: &Inspection, process: ProcessId) -> bool {
+    let voters = inspection.rows.iter().find(|row| row.id == "members").map(|row| &row.value);
+    matches!(voters, Some(DisplayValue::Processes(voters)) if voters.contains(&process))
 }
 
 /// Whether the process is a leader that writes to the store.

@@ -217,8 +217,8 @@ fn the_legend_draws_heartbeats_in_the_new_leaders_color() {
         messages(sim).into_iter().filter(|message| message.shape == Shape::Heartbeat).collect::<Vec<_>>()
     };
     let [before, after] = [900 * MILLISECOND, 3 * SECOND].map(|time| {
-        run.run_until(time);
-        assert!(run.ever_holds(time + SECOND, |sim| !heartbeats(sim).is_empty()));
+        let mut times = (time..time + SECOND).step_by(MILLISECOND as usize);
+        assert!(times.any(|time| !heartbeats(run.run_until(time).sim.as_ref()).is_empty()));
         let picture = picture(run.sim.as_ref(), &laptop());
         let sprites = picture.sprites(&heartbeats(run.sim.as_ref()));
         legend.observe(&picture, &sprites, run.sim.now(), 0);
@@ -227,6 +227,17 @@ fn the_legend_draws_heartbeats_in_the_new_leaders_color() {
         sprites[0].color
     });
     assert_ne!(before, after);
+}
+
+#[test]
+fn a_learner_is_a_voter_once_its_own_configuration_says_so() {
+    let script = "[{at: 10ms, timeout_now: 1}, {at: 500ms, add: 4, learner: true}, \
+        {at: 1s, partition: [[1, 4], [2, 3]]}, {at: 1s, voters: [1, 2, 3, 4]}]";
+    let scenario = format!("{{algorithm: raft, nodes: 4, settings: {{members: 3}}, script: {script}}}");
+    for (time, is_learner) in [(900 * MILLISECOND, true), (3 * SECOND, false)] {
+        let picture = picture(run(&scenario, time).sim.as_ref(), &laptop());
+        assert_eq!(note(&picture, n(4)).contains(&"doesn't vote"), is_learner, "at {time}");
+    }
 }
 
 #[test]
