@@ -71,6 +71,19 @@ fn an_authored_question_is_answered_at_the_next_step_whatever_the_seed() {
 }
 
 #[test]
+fn the_run_picks_the_answer_that_the_author_marked() {
+    for (id, walkthrough) in walkthroughs() {
+        let source: serde_json::Value = serde_json::from_str(&read(&id)).expect(&id);
+        for (index, stop) in walkthrough.resolve_stops().expect(&id).iter().enumerate() {
+            let Some(choices) = source["steps"][index]["predict"]["choices"].as_array() else { continue };
+            let marked: Vec<usize> = (0..choices.len()).filter(|&choice| choices[choice]["correct"] == true).collect();
+            let question = walkthrough.question(index, stop, None).expect("a question").expect("an answer");
+            assert_eq!(marked, [question.correct], "{id} step {}", index + 1);
+        }
+    }
+}
+
+#[test]
 fn an_authored_question_needs_exactly_one_true_choice() {
     let answer = |first: u8, second: u8| {
         let lesson = format!(
