@@ -16,7 +16,8 @@ export class Analyzer {
 
   /** @param {string} language */
   constructor(language) {
-    const { stem, stopWords } = languageRules(language);
+    const { stem, stopWords, refersBack } = languageRules(language);
+    this.refersBack = refersBack;
     this.#stem = stem;
     this.#stopWords = new Set(stopWords.split(/\s+/));
   }

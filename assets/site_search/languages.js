@@ -7,6 +7,8 @@ import { stemmer as german } from "@orama/stemmers/german";
  * @property {(word: string) => string} stem
  * @property {string} stopWords Words that say nothing about a question's subject.
  * @property {string} weakWords Words that mostly frame a question. They are rare in the passages, but must count for little.
+ * @property {string[]} subjects Phrases for what the whole site is about. Like weak words, they count for little.
+ * @property {RegExp} refersBack Matches a sentence that makes sense only after the previous one.
  * @property {string[]} synonyms Each is a comma-separated list of everyday words and phrases for one thing.
  */
 
@@ -23,6 +25,8 @@ const LANGUAGES = {
       else ever everything example exist forever give go good keep know like look make many matter more much need never no now
       often only other out over own point possible problem right same see simple simply still sure take tell thing through too under understand until
       up use versus vs want way without work wrong`,
+    subjects: ["leader election"],
+    refersBack: /^(It|Its|That|This|These|Those|They|So|But|Then|Otherwise|Both|All three)\b/,
     synonyms: [
       "node, server, machine, member, instance, peer, pod",
       "leader, master, primary",
@@ -85,6 +89,8 @@ const LANGUAGES = {
     weakWords: `andere arbeitet beide besser beste brauche braucht funktioniert geben geht genau gleich gut immer lange machen macht
       mehr möglich nie nur nutzen ohne schon sinn überhaupt unterschied vergleich versus verwenden viel viele vor vs während weiß wieder
       wirklich`,
+    subjects: ["Leader Election", "Leader-Wahl"],
+    refersBack: /^(Er|Sie|Es|Diese[rs]?|Das ist|Deshalb|Also|Aber|Dann|Damit|Sonst|Beide|Alle drei)\b/,
     synonyms: [
       "knoten, node, server, rechner, maschine, mitglied, instanz",
       "leader, anführer, master, primary",

@@ -53,6 +53,7 @@ export class Ranker {
   #analyzed = new Map();
   #index;
   #passages;
+  #subjects;
   #synonyms;
   #vocabulary;
   #weakTerms;
@@ -66,8 +67,9 @@ export class Ranker {
       phrases: phrases.map((phrase) => this.analyzer.terms(phrase)).filter((terms) => terms.length > 0),
       weight,
     });
-    const { synonyms, weakWords } = languageRules(language);
+    const { subjects, synonyms, weakWords } = languageRules(language);
     this.#weakTerms = new Set(this.analyzer.terms(weakWords));
+    this.#subjects = subjects.map((phrase) => this.analyzer.terms(phrase).join());
     this.#synonyms = [
       ...synonyms.map((list) => group(list.split(","), EVERYDAY_SYNONYM_WEIGHT)),
       ...passages.flatMap(({ names }) => (names ? group(names, GLOSSARY_SYNONYM_WEIGHT) : [])),
@@ -82,12 +84,16 @@ export class Ranker {
    */
   rank(query) {
     const { words: readings, phrases } = interpret(query, this.analyzer, this.#vocabulary, this.#synonyms);
-    const words = [...readings, ...phrases].map((word) => this.#match(word)).filter(({ matches }) => matches.size > 0);
+    const phrase = readings.map(([{ terms }]) => terms).join();
+    const subjects = this.#subjects.filter((subject) => `,${phrase},`.includes(`,${subject},`));
+    const weakTerms = new Set([...this.#weakTerms, ...subjects.flatMap((subject) => [subject, ...subject.split(",")])]);
+    const words = [...readings, ...phrases]
+      .map((word) => this.#match(word, weakTerms.has(word[0].terms.join()) ? WEAK_WORD_WEIGHT : 1))
+      .filter(({ matches }) => matches.size > 0);
     const ids = new Set(words.flatMap(({ matches }) => [...matches.keys()]));
     const hits = [...ids].map((id) => this.#score(id, words));
     // A query that is just a name for a glossary term gets its definition, right after the best passage.
     const best = Math.max(...hits.map(({ score }) => score));
-    const phrase = readings.map(([{ terms }]) => terms).join();
     for (const hit of hits) {
       const isDefinition = hit.passage.names?.some((name) => this.analyzer.terms(name).join() === phrase);
       if (isDefinition) hit.score = Math.max(hit.score, best * 0.99);
@@ -103,12 +109,12 @@ export class Ranker {
 
   /**
    * @param {import("./query.js").Reading[]} readings One word of the query.
+   * @param {number} strength
    * @returns {{ importance: number, matches: Map<number, WordMatch> }} Its best reading in each passage.
    */
-  #match(readings) {
+  #match(readings, strength) {
     /** @type {Map<number, WordMatch>} */
     const matches = new Map();
-    const strength = this.#weakTerms.has(readings[0].terms.join()) ? WEAK_WORD_WEIGHT : 1;
     let typedRarity = 0;
     for (const { terms, weight } of readings) {
       const phrase = terms.join(" ");

@@ -22,8 +22,9 @@ const SAME_QUESTION_SHARE = 0.6;
 export function toResult({ passage, terms, headingShare }, analyzer, hasPage) {
   const { kind, page, heading, text, url, quote } = passage;
   const sentences = text.split(SENTENCE_BREAK);
-  const start = headingShare >= SAME_QUESTION_SHARE ? 0 : bestSentence(sentences, terms, analyzer);
-  const excerpt = hasPage ? excerptFrom(sentences, start) : sentences.join(" ");
+  const best = headingShare >= SAME_QUESTION_SHARE ? 0 : bestSentence(sentences, terms, analyzer);
+  const start = best > 0 && analyzer.refersBack.test(sentences[best]) ? best - 1 : best;
+  const excerpt = hasPage ? excerptAround(sentences, start, best) : sentences.join(" ");
   const quoted = quote && (quote === "heading" ? heading : sentences[start]).slice(0, QUOTE_LENGTH).trim();
   const link = quoted ? `${url}${url.includes("?") ? "&" : "?"}find=${encodeURIComponent(quoted)}` : url;
   const mark = (/** @type {string} */ words) => markTerms(words, terms, analyzer);
@@ -46,11 +47,12 @@ function bestSentence(sentences, terms, analyzer) {
 /**
  * @param {string[]} sentences
  * @param {number} start
- * @returns {string} That sentence, and as many of the following ones as fit.
+ * @param {number} best
+ * @returns {string} The sentences from `start` to `best`, and as many of the following ones as fit.
  */
-function excerptFrom(sentences, start) {
-  let excerpt = sentences[start];
-  for (const sentence of sentences.slice(start + 1)) {
+function excerptAround(sentences, start, best) {
+  let excerpt = sentences.slice(start, best + 1).join(" ");
+  for (const sentence of sentences.slice(best + 1)) {
     const isFull = excerpt.length > EXCERPT_LENGTH / 3 && excerpt.length + sentence.length > EXCERPT_LENGTH;
     if (isFull) break;
     excerpt += ` ${sentence}`;

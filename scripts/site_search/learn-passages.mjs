@@ -37,11 +37,11 @@ export async function learnPassages(read, message, play) {
 
 /**
  * @param {string} id
- * @param {{ title: string, question: string, aloud: string, points: string[], strong: string, wrong: string, follow_ups: QuestionAndAnswer[] }} card
+ * @param {{ title: string, question: string, aloud: string, points: string[], strong: string, wrong: string, follow_ups: QuestionAndAnswer[], asked?: QuestionAndAnswer[] }} card
  * @param {(id: string) => string} message
  * @returns {Passage[]}
  */
-function questionPassages(id, { title, question, aloud, points, strong, wrong, follow_ups }, message) {
+function questionPassages(id, { title, question, aloud, points, strong, wrong, follow_ups, asked = [] }, message) {
   const url = `#/learn/interview/${id}?ask=0`;
   return [
     {
@@ -53,7 +53,7 @@ function questionPassages(id, { title, question, aloud, points, strong, wrong, f
       quote: "text",
     },
     { kind: "misconception", page: title, ...misconception(wrong), url, quote: "heading" },
-    ...follow_ups.map(answered("follow_up", title, url)),
+    ...[...follow_ups, ...asked].map(answered("follow_up", title, url)),
   ];
 }
 

@@ -1,6 +1,6 @@
 // The site search: what it indexes, how it ranks and where its results lead. tests/browser/site_search.spec.mjs opens them.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { createSearch } from "../../assets/site_search/site_search.js";
 import { languages } from "../../scripts/locales.mjs";
@@ -42,6 +42,29 @@ test("a result shows the sentence that matches, marks the words and links to tha
   assert.match(plain(timer.excerpt), /^Reset it only when you grant a vote/);
   assert.deepEqual(marks(timer.excerpt).slice(0, 4), ["Reset", "only", "grant", "vote"]);
   assert.ok(plain(timer.excerpt).startsWith(quoteOf(timer)));
+});
+
+test("an excerpt doesn't start in the middle of a thought", () => {
+  const [result] = searches.en("gives a one-second election timeout");
+  assert.match(plain(result.excerpt), /^Say that stall is half a second\. That gives a one-second/);
+});
+
+test("every question in an interview card or a lesson's notes is in the index", () => {
+  const headings = new Set(files.en.passages.map(({ heading }) => heading));
+  const questions = [];
+  for (const folder of ["interview", "lessons"].map((name) => new URL(`../../assets/${name}/`, import.meta.url))) {
+    for (const file of readdirSync(folder).filter((name) => !/^(index|worksheets)/.test(name))) {
+      JSON.parse(
+        readFileSync(new URL(file, folder), "utf8"),
+        (key, value) => (key === "q" && questions.push(value), value),
+      );
+    }
+  }
+  assert.ok(questions.length > 100);
+  assert.deepEqual(
+    questions.filter((question) => !headings.has(question)),
+    [],
+  );
 });
 
 test("a follow-up and a teacher's question link to their own question, and a lesson to its step", () => {
