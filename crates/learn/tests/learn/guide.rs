@@ -8,7 +8,7 @@ const BEFORE_THE_PAUSE: CaptionClaims<'_> = ("A is the leader and sells", "leade
 const PAUSED: CaptionClaims<'_> = ("is paused before", "N1.status: paused, store.N1.accepted: 2");
 const B_HAS_SOLD: CaptionClaims<'_> =
     ("B has sold seat 3", "N1.status: paused, store.N1.accepted: 2, store.N2.accepted: 1");
-const RESUMED: CaptionClaims<'_> = ("A wakes up", "N1.status: up, N1.role: follower, store.N2.accepted: '>= 1'");
+const RESUMED: CaptionClaims<'_> = ("A wakes up", "N1.status: up, N1.role: leader, store.N2.accepted: '>= 1'");
 
 /// The claims of each figure, in the order of the guide.
 const FIGURES: [&[CaptionClaims<'_>]; 14] = [
@@ -66,7 +66,7 @@ const FIGURES: [&[CaptionClaims<'_>]; 14] = [
     &[
         B_HAS_SOLD,
         RESUMED,
-        ("sold the seat a second time", "N1.role: follower, store.lost_updates: 1, store.last.writer: N1"),
+        ("sold the seat a second time", "N1.role: leader, N1.term: 1, store.lost_updates: 1, store.last.writer: N1"),
     ],
     &[
         BEFORE_THE_PAUSE,
@@ -113,7 +113,7 @@ fn no_figure_shows_a_layer_before_the_text_explains_it() {
         (FigureLayer::Votes, "**quorum**"),
         (FigureLayer::Terms, "**term**"),
         (FigureLayer::Tokens, "**fencing token**"),
-        (FigureLayer::Log, "list of changes"),
+        (FigureLayer::Log, "**log**"),
     ];
     let mut text = String::new();
     for (scenario, prose, _) in figures("en") {
