@@ -8,6 +8,11 @@ export const SENTENCE_BREAK = /\n|(?<=[.?!][”“"]?) (?=[\p{Lu}“„…])/u;
 
 /** @typedef {{ term: string, word: string, start: number }} Token */
 
+/** @param {{ text: string, prompt?: string }} passage */
+export function searchedText({ text, prompt }) {
+  return prompt ? `${text}\n${prompt}` : text;
+}
+
 export class Analyzer {
   /** @type {Map<string, string>} */
   #terms = new Map();

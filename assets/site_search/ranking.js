@@ -1,6 +1,6 @@
 // Ranks passages. MiniSearch scores each word with BM25, and this combines those scores for whole questions.
 import MiniSearch from "minisearch";
-import { Analyzer, SENTENCE_BREAK } from "./analyzer.js";
+import { Analyzer, SENTENCE_BREAK, searchedText } from "./analyzer.js";
 import { languageRules } from "./languages.js";
 import { interpret } from "./query.js";
 import { Vocabulary } from "./vocabulary.js";
@@ -11,6 +11,7 @@ import { Vocabulary } from "./vocabulary.js";
  * @property {string} page The title of its page, or "" if that is the heading.
  * @property {string} heading
  * @property {string} text Plain text, with one paragraph per line.
+ * @property {string} [prompt] A longer form of the heading's question. It is searched like the text, but never quoted.
  * @property {string} url
  * @property {string} [group] Only the best passage of a group is a result. By default, the group is the URL.
  * @property {"heading" | "text"} [quote] What the link must quote with `find=` to open at the passage.
@@ -74,7 +75,13 @@ export class Ranker {
       ...synonyms.map((list) => group(list.split(","), EVERYDAY_SYNONYM_WEIGHT)),
       ...passages.flatMap(({ names }) => (names ? group(names, GLOSSARY_SYNONYM_WEIGHT) : [])),
     ];
-    const texts = passages.flatMap(({ page, heading, text, names = [] }) => [page, heading, text, ...names]);
+    const texts = passages.flatMap(({ page, heading, text, prompt = "", names = [] }) => [
+      page,
+      heading,
+      text,
+      prompt,
+      ...names,
+    ]);
     this.#vocabulary = new Vocabulary([...texts, ...synonyms, weakWords], this.analyzer);
   }
 
@@ -172,7 +179,9 @@ export class Ranker {
     let terms = this.#analyzed.get(id);
     if (!terms) {
       const heading = this.analyzer.terms(this.#passages[id].heading);
-      const text = this.#passages[id].text.split(SENTENCE_BREAK).map((sentence) => this.analyzer.terms(sentence));
+      const text = searchedText(this.#passages[id])
+        .split(SENTENCE_BREAK)
+        .map((sentence) => this.analyzer.terms(sentence));
       const sentences = [heading, ...text].map((sentence) => ` ${sentence.join(" ")} `);
       terms = { heading, sentences, all: sentences.join("") };
       this.#analyzed.set(id, terms);

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { FluentBundle, FluentResource } from "@fluent/bundle";
 import MiniSearch from "minisearch";
-import { Analyzer } from "../../assets/site_search/analyzer.js";
+import { Analyzer, searchedText } from "../../assets/site_search/analyzer.js";
 import { LOCALES, catalog, catalogNames, translate } from "../locales.mjs";
 import { learnPassages } from "./learn-passages.mjs";
 import { referencePassages } from "./reference-passages.mjs";
@@ -22,7 +22,7 @@ export async function buildSearchIndex(language, play) {
   };
   const passages = [...(await learnPassages(read, messages.text, play)), ...referencePassages(language, messages)];
   const index = new MiniSearch(new Analyzer(language).indexOptions());
-  index.addAll(passages.map((passage, id) => ({ ...passage, id })));
+  index.addAll(passages.map((passage, id) => ({ ...passage, id, text: searchedText(passage) })));
   return { language, passages, index: index.toJSON() };
 }
 

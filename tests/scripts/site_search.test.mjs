@@ -49,6 +49,15 @@ test("an excerpt doesn't start in the middle of a thought", () => {
   assert.match(plain(result.excerpt), /^Say that stall is half a second\. That gives a one-second/);
 });
 
+test("an interviewer's prompt finds its answer, and is never the excerpt", () => {
+  const { question, title } = JSON.parse(
+    readFileSync(new URL("../../assets/interview/gc-pause.en.json", import.meta.url)),
+  );
+  const [result] = searches.en(question);
+  assert.equal(plain(result.heading), title);
+  assert.ok(!question.includes(quoteOf(result)));
+});
+
 test("every question in an interview card or a lesson's notes is in the index", () => {
   const headings = new Set(files.en.passages.map(({ heading }) => heading));
   const questions = [];
