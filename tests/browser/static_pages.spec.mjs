@@ -180,7 +180,8 @@ test("every entry of the reference has a page with its own title, description an
       check(isNew(titles, /<title>(.+?)</), "has another page's title");
       check(isNew(descriptions, /name="description" content="(.+?)"/), "has another page's description");
       check(!entries.includes(folder) || /<figure>.*<text/s.test(html), "has no still");
-      check(!/\{[\w.$]+\}|>undefined<|\]\(https/.test(html), "has a placeholder or Markdown in its text");
+      const text = html.replace(/<(script|style)\b.*?<\/\1>/gs, "");
+      check(!/\{[\w.$]+\}|>undefined<|\]\(https/.test(text), "has a placeholder or Markdown in its text");
       for (const url of localUrls(path, "a|link|script")) {
         const anchor = decodeURIComponent(url.hash).match(/^#([^/].*)/)?.[1];
         check(existsSync(fileOf(url)) && (!anchor || read(fileOf(url)).includes(` id="${anchor}"`)), `${url} is dead`);
