@@ -124,6 +124,11 @@ pub(super) fn open_route(context: Context, from: ProcessId, to: ProcessId, margi
     Some(if margin > 0.0 { route.trim(margin, margin) } else { route })
 }
 
+/// The style of a cut link. A figure has no legend, so it reserves the dotted line for slow links.
+pub(super) fn cut_class(context: Context) -> &'static str {
+    if context.options.is_figure { "st-link" } else { "st-link st-severed" }
+}
+
 /// The part of a cut link from the start of `route` to its break at the fraction `at`.
 pub(super) fn stub(route: Route, at: f64, class: &'static str) -> [Mark; 2] {
     let stub = route.slice(0.0, at).trim(0.0, BREAK_PX);
@@ -140,10 +145,7 @@ fn link_view(context: Context, model: LinkModel, is_lit: bool, is_selected: bool
         let route = route.trim(0.0, 4.0);
         Mark::Path(arrowhead_path(route.to, route.degrees_at(0.97), 11.0), "st-arrow")
     };
-    // A figure has no legend, so it uses as few kinds of line as it can.
-    let is_figure = context.options.is_figure;
-    let severed = if is_figure { "st-link" } else { "st-link st-severed" };
-    let stub = |route: Route, at: f64| stub(route, at, if is_selected { "st-chosen" } else { severed });
+    let stub = |route: Route, at: f64| stub(route, at, if is_selected { "st-chosen" } else { cut_class(context) });
     // The direction that still works is a whole arrow, next to the broken one.
     let one_way = |blocked: Route, at: f64| {
         let open = blocked.reversed().shifted(LANE_PX);
@@ -159,7 +161,7 @@ fn link_view(context: Context, model: LinkModel, is_lit: bool, is_selected: bool
                 () if model.lossy => "st-link st-lossy",
                 () if model.slow => "st-link st-slow",
                 () if state.is_down(a) || state.is_down(b) && !context.layout.is_in_hub(b) => "st-link st-idle",
-                () if b == ProcessId::Store && !is_figure => "st-link st-to-store",
+                () if b == ProcessId::Store && !context.options.is_figure => "st-link st-to-store",
                 () => "st-link",
             };
             let points_to = |from, to| {

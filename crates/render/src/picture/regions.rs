@@ -2,7 +2,7 @@
 //!
 //! The layout needs only `region_groups`. The rest is reached through `Boxes::ALL`.
 
-use super::links::stub;
+use super::links::{cut_class, stub};
 use super::mark::Mark;
 use super::route::Route;
 use super::state::StageState;
@@ -88,7 +88,7 @@ fn trunk(context: Context, left: usize, right: usize) -> Vec<Mark> {
     let (state, arrangement, route) = (context.state, &context.layout.arrangement, context.layout.trunk(left, right));
     let (one, other) = (&arrangement.groups[left], &arrangement.groups[right]);
     if state.is_trunk_cut(one, other) {
-        return [route, route.reversed()].into_iter().flat_map(|half| stub(half, 0.5, "st-link st-severed")).collect();
+        return [route, route.reversed()].into_iter().flat_map(|half| stub(half, 0.5, cut_class(context))).collect();
     }
     let index = |node: ProcessId| usize::from(node.number()) - 1;
     let links = links_between(one, other, true).into_iter();
