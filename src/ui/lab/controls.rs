@@ -10,7 +10,7 @@ use conclave_text::messages::lab_page;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Matches a window with room for the sidebar next to the results. style/lab.css has the same breakpoint.
+/// Matches a window with room for the sidebar next to the results. The Lab's style sheets have the same breakpoint.
 const SIDEBAR_QUERY: &str = "(min-width:64em)";
 
 #[component]
