@@ -55,7 +55,8 @@ test("an interviewer's prompt finds its answer, and is never the excerpt", () =>
   );
   const [result] = searches.en(question);
   assert.equal(plain(result.heading), title);
-  assert.ok(!question.includes(quoteOf(result)));
+  const passage = files.en.passages.find(({ heading }) => heading === title);
+  assert.ok(!passage.text.includes(question), "excerpts come from the text");
 });
 
 test("every question in an interview card or a lesson's notes is in the index", () => {
