@@ -43,7 +43,7 @@ pub fn save_on_unload(session: Session) -> bool {
 pub fn restore(session: Session) {
     let Some(encoded) = Area::Session.get(STORAGE_KEY) else { return };
     Area::Session.remove(STORAGE_KEY);
-    let is_reload = window().performance().is_some_and(|performance| performance.navigation().type_() != 0);
+    let is_reload = browser_url::is_reload_or_return();
     let numbers: Vec<u64> = encoded.split(' ').filter_map(|number| number.parse().ok()).collect();
     let Some((now, actions)) = numbers.split_first().filter(|_| is_reload && session.action_count() == 0) else {
         return;

@@ -283,8 +283,7 @@ fn serialize(session: Session, fragment: &str) -> String {
 /// Restores the saved session if the page was reloaded, or opened again, at the same URL. Returns whether it did.
 pub fn restore_after_reload(session: Session) -> bool {
     let state = Area::Session.get(STORAGE_KEY);
-    let is_reload = window().performance().is_some_and(|performance| performance.navigation().type_() != 0);
-    if !is_reload && page_number() == 0 {
+    if !browser_url::is_reload_or_return() && page_number() == 0 {
         // The user may be returning from a static page.
         return last_run::load().is_some_and(|state| restore(session, &state));
     }

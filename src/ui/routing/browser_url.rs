@@ -235,3 +235,11 @@ pub fn apply_deferred_state() {
 pub fn history_state() -> Option<String> {
     window().history().ok()?.state().ok()?.as_string().filter(|state| !state.is_empty())
 }
+
+/// Whether the document was loaded by a reload, Back or Forward, rather than from a link or a typed URL.
+pub fn is_reload_or_return() -> bool {
+    let Some(performance) = window().performance() else { return false };
+    let entry = performance.get_entries_by_type("navigation").get(0);
+    let kind = js_sys::Reflect::get(&entry, &"type".into()).ok().and_then(|kind| kind.as_string());
+    matches!(kind.as_deref(), Some("reload" | "back_forward"))
+}
