@@ -1,11 +1,28 @@
 #!/usr/bin/env bash
-# Writes the golden files anew, after a change that is meant to change runs, sentences or pictures, and names those that
-# changed. What links and experiments promised for good (links*.txt, link_numbers.txt, lab_wide_area.csv) stays.
-set -eu
+# Regenerates the golden files and the generated docs, lists those that changed, and fails if a test fails.
+set -euo pipefail
+# shellcheck source=scripts/path.sh
 . "$(dirname "$0")/path.sh"
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
-cargo test --no-run --test golden --test learn --test project --test text
-GOLDEN=write cargo test --no-fail-fast --test golden --test learn --test project --test text -- --nocapture \
-  >"$log" 2>&1 || printf 'Some tests failed for other reasons:\n%s\n' "$(grep -E '^test .*FAILED|^error' "$log" | sort -u)"
-grep -o 'renewed .*' "$log" | sort || echo "No golden files changed."
+
+changes=$(mktemp)
+trap 'rm -f "$changes"' EXIT
+
+# Any test may have a golden file, so this runs all but the model checks and long random runs.
+run_tests() { cargo test --locked --no-fail-fast --tests --quiet -- --skip long::; }
+
+status=0
+GOLDEN_CHANGES=$changes run_tests || status=$?
+if [ "$status" != 0 ] && [ -s "$changes" ]; then
+  printf '\n> Running the tests again, because some may have read a file before it was regenerated.\n'
+  status=0
+  run_tests || status=$?
+fi
+
+if [ -s "$changes" ]; then
+  printf '\nRegenerated:\n'
+  sort -u "$changes"
+else
+  printf '\nNo golden files changed.\n'
+fi
+if [ "$status" != 0 ]; then printf '\nThe tests failed, so some files may be out of date. See the output above.\n' >&2; fi
+exit "$status"
