@@ -2,6 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads asset and output files")]
 
 use crate::run_check_link::{cli, stdout_lines};
+use conclave_test_support::repo;
 use std::fs;
 
 fn output(arguments: &[&str]) -> String {
@@ -89,7 +90,7 @@ fn list_covers_every_built_in_file() {
     for (kind, directory, suffix) in
         [("experiments", "assets/lab", ".json"), ("exercises", "assets/exercises", ".en.json")]
     {
-        let names = fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+        let names = repo::entries(directory).map(|entry| entry.file_name().into_string().unwrap());
         let mut files: Vec<String> =
             names.map(|name| name.replace(suffix, "")).filter(|name| name != "index").collect();
         let mut listed = listed(kind);

@@ -2,6 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads catalogs and source files")]
 
 use crate::sources::product_files;
+use conclave_test_support::repo;
 use conclave_text::catalog::{NAMES, variables};
 use fluent_syntax::ast::Entry;
 use proc_macro2::{TokenStream, TokenTree};
@@ -41,8 +42,7 @@ const COMPUTED_PREFIXES: &[&str] = &[
 ];
 
 fn list_dir(dir: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(dir).unwrap_or_else(|error| panic!("{}: {error}", dir.display()));
-    entries.map(|entry| entry.expect("a directory entry").path()).collect()
+    repo::entries(dir).map(|entry| dir.join(entry.file_name())).collect()
 }
 
 /// The variables of each message in one catalog, by id.

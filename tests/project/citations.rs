@@ -6,6 +6,7 @@ use conclave_learn::interview::{parse_card, parse_index, parse_trade_offs};
 use conclave_learn::lesson::{self, parse_lesson};
 use conclave_learn::real_systems::{self, parse_system};
 use conclave_learn::{link_citations, parse_incidents, split_links};
+use conclave_test_support::repo;
 use conclave_text::messages::CITATION_URLS;
 use std::fs;
 
@@ -201,9 +202,9 @@ fn other_texts() -> Vec<NamedText> {
 
 /// The captions shown during playback, which cannot contain links.
 fn captions() -> Vec<NamedText> {
-    let dirs = ["interview", "lessons", "wild"].map(|dir| fs::read_dir(format!("assets/{dir}")).expect("a directory"));
+    let dirs = ["interview", "lessons", "wild"].map(|dir| repo::entries(format!("assets/{dir}")));
     let mut texts = Vec::new();
-    for entry in dirs.into_iter().flatten().flatten() {
+    for entry in dirs.into_iter().flatten() {
         let text = fs::read_to_string(entry.path()).expect("a text");
         let lines = text.lines().filter(|line| line.trim_start().starts_with("\"caption\": "));
         texts.extend(named_texts(&entry.path().display().to_string(), lines.map(str::to_owned)));
@@ -263,7 +264,7 @@ fn mock_interviews_link_only_to_existing_cards() {
 #[test]
 fn published_lab_numbers_link_to_their_papers() {
     let mut seen = 0;
-    for entry in fs::read_dir("assets/lab").expect("a directory").flatten() {
+    for entry in repo::entries("assets/lab") {
         let text = fs::read_to_string(entry.path()).expect("an experiment");
         let Ok(experiment) = parse_experiment(&text) else { continue };
         for source in experiment.display.references.into_iter().map(|reference| reference.source) {

@@ -1,6 +1,7 @@
 //! Sentences in the catalogs and lessons stay short enough to read on screen.
 #![allow(clippy::disallowed_methods, reason = "reads catalogs and content files")]
 
+use conclave_test_support::repo;
 use serde_json::Value;
 use std::fs;
 
@@ -33,8 +34,7 @@ fn strings(json: &Value) -> Vec<&str> {
 }
 
 fn read_files(dir: &str) -> impl Iterator<Item = String> + use<> {
-    let entries = fs::read_dir(dir).expect("a directory").flatten();
-    entries.map(|entry| fs::read_to_string(entry.path()).expect("a text file"))
+    repo::entries(dir).map(|entry| fs::read_to_string(entry.path()).expect("a text file"))
 }
 
 #[test]

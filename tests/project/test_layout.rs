@@ -2,6 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads the manifests")]
 
 use crate::sources::{code_lines, rust_files};
+use conclave_test_support::repo;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -18,8 +19,8 @@ fn the_web_app_has_no_unit_tests() {
 /// Each test target costs a compile, even if it is empty.
 #[test]
 fn crates_build_unit_tests_and_doctests_only_if_they_have_some() {
-    for entry in fs::read_dir("crates").expect("the directory") {
-        let dir = entry.expect("a directory entry").path();
+    for entry in repo::entries("crates") {
+        let dir = entry.path();
         let manifest = fs::read_to_string(dir.join("Cargo.toml")).expect("a manifest");
         let is_built = |target: &str| !manifest.contains(&format!("\n{target} = false\n"));
         let has_unit_tests = !files_with_tests(dir.join("src")).is_empty();

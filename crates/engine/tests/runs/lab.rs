@@ -85,9 +85,8 @@ fn csv_rows_round_trip() {
 
 #[test]
 fn every_builtin_experiment_runs() {
-    let files = std::fs::read_dir(repo::path("assets/lab")).expect("the directory");
     let mut count = 0;
-    for file in files.flatten() {
+    for file in repo::entries("assets/lab") {
         let name = file.file_name().to_string_lossy().trim_end_matches(".json").to_owned();
         let experiment = load_experiment(&name);
         let samples = run_batch(&experiment, 1, 2);

@@ -139,7 +139,7 @@ fn the_standby_button_tells_the_truth_whenever_it_is_pressed() {
 fn the_index_lists_every_file_and_each_has_claims() {
     let ids: Vec<String> = serde_json::from_str(&repo::read("assets/figures/index.json")).expect("a list");
     assert_eq!(ids, GALLERY.map(|(id, _)| id));
-    let files = std::fs::read_dir(repo::path("assets/figures")).expect("the directory").count();
+    let files = repo::entries("assets/figures").count();
     assert_eq!(files, ids.len() + 1);
 }
 

@@ -149,9 +149,8 @@ pub fn to_strings(texts: &[&str]) -> Vec<String> {
 }
 
 pub fn load_fixture(directory: &str) -> Logs {
-    let entries = fs::read_dir(repo::path(&format!("tests/golden/logs/{directory}"))).expect("a log directory");
+    let entries = repo::entries(format!("tests/golden/logs/{directory}"));
     let mut logs: Logs = entries
-        .flatten()
         .map(|entry| {
             let name = entry.file_name().into_string().expect("a name");
             (name, fs::read_to_string(entry.path()).expect("UTF-8"))

@@ -231,8 +231,8 @@ fn collect_runs<'a>(json: &'a Value, runs: &mut Vec<&'a Value>) {
 /// The objects that have a `run` in the content files of `folder`, each with the path of its file.
 fn content_runs(folder: &str) -> Vec<(String, Value)> {
     let mut found = Vec::new();
-    for entry in std::fs::read_dir(repo::path(folder)).expect(folder) {
-        let file = format!("{folder}/{}", entry.expect("a file").file_name().to_string_lossy());
+    for entry in repo::entries(folder) {
+        let file = format!("{folder}/{}", entry.file_name().to_string_lossy());
         let (json, mut runs) = (serde_json::from_str(&repo::read(&file)).expect("JSON"), Vec::new());
         collect_runs(&json, &mut runs);
         found.extend(runs.into_iter().map(|run| (file.clone(), run.clone())));

@@ -8,7 +8,7 @@ use std::fs;
 const STEP_DOWN: &str = "10:00:00.0 raft: A1 stepped down to follower since quorum is not active";
 
 fn load_recording(name: &str) -> Logs {
-    let entries = fs::read_dir(repo::path(&format!("tests/golden/recordings/{name}"))).expect("a recording").flatten();
+    let entries = repo::entries(format!("tests/golden/recordings/{name}"));
     let read = |entry: fs::DirEntry| {
         (entry.file_name().to_string_lossy().into(), fs::read_to_string(entry.path()).expect("UTF-8"))
     };

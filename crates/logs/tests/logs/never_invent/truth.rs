@@ -2,6 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads the recordings")]
 
 use crate::recorded::Logs;
+use conclave_test_support::repo;
 use flate2::read::GzDecoder;
 use serde::Deserialize;
 use serde_json::Value;
@@ -256,12 +257,7 @@ impl Truth {
 
 /// Loads each `NAME.json` in `directory` together with the logs in `NAME/`.
 pub fn load_recordings(directory: &Path) -> Vec<Recording> {
-    let list = |directory: &Path| {
-        let mut paths: Vec<_> =
-            fs::read_dir(directory).expect("a directory").flatten().map(|entry| entry.path()).collect();
-        paths.sort();
-        paths
-    };
+    let list = |directory: &Path| repo::entries(directory).map(|entry| entry.path()).collect::<Vec<_>>();
     let name_of = |path: &Path| path.file_name().and_then(|name| name.to_str()).expect("a name").to_owned();
     let read_log = |path: &Path| match name_of(path).strip_suffix(".gz") {
         Some(name) => {
