@@ -15,15 +15,23 @@ jobs:
         include:
           - { name: ci, command: .ci/run }
           - { name: packaging, command: make test-packaging }
-    runs-on: ubuntu-24.04
+          - { name: macos, command: make test, os: macos-15 }
+          - { name: stable-rust, command: make test, rust: stable, node: latest }
+          - { name: oldest-node, command: make test, node: 20.12.0 }
+    runs-on: ${{ matrix.os || 'ubuntu-24.04' }}
     timeout-minutes: 90
     env:
       CARGO_INCREMENTAL: 0
-      # Ubuntu's AppArmor policy allows the sandbox of the preinstalled Chrome, but not that of the preinstalled Chromium.
-      CHROMIUM: google-chrome
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/toolchain
+        with:
+          rust: ${{ matrix.rust }}
+          node: ${{ matrix.node }}
+      # Ubuntu's AppArmor policy allows the sandbox of the preinstalled Chrome, but not that of the preinstalled Chromium.
+      - name: Choose Chrome
+        if: runner.os == 'Linux'
+        run: echo CHROMIUM=google-chrome >> "$GITHUB_ENV"
       - name: Install WebKit
         if: matrix.name == 'ci'
         run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends webkit2gtk-driver xvfb

@@ -1,5 +1,10 @@
 name: Install the toolchain
-description: Installs the pinned versions of Rust and Node.js. A newer Clippy would fail the build with new warnings.
+description: Installs Rust and Node.js.
+inputs:
+  rust:
+    description: A Rust release or channel. The default is pinned, because a newer Clippy would report new warnings.
+  node:
+    description: A Node.js version. The default is a long-term support release.
 runs:
   using: composite
   steps:
@@ -7,11 +12,11 @@ runs:
     - name: Install Rust
       shell: bash
       env:
-        RUST_VERSION: 1.95.0
+        RUST_VERSION: ${{ inputs.rust || '1.95.0' }}
       run: |
         rustup toolchain install "$RUST_VERSION" --profile minimal --component clippy,rustfmt --no-self-update
         echo "RUSTUP_TOOLCHAIN=$RUST_VERSION" >> "$GITHUB_ENV"
     - uses: actions/setup-node@v5
       with:
-        node-version: 20
+        node-version: ${{ inputs.node || '24' }}
         package-manager-cache: false
