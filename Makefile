@@ -1,7 +1,7 @@
 # make serve          Build the web app, serve it at http://127.0.0.1:8080/ and rebuild on changes. PORT=9000 sets the port.
 # make test           Run the native tests, the script tests and the main user journeys in Chromium.
 # make test FULL=1    Also run the lints, the release build, all browser tests, the model checks, raft-rs and WASI, as CI does.
-# make test-packaging Test cargo install, make serve, Trunk and the real site generators.
+# make test-packaging Test cargo install, Trunk, the real site generators, and make serve and make test as a new user.
 # make test-release   Run everything that a plain `make test` leaves out.
 # make check          Run the lints and the native tests. `scripts/test.sh --help` lists all stages.
 # make show           Run one browser test in a visible window: make show TEST="part of its name"
@@ -15,6 +15,9 @@
 
 .PHONY: serve watch test test-packaging test-release check show golden build package bench bench-raft-rs compare-etcd
 .DEFAULT_GOAL := serve
+
+# Finds Rust in a shell that was opened before rustup installed it.
+export PATH := $(PATH):$(or $(CARGO_HOME),$(HOME)/.cargo)/bin
 
 serve watch:
 	@scripts/install.sh
@@ -63,4 +66,4 @@ bench: bench-raft-rs
 	@cargo bench -p conclave --no-default-features --target wasm32-wasip1 --bench engine
 
 bench-raft-rs:
-	@RUSTFLAGS="-C panic=abort" cargo bench --locked --manifest-path tests/raft-rs/Cargo.toml --target-dir target/raft-rs
+	@RUSTFLAGS="-C panic=abort" cargo bench --locked --manifest-path tests/raft-rs/Cargo.toml

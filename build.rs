@@ -11,6 +11,11 @@ fn main() -> io::Result<()> {
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
         println!("cargo:rustc-link-arg-bins=--emit-relocs");
     }
+    let is_web_app =
+        env::var_os("CARGO_FEATURE_UI").is_some() && env::var("TARGET").is_ok_and(|name| name.starts_with("wasm"));
+    if is_web_app && env::var_os("CARGO_CFG_ERASE_COMPONENTS").is_none() {
+        println!("cargo:warning=Add `--cfg erase_components` to RUSTFLAGS, or the web app will be much larger.");
+    }
     if env::var_os("CARGO_FEATURE_CLI").is_some() {
         write_file_list("exercises", ".en.json")?;
         write_file_list("lab", ".json")?;

@@ -1,10 +1,10 @@
 // What the page costs while five nodes play at the default speed: node scripts/bench-page.mjs [seconds] [--heap MINUTES]
 // Prints frames per second, main-thread time per second, heap, and how long a click takes to show; with --heap also how
 // the heaps grow over so many minutes of playing, minute by minute.
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { chromium } from "playwright-core";
+import { chromiumOptions } from "./chromium.mjs";
 import { serve } from "./static_server.mjs";
 
 process.chdir(join(import.meta.dirname, ".."));
@@ -13,8 +13,7 @@ const SECONDS = Number(positionals[0] ?? 20);
 const MINUTES = Number(options.heap ?? 0);
 const server = await serve(process.env.DIST ?? "dist", { base: "/" });
 const browser = await chromium.launch({
-  executablePath: execFileSync("scripts/chromium.sh", { encoding: "utf8" }).trim(),
-  chromiumSandbox: process.getuid?.() !== 0,
+  ...chromiumOptions(),
   args: ["--disable-gpu", "--js-flags=--expose-gc"],
 });
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });

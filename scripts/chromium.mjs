@@ -1,13 +1,14 @@
 // How the tests and benchmarks launch the system's Chromium.
-import { execFileSync } from "node:child_process";
-import { join } from "node:path";
+import { findChromium } from "./find-program.mjs";
 
 /** @returns {import("@playwright/test").LaunchOptions} */
 export function chromiumOptions() {
+  const executablePath = findChromium();
+  if (!executablePath) throw new Error("Install Chrome, Chromium or Edge, or set CHROMIUM to its path.");
   return {
-    executablePath: execFileSync(join(import.meta.dirname, "chromium.sh"), { encoding: "utf8" }).trim(),
-    // Chromium refuses to start as root with the sandbox on. Playwright passes --no-sandbox unless this is true.
-    chromiumSandbox: process.getuid?.() !== 0,
+    executablePath,
+    // The sandbox can't start as root, or in most containers. Playwright passes --no-sandbox unless this is true.
+    chromiumSandbox: process.getuid?.() !== 0 && process.env.CHROMIUM_SANDBOX !== "0",
     args: [
       "--disable-gpu",
       "--disable-quic",

@@ -11,7 +11,7 @@ printf '\n> Installing the site generators into %s.\n' $sites
 mkdir -p $sites
 rm -f $sites/installed-lock.json
 cp tests/sites/package.json tests/sites/package-lock.json $sites/
-if ! (cd $sites && npm ci --no-audit --no-fund --ignore-scripts --loglevel=error); then
+if ! (cd $sites && npm ci --include=dev --no-audit --no-fund --ignore-scripts --loglevel=error); then
   printf '\nCould not install the site generators. Check your network connection, and run this again.\n' >&2
   exit 1
 fi

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# Installs actionlint and, when run as root on Debian or Ubuntu, ShellCheck, Firefox and WebKit. A stage whose tool is
-# missing is reported as skipped.
+# Installs actionlint and, when run as root on Debian or Ubuntu, ShellCheck, Firefox and WebKit.
 set -euo pipefail
 # shellcheck source=scripts/path.sh
 . "$(dirname "$0")/path.sh"
@@ -20,4 +19,4 @@ if [ "$(id -u)" = 0 ] && have apt-get; then
   export DEBIAN_FRONTEND=noninteractive
   if apt-get update -q && apt-get install -y -q --no-install-recommends "${packages[@]}"; then exit 0; fi
 fi
-printf '\n> Some stages will be skipped. To run them on Debian: sudo apt-get install %s\n' "${packages[*]}"
+printf '\n> Some stages need tools that may be missing. To install them on Debian: sudo apt-get install %s\n' "${packages[*]}"

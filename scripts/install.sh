@@ -9,8 +9,12 @@ fail() { printf '\n%s\n' "$*" >&2; exit 1; }
 have() { command -v "$1" >/dev/null 2>&1; }
 
 have cargo || fail "Rust is not installed. Install it from https://rustup.rs, open a new shell, and run this again."
-have node || fail "Node.js is not installed. Install version 20 or newer from https://nodejs.org, and run this again."
-[ "$(node -p 'parseInt(process.versions.node)')" -ge 20 ] || fail "Node.js $(node --version) is too old. Install version 20 or newer."
+have cc || fail "A C compiler is not installed. Install one (Debian: sudo apt-get install build-essential, macOS: xcode-select --install), and run this again."
+have node || fail "Node.js is not installed. Install the LTS release from https://nodejs.org, and run this again."
+case $(node --version) in
+  v?.* | v1?.* | v20.?.* | v20.1[01].* | v21.*)
+    fail "Node.js $(node --version) is not supported. Conclave needs 20.12, 22 or newer. Install the LTS release from https://nodejs.org, and run this again." ;;
+esac
 
 target() {
   [ ! -d "$(rustc --print target-libdir --target "$1")" ] || return 0
@@ -25,18 +29,19 @@ have npm || fail "npm is not installed. Install Node.js, which includes it, from
 if [ ! node_modules/.package-lock.json -nt package-lock.json ]; then
   say "Installing npm dependencies."
   # The script of this package itself is for those who install it from git.
-  npm ci --no-audit --no-fund --ignore-scripts || fail "npm ci failed. Check your network connection, remove node_modules, and run this again."
+  npm ci --include=dev --no-audit --no-fund --ignore-scripts || fail "npm ci failed. Check your network connection, remove node_modules, and run this again."
 fi
 case "${1-}" in wasi | full | release) target wasm32-wasip1 ;; esac
 case "${1-}" in tests | full | packaging | release) ;; *) exit 0 ;; esac
-if ! scripts/chromium.sh >/dev/null; then
+chromium=$(node scripts/print-chromium.mjs)
+if [ -z "$chromium" ]; then
   if [ -f /etc/debian_version ] && [ "$(id -u)" = 0 ] && have apt-get; then
     say "Installing Chromium with apt-get (about 100 MB)."
     export DEBIAN_FRONTEND=noninteractive
     { apt-get update -q && apt-get install -y -q --no-install-recommends chromium fonts-dejavu-core; } ||
       fail "Could not install Chromium. Install Chromium or Chrome, or set CHROMIUM to its path, and run this again."
   else
-    fail "The browser tests need Chromium or Chrome. Install one (Debian: sudo apt-get install chromium), or set CHROMIUM to its path, and run this again."
+    fail "The browser tests need Chrome, Chromium or Edge. Install one (Debian: sudo apt-get install chromium), or set CHROMIUM to its path, and run this again."
   fi
 fi
 

@@ -1,12 +1,15 @@
 // Builds the development site, serves it, and rebuilds what each edit affects: make serve
 // `--build` builds the whole site and exits. `--build-app` leaves out the static pages and the search index.
 import { existsSync } from "node:fs";
+import { constants } from "node:os";
 import { join } from "node:path";
 import { DevSite, SITE } from "./dev/dev-site.mjs";
 import { watchSources } from "./dev/watcher.mjs";
 import { listen } from "./static_server.mjs";
 
 process.chdir(join(import.meta.dirname, ".."));
+// Exiting stops the running build commands, which the default handler would leave behind.
+process.once("SIGTERM", () => process.exit(128 + constants.signals.SIGTERM));
 const site = new DevSite();
 const buildsOnce = process.argv.includes("--build") || process.argv.includes("--build-app");
 /** @type {string[]} */

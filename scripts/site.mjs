@@ -1,11 +1,12 @@
 // Completes a built site for every language: node scripts/site.mjs FOLDER. The development, release and Trunk builds all end here.
 // English is at the root and every other language in a subfolder such as de/. All of them load the same WebAssembly module.
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { visibleNames } from "./project-files.mjs";
 import { chunk } from "./build/chunk-table.mjs";
+import { writeHashedFolder } from "./build/digest.mjs";
 import { writeElement } from "./build/element.mjs";
 import { writeGallery } from "./build/gallery.mjs";
 import { LOCALES, SOURCE_LANGUAGE, catalog, catalogNames, languages, pageText, translate } from "./locales.mjs";
@@ -85,7 +86,7 @@ function localize(folder, language, locales, modules) {
 function writeContent(folder, language, locales) {
   for (const kind of CONTENT) {
     mkdirSync(join(folder, kind), { recursive: true });
-    for (const file of readdirSync(join(ASSETS, kind))) {
+    for (const file of visibleNames(join(ASSETS, kind))) {
       const name = file.replace(".en.", ".");
       const english = readFileSync(join(ASSETS, kind, file), "utf8");
       const overlay = join(locales, language, "content", kind, name);
@@ -106,14 +107,12 @@ function writeContent(folder, language, locales) {
  */
 function writeCatalogs(folder, language, locales, modules) {
   const names = catalogNames().filter((name) => name !== "page");
-  const sources = names.map((name) => catalog(language, name, locales));
-  const path = `catalogs/${language}/${createHash("sha256").update(sources.join("") + modules).digest("hex").slice(0, 16)}`;
-  mkdirSync(join(folder, path), { recursive: true });
-  names.forEach((name, index) => writeFileSync(join(folder, path, `${name}.txt`), sources[index]));
-  writeFileSync(join(folder, path, "modules.txt"), modules);
-  // For assets/offline.js, which packs all of them into one file.
-  writeFileSync(join(folder, path, "index.json"), JSON.stringify(names));
-  return path;
+  return writeHashedFolder(folder, `catalogs/${language}`, {
+    ...Object.fromEntries(names.map((name) => [`${name}.txt`, catalog(language, name, locales)])),
+    "modules.txt": modules,
+    // For assets/offline.js, which packs all of them into one file.
+    "index.json": JSON.stringify(names),
+  });
 }
 
 /**

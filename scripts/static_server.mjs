@@ -1,7 +1,7 @@
 // Serves one folder at one path of 127.0.0.1 and nothing else. By hand: node scripts/static_server.mjs FOLDER
 import { createServer } from "node:http";
 import { readFile, stat } from "node:fs/promises";
-import { extname, join, normalize, sep } from "node:path";
+import { extname, join, resolve, sep } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
@@ -36,9 +36,16 @@ export function serve(folder, { base = "/", port = 0, cache = "no-cache", isInco
     const file = fileFor(folder, base, request.url);
     const read = () => file && readFile(file).catch(() => null);
     let body = await read();
-    for (let isWaiting = file && isIncomplete(); !body && isWaiting; body = await read()) {
+    const isDirectory = async () => file && (await stat(join(file, "index.html")).catch(() => null));
+    for (let isWaiting = file && isIncomplete(); !body && isWaiting && !(await isDirectory()); body = await read()) {
       await sleep(200);
       isWaiting = isIncomplete();
+    }
+    if (!body && (await isDirectory())) {
+      // The page's relative links need the trailing slash.
+      const { pathname, search } = new URL(request.url, "http://localhost");
+      response.writeHead(302, { location: `./${pathname.split("/").at(-1)}/${search}` }).end();
+      return;
     }
     if (!body) {
       response.writeHead(404, { "content-type": "text/plain" }).end("File not found.\n");
@@ -80,14 +87,15 @@ function fileFor(folder, base, address) {
   if (!path.startsWith(base)) return null;
   path = path.slice(base.length);
   if (path === "" || path.endsWith("/")) path += "index.html";
-  const file = normalize(join(folder, path));
-  return file.startsWith(normalize(folder) + sep) ? file : null;
+  const file = join(resolve(folder), path);
+  return file.startsWith(join(resolve(folder), sep)) ? file : null;
 }
 
 /** Serves a folder to whoever started this, and says where. Without a port of their choice it takes 8080, or any free one. */
 export async function listen(folder, port = process.env.PORT, options = {}) {
-  if (port && !/^\d{1,5}$/.test(port)) fail(`"${port}" is not a valid port. Use a number such as 9000.`);
+  if (port && (!/^\d{1,5}$/.test(port) || Number(port) > 65535)) fail(`"${port}" is not a valid port. Use a number such as 9000.`);
   const taken = (error) => {
+    if (error.code === "EACCES") fail(`You don't have permission to use port ${error.port}. Choose one above 1023.`);
     if (error.code !== "EADDRINUSE") throw error;
     return port ? fail(`Port ${port} is already in use. Choose another one.`) : serve(folder, options);
   };
@@ -100,4 +108,4 @@ function fail(why) {
   process.exit(1);
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) await listen(process.argv[2] ?? "dist");
+if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) await listen(process.argv[2] ?? "dist");

@@ -6,4 +6,4 @@ import { WASI } from "node:wasi";
 const [program, ...words] = process.argv.slice(2);
 const wasi = new WASI({ version: "preview1", args: [program, ...words] });
 const module = await WebAssembly.compile(await readFile(program));
-wasi.start(await WebAssembly.instantiate(module, wasi.getImportObject()));
+process.exitCode = wasi.start(await WebAssembly.instantiate(module, wasi.getImportObject()));

@@ -1,34 +1,41 @@
 // Compiles and runs the WebAssembly post-processor in .tools.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { cargoBuild, cargoBuildSync, separateDirectory } from "../cargo.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
-const TARGET = join(ROOT, "target/module-tool");
-const SPLIT_MARKER = join(TARGET, "can-split");
+const SPLIT_MARKER = join(ROOT, "target/tool-can-split");
 
-export const TOOL = join(TARGET, "debug/conclave-module");
+/** @type {string | undefined} */
+let executable;
 
 /**
  * Adds the `split` and `merge` commands, which only the release build needs. They stay on from then on, so that another
  * build can't replace the tool while the release build uses it.
  */
 export function enableSplitting() {
-  mkdirSync(TARGET, { recursive: true });
+  mkdirSync(dirname(SPLIT_MARKER), { recursive: true });
   writeFileSync(SPLIT_MARKER, "");
 }
 
-/** The Cargo arguments that compile the tool. */
-export function compileToolArgs() {
-  const paths = ["--manifest-path", join(ROOT, ".tools/Cargo.toml"), "--target-dir", TARGET];
-  return ["build", "--quiet", "--locked", ...paths, ...(existsSync(SPLIT_MARKER) ? ["--features", "split"] : [])];
+/** @returns {import("../cargo.mjs").Build} */
+function toolBuild() {
+  const features = existsSync(SPLIT_MARKER) ? ["--features", "split"] : [];
+  return {
+    args: ["--quiet", "--manifest-path", join(ROOT, ".tools/Cargo.toml"), ...features],
+    env: separateDirectory("module-tool"),
+  };
 }
 
-let isCompiled = false;
+/** @returns {Promise<string>} The tool's path. */
+export async function compileTool() {
+  ({ executable } = await cargoBuild("Compiling the build tool", toolBuild()));
+  return executable;
+}
 
 /** @param {string[]} args See .tools/src/main.rs. */
 export function runTool(...args) {
-  if (!isCompiled) execFileSync("cargo", compileToolArgs(), { stdio: ["ignore", "ignore", "inherit"] });
-  isCompiled = true;
-  execFileSync(TOOL, args, { stdio: ["ignore", "ignore", "inherit"] });
+  executable ??= cargoBuildSync(toolBuild()).executable;
+  execFileSync(executable, args, { stdio: ["ignore", "ignore", "inherit"] });
 }

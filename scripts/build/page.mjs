@@ -1,18 +1,10 @@
 // Writes index.html and the assets that it names. It understands the `data-trunk` links, so that Trunk can build the same page.
-import { createHash } from "node:crypto";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, extname, join } from "node:path";
+import { digest } from "./digest.mjs";
 import { bundleStyles } from "./styles.mjs";
 
 const TRUNK_LINK = /<link data-trunk ([^>]*)>\n?/g;
-
-/**
- * @param {Uint8Array} module
- * @returns {string} The stem of the program's files. It changes with the module, so files of two builds never meet.
- */
-export function programName(module) {
-  return `conclave-${digest(module)}`;
-}
 
 /**
  * Replaces `folder` with the page, for scripts/site.mjs to complete.
@@ -77,9 +69,4 @@ export function writeHashed(folder, name, content) {
   const file = `${basename(name, extname(name))}-${digest(content)}${extname(name)}`;
   writeFileSync(join(folder, file), content);
   return `./${file}`;
-}
-
-/** @param {string | Uint8Array} content */
-function digest(content) {
-  return createHash("sha256").update(content).digest("hex").slice(0, 16);
 }

@@ -5,9 +5,12 @@ import { build } from "esbuild";
 import { minify } from "terser";
 import { unloadedCatalogs } from "./chunk-catalogs.mjs";
 import { chunk } from "./chunk-table.mjs";
+import { PROGRAM_PLACEHOLDER } from "./digest.mjs";
 import { runTool } from "./module-tool.mjs";
 import { optimize, removeExports, renameImports } from "./optimize.mjs";
 import { EMBED_PACKS, fileOf } from "./packs.mjs";
+
+/** @import { Files } from "./digest.mjs" */
 
 const WORK = resolve("target/split");
 /** Binaryen is slow, so it runs only on what Play pages and embeds load without any interaction. */
@@ -19,30 +22,27 @@ const STREAM_EXPORT = /^(__wbg_)?intounderlying/;
 
 /**
  * @param {string} compiled The compiler's output.
- * @param {string} folder
- * @param {string} program The stem of the file names.
- * @returns {Promise<Record<string, string[]>>} The files that each chunk loads, without stem or extension.
+ * @returns {Promise<{ files: Files, filesByChunk: Record<string, string[]> }>} The files for `writeProgram`, and
+ *   those that each chunk loads, without stem or extension.
  */
-export async function writeProgram(compiled, folder, program) {
+export async function splitProgram(compiled) {
   rmSync(WORK, { recursive: true, force: true });
   mkdirSync(WORK, { recursive: true });
   runTool("split", compiled, WORK);
   runTool("bind", join(WORK, "main.wasm"), WORK, "main");
 
   const pieces = readPieces();
-  const filesByChunk = writeChunks(pieces, folder, program);
-  const { code, shortNames } = await bundleScript(filesByChunk, program);
+  const filesByChunk = listChunkFiles(pieces);
+  const { code, shortNames } = await bundleScript(filesByChunk);
   const main = optimize(readFileSync(join(WORK, "main_bg.wasm")), (module) => {
     renameImports(module, (_, name) => shortNames[`$${name}`] ?? name);
     removeExports(module, (name) => STREAM_EXPORT.test(name));
   });
-  writeFileSync(join(folder, `${program}.js`), code);
-  writeFileSync(join(folder, `${program}_bg.wasm`), main);
 
   const modules = pieces.map(({ users, path }) => ({ users, module: readFileSync(path) }));
   const problems = unloadedCatalogs([{ users: ["startup"], module: Buffer.from(main) }, ...modules]);
   if (problems.length > 0) throw new Error(`assets/chunks.txt is out of date:\n${problems.join("\n")}`);
-  return filesByChunk;
+  return { files: { ".js": code, "_bg.wasm": main, ...mergePieces(pieces) }, filesByChunk };
 }
 
 /** @returns {Record<string, string[]>} The ids of each chunk's pieces. */
@@ -64,18 +64,26 @@ function readPieces() {
 
 /**
  * @param {ReturnType<typeof readPieces>} pieces
- * @param {string} folder
- * @param {string} program
- * @returns {Record<string, string[]>}
+ * @returns {Files}
  */
-function writeChunks(pieces, folder, program) {
+function mergePieces(pieces) {
+  /** @type {Files} */
+  const files = {};
+  const output = join(WORK, "merged.wasm");
   for (const file of new Set(pieces.map(fileOf))) {
-    const output = join(folder, `${program}-${file}.wasm`);
     const contents = pieces.filter((piece) => fileOf(piece) === file);
     runTool("merge", output, ...contents.map(({ path }) => path));
     const isOptimized = contents.some(({ users }) => users.some((user) => OPTIMIZED_PACKS.includes(chunk(user).pack)));
-    if (isOptimized) writeFileSync(output, optimize(readFileSync(output)));
+    files[`-${file}.wasm`] = isOptimized ? optimize(readFileSync(output)) : readFileSync(output);
   }
+  return files;
+}
+
+/**
+ * @param {ReturnType<typeof readPieces>} pieces
+ * @returns {Record<string, string[]>}
+ */
+function listChunkFiles(pieces) {
   const filesOf = (/** @type {string} */ name) => pieces.filter(({ users }) => users.includes(name)).map(fileOf);
   return Object.fromEntries(Object.keys(readChunkGraph()).map((name) => [name, [...new Set(filesOf(name))]]));
 }
@@ -84,13 +92,12 @@ function writeChunks(pieces, folder, program) {
  * Bundles wasm-bindgen's script with the chunk loader, which replaces the splitter's own.
  *
  * @param {Record<string, string[]>} filesByChunk
- * @param {string} program
  */
-async function bundleScript(filesByChunk, program) {
+async function bundleScript(filesByChunk) {
   const loader = [
     `import { createLoader } from ${JSON.stringify(join(import.meta.dirname, "chunk-loader.mjs"))};`,
     `import { initSync } from "./main.js";`,
-    `const loader = createLoader(initSync, "${program}");`,
+    `const loader = createLoader(initSync, "${PROGRAM_PLACEHOLDER}");`,
     ...Object.entries(filesByChunk).map(
       ([name, files]) => `export const __wasm_split_load_${name} = loader(${JSON.stringify(files)});`,
     ),

@@ -1,73 +1,63 @@
 // Builds the optimized web app into dist/, unless it is up to date, and prints its size: make build
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { homedir } from "node:os";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { minify } from "terser";
+import { dependencyFolders } from "../cargo.mjs";
 import { pageOptions, writeStaticPages } from "../pages/index.mjs";
+import { projectFiles } from "../project-files.mjs";
 import { completeSite } from "../site.mjs";
 import { writeSearchIndexes } from "../site_search/write.mjs";
-import { compileToolArgs, enableSplitting } from "./module-tool.mjs";
-import { programName, writePage } from "./page.mjs";
+import { digestFiles, programName, writeProgram } from "./digest.mjs";
+import { compileTool, enableSplitting } from "./module-tool.mjs";
+import { writePage } from "./page.mjs";
 import { CHUNK_FILES, printSizes } from "./size.mjs";
+import { WEB_TARGET, compileWebApp } from "./web-app.mjs";
 
 const DIST = "dist";
-const TARGET = "wasm32-unknown-unknown";
-/** Its modification time is the start of the last finished build, and its content is that build's options. */
+/** Holds the inputs of the last finished build. */
 const STAMP = "target/built";
-const OPTIONS = JSON.stringify(pageOptions());
 const SOURCES = [
-  "src crates/*/src crates/custom/samples crates/*/Cargo.toml Cargo.toml Cargo.lock build.rs .cargo",
-  "locales style assets guide npm docs/protocols index.html scripts .tools/src .tools/Cargo.toml package-lock.json",
-].join(" ");
+  /^(src|crates\/[^/]+\/(?!tests)\w+|\.cargo|\.tools|locales|style|assets|guide|npm|docs\/protocols|scripts)\//,
+  /(^|\/)Cargo\.(toml|lock)$|^(build\.rs|index\.html|package-lock\.json)$/,
+];
 const MINIFIED_SCRIPTS = ["boot.js", "rescue.js"];
 
-function isUpToDate() {
-  if (![join(DIST, "index.html"), STAMP, CHUNK_FILES].every(existsSync)) return false;
-  if (readFileSync(STAMP, "utf8") !== OPTIONS) return false;
-  return execFileSync("sh", ["-c", `find ${SOURCES} -newer ${STAMP} -print -quit`], { encoding: "utf8" }) === "";
+/** @returns {string} The build's options, and a hash of its sources. */
+function describeInputs() {
+  const sources = projectFiles().filter((file) => SOURCES.some((pattern) => pattern.test(file)));
+  return JSON.stringify({
+    pages: pageOptions(),
+    flags: Object.entries(process.env).filter(([name]) => name.endsWith("RUSTFLAGS")),
+    sources: digestFiles(Object.fromEntries(sources.map((file) => [file, readFileSync(file)]))),
+  });
 }
 
-/**
- * @param {string[]} args
- * @param {Record<string, string>} [env]
- */
-async function cargo(args, env) {
-  const [status] = await once(spawn("cargo", args, { stdio: "inherit", env: { ...process.env, ...env } }), "exit");
-  if (status !== 0) throw new Error(`cargo ${args[0]} failed. See the output above.`);
+/** @param {string} inputs */
+function isUpToDate(inputs) {
+  return [join(DIST, "index.html"), STAMP, CHUNK_FILES].every(existsSync) && readFileSync(STAMP, "utf8") === inputs;
 }
 
+/** @returns {Promise<string>} The path of the WebAssembly module. */
 async function compile() {
   enableSplitting();
-  await cargo(["fetch", "--locked", "--target", TARGET]);
   // Panic messages name a dependency's files without the builder's home directory.
-  const registries = join(process.env.CARGO_HOME ?? join(homedir(), ".cargo"), "registry/src");
-  const folders = existsSync(registries) ? readdirSync(registries) : [];
-  const remaps = folders.map((folder) => `--remap-path-prefix=${join(registries, folder)}/=`);
-  const flags = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
-  const app = "build --locked -p conclave --bin conclave --profile page --no-default-features --features split";
+  const rustFlags = dependencyFolders(WEB_TARGET).map((folder) => `--remap-path-prefix=${folder}/=`);
   // The app's last crate compiles on one core, so the tool is compiled meanwhile.
-  await Promise.all([
-    cargo([...app.split(" "), "--target", TARGET], {
-      [flags]: ` ${[process.env[flags] ?? [], remaps].flat().join(" ")}`,
-    }),
-    cargo(compileToolArgs()),
-  ]);
-  return `target/${TARGET}/page/conclave.wasm`;
+  const [app] = await Promise.all([compileWebApp({ profile: "page", feature: "split", rustFlags }), compileTool()]);
+  return app.executable;
 }
 
-async function build() {
+/** @param {string} inputs */
+async function build(inputs) {
   console.log("\n> Building the release with link-time optimization. This takes several minutes.");
-  mkdirSync("target", { recursive: true });
   rmSync(STAMP, { force: true });
-  writeFileSync(`${STAMP}.new`, OPTIONS);
   const compiled = await compile();
-  const program = programName(readFileSync(compiled));
-  writePage(DIST, program);
   // Binaryen takes seconds to load.
-  const { writeProgram } = await import("./program.mjs");
-  writeFileSync(CHUNK_FILES, JSON.stringify(await writeProgram(compiled, DIST, program)));
+  const { splitProgram } = await import("./program.mjs");
+  const { files, filesByChunk } = await splitProgram(compiled);
+  writePage(DIST, programName(files));
+  writeProgram(DIST, files);
+  writeFileSync(CHUNK_FILES, JSON.stringify(filesByChunk));
   for (const script of MINIFIED_SCRIPTS) {
     const { code = "" } = await minify(readFileSync(join(DIST, script), "utf8"));
     writeFileSync(join(DIST, script), code);
@@ -75,10 +65,11 @@ async function build() {
   completeSite(DIST);
   await writeSearchIndexes(DIST);
   await writeStaticPages(DIST);
-  renameSync(`${STAMP}.new`, STAMP);
+  writeFileSync(STAMP, inputs);
 }
 
 process.chdir(join(import.meta.dirname, "../.."));
-if (isUpToDate()) console.log("\n> The release build is up to date.");
-else await build();
+const inputs = describeInputs();
+if (isUpToDate(inputs)) console.log("\n> The release build is up to date.");
+else await build(inputs);
 printSizes(DIST);

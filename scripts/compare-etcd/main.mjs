@@ -2,8 +2,8 @@
 // Usage: node scripts/compare-etcd/main.mjs [PART OF A TITLE]. ETCD and CONCLAVE_CLI override the two programs.
 // The exit code is 0 if the outcomes match, 1 if there is an unexplained difference and 2 if the comparison couldn't be completed.
 import { execFileSync } from "node:child_process";
-import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { debugCli } from "../cargo.mjs";
 import { RealCluster } from "./real-cluster.mjs";
 import { SCENARIOS, runScenario } from "./scenarios.mjs";
 import { SimulatedCluster } from "./simulated-cluster.mjs";
@@ -11,7 +11,7 @@ import { SimulatedCluster } from "./simulated-cluster.mjs";
 /** @import { Scenario } from "./scenarios.mjs" */
 
 const ETCD = process.env.ETCD || "etcd";
-const CLI = process.env.CONCLAVE_CLI || join(import.meta.dirname, "../../target/debug/conclave-cli");
+const CLI = process.env.CONCLAVE_CLI || debugCli();
 /** The simulated outcome must be the same for each of these seeds. */
 const SEEDS = [1, 2, 3, 4, 5];
 /** The number of etcd clusters that run at once. They spend most of their time waiting for timeouts. */

@@ -1,10 +1,10 @@
 // Bundles the JavaScript modules that custom algorithms and the site search load on demand: node scripts/custom/bundle.mjs SITE
 // Writes them to SITE/custom/HASH, with QuickJS and the licenses of the bundled packages, and prints that folder.
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
+import { writeHashedFolder } from "../build/digest.mjs";
 import { meteredQuickJs } from "./meter.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -30,16 +30,11 @@ export async function writeModules(site) {
     outdir: "custom",
     write: false,
   });
-  const files = [
-    ...outputFiles.map(({ path, contents }) => ({ name: basename(path), contents })),
-    { name: "quickjs.wasm", contents: meteredQuickJs() },
-    { name: "LICENSES.txt", contents: licenses(Object.keys(metafile.inputs)) },
-  ];
-  const hash = files.reduce((sum, { contents }) => sum.update(contents), createHash("sha256"));
-  const folder = `custom/${hash.digest("hex").slice(0, 16)}`;
-  mkdirSync(join(site, folder), { recursive: true });
-  for (const { name, contents } of files) writeFileSync(join(site, folder, name), contents);
-  return folder;
+  return writeHashedFolder(site, "custom", {
+    ...Object.fromEntries(outputFiles.map(({ path, contents }) => [basename(path), contents])),
+    "quickjs.wasm": meteredQuickJs(),
+    "LICENSES.txt": licenses(Object.keys(metafile.inputs)),
+  });
 }
 
 /**

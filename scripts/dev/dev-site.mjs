@@ -1,7 +1,8 @@
 // Builds the development site in steps, and repeats only the steps that an edit affects.
 import { rmSync } from "node:fs";
-import { run } from "./command.mjs";
-import { buildProgram, compileTool, removeOtherPrograms } from "./program.mjs";
+import { compileTool } from "../build/module-tool.mjs";
+import { run } from "../command.mjs";
+import { buildProgram, removeOtherPrograms } from "./program.mjs";
 import { linkFiles, replaceSite } from "./replace-site.mjs";
 import { Task } from "./task.mjs";
 import { affectedSteps } from "./watcher.mjs";

@@ -1,6 +1,7 @@
 // The searchable passages of the guide, the glossary, the rule reference and the list of scenarios.
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { visibleNames } from "../project-files.mjs";
 import { SOURCE_LANGUAGE } from "../locales.mjs";
 import { guideSections } from "../pages/guide-source.mjs";
 
@@ -55,7 +56,7 @@ export function referencePassages(language, messages, guideQuestions) {
       })),
     ...idsOf(messages, /^glossary-(.+)-name$/).map(term),
     ...idsOf(messages, /^scenario-(.+)-title$/).map(scenario),
-    ...readdirSync(RULE_PAGES).flatMap((file) => rulePassages(file, language, messages)),
+    ...visibleNames(RULE_PAGES).flatMap((file) => rulePassages(file, language, messages)),
   ];
 }
 

@@ -1,5 +1,6 @@
 // Selects and runs test stages, counts their results and formats the summary.
 import { spawn } from "node:child_process";
+import { stripVTControlCharacters } from "node:util";
 
 /**
  * @typedef {object} Stage
@@ -7,16 +8,25 @@ import { spawn } from "node:child_process";
  * @property {"quick" | "full" | "packaging"} tier
  * @property {string} description
  * @property {string[][]} commands Each is a program and its arguments. All of them run, even if one fails.
- * @property {Record<string, string>} [env]
+ * @property {NodeJS.ProcessEnv} [env]
  * @property {boolean} [runsTests] Count the tests that the commands report. Otherwise each command counts as one check.
  * @property {string[]} [needs] Earlier stages that must pass first.
- * @property {string} [coveredBy] A stage that runs the same tests. A tier leaves this stage out if that one is selected.
  * @property {boolean} [background] Run alongside the following stages, until one of them needs this one.
- * @property {() => string | undefined} [skipReason] Returns why the stage can't run on this machine, if it can't.
+ * @property {() => string | undefined} [missingTool] Names a tool that the stage needs and this machine lacks.
+ * @property {boolean} [optional] A missing tool skips this stage even with `requireTools`.
+ */
+
+/**
+ * @typedef {object} Options
+ * @property {(text: string) => void} print
+ * @property {boolean} [requireTools] A missing tool fails its stage instead of skipping it.
  */
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
 /** @typedef {Counts & { name: string, seconds: number, notes: string[] }} Result */
+
+const skip = (/** @type {string} */ note) => ({ passed: 0, failed: 0, skipped: 1, notes: [note] });
+const failure = (/** @type {string} */ note) => ({ passed: 0, failed: 1, skipped: 0, notes: [note] });
 
 /**
  * Returns the named stages and tiers with their prerequisites, in the order of `stages`. `--release` stands for
@@ -35,10 +45,7 @@ export function selectStages(stages, names) {
     }
   };
   names.flatMap((name) => (name === "--release" ? ["--full", "--packaging"] : name)).forEach(select);
-  const named = stages.filter(({ name }) => names.includes(name)).flatMap(({ name, needs = [] }) => [name, ...needs]);
-  const isCovered = (/** @type {Stage} */ { name, coveredBy }) =>
-    !named.includes(name) && [...selected].some((other) => other.name === coveredBy);
-  return stages.filter((stage) => selected.has(stage) && !isCovered(stage));
+  return stages.filter((stage) => selected.has(stage));
 }
 
 /**
@@ -51,7 +58,10 @@ export function countTests(output) {
     [...output.matchAll(pattern)].reduce((total, match) => total + Number(match[1]), 0);
   return {
     passed: sum(/^test result: .*?(\d+) passed/gm) + sum(/^ℹ pass (\d+)$/gm) + sum(/^ {2}(\d+) passed/gm),
-    failed: sum(/^test result: .*?(\d+) failed/gm) + sum(/^ℹ (?:fail|cancelled) (\d+)$/gm) + sum(/^ {2}(\d+) (?:failed|interrupted)/gm),
+    failed:
+      sum(/^test result: .*?(\d+) failed/gm) +
+      sum(/^ℹ (?:fail|cancelled) (\d+)$/gm) +
+      sum(/^ {2}(\d+) (?:failed|interrupted)/gm),
     skipped: sum(/^test result: .*?(\d+) ignored/gm) + sum(/^ℹ skipped (\d+)$/gm) + sum(/^ {2}(\d+) skipped/gm),
   };
 }
@@ -72,20 +82,21 @@ function execute([program, ...args], env, print) {
       print(text);
     });
     child.on("error", (error) => print(`Could not run ${program}: ${error.message}\n`));
-    child.on("close", (code) => resolve({ ok: code === 0, output }));
+    child.on("close", (code) => resolve({ ok: code === 0, output: stripVTControlCharacters(output) }));
   });
 }
 
 /**
  * @param {Stage} stage
  * @param {Result[]} prerequisites
- * @param {(text: string) => void} print
+ * @param {Options} options
  * @returns {Promise<Counts & { notes: string[] }>}
  */
-async function runStage(stage, prerequisites, print) {
+async function runStage(stage, prerequisites, { print, requireTools }) {
   const blocker = prerequisites.find(({ passed, failed }) => failed > 0 || passed === 0);
-  const skipReason = blocker ? `${blocker.name} did not pass` : stage.skipReason?.();
-  if (skipReason) return { passed: 0, failed: 0, skipped: 1, notes: [skipReason] };
+  if (blocker) return skip(`${blocker.name} did not pass`);
+  const tool = stage.missingTool?.();
+  if (tool) return (requireTools && !stage.optional ? failure : skip)(`${tool} is not installed`);
 
   const total = { passed: 0, failed: 0, skipped: 0, notes: /** @type {string[]} */ ([]) };
   for (const command of stage.commands) {
@@ -107,13 +118,14 @@ async function runStage(stage, prerequisites, print) {
 /**
  * @param {Stage} stage
  * @param {Result[]} prerequisites
- * @param {(text: string) => void} print
+ * @param {Options} options
  * @returns {Promise<Result>}
  */
-async function runTimed(stage, prerequisites, print) {
+async function runTimed(stage, prerequisites, options) {
+  const { print } = options;
   print(`\n== ${stage.name}: ${stage.description}\n`);
   const start = performance.now();
-  const outcome = await runStage(stage, prerequisites, print);
+  const outcome = await runStage(stage, prerequisites, options).catch((error) => failure(error.message));
   const result = { ...outcome, name: stage.name, seconds: (performance.now() - start) / 1000 };
   print(`== ${stage.name}: ${status(result)} (${duration(result.seconds)})\n`);
   return result;
@@ -122,14 +134,14 @@ async function runTimed(stage, prerequisites, print) {
 /**
  * Starts the stages in order, continuing after failures.
  * @param {Stage[]} stages
- * @param {(text: string) => void} print
+ * @param {Options} options
  */
-export async function runStages(stages, print) {
+export async function runStages(stages, options) {
   /** @type {Map<string, Promise<Result>>} */
   const started = new Map();
   for (const stage of stages) {
     const needed = await Promise.all((stage.needs ?? []).flatMap((name) => started.get(name) ?? []));
-    const result = runTimed(stage, needed, print);
+    const result = runTimed(stage, needed, options);
     started.set(stage.name, result);
     if (!stage.background) await result;
   }
@@ -158,7 +170,14 @@ export function summary(results, seconds) {
   const total = { name: "total", seconds, passed: sum("passed"), failed: sum("failed"), skipped: sum("skipped") };
   const rows = [
     ["Stage", "Result", "Time", "Passed", "Failed", "Skipped"],
-    ...[...results, total].map((row) => [row.name, status(row), duration(row.seconds), row.passed, row.failed, row.skipped]),
+    ...[...results, total].map((row) => [
+      row.name,
+      status(row),
+      duration(row.seconds),
+      row.passed,
+      row.failed,
+      row.skipped,
+    ]),
   ];
   return [
     "",

@@ -2,7 +2,8 @@
 // It uses the compiler API because tsc would also report errors in the exempt scripts that a checked file imports.
 import { join } from "node:path";
 import ts from "typescript";
-import { ALGORITHM_FOLDERS, ROOT, lintedScripts } from "./files.mjs";
+import { ROOT } from "../project-files.mjs";
+import { ALGORITHM_FOLDERS, lintedScripts } from "./files.mjs";
 
 const files = lintedScripts()
   .javascript.filter((file) => !["tests/", ...ALGORITHM_FOLDERS].some((folder) => file.startsWith(folder)))

@@ -1,10 +1,10 @@
 // The <leader-election> element on different kinds of sites. The tests for mdBook and MkDocs use each example's own files
 // without the generator. tests/packaging/sites.spec.mjs runs the real generators.
-import { spawnSync } from "node:child_process";
 import { readFileSync, symlinkSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { findProgram } from "../../scripts/find-program.mjs";
 import { ElementHost } from "./pages/embed.mjs";
 import { envWithCli } from "./support/cli.mjs";
 import { EXAMPLES, SPLIT_VOTE, THREE_NODES, TYPO, copyExample } from "./support/sites.mjs";
@@ -146,7 +146,7 @@ conclave_fence.validator("conclave", {"opening": opening}, options, {}, md)
 print(pkgutil.resolve_name(sys.argv[1])(source, "conclave", "conclave", options, md))`;
 
 test("the MkDocs example's fence and scripts run its page in the reader's theme", async ({ page, serveSite }) => {
-  test.skip(spawnSync("python3", ["--version"]).status !== 0, "python3 is not installed");
+  test.skip(!findProgram("python3"), "python3 is not installed");
   const config = readExample("mkdocs/mkdocs.yml");
   const [, formatter] = config.match(/format: !!python\/name:(\S+)/);
   const scripts = config.split("extra_javascript:")[1].match(/\S+\.js/g);

@@ -1,17 +1,11 @@
 // The main paths in Firefox, driven by WebDriver BiDi: node tests/browser/firefox.mjs
-import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import puppeteer from "puppeteer-core";
+import { findFirefox } from "../../scripts/find-program.mjs";
 import { walkAll } from "./paths.mjs";
 
 const PATIENCE = 60_000;
 
-function firefox() {
-  for (const name of [process.env.FIREFOX, "/usr/bin/firefox-esr", "/usr/bin/firefox"]) if (name && existsSync(name)) return name;
-  return execFileSync("which", ["firefox"], { encoding: "utf8" }).trim();
-}
-
-const browser = await puppeteer.launch({ browser: "firefox", executablePath: firefox(), headless: true });
+const browser = await puppeteer.launch({ browser: "firefox", executablePath: findFirefox(), headless: true });
 const isWell = await walkAll("Firefox", async (address) => {
   const page = await browser.newPage();
   const errors = [];

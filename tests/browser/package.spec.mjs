@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 import { buildSync } from "esbuild";
+import { debugCli } from "../../scripts/cargo.mjs";
 import { ElementHost } from "./pages/embed.mjs";
 import { envWithCli } from "./support/cli.mjs";
 import { THREE_NODES, TYPO, copyExample, expectFailure, expectSuccess } from "./support/sites.mjs";
@@ -214,7 +215,7 @@ test("the remark plugin turns a code block into an element, and reports an error
   const { default: plugin } = await import(pathToFileURL(resolveExport("conclave/remark")));
   const render = (scenario, command, options) =>
     transform([plugin, { site: "/handbook/conclave/", command }], `\n\n\n\n${block(scenario, options)}`);
-  const cli = join(ROOT, "target/debug/conclave-cli");
+  const cli = debugCli();
   const scenario = 'title: A "b" & <c>\nalgorithm: raft';
   const { hName, hProperties, hChildren } = render(scenario, cli, "start=1s lock");
   const [link, source] = hChildren;

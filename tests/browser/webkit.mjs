@@ -72,19 +72,10 @@ async function begin() {
   return `/session/${sessionId}`;
 }
 
-/** Lets go of what it began, for the page of a driver that does not answer stays behind otherwise. */
-function end(isWell) {
+process.on("exit", () => {
   driver.kill();
   display.process.kill();
-  process.exit(isWell ? 0 : 1);
-}
-
-// Where a container forbids too much there is a browser that never begins.
-if (process.argv.includes("--begins")) {
-  const session = await Promise.race([begin().catch(() => null), wait(60_000)]);
-  if (session) await ask("DELETE", session);
-  end(Boolean(session));
-}
+});
 
 const isWell = await walkAll("WebKit", async (address) => {
   const session = await begin();
@@ -112,4 +103,4 @@ const isWell = await walkAll("WebKit", async (address) => {
     close: () => ask("DELETE", session),
   };
 });
-end(isWell);
+process.exit(isWell ? 0 : 1);

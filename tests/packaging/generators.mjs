@@ -1,7 +1,8 @@
 // Finds and starts the site generators, as the install scripts set them up.
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
+import { findProgram } from "../../scripts/find-program.mjs";
 import { serve } from "../../scripts/static_server.mjs";
 import { envWithCli } from "../browser/support/cli.mjs";
 import { OFFLINE, run } from "../browser/support/sites.mjs";
@@ -17,7 +18,7 @@ export const MDBOOK_SERIES = Object.keys(MDBOOKS);
 export const envWithTools = { ...process.env, PATH: [join(TOOLS, "bin"), process.env.PATH].join(delimiter) };
 
 export const npmBuild = (cwd) => run("npm", ["run", "build"], { cwd, env: envWithTools });
-export const hasHugo = () => spawnSync("hugo", ["version"], { env: envWithTools }).status === 0;
+export const hasHugo = () => Boolean(findProgram("hugo", envWithTools));
 
 export function mdbook(series, args, cwd) {
   const env = envWithCli();

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { CHUNKS } from "../../scripts/build/chunk-table.mjs";
 import { fileOf } from "../../scripts/build/packs.mjs";
 import { bundleStyles } from "../../scripts/build/styles.mjs";
-import { projectFiles } from "../../scripts/testing/files.mjs";
+import { projectFiles } from "../../scripts/project-files.mjs";
 
 test("the table has one row for each chunk in the source", () => {
   const matches = (file, pattern) => readFileSync(file, "utf8").match(pattern) ?? [];

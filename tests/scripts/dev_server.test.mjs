@@ -1,10 +1,9 @@
 // The parts of `make serve`: the watcher, the steps that an edit repeats, replacing the site, and the server.
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync } from "node:fs";
 import { get } from "node:http";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join, relative } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,20 +12,7 @@ import { listFiles, replaceSite } from "../../scripts/dev/replace-site.mjs";
 import { Task } from "../../scripts/dev/task.mjs";
 import { affectedSteps, watchSources } from "../../scripts/dev/watcher.mjs";
 import { serve } from "../../scripts/static_server.mjs";
-
-function write(folder, files) {
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
-}
-
-function temporaryFolder(t, files) {
-  const folder = mkdtempSync(join(tmpdir(), "conclave-dev-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  write(folder, files);
-  return folder;
-}
+import { temporaryFolder, write } from "./temporary_folder.mjs";
 
 async function serveFiles(t, files, options) {
   const folder = temporaryFolder(t, files);
@@ -125,3 +111,23 @@ test("a request waits for a page that is still being built", async (t) => {
   assert.equal(await (await fetch(`${url}guide/`)).text(), "guide");
   assert.equal((await fetch(`${url}missing/`)).status, 404);
 });
+
+test("the server accepts any spelling of its folder, and serves nothing outside it", async (t) => {
+  const root = temporaryFolder(t, { "site/index.html": "home", "site-private/notes.txt": "private" });
+  for (const folder of [`${root}/site/`, `${root}/site/.`, relative(".", `${root}/site`)]) {
+    const { url, close } = await serve(folder);
+    t.after(close);
+    assert.equal(await (await fetch(url)).text(), "home", folder);
+    assert.equal((await fetch(`${url}..%2Fsite-private/notes.txt`)).status, 404);
+  }
+});
+
+test(
+  "a folder's URL gets its trailing slash, even while other pages are being built",
+  { timeout: 60_000 },
+  async (t) => {
+    const { url } = await serveFiles(t, { "de/guide/index.html": "guide" }, { base: "/a/", isIncomplete: () => true });
+    const response = await fetch(`${url}de/guide?x=1`);
+    assert.deepEqual([response.url, await response.text()], [`${url}de/guide/?x=1`, "guide"]);
+  },
+);

@@ -1,29 +1,24 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { lintedScripts } from "../../scripts/testing/files.mjs";
+import { temporaryFolder } from "./temporary_folder.mjs";
 
-test("new scripts are linted before they are committed, unless they are exempt or ignored", (t) => {
-  const root = mkdtempSync(join(tmpdir(), "conclave-"));
-  t.after(() => rmSync(root, { recursive: true }));
-  execFileSync("git", ["init", "--quiet", root], { stdio: "pipe" });
-  const files = {
+test("scripts are found without Git, unless they are exempt, ignored or in a build directory", (t) => {
+  const root = temporaryFolder(t, {
     ".gitignore": "/target/\n",
     "assets/boot.js": "",
     "assets/new.js": "",
     "bin/deploy": "#!/usr/bin/env bash\n",
+    "custom-target/CACHEDIR.TAG": "",
+    "custom-target/generated.js": "",
     Makefile: "all:\n",
     "scripts/check.sh": "",
-    "scripts/new.mjs": "",
     "scripts/new.sh": "",
+    "scripts/target/new.mjs": "",
     "target/generated.js": "",
-  };
-  for (const [file, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, file)), { recursive: true });
-    writeFileSync(join(root, file), content);
-  }
-  assert.deepEqual(lintedScripts(root), { javascript: ["assets/new.js", "scripts/new.mjs"], shell: ["bin/deploy", "scripts/new.sh"] });
+  });
+  assert.deepEqual(lintedScripts(root), {
+    javascript: ["assets/new.js", "scripts/target/new.mjs"],
+    shell: ["bin/deploy", "scripts/new.sh"],
+  });
 });

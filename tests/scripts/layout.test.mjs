@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { ROOT, projectFiles } from "../../scripts/testing/files.mjs";
+import { ROOT, projectFiles } from "../../scripts/project-files.mjs";
 
 function packagesOf(manifest) {
   const args = ["metadata", "--no-deps", "--offline", "--format-version", "1", "--manifest-path", manifest];
@@ -67,5 +67,7 @@ test("the Cargo target, features and profile that index.html gives Trunk exist",
   const pkg = packagesOf("Cargo.toml").find(({ name }) => name === "conclave");
   const bin = targetsOf(pkg, "bin").find(({ name }) => name === option("bin"));
   assert.deepEqual(bin["required-features"], option("cargo-features").split(","));
-  assert.ok(readFileSync(join(ROOT, "Cargo.toml"), "utf8").includes(`[profile.${option("cargo-profile-dev")}]`));
+  const manifest = readFileSync(join(ROOT, "Cargo.toml"), "utf8");
+  assert.ok(manifest.includes(`[profile.${option("cargo-profile-dev")}]`));
+  assert.ok(manifest.includes(`[profile.${option("cargo-profile-release")}]\ninherits = "release"\nopt-level = "z"`));
 });

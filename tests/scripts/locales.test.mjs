@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { visibleNames } from "../../scripts/project-files.mjs";
 import { unloadedCatalogs } from "../../scripts/build/chunk-catalogs.mjs";
 import { LOCALES, languages, messages, translate } from "../../scripts/locales.mjs";
 import { writePage } from "../../scripts/build/page.mjs";
@@ -24,9 +25,9 @@ for (const language of languages().filter((tag) => tag !== "en")) {
   test(`${language} translates every lesson, card and experiment, with the same placeholders and links`, () => {
     const problems = [];
     for (const kind of CONTENT) {
-      const files = readdirSync(join("assets", kind));
+      const files = visibleNames(join("assets", kind));
       const folder = join(LOCALES, language, "content", kind);
-      assert.deepEqual(readdirSync(folder).sort(), files.map((file) => file.replace(".en.", ".")).sort());
+      assert.deepEqual(visibleNames(folder).sort(), files.map((file) => file.replace(".en.", ".")).sort());
       for (const file of files) {
         const name = `${kind}/${file}`;
         const english = JSON.parse(read("assets", name));
@@ -44,7 +45,7 @@ for (const language of languages().filter((tag) => tag !== "en")) {
 test("every step has a unique id for translations to refer to", () => {
   let steps = 0;
   for (const kind of ["lessons", "interview", "wild"]) {
-    for (const file of readdirSync(join("assets", kind))) {
+    for (const file of visibleNames(join("assets", kind))) {
       JSON.parse(read("assets", kind, file), (key, value) => {
         if (key !== "steps") return value;
         assert.equal(new Set(value.map(({ id }) => id).filter(Boolean)).size, value.length, `${kind}/${file}`);

@@ -1,15 +1,13 @@
 // The test runner must never report success for a stage that failed, crashed or didn't run.
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { test } from "node:test";
 import { countTests, runStages, selectStages, summary } from "../../scripts/testing/runner.mjs";
 import { STAGES } from "../../scripts/testing/stages.mjs";
+import { temporaryFolder } from "./temporary_folder.mjs";
 
 const prints = (text, exitCode = 0) => ["sh", "-c", `echo "$0"; exit ${exitCode}`, text];
 const stage = (name, commands, options) => ({ name, tier: "quick", description: name, commands, ...options });
-const report = async (...stages) => summary(await runStages(stages, () => {}), 0);
+const report = async (...stages) => summary(await runStages(stages, { print() {} }), 0);
 const totals = async (...stages) => (await report(...stages)).split("\n").at(-1);
 const names = (...args) => selectStages(STAGES, args).map(({ name }) => name);
 
@@ -24,12 +22,18 @@ test("counts the results of Cargo, Node and Playwright", () => {
 });
 
 test("continues after a failure", async () => {
-  assert.equal(await totals(stage("a", [["false"], ["true"]]), stage("b", [["true"]])), "2 passed, 1 failed, 0 skipped");
+  assert.equal(
+    await totals(stage("a", [["false"], ["true"]]), stage("b", [["true"]])),
+    "2 passed, 1 failed, 0 skipped",
+  );
 });
 
 test("names the tests that failed", async () => {
   const command = prints("test raft::votes ... FAILED\ntest result: FAILED. 3 passed; 1 failed", 1);
-  assert.match(await report(stage("a", [command], { runsTests: true })), /raft::votes.*\n3 passed, 1 failed, 0 skipped$/);
+  assert.match(
+    await report(stage("a", [command], { runsTests: true })),
+    /raft::votes.*\n3 passed, 1 failed, 0 skipped$/,
+  );
 });
 
 test("fails a stage that crashes after its tests pass", async () => {
@@ -46,17 +50,32 @@ test("fails a stage whose program is missing", async () => {
   assert.equal(await totals(stage("a", [["./no-such-program"]])), "0 passed, 1 failed, 0 skipped");
 });
 
-test("counts a skipped stage and gives the reason", async () => {
-  const skipped = stage("a", [["true"]], { skipReason: () => "no browser" });
-  assert.match(await report(skipped), /no browser\n0 passed, 0 failed, 1 skipped$/);
+test("skips a stage whose tool is missing, unless tools are required", async () => {
+  const needsTool = stage("a", [["true"]], { missingTool: () => "Firefox" });
+  assert.match(await report(needsTool), /Firefox is not installed\n0 passed, 0 failed, 1 skipped$/);
+  const results = await runStages([needsTool], { print() {}, requireTools: true });
+  assert.match(summary(results, 0), /Firefox is not installed\n0 passed, 1 failed, 0 skipped$/);
+});
+
+test("fails a stage whose probe is broken", async () => {
+  const broken = stage("a", [["true"]], { missingTool: () => assert.fail("broken probe") });
+  assert.match(await report(broken), /broken probe\n0 passed, 1 failed, 0 skipped$/);
+});
+
+test("counts colored output", async () => {
+  const command = prints("\x1b[32m  11 passed\x1b[39m");
+  assert.equal(await totals(stage("a", [command], { runsTests: true })), "11 passed, 0 failed, 0 skipped");
 });
 
 test("skips a stage whose build failed", async () => {
-  assert.equal(await totals(stage("build", [["false"]]), stage("b", [["true"]], { needs: ["build"] })), "0 passed, 1 failed, 1 skipped");
+  assert.equal(
+    await totals(stage("build", [["false"]]), stage("b", [["true"]], { needs: ["build"] })),
+    "0 passed, 1 failed, 1 skipped",
+  );
 });
 
 test("selects stages with their prerequisites", () => {
-  assert.deepEqual(names("native", "lints"), ["lints", "cli", "native"]);
+  assert.deepEqual(names("native", "lints"), ["cli", "native", "lints"]);
   assert.throws(() => names("lint"), /Unknown stage "lint"/);
 });
 
@@ -64,14 +83,8 @@ test("make test and make test-release together run every stage", () => {
   assert.deepEqual(new Set([...names("--quick"), ...names("--release")]), new Set(STAGES.map(({ name }) => name)));
 });
 
-test("leaves out a stage that another one covers, unless it is named", () => {
-  assert.ok(!names("--quick", "--full").includes("journeys"));
-  assert.ok(names("journeys", "--full").includes("journeys"));
-});
-
 test("runs a background stage alongside the next one, and waits for it where it is needed", async (t) => {
-  const directory = mkdtempSync(join(tmpdir(), "conclave-"));
-  t.after(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryFolder(t);
   const shell = (script) => [["sh", "-c", `cd "$0" && ${script}`, directory]];
   const waitForNext = "for _ in $(seq 300); do sleep 0.1; [ -e next ] && break; done; mv next built";
   const build = stage("build", shell(waitForNext), { background: true });

@@ -35,7 +35,7 @@ test("the schema accepts every scenario in the repository", () => {
 });
 
 test("the schema accepts the built-in counterexamples", () => {
-  for (const path of filesIn("crates/formats/src/counterexample/examples")) {
+  for (const path of filesIn("crates/formats/src/counterexample/examples").filter((name) => name.endsWith(".yaml"))) {
     const { algorithm, ...examples } = yaml.load(read(path));
     delete examples.starters;
     for (const [rule, { scenario }] of Object.entries(examples)) assertValid({ algorithm, without: [rule], ...scenario }, `${path}, ${rule}`);

@@ -1,7 +1,8 @@
 // The site search: what it indexes, how it ranks and where its results lead. tests/browser/site_search.spec.mjs opens them.
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { visibleNames } from "../../scripts/project-files.mjs";
 import { createSearch } from "../../assets/site_search/site_search.js";
 import { languages } from "../../scripts/locales.mjs";
 import { buildSearchIndex } from "../../scripts/site_search/index.mjs";
@@ -64,7 +65,7 @@ test("every question in an interview card or a lesson's notes is in the index", 
   const headings = new Set(files.en.passages.map(({ heading }) => heading));
   const questions = [];
   for (const folder of ["interview", "lessons"].map((name) => new URL(`../../assets/${name}/`, import.meta.url))) {
-    for (const file of readdirSync(folder).filter((name) => !/^(index|worksheets)/.test(name))) {
+    for (const file of visibleNames(folder).filter((name) => !/^(index|worksheets)/.test(name))) {
       JSON.parse(
         readFileSync(new URL(file, folder), "utf8"),
         (key, value) => (key === "q" && questions.push(value), value),

@@ -1,16 +1,15 @@
-// Runs the commands of the development build without blocking the server.
+// Runs the commands of a build without blocking the development server.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 
 /** @type {Set<import("node:child_process").ChildProcess>} */
 const running = new Set();
 process.once("exit", () => running.forEach((child) => child.kill()));
-process.once("SIGTERM", () => process.exit());
 
 /**
  * @param {string} description What the command does, for the error message.
  * @param {string[]} command
- * @param {{ env?: Record<string, string>, signal?: AbortSignal }} [options] After an abort, the promise resolves once
+ * @param {{ env?: NodeJS.ProcessEnv, signal?: AbortSignal }} [options] After an abort, the promise resolves once
  *   the process has ended.
  * @returns {Promise<string>} The standard output.
  */
