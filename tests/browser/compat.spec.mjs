@@ -1,12 +1,9 @@
 // Links and browser storage from earlier releases keep working. See tests/compat/fixtures/README.md.
 // These tests check structure, numbers and the user's own text, never the app's wording.
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { CodeEditor, ConsentDialog, TaskList } from "./pages/code_editor.mjs";
 import { CounterexamplePanel } from "./pages/counterexample.mjs";
 import { ElementHost } from "./pages/embed.mjs";
 import { ExercisePage } from "./pages/exercises.mjs";
-import { AlertBar } from "./pages/files.mjs";
 import { InterviewPage, MockInterviewPage } from "./pages/interview.mjs";
 import { LearnIndex, PracticePage } from "./pages/learn.mjs";
 import { LogsPage } from "./pages/logs.mjs";
@@ -14,55 +11,23 @@ import { PlayPage } from "./pages/play.mjs";
 import { FigureTab, ShareDialog } from "./pages/share.mjs";
 import { ScenesPage } from "./pages/teaching.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
+import {
+  expectHistoryEntry,
+  expectRun,
+  expectSavedScenes,
+  expectSessionWithRedo,
+  expectTrainerProgress,
+  loadRelease,
+  readFixture,
+  reloadWith,
+} from "./support/compat.mjs";
 import { download } from "./support/files.mjs";
 import { goToRoute, presetStorage } from "./support/navigation.mjs";
-import { ROOT, expect, test } from "./support/test.mjs";
-
-function loadRelease(folder) {
-  const read = (name) => JSON.parse(readFileSync(join(ROOT, "tests/compat/fixtures", folder, `${name}.json`), "utf8"));
-  return { links: read("links"), local: read("local-storage"), session: read("session-storage") };
-}
+import { expect, test } from "./support/test.mjs";
 
 const D6B4B17 = loadRelease("browser");
 const F00C62F = loadRelease("f00c62f/browser");
 const BAB27FA = loadRelease("bab27fa/browser");
-
-/** Reloads the tab with the recorded sessionStorage, as if the app had been updated while it was open. */
-async function reloadWith(page, items, route) {
-  if (page.url() === "about:blank") await openApp(page, "#/learn", { firstVisit: true });
-  // The app saves its own state as the page unloads, so the new page has to replace it.
-  await page.addInitScript(
-    ([items, route]) => {
-      sessionStorage.clear();
-      for (const [key, value] of Object.entries(items)) sessionStorage.setItem(key, value);
-      history.replaceState("", "", location.pathname + route);
-    },
-    [items, route],
-  );
-  await new PlayPage(page).reload();
-}
-
-async function expectRun(page, { ms, crashed }) {
-  const play = new PlayPage(page);
-  await play.expectTime().toBe(ms);
-  await expect(play.stage.crashedNodes).toHaveCount(crashed);
-  await expect(new AlertBar(page).root).toBeHidden();
-}
-
-async function expectSessionWithRedo(page, items, run) {
-  await reloadWith(page, items, items["conclave.kept"].split("\n")[0]);
-  await expectRun(page, run);
-  // The undone action restarted the crashed node.
-  const play = new PlayPage(page);
-  await play.redo();
-  await expect(play.stage.crashedNodes).toHaveCount(0);
-}
-
-async function expectHistoryEntry(page, items, crashed) {
-  const [key] = Object.keys(items);
-  await reloadWith(page, items, key.slice(key.indexOf("#")));
-  await expect(new PlayPage(page).stage.crashedNodes).toHaveCount(crashed);
-}
 
 async function expectPreferences(page, { tabs, hasDiagram }) {
   const play = new PlayPage(page);
@@ -76,20 +41,6 @@ async function expectPreferences(page, { tabs, hasDiagram }) {
   await expect(play.openTab).toHaveText(tabs);
   await expect(play.stepButton, "the message diagram's toolbar").toBeVisible({ visible: hasDiagram });
   await expect(play.stage.legend).toBeVisible();
-}
-
-async function expectSavedScenes(page, local) {
-  await goToRoute(page, "#/learn/scenes");
-  const titles = JSON.parse(local["conclave.scenes"]).scenes.map((scene) => scene.caption.split("\n")[0]);
-  await expect.poll(() => new ScenesPage(page).titles()).toEqual(titles);
-}
-
-async function expectTrainerProgress(page, totals, score) {
-  const practice = new PracticePage(page);
-  await goToRoute(page, "#/learn/trainer");
-  await expect(practice.allTotals).toHaveText(totals.map(String));
-  await goToRoute(page, "#/learn/practice");
-  await expect.poll(async () => (await practice.score.textContent()).match(/\d+/g)?.map(Number)).toEqual(score);
 }
 
 for (const [release, { links }] of Object.entries({ d6b4b17: D6B4B17, f00c62f: F00C62F, bab27fa: BAB27FA })) {
@@ -257,7 +208,7 @@ test.describe("release f00c62f", () => {
 test.describe("release bab27fa", () => {
   const { links, local, session } = BAB27FA;
   const openHtml = async (page, name) => {
-    const html = readFileSync(join(ROOT, `tests/compat/fixtures/bab27fa/html/${name}.html`), "utf8");
+    const html = readFixture(`bab27fa/html/${name}.html`);
     return (await ElementHost.open(page, html)).element();
   };
 

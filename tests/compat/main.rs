@@ -10,4 +10,6 @@ mod recorded;
 #[cfg(feature = "cli")]
 mod release_bab27fa;
 #[cfg(feature = "cli")]
+mod release_bab8b34;
+#[cfg(feature = "cli")]
 mod release_f00c62f;
