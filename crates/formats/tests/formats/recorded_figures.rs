@@ -2,7 +2,6 @@
 #![allow(clippy::disallowed_methods, reason = "the test reads the gallery")]
 
 use conclave_formats::embed::Block;
-use conclave_test_support::repo;
 use miniz_oxide::deflate::compress_to_vec;
 use std::fs;
 
@@ -32,7 +31,9 @@ fn items(html: &str) -> Vec<&str> {
 
 #[test]
 fn every_gallery_figure_is_recorded_in_at_most_16_kib() {
-    let files = repo::entries("assets/figures").map(|entry| entry.path()).filter(|path| !path.ends_with("index.json"));
+    let gallery = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../assets/figures")).expect("the gallery");
+    let files =
+        gallery.map(|entry| entry.expect("a file").path()).filter(|path| path.extension() == Some("yaml".as_ref()));
     let mut count = 0;
     for path in files {
         let (html, warnings) = render(&fs::read_to_string(&path).expect("text"), "");
