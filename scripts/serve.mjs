@@ -5,7 +5,7 @@ import { constants } from "node:os";
 import { join } from "node:path";
 import { DevSite, SITE } from "./dev/dev-site.mjs";
 import { watchSources } from "./dev/watcher.mjs";
-import { listen } from "./static_server.mjs";
+import { checkPort, listen } from "./static_server.mjs";
 
 process.chdir(join(import.meta.dirname, ".."));
 // Exiting stops the running build commands, which the default handler would leave behind.
@@ -17,7 +17,10 @@ const earlyEdits = [];
 let onEdit = (/** @type {string} */ path) => {
   earlyEdits.push(path);
 };
-if (!buildsOnce) await watchSources((path) => onEdit(path));
+if (!buildsOnce) {
+  checkPort(process.env.PORT);
+  await watchSources((path) => onEdit(path));
+}
 
 try {
   if (!existsSync(SITE)) console.log("\n> Building the web app. The first build takes a few minutes.");

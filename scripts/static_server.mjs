@@ -93,14 +93,19 @@ function fileFor(folder, base, address) {
 
 /** Serves a folder to whoever started this, and says where. Without a port of their choice it takes 8080, or any free one. */
 export async function listen(folder, port = process.env.PORT, options = {}) {
-  if (port && (!/^\d{1,5}$/.test(port) || Number(port) > 65535)) fail(`"${port}" is not a valid port. Use a number such as 9000.`);
+  checkPort(port);
   const taken = (error) => {
     if (error.code === "EACCES") fail(`You don't have permission to use port ${error.port}. Choose one above 1023.`);
     if (error.code !== "EADDRINUSE") throw error;
+    if (!port) console.error("\nPort 8080 is already in use, so Conclave is using another one.");
     return port ? fail(`Port ${port} is already in use. Choose another one.`) : serve(folder, options);
   };
   const { url } = await serve(folder, { ...options, port: Number(port || 8080) }).catch(taken);
   console.log(`\nConclave is running at ${url} (press Ctrl+C to stop)`);
+}
+
+export function checkPort(port) {
+  if (port && (!/^\d{1,5}$/.test(port) || Number(port) > 65535)) fail(`"${port}" is not a valid port. Use a number such as 9000.`);
 }
 
 function fail(why) {
