@@ -23,7 +23,7 @@ const quoteOf = ({ url }) => new URLSearchParams(url.split("?")[1]).get("find");
 for (const { language, name, check } of QUESTION_SETS) {
   test(`the first results have the answer (${language}: ${name})`, (context) => {
     const { count, misses, allowedMisses } = check(answers[language]);
-    context.diagnostic(`${count - misses.length} of ${count}`);
+    context.diagnostic(`Search found the answer to ${count - misses.length} of ${count} questions`);
     assert.ok(misses.length <= allowedMisses, misses.join("\n"));
   });
 }
