@@ -7,19 +7,16 @@ import { linkFiles, replaceSite } from "./replace-site.mjs";
 import { Task } from "./task.mjs";
 import { affectedSteps } from "./watcher.mjs";
 
-export const SITE = "target/served";
-const NEXT_SITE = `${SITE}.next`;
-const MODULES = "target/served.modules";
-
 const reportFailure = (/** @type {Error} */ error) =>
   console.error(`\n${error.message} Still serving the last good build.`);
 
 export class DevSite {
+  #folders;
   /** @type {import("./program.mjs").Program} The latest one that compiled. */
   #program = { name: "", folder: "", engineVersion: "" };
   /** The engine version of the program that is being served. */
   #servedEngine = "";
-  /** The folder of the bundled modules, relative to `MODULES`. */
+  /** The folder of the bundled modules, relative to `this.#folders.modules`. */
   #modules = "";
   /** @type {Set<string> | undefined} */
   #appFiles;
@@ -34,23 +31,35 @@ export class DevSite {
     pages: new Task(() => this.#rebuildPages(), reportFailure),
   };
 
+  /** @param {string} site The folder to build. The build's other folders are named after it. */
+  constructor(site) {
+    this.#folders = { site, next: `${site}.next`, modules: `${site}.modules`, programs: `${site}.programs` };
+  }
+
   get isWritingPages() {
     return this.#tasks.pages.isRunning || this.#tasks.app.isRunning;
   }
 
   /** Builds everything that the Play page needs. */
   async buildApp() {
-    rmSync(MODULES, { recursive: true, force: true });
+    rmSync(this.#folders.modules, { recursive: true, force: true });
     const tool = compileTool();
-    [this.#program] = await Promise.all([buildProgram(tool), tool.then(() => this.#bundleModules())]);
-    removeOtherPrograms(this.#program);
+    [this.#program] = await Promise.all([
+      buildProgram(this.#folders.programs, tool),
+      tool.then(() => this.#bundleModules()),
+    ]);
+    removeOtherPrograms(this.#folders.programs, this.#program);
     await this.#writeApp();
   }
 
   /** @param {AbortSignal} [signal] */
   buildPages(signal) {
     const options = { env: { CONCLAVE_ENGINE_VERSION: this.#servedEngine }, signal };
-    return run("Writing the guide and the reference", ["node", "scripts/dev/write-pages.mjs", SITE], options);
+    return run(
+      "Writing the guide and the reference",
+      ["node", "scripts/dev/write-pages.mjs", this.#folders.site],
+      options,
+    );
   }
 
   /** Writes the static pages in the background, starting over if that is already under way. */
@@ -69,25 +78,29 @@ export class DevSite {
   }
 
   async #bundleModules() {
-    this.#modules = await run("Bundling the JavaScript modules", ["node", "scripts/custom/bundle.mjs", MODULES]);
+    this.#modules = await run("Bundling the JavaScript modules", [
+      "node",
+      "scripts/custom/bundle.mjs",
+      this.#folders.modules,
+    ]);
   }
 
   async #writeApp() {
     const [program, modules] = [this.#program, this.#modules];
-    await run("Writing the app", ["node", "scripts/dev/write-app.mjs", NEXT_SITE, program.name, modules]);
-    linkFiles(program.folder, NEXT_SITE);
-    linkFiles(`${MODULES}/${modules}`, `${NEXT_SITE}/${modules}`);
+    await run("Writing the app", ["node", "scripts/dev/write-app.mjs", this.#folders.next, program.name, modules]);
+    linkFiles(program.folder, this.#folders.next);
+    linkFiles(`${this.#folders.modules}/${modules}`, `${this.#folders.next}/${modules}`);
     this.#pagesRun?.abort.abort();
     await this.#pagesRun?.done.catch(() => {});
-    this.#appFiles = replaceSite(SITE, NEXT_SITE, this.#appFiles);
+    this.#appFiles = replaceSite(this.#folders.site, this.#folders.next, this.#appFiles);
     this.#arePagesStale ||= this.#servedEngine !== program.engineVersion;
     this.#servedEngine = program.engineVersion;
   }
 
   async #rebuildProgram() {
     const previous = this.#program;
-    if (!this.#tasks.app.isRunning) removeOtherPrograms(previous);
-    this.#program = await buildProgram(compileTool());
+    if (!this.#tasks.app.isRunning) removeOtherPrograms(this.#folders.programs, previous);
+    this.#program = await buildProgram(this.#folders.programs, compileTool());
     if (this.#program.name !== previous.name) this.#tasks.app.request();
   }
 

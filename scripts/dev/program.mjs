@@ -12,16 +12,15 @@ import { run } from "../command.mjs";
  * @property {string} engineVersion Changes with the crates that simulate and draw, but not with the UI.
  */
 
-const BOUND = "target/bound";
-
 /**
+ * @param {string} parent Holds one folder for each program.
  * @param {Promise<string>} compiledTool The path of the tool that binds the module.
  * @returns {Promise<Program>}
  */
-export async function buildProgram(compiledTool) {
+export async function buildProgram(parent, compiledTool) {
   const [app, tool] = await Promise.all([compileWebApp({ profile: "serve", feature: "ui" }), compiledTool]);
   const name = programName({ module: readFileSync(app.executable), tool: readFileSync(tool) });
-  const folder = join(BOUND, name);
+  const folder = join(parent, name);
   if (!existsSync(folder)) {
     await run("Binding the web app", [tool, "bind", app.executable, `${folder}.new`, name]);
     renameSync(`${folder}.new`, folder);
@@ -29,10 +28,13 @@ export async function buildProgram(compiledTool) {
   return { name, folder, engineVersion: engineVersion(app.libraries) };
 }
 
-/** @param {Program} current */
-export function removeOtherPrograms(current) {
-  const others = readdirSync(BOUND).filter((entry) => entry !== current.name);
-  for (const entry of others) rmSync(join(BOUND, entry), { recursive: true });
+/**
+ * @param {string} parent
+ * @param {Program} current
+ */
+export function removeOtherPrograms(parent, current) {
+  const others = readdirSync(parent).filter((entry) => entry !== current.name);
+  for (const entry of others) rmSync(join(parent, entry), { recursive: true });
 }
 
 /** @param {import("../cargo.mjs").Artifacts["libraries"]} libraries */

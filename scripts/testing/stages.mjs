@@ -59,7 +59,7 @@ export const STAGES = [
     description: "main user journeys in Chromium, on the development build",
     needs: ["dev-build"],
     commands: [playwright("--project=app", "journeys")],
-    env: { PAGE: "target/served" },
+    env: { PAGE: "target/tested" },
     runsTests: true,
   },
   {

@@ -1,7 +1,7 @@
 // Runs the README's two commands from scratch, as the user of new_user.mjs. KEEP=1 keeps that user's files.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -31,4 +31,7 @@ test("make serve shows an election and the guide", () =>
     },
   ));
 
-test("make test passes", () => run(["make", "test"]));
+test("make test passes, and leaves the served site alone", () => {
+  run(["make", "test"]);
+  assert.ok(existsSync(join(user.cwd, "target/served/guide/index.html")));
+});
