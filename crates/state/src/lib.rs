@@ -1,0 +1,3 @@
+//! The web app's state and the rules for changing it. Nothing here uses Leptos or a browser, so it is tested natively.
+
+pub mod selection;

@@ -1,0 +1,3 @@
+//! Tests of the web app's state.
+
+mod selection;
