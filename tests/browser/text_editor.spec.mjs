@@ -78,6 +78,17 @@ test("errors are marked at their lines, and unapplied text is kept", async ({ pa
   await expect(editor.field, "a new line keeps the indentation").toHaveValue(/\n {2}- $/m);
 });
 
+test("unapplied text survives a reload", async ({ page }) => {
+  const [play, editor] = [new PlayPage(page), new TextEditor(page)];
+  const text = "algorithm: raft\nnodes: 3 # not yet\n";
+  await editor.open();
+  await editor.field.fill(text);
+  await play.reload();
+  await editor.open();
+  await expect(editor.field).toHaveValue(text);
+  await expect(play.stage.nodes).toHaveCount(5);
+});
+
 test("a pasted scenario is imported, or opens in the editor if it has errors", async ({ page }) => {
   const [play, editor] = [new PlayPage(page), new TextEditor(page)];
   await paste(play.main, "Try this:\n\n```yaml\nalgorithm: bully\nnodes: 3\n```\n");

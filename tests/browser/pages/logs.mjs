@@ -14,6 +14,7 @@ export class LogsPage {
     this.fileInput = page.locator("input[type=file][multiple]");
     this.folderInput = page.locator("input[webkitdirectory]");
     this.showExample = this.button("Show an example");
+    this.reading = page.getByRole("status").getByText(/^Reading /);
     this.addLogs = this.button("Add more logs");
     this.backToReport = this.button("Back to the report");
     this.openOtherLogs = this.button("Open other logs").first();

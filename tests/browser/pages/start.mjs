@@ -14,6 +14,7 @@ export class LoadError {
     this.root = page.locator(".load-error");
     this.message = this.root.getByRole("alert");
     this.retry = this.root.getByRole("button", { name: "Retry" });
+    this.reload = this.root.getByRole("button", { name: "Reload" });
     this.close = this.root.getByRole("button", { name: "Close" });
   }
 }
