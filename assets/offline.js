@@ -49,7 +49,7 @@ export async function assemble(read, fragment) {
   const hidden = ['[href^="#/lab"]', '[href="#/logs"]', ...(isWith ? [] : ['[href="#/learn"]', ".needs-learn"])];
   const left = `a:is(${hidden}),.ways-in li:has(${hidden}),.online-only{display:none!important}a.src{pointer-events:none;text-decoration:none}`;
   styles.push(left);
-  // For src/ui/learn/scenes/bundled.rs.
+  // For src/ui/pages/learn/scenes/bundled.rs.
   const startTag = `<meta name="offline-start" content="${fragment.replace(/[&"<>]/g, encodeCharacter)}">`;
   page = page.replace("</head>", () => `${startTag}<style>${left}</style></head>`);
   await put(/<script src="([^"]*rescue\.js)"><\/script>/g, async (name) => script(await text(name)));

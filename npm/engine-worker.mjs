@@ -1,5 +1,5 @@
 // Runs the web app's WebAssembly module in a worker thread, through the entry point of its web workers
-// (src/ui/workers/entry.rs). See engine.mjs.
+// (src/ui/app/worker_entry.rs). See engine.mjs.
 import { readFile } from "node:fs/promises";
 import { parentPort, workerData } from "node:worker_threads";
 

@@ -102,7 +102,7 @@ function writeContent(folder, language, locales) {
  * @param {string} folder
  * @param {string} language
  * @param {string} locales
- * @param {string} modules Is written to modules.txt, where the page and its workers look it up (src/ui/custom/sandbox.rs).
+ * @param {string} modules Is written to modules.txt, where the page and its workers look it up (src/ui/browser/loading/js_modules.rs).
  * @returns {string} Their folder. Its name changes with their content, so a cached catalog never meets a newer program.
  */
 function writeCatalogs(folder, language, locales, modules) {

@@ -1,4 +1,4 @@
-// The CodeMirror editor for custom algorithms. src/ui/custom/code_mirror.rs drives it.
+// The CodeMirror editor for custom algorithms. src/ui/features/code_editor/code_mirror.rs drives it.
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore, isolateHistory } from "@codemirror/commands";
 import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";

@@ -8,7 +8,7 @@ import { Vocabulary } from "./vocabulary.js";
 
 /**
  * @typedef {object} Passage
- * @property {string} kind A `Kind` of src/ui/site_search/index.rs.
+ * @property {string} kind A `Kind` of src/ui/features/site_search.rs.
  * @property {string} page The title of its page, or "" if that is the heading.
  * @property {string} heading
  * @property {string} text Plain text, with one paragraph per line.

@@ -30,7 +30,7 @@ export function bundleStyles(files) {
     const bundle = bundles[bundles.length - 1];
     bundle.files.push(file);
     bundle.sheets.push(sheet);
-    // Exported images copy single sheets, which they find by this marker (src/ui/share/style_sheets.rs).
+    // Exported images copy single sheets, which they find by this marker (src/ui/features/image_export/style_sheets.rs).
     bundle.css += `/*@${sheet}*/\n${readFileSync(file, "utf8").replace(/\/\*[^]*?\*\/\n?/g, "")}`;
   }
   return bundles;

@@ -40,6 +40,6 @@ export function removeOtherPrograms(parent, current) {
 /** @param {import("../cargo.mjs").Artifacts["libraries"]} libraries */
 function engineVersion(libraries) {
   const crates = [...libraries].filter(([name]) => name.startsWith("conclave_"));
-  const files = [...crates.flatMap(([, files]) => files), "src/ui/workers/entry.rs"];
+  const files = [...crates.flatMap(([, files]) => files), "src/ui/app/worker_entry.rs"];
   return String(Math.max(...files.map((file) => statSync(file).mtimeMs)));
 }

@@ -1,4 +1,4 @@
-// The app's header (src/ui/frame/header.rs and src/ui/menus/header.rs) as static HTML. Its links and menus work without
+// The app's header (src/ui/features/header) as static HTML. Its links and menus work without
 // JavaScript. assets/pages.js adds Search, Share and the theme.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

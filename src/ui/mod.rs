@@ -1,34 +1,10 @@
-//! The web app, and the only code that uses Leptos and browser APIs. Components receive a `Session`, which owns the
-//! current run, and act through its methods.
+//! The web app, and the only code that uses Leptos and browser APIs.
+//!
+//! Its layers are `app`, `pages`, `features`, `session`, `widgets` and `browser`. Each imports only from the later ones.
 
 pub mod app;
-mod autosave;
-mod cluster_setup;
-mod compare;
-mod controls;
-mod custom;
-mod embed;
-mod error_message;
-mod faults;
-mod files;
-mod frame;
-mod lab;
-mod learn;
-mod loading;
-mod logs;
-mod menus;
+mod browser;
+mod features;
 mod pages;
-mod panels;
-mod pseudocode;
-mod reactive;
-mod routing;
-mod search;
 mod session;
-mod share;
-mod site_search;
-mod stage;
-mod storage;
-mod store;
-mod timeline;
 mod widgets;
-mod workers;

@@ -97,9 +97,9 @@ fn ui_uses_the_player_only_through_the_session() {
 
 #[test]
 fn only_the_storage_module_opens_browser_storage() {
-    let files = rust_files("src/ui").into_iter().filter(|path| !path.starts_with("src/ui/storage")).collect();
+    let files = rust_files("src/ui").into_iter().filter(|path| !path.starts_with("src/ui/browser/storage")).collect();
     let opens_storage = |line: &str| line.contains(".local_storage()") || line.contains(".session_storage()");
-    assert_none(&find_lines(files, opens_storage), "use src/ui/storage");
+    assert_none(&find_lines(files, opens_storage), "use src/ui/browser/storage");
 }
 
 #[test]

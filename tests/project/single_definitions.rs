@@ -11,7 +11,7 @@ const STORAGE_PREFIX: &str = "\"conclave.";
 fn the_storage_prefix_is_defined_once() {
     let has_prefix = |path: &PathBuf| code_lines(path).iter().any(|line| line.contains(STORAGE_PREFIX));
     let files: Vec<PathBuf> = rust_files("src/ui").into_iter().filter(has_prefix).collect();
-    assert_eq!(files, [PathBuf::from("src/ui/storage/mod.rs")]);
+    assert_eq!(files, [PathBuf::from("src/ui/browser/storage/mod.rs")]);
 }
 
 /// These scripts run without the WebAssembly module, so they have to spell out the keys that they share with it.

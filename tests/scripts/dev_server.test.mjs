@@ -41,7 +41,7 @@ test("the watcher sees every save of an editor that saves by renaming", { timeou
 
 test("an edit repeats only the steps that it affects", () => {
   const expected = {
-    "src/ui/stage/mod.rs": ["program"],
+    "src/ui/features/stage/mod.rs": ["program"],
     "crates/engine/src/lib.rs": ["program"],
     "style/header.css": ["app", "pages"],
     "style/tokens.css": ["app", "pages", "program"],

@@ -30,7 +30,7 @@ for (const { language, name, check } of QUESTION_SETS) {
 
 for (const [language, { passages }] of Object.entries(files)) {
   test(`the ${language} index has every kind of passage, as plain text`, () => {
-    const source = readFileSync(new URL("../../src/ui/site_search/index.rs", import.meta.url), "utf8");
+    const source = readFileSync(new URL("../../src/ui/features/site_search.rs", import.meta.url), "utf8");
     const variants = /enum Kind \{([^}]*)\}/.exec(source)[1].match(/\w+/g);
     const kinds = variants.map((variant) => variant.replace(/\B[A-Z]/g, "_$&").toLowerCase());
     assert.deepEqual([...new Set(passages.map(({ kind }) => kind))].sort(), kinds.sort());

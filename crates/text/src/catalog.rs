@@ -1,7 +1,7 @@
 //! Looks up user-visible text in the [Fluent](https://projectfluent.org) catalogs under `locales/`.
 //!
 //! Native builds embed the English catalogs. The web app starts with none and `install`s each catalog after fetching it
-//! (`ui::loading::catalogs`), so one WebAssembly build serves every language. Catalogs are never unloaded, which is why text can be
+//! (`ui::browser::loading::catalogs`), so one WebAssembly build serves every language. Catalogs are never unloaded, which is why text can be
 //! handed out as `&'static str`.
 
 use crate::message_trace;

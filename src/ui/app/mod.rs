@@ -1,19 +1,14 @@
-//! The application shell: the root component, frame loop, shortcuts, preferences and other state that pages share.
+//! Starts the app, maps URLs to pages, and dispatches worker tasks.
 
-pub mod crash_screen;
-mod focus_recovery;
-pub mod font_size;
-pub mod frame_clock;
-pub mod frame_loop;
-pub mod glossary_tooltips;
-pub mod keyboard_shortcuts;
-pub mod open_panels;
-pub mod overlays;
-pub mod preferences;
+mod outlet;
 mod root;
-pub mod site_build;
+pub mod router;
+mod routes;
+mod site_build;
+mod worker_entry;
 
-use super::workers::is_main_thread;
+use super::browser::thread::is_main_thread;
+use crate::ui::session::crash_report;
 use leptos::prelude::*;
 
 pub fn start() {
@@ -21,6 +16,6 @@ pub fn start() {
     if !is_main_thread() {
         return;
     }
-    crash_screen::install_panic_hook();
+    crash_report::install_panic_hook();
     mount_to_body(root::App);
 }

@@ -1,7 +1,7 @@
 //! Validates and renders scenarios while a documentation site is being built. Only Node.js loads this chunk
 //! (`npm/engine.mjs`), so it must not use the DOM.
 
-use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::browser::loading::chunk_macro::chunk;
 use conclave_formats::embed::run_site_job;
 use conclave_learn::content::parse_content;
 use conclave_learn::lesson::walkthrough::Walkthrough;

@@ -1,18 +1,16 @@
 //! Adds a node to the session's cluster.
 
-use super::Session;
-use crate::ui::autosave;
-use crate::ui::loading::chunk_macro::chunk;
+use super::{Session, autosave};
+use crate::ui::browser::loading::chunk_macro::chunk;
 use conclave_engine::sim::ProcessId;
 use conclave_formats::{ClusterGrowth, Setup, grow_cluster};
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 
 impl Session {
     /// Adds a node with a membership change, or starts a larger run if the algorithm has none. A notice says which.
     pub fn add_node(self) {
-        spawn_local(async move {
+        self.spawn(async move {
             drop(add_node(self).await);
         });
     }
@@ -20,7 +18,7 @@ impl Session {
 
 chunk! { keeping:
     fn add_node(session: Session) -> () {
-        match session.player.with_value(grow_cluster) {
+        match session.player().with_value(grow_cluster) {
             Ok(ClusterGrowth::Join(action)) => session.apply_action(action),
             Ok(ClusterGrowth::Extend(player)) => {
                 let setup = Setup { scenario: player.recording().scenario.clone(), builtin: None };

@@ -1,7 +1,7 @@
 //! Times the pause that the hints suggest, so that the paused leader holds back a write.
 
 use super::Session;
-use crate::ui::faults::suggestion::is_timed_pause;
+use super::suggestion::is_timed_pause;
 use conclave_engine::sim::{Fault, Target};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_text::t;

@@ -1,7 +1,8 @@
 //! A native modal dialog with a title and a close button.
 
 use super::icon::{Glyph, Icon};
-use crate::ui::reactive::SetIfChanged;
+use crate::ui::browser::listeners::add_window_listener;
+use crate::ui::browser::reactive::SetIfChanged;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
@@ -9,8 +10,7 @@ use leptos::prelude::*;
 /// Clears `open` whenever the user follows a link, edits the URL or goes back or forward. The app's own updates of the
 /// URL don't count.
 pub fn close_on_navigation(open: RwSignal<bool>) {
-    let listener = window_event_listener_untyped("hashchange", move |_| open.set_if_changed(false));
-    on_cleanup(move || listener.remove());
+    add_window_listener("hashchange", move || open.set_if_changed(false));
 }
 
 /// Shows its children while `open` is true. Escape, the close button, a click on the backdrop and navigation close

@@ -1,0 +1,70 @@
+//! `chunk!` declares a function that lives in a lazily loaded chunk. The function becomes `async`, and its first call
+//! fetches the chunk's code, and the catalogs and styles that `assets/chunks.txt` lists for it. Without the `split`
+//! feature, the code is already there.
+
+use super::{catalogs, retry, styles};
+use crate::ui::browser::scope::{BoxedFuture, finish_for_app};
+
+/// A lazily loaded code chunk or one of its translation catalogs failed to load, and the user chose not to retry.
+#[derive(Debug)]
+pub struct ChunkLoadError;
+
+#[cfg(feature = "split")]
+impl From<wasm_split_helpers::SplitLoaderError> for ChunkLoadError {
+    fn from(_: wasm_split_helpers::SplitLoaderError) -> ChunkLoadError {
+        ChunkLoadError
+    }
+}
+
+/// Starts the download of a chunk's code, and resolves to whether it arrived.
+pub type CodeLoader = fn() -> BoxedFuture<bool>;
+
+/// Loads a chunk. If that fails, the user can retry or give up.
+pub async fn load_chunk(chunk: &'static str, load_code: Option<CodeLoader>) -> Result<(), ChunkLoadError> {
+    // Every page shares the chunk, so its download continues if the caller goes away.
+    while !finish_for_app(download(chunk, load_code)).await {
+        if !retry::ask().await {
+            return Err(ChunkLoadError);
+        }
+    }
+    Ok(())
+}
+
+/// Downloads a chunk's code, catalogs and styles in parallel. Returns whether all of them arrived.
+async fn download(chunk: &str, load_code: Option<CodeLoader>) -> bool {
+    catalogs::request(chunk);
+    styles::request(chunk);
+    let has_code = match load_code {
+        Some(load_code) => load_code().await,
+        None => true,
+    };
+    let has_styles = styles::load(chunk).await;
+    catalogs::load(chunk).await.is_ok() && has_code && has_styles
+}
+
+macro_rules! chunk {
+    ($chunk:ident: $(#[$doc:meta])* $visibility:vis fn $name:ident($($argument:ident: $type:ty),*) -> $result:ty $body:block) => {
+        $(#[$doc])*
+        $visibility async fn $name($($argument: $type),*) -> Result<$result, $crate::ui::browser::loading::chunk_macro::ChunkLoadError> {
+            #[cfg(feature = "split")]
+            {
+                #[wasm_split_helpers::wasm_split($chunk, fallible, preload(load_code))]
+                fn $name($($argument: $type),*) -> Result<$result, $crate::ui::browser::loading::chunk_macro::ChunkLoadError> {
+                    let value = $body;
+                    Ok(value)
+                }
+                let load: $crate::ui::browser::loading::chunk_macro::CodeLoader = || Box::pin(async { load_code().await.is_ok() });
+                $crate::ui::browser::loading::chunk_macro::load_chunk(stringify!($chunk), Some(load)).await?;
+                $name($($argument),*).await
+            }
+
+            #[cfg(not(feature = "split"))]
+            {
+                $crate::ui::browser::loading::chunk_macro::load_chunk(stringify!($chunk), None).await?;
+                let value = $body;
+                Ok(value)
+            }
+        }
+    };
+}
+pub(crate) use chunk;

@@ -1,0 +1,28 @@
+//! Media queries and the root font size.
+
+use leptos::prelude::*;
+use leptos::prelude::{document, window};
+
+/// The size of one rem in CSS pixels.
+pub fn root_font_size() -> f64 {
+    let style = document().document_element().and_then(|root| window().get_computed_style(&root).ok().flatten());
+    let size = style.and_then(|style| style.get_property_value("font-size").ok());
+    size.and_then(|size| size.strip_suffix("px")?.parse().ok()).unwrap_or(16.0)
+}
+
+pub fn prefers_reduced_motion() -> bool {
+    matches_media("(prefers-reduced-motion: reduce)")
+}
+
+/// Whether the window has room for the code editor, the stage and the side panel in one row.
+pub fn fits_three_columns() -> bool {
+    matches_media("(min-width:75em)")
+}
+
+pub fn prefers_dark() -> bool {
+    matches_media("(prefers-color-scheme: dark)")
+}
+
+fn matches_media(query: &str) -> bool {
+    window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+}

@@ -1,0 +1,13 @@
+//! Sets up a run: the algorithm and cluster pickers, the setup dialog and the advanced settings.
+
+pub mod advanced_settings;
+mod dialog;
+mod fields;
+pub mod picker_menus;
+pub mod pickers;
+mod sections;
+mod service;
+mod setup_fields;
+mod timing_status;
+
+pub use dialog::ClusterDialog;

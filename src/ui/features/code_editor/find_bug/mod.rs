@@ -1,0 +1,114 @@
+//! "Find my bug": the button next to Run, and the search's result.
+
+mod finder;
+mod finding_view;
+mod job;
+mod job_queue;
+pub mod worker;
+
+pub use finder::{Finder, Phase};
+
+use crate::ui::browser::media::fits_three_columns;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::overlays::open_panels::Tab;
+use conclave_text::{format_number, t};
+use finding_view::FindingView;
+use leptos::prelude::*;
+
+/// Its elements are children of the wrapping flex row `.code-actions`.
+#[component]
+pub fn FindBug() -> impl IntoView {
+    let finder = Finder::from_context();
+    // One button starts and stops, so that it keeps the focus.
+    let on_click = move |_| if finder.is_searching() { finder.end(Phase::Stopped) } else { finder.find_bug() };
+    let summary = move || finder.phase.with(|phase| summarize(finder, phase));
+    let result = move || match finder.phase.get() {
+        Phase::Idle | Phase::Passed(_) => None,
+        Phase::Searching => Some(view! { <SearchProgress finder/> }.into_any()),
+        Phase::Found(finding) => Some(view! { <FindingView finder finding=*finding/> }.into_any()),
+        phase => Some(view! { <NoFinding finder phase/> }.into_any()),
+    };
+    let has_side_panel = fits_three_columns();
+    if has_side_panel {
+        show_in_side_panel(finder, ViewFn::from(move || result));
+    }
+    view! {
+        <button class="btn" data-act="FindBug" title=t!("find-button-hint") on:click=on_click>
+            {move || if finder.is_searching() { t!("find-stop") } else { t!("find-button") }}
+        </button>
+        <p class="sr" role="status">{summary}</p>
+        {(!has_side_panel).then_some(result)}
+    }
+}
+
+/// Opens the Result tab whenever the search has something new to show, so that the editor keeps its height.
+fn show_in_side_panel(finder: Finder, result: ViewFn) {
+    let overlays = Overlays::from_context();
+    Effect::new(move |_| {
+        let has_result = finder.phase.with(|phase| !matches!(phase, Phase::Idle | Phase::Passed(_)));
+        if has_result != overlays.code_result.with_untracked(Option::is_some) {
+            overlays.code_result.set(has_result.then(|| result.clone()));
+        }
+        if has_result {
+            overlays.question.set(None);
+            overlays.panels.tab.set(Some(Tab::Result));
+        }
+    });
+    on_cleanup(move || overlays.code_result.set(None));
+}
+
+/// The result in one line.
+fn summarize(finder: Finder, phase: &Phase) -> String {
+    let runs = format_number(finder.progress.get_untracked().runs);
+    match phase {
+        Phase::Idle => String::new(),
+        Phase::Searching => t!("find-starting").into(),
+        Phase::Stopped => t!("find-stopped", runs),
+        Phase::NothingFound => t!("find-nothing", runs),
+        Phase::Passed(_) => t!("path-passed").into(),
+        Phase::Found(finding) => format!("{}. {}", finding.title(), finding.description),
+        Phase::Failed(error) => t!("find-failed", error),
+    }
+}
+
+/// Says whether the last counterexample still fails, once it has been rerun.
+#[component]
+pub fn RerunNote(finder: Finder) -> impl IntoView {
+    move || {
+        let text = if finder.progress.get().still_fails? { t!("find-still-fails") } else { t!("find-now-passes") };
+        Some(view! { <p class="find-rerun">{text}</p> })
+    }
+}
+
+#[component]
+fn SearchProgress(finder: Finder) -> impl IntoView {
+    let progress = finder.progress;
+    let text = move || match progress.get().runs {
+        0 => t!("find-starting").into(),
+        runs => t!("find-progress", runs = format_number(runs)),
+    };
+    let value = move || progress.get().finished_jobs.to_string();
+    let max = progress.get_untracked().total_jobs.to_string();
+    view! {
+        <div class="code-wide find-result" data-result="searching">
+            <RerunNote finder/>
+            <p>{text}</p>
+            <progress aria-label=t!("find-progress-label") max=max value=value></progress>
+        </div>
+    }
+}
+
+#[component]
+fn NoFinding(finder: Finder, phase: Phase) -> impl IntoView {
+    let is_complete = phase == Phase::NothingFound;
+    view! {
+        <div class="code-wide find-result" data-result=if is_complete { "nothing" } else { "stopped" }>
+            <h2>{summarize(finder, &phase)}</h2>
+            <RerunNote finder/>
+            {is_complete.then(|| view! {
+                <p>{t!("find-nothing-detail")}</p>
+                <p><button class="btn" data-act="SearchLonger" on:click=move |_| finder.search_longer()>{t!("find-longer")}</button></p>
+            })}
+        </div>
+    }
+}

@@ -1,0 +1,128 @@
+//! Custom algorithms in the web app: the code panel on the Play page, and the consent that other people's code needs.
+//!
+//! This file holds the entry points for the rest of the app. Everything behind them is in the `custom` chunk.
+
+mod approval;
+pub mod backup;
+mod code_mirror;
+mod consent_dialog;
+mod course;
+mod draft;
+mod draft_controls;
+mod draft_versions;
+mod find_bug;
+mod handler_calls;
+pub mod leave_guard;
+mod opening;
+mod panel;
+mod reference;
+mod sandbox;
+mod workspace;
+
+pub use course::progress::{ALL_TASKS_URL, is_solved, task_url};
+pub use find_bug::worker::start_job;
+
+use crate::ui::browser::error_message::ErrorMessage;
+use crate::ui::browser::history::Occasion;
+use crate::ui::browser::loading::chunk_macro::{ChunkLoadError, chunk};
+use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::session::Session;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_text::t;
+use leptos::prelude::*;
+use panel::CodePanel;
+use std::cell::Cell;
+use std::pin::Pin;
+use web_sys::File;
+use workspace::CodeWorkspace;
+
+/// Why a script isn't runnable.
+#[derive(Clone, PartialEq, Debug, thiserror::Error)]
+pub enum NotLoaded {
+    #[error("{}", t!("code-consent-declined"))]
+    Declined,
+    #[error("{}", t!("notice-load-failed"))]
+    Download,
+    #[error("{}", .line.map_or_else(|| .message.clone(), |line| t!("custom-at-line", line, message = .message)))]
+    Invalid { line: Option<u32>, message: String },
+}
+
+impl From<ChunkLoadError> for NotLoaded {
+    fn from(_: ChunkLoadError) -> NotLoaded {
+        NotLoaded::Download
+    }
+}
+
+/// The code panel, which loads when a run first has code.
+#[component]
+pub fn LazyCodePanel(session: Session, on_open_file: Callback<File>) -> impl IntoView {
+    let has_code = Signal::derive(move || session.has_code());
+    view! { <Lazy when=has_code load=move || load_panel(session, on_open_file)/> }
+}
+
+chunk! { custom:
+    fn load_panel(session: Session, on_open_file: Callback<File>) -> ViewFn {
+        ViewFn::from(move || {
+            let workspace = CodeWorkspace::start(session);
+            view! { <Show when=move || session.has_code()><CodePanel workspace on_open_file/></Show> }
+        })
+    }
+}
+
+/// Work that a chunk hands to its caller, because a chunk's entry point can't be `async` itself.
+type Task<T> = Pin<Box<dyn Future<Output = T>>>;
+
+chunk! { custom:
+    /// Loads the code that the current URL needs. The task returns whether there is a run to open.
+    pub fn open_url(occasion: Occasion) -> Task<Result<bool, ChunkLoadError>> { Box::pin(opening::open_url(occasion)) }
+}
+
+/// Code that arrived from outside the editor.
+pub enum Arrival {
+    /// The text of a `.js` file, which gets a run of its own.
+    Script(String),
+    /// The code of an imported scenario file or link. If it has a mistake, the editor opens with it.
+    Imported(Algorithm),
+    /// The code of a scenario whose errors the caller shows.
+    Inline(Algorithm),
+}
+
+/// Loads code after the user has agreed to run it. Returns whether the caller should now open the scenario that the
+/// code came from. The error is a message for the user.
+pub async fn receive(session: Session, arrival: Arrival) -> Result<bool, ErrorMessage> {
+    match start_receiving(session, arrival).await {
+        Ok(task) => task.await,
+        Err(ChunkLoadError) => Err(t!("notice-load-failed").into()),
+    }
+}
+
+chunk! { custom:
+    fn start_receiving(session: Session, arrival: Arrival) -> Task<Result<bool, ErrorMessage>> {
+        Box::pin(async move {
+            let outcome = match arrival {
+                Arrival::Script(code) => opening::open_script(session, code).await.map(|()| false),
+                Arrival::Imported(algorithm) => opening::load_imported(session, algorithm).await,
+                Arrival::Inline(algorithm) => approval::load_foreign(algorithm).await.map(|()| true),
+            };
+            match outcome {
+                Err(NotLoaded::Declined) => {
+                    session.show_notice(NotLoaded::Declined.to_string());
+                    Ok(false)
+                }
+                outcome => outcome.map_err(|error| ErrorMessage(error.to_string())),
+            }
+        })
+    }
+}
+
+thread_local! {
+    /// Removes the consent dialog.
+    static OPEN_CONSENT_DIALOG: Cell<Option<Box<dyn FnOnce()>>> = const { Cell::new(None) };
+}
+
+/// Removes the consent dialog, if there is one, without running its code.
+pub fn dismiss_consent() {
+    if let Some(remove) = OPEN_CONSENT_DIALOG.take() {
+        remove();
+    }
+}

@@ -1,0 +1,223 @@
+//! The code in the editor, the draft that it belongs to, and running it.
+
+use super::draft::{self, Draft};
+use super::opening::{self, IDLE_SCRIPT};
+use super::{NotLoaded, approval, draft_versions};
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
+use crate::ui::browser::storage::saved_work;
+use crate::ui::session::{Session, autosave};
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::{Micros, SECOND};
+use conclave_formats::Setup;
+use conclave_render::story::SPEEDS;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+
+/// By default, playback is slow enough for an election timeout to last at least this long.
+const MIN_TIMEOUT_WALL_TIME: Micros = 2 * SECOND;
+
+/// A handle to the editor's state, which lives as long as the page.
+#[derive(Clone, Copy)]
+pub struct CodeWorkspace {
+    pub session: Session,
+    /// The editor's text, updated on every edit.
+    pub text: Signal<String>,
+    /// The course task from `#/play/custom?task=ID`, not yet validated. Navigate to change it. Whenever it is set, the
+    /// course must call `open_draft`. Without a task, the workspace picks the draft.
+    pub task: Signal<Option<String>>,
+    pub(super) draft: RwSignal<Draft>,
+    /// Why the editor's text failed to load.
+    pub(super) load_error: RwSignal<Option<NotLoaded>>,
+    pub(super) shown_lines: RwSignal<Vec<u32>>,
+    /// Notified whenever the code is about to run.
+    pub(super) run_requested: Trigger,
+    /// Counts the switches to another version of the draft. Each one starts a new undo history.
+    pub(super) version_switches: RwSignal<u32>,
+}
+
+impl CodeWorkspace {
+    /// Creates the workspace, which then follows the session's runs.
+    pub(super) fn start(session: Session) -> CodeWorkspace {
+        super::leave_guard::install();
+        let (draft, task) = (RwSignal::new(Draft::free()), RwSignal::new(None));
+        let workspace = CodeWorkspace {
+            session,
+            text: Memo::new(move |_| draft.with(|draft| draft.text.clone())).into(),
+            task: task.into(),
+            draft,
+            load_error: RwSignal::new(None),
+            shown_lines: RwSignal::new(Vec::new()),
+            run_requested: Trigger::new(),
+            version_switches: RwSignal::new(0),
+        };
+        render_effect(move || {
+            session.generation().track();
+            untrack(|| workspace.follow_run(task));
+        });
+        render_effect(move || {
+            saved_work::track(draft::COMMON_PREFIX);
+            draft.maybe_update(|draft| {
+                let has_changed = draft.follow_other_tabs();
+                if has_changed {
+                    workspace.clear_marks();
+                }
+                has_changed
+            });
+        });
+        workspace
+    }
+
+    pub fn from_context() -> CodeWorkspace {
+        use_context().expect("the code panel provides the workspace")
+    }
+
+    /// Updates the task and the draft after the run was replaced.
+    fn follow_run(self, task: RwSignal<Option<String>>) {
+        let code = self.session.setup().with(|setup| setup.algorithm().code());
+        let next_task = if code.is_some() { opening::take_next_task() } else { Some(None) };
+        let is_from_outside = next_task.is_some();
+        if let Some(next_task) = next_task.filter(|next_task| *next_task != task.get()) {
+            autosave::set_task(self.session, next_task.as_deref());
+            task.set(next_task);
+        }
+        let Some(code) = code else { return };
+        if task.with(Option::is_none) && (is_from_outside || !self.draft.with(|draft| draft.belongs_to_run(code))) {
+            self.show_draft(Draft::for_run(code));
+        }
+        if code == IDLE_SCRIPT {
+            // Wait for the course to open its draft.
+            request_animation_frame(move || {
+                let is_idle =
+                    self.session.setup().with_untracked(|setup| setup.algorithm().code() == Some(IDLE_SCRIPT));
+                if is_idle && !untrack(|| self.is_running()) {
+                    self.run_in_background();
+                }
+            });
+        }
+    }
+
+    /// Loads the editor's code and restarts the run with it. If it has a mistake, shows the error and returns `None`.
+    pub async fn run(self) -> Option<Algorithm> {
+        let (session, code) = (self.session, self.text.get_untracked());
+        self.run_requested.notify();
+        let loaded = approval::load_own(&code).await;
+        // The user may have moved on while the sandbox was downloading.
+        if self.text.with_untracked(|text| *text != code) || !untrack(|| session.has_code()) {
+            return None;
+        }
+        self.load_error.set(loaded.clone().err());
+        let algorithm = loaded.ok()?;
+        self.draft.update(|draft| draft.attach_to_run(&code));
+        start_run(session, with_code(session.setup().get_untracked(), algorithm));
+        autosave::save_now(session);
+        session.announcer().announce(t!("code-restarted"));
+        Some(algorithm)
+    }
+
+    pub(super) fn run_in_background(self) {
+        spawn_local(async move {
+            self.run().await;
+        });
+    }
+
+    /// Whether the current run uses the editor's text. Tracks both.
+    pub fn is_running(self) -> bool {
+        self.text.with(|text| self.session.setup().with(|setup| setup.algorithm().code() == Some(text)))
+    }
+
+    /// Shows the draft named `key` in the editor, or `starter` if there is none yet. This doesn't run it.
+    pub fn open_draft(self, key: &str, starter: &str) {
+        self.show_draft(Draft::saved_or_new(key, starter));
+    }
+
+    pub(super) fn show_draft(self, draft: Draft) {
+        if self.draft.with_untracked(|shown| shown.key == draft.key) {
+            // Keep the text, because it may have edits that storage rejected.
+            return self.draft.update(|shown| shown.run_code = draft.run_code);
+        }
+        self.clear_marks();
+        self.draft.set(draft);
+    }
+
+    /// Replaces the editor's text. The user can undo this.
+    pub fn set_text(self, text: String) {
+        self.clear_marks();
+        self.draft.update(|draft| {
+            draft.text = text;
+            draft.save();
+        });
+    }
+
+    /// Calls `read` with the draft. Tracks the draft and what any tab stores for it.
+    pub(super) fn with_stored_draft<R>(self, read: impl FnOnce(&Draft) -> R) -> R {
+        saved_work::track(draft::COMMON_PREFIX);
+        self.draft.with(read)
+    }
+
+    /// Shows the draft's next other version, and keeps the current text as one.
+    pub(super) fn switch_version(self) {
+        self.clear_marks();
+        self.draft.update(|draft| {
+            if draft.text != draft.starter {
+                draft_versions::add(&draft.key, &draft.text);
+            }
+            draft.take_next_version();
+        });
+        self.version_switches.update(|count| *count += 1);
+    }
+
+    /// Replaces the current text with the draft's next other version. The user can undo this.
+    pub(super) fn discard_version(self) {
+        self.clear_marks();
+        self.draft.update(|draft| {
+            draft_versions::remove(&draft.key, &draft.text);
+            draft.take_next_version();
+        });
+    }
+
+    pub fn reset_to_starter(self) {
+        self.set_text(self.draft.with_untracked(|draft| draft.starter.clone()));
+    }
+
+    /// Marks these lines, which start at 1, and scrolls to the first unless the user is reading or typing. The next
+    /// edit or an empty list clears the marks.
+    pub fn show_lines(self, lines: Vec<u32>) {
+        self.shown_lines.set(lines);
+    }
+
+    fn clear_marks(self) {
+        self.load_error.set_if_changed(None);
+        self.shown_lines.set_if_changed(Vec::new());
+    }
+}
+
+/// The same scenario with other code. Scripted faults are dropped if they may name messages that no longer exist.
+fn with_code(setup: Setup, algorithm: Algorithm) -> Setup {
+    let names = |algorithm: Algorithm| algorithm.message_kinds().iter().map(|kind| kind.id);
+    let has_same_messages = names(setup.algorithm()).eq(names(algorithm));
+    let nodes = setup.scenario.nodes;
+    let setup = Setup { scenario: Scenario { algorithm, ..setup.scenario }, builtin: None };
+    if has_same_messages { setup } else { setup.with_nodes(nodes) }
+}
+
+/// Starts and plays a run of a script, at the speed that the user chose, if any.
+pub(super) fn start_run(session: Session, setup: Setup) {
+    let (fixed_speed, (_, timeout)) = (session.fixed_speed(), conclave_custom::election_timeout(setup.algorithm()));
+    session.start_run(setup);
+    match fixed_speed {
+        Some(speed) => session.set_speed(speed),
+        // The default speed suits the first election, which unfinished code may never win.
+        None => {
+            let is_watchable = |&(numerator, denominator): &(u32, u32)| {
+                timeout * u64::from(denominator) / u64::from(numerator) >= MIN_TIMEOUT_WALL_TIME
+            };
+            let fastest = SPEEDS.iter().rposition(is_watchable).unwrap_or(0);
+            session.speed().update(|speed| *speed = fastest.min(*speed));
+        }
+    }
+    let has_failed = session.with_sim(|sim| conclave_custom::first_failure(sim).is_some());
+    session.playing().set(!has_failed && !prefers_reduced_motion());
+}

@@ -1,0 +1,91 @@
+//! The part of the cluster's state that shows a counterexample's harm. It follows playback.
+
+use crate::ui::features::overlays::Overlays;
+use crate::ui::session::Session;
+use conclave_engine::sim::{ProcessId, Simulation, Status, WorkerStage};
+use conclave_formats::counterexample::HarmView;
+use conclave_text::{Words, role_title, sentence_case, t, with_names};
+use leptos::prelude::*;
+
+/// A table column: its heading and one cell per node.
+type Column = (String, Vec<String>);
+
+#[component]
+pub fn HarmTable(session: Session, kind: HarmView) -> impl IntoView {
+    if kind == HarmView::Logs {
+        // The board shows the logs, and the table adds the votes.
+        let choice = Overlays::from_context().panels.board_choice;
+        let before = choice.get_untracked();
+        choice.set(Some(true));
+        on_cleanup(move || {
+            choice.try_set(before);
+        });
+    }
+    let columns = Memo::new(move |_| session.with_sim_tracked(|sim| node_columns(&session.words(), sim, kind)));
+    let heading = match kind {
+        HarmView::Store => t!("counterexample-view-store"),
+        HarmView::Values => t!("counterexample-view-values"),
+        _ => t!("counterexample-view-votes"),
+    };
+    view! {
+        <div class="tale-view" role="group" tabindex="0" aria-labelledby="tale-view-title">
+            <h3 id="tale-view-title">{heading}</h3>
+            {move || render_columns(columns.get()).into_any()}
+        </div>
+    }
+}
+
+fn render_columns(columns: Vec<Column>) -> impl IntoView {
+    let headings = columns.iter().map(|(heading, _)| view! { <th scope="col">{heading.clone()}</th> }).collect_view();
+    let row = |index: usize| {
+        let cells = columns.iter().map(|(_, cells)| view! { <td>{cells[index].clone()}</td> }).collect_view();
+        view! { <tr>{cells}</tr> }
+    };
+    let rows = (0..columns.first().map_or(0, |(_, cells)| cells.len())).map(row).collect_view();
+    view! { <table><thead><tr>{headings}</tr></thead><tbody>{rows}</tbody></table> }
+}
+
+/// The nodes' roles, with their votes, accepted values or fencing tokens. Omits columns that are empty for every node.
+fn node_columns(words: &Words, sim: &dyn Simulation, kind: HarmView) -> Vec<Column> {
+    let kernel = sim.kernel();
+    let column = |heading: &str, cell: &dyn Fn(ProcessId, usize) -> Option<String>| {
+        let cells = kernel.topology.nodes().map(|node| cell(node, kernel.topology.slot(node)).unwrap_or_default());
+        (heading.to_owned(), cells.map(|text| with_names(sim, text)).collect::<Vec<_>>())
+    };
+    let state = |_, slot: usize| {
+        let role = role_title(words, &kernel.role_states[slot]);
+        Some(match kernel.statuses[slot] {
+            Status::Down => t!("panel-crashed").into(),
+            Status::Paused => t!("panel-paused", role),
+            Status::Up => role,
+        })
+    };
+    let store_verdict = |_, slot: usize| match kernel.workers[slot].stage {
+        WorkerStage::Idle | WorkerStage::RaisingFence => None,
+        WorkerStage::Fenced => Some(t!("counterexample-token-rejected").into()),
+        _ => Some(t!("counterexample-token-accepted").into()),
+    };
+    let mut columns = vec![
+        column(t!("panel-column-node"), &|node, _| Some(node.to_string())),
+        column(t!("panel-column-state"), &state),
+    ];
+    if kind == HarmView::Store {
+        columns
+            .push(column(t!("counterexample-column-token"), &|_, slot| Some(kernel.workers[slot].token?.to_string())));
+        columns.push(column(t!("counterexample-column-store"), &store_verdict));
+    } else if kind == HarmView::Values {
+        let accepted = |node, _| Some(sim.inspect(node).acceptor?.stored_acceptances);
+        columns.push(column(t!("counterexample-column-accepted"), &accepted));
+    } else {
+        let vote = |node, _| Some(sim.inspect(node).vote.filter(|vote| vote.binding)?.candidate.to_string());
+        columns.push(column(&sentence_case(words.term_word()), &|_, slot| {
+            Some(kernel.role_states[slot].term?.to_string())
+        }));
+        columns.push(column(t!("counterexample-column-vote"), &vote));
+        let leader =
+            |node, slot: usize| Some(kernel.role_states[slot].leader.filter(|&leader| leader != node)?.to_string());
+        columns.push(column(t!("panel-column-follows"), &leader));
+    }
+    columns.retain(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()));
+    columns
+}

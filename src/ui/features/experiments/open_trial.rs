@@ -1,0 +1,50 @@
+//! Opens one trial of an experiment on the Play page.
+
+use super::loader::load_experiment;
+use crate::ui::browser::history;
+use crate::ui::session::Session;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::{ScenarioError, Trigger};
+use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_formats::url::{LabRoute, TrialId};
+use conclave_text::messages::describe_scenario_error;
+use conclave_text::t;
+
+/// An opened trial is paused this long before the last timed entry in its scenario's script, such as a crash.
+const LEAD_TIME: Micros = 50 * MILLISECOND;
+
+/// Loads and opens a trial, or shows an error. Does nothing if the URL changes while the experiment is loading.
+pub fn open_trial(session: Session, route: LabRoute, trial: TrialId) {
+    session.pause();
+    let initial_hash = history::hash();
+    session.spawn(async move {
+        let load_result = load_experiment(&route).await;
+        if history::hash() != initial_hash {
+            return;
+        }
+        history::mark_active();
+        let experiment = match load_result {
+            Ok(loaded) => loaded.experiment,
+            Err(error) => return session.show_notice(error.to_string()),
+        };
+        let Some(case) = experiment.cases.get(trial.case) else {
+            return session.show_notice(t!("lab-error-no-case").into());
+        };
+        let mut scenario = case.scenario.clone();
+        scenario.seed = trial.seed;
+        let name = experiment.case_name(trial.case);
+        scenario.title = t!("lab-run-title", title = experiment.title, case = name, run = trial.seed);
+        if let Err(error) = open_before_fault(session, Recording::new(scenario)) {
+            session.show_notice(describe_scenario_error(&error));
+        }
+    });
+}
+
+fn open_before_fault(session: Session, recording: Recording) -> Result<(), ScenarioError> {
+    let times = recording.scenario.script.iter().filter_map(|entry| match entry.trigger {
+        Trigger::At(low, _) => Some(low),
+        _ => None,
+    });
+    let at = times.max().unwrap_or(0).saturating_sub(LEAD_TIME);
+    session.open_recording(recording, SeekTarget::At(at)).map(drop)
+}

@@ -1,0 +1,102 @@
+//! The action bar of a single run. Each button names its target: the selected node, or else the leader.
+
+use super::node_actions::ButtonAction;
+use super::split_vote::force_split_vote;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::session::Session;
+use crate::ui::widgets::action_bar::{ActionBar, BarButton, ButtonState};
+use conclave_render::model::truncate_start;
+use conclave_text::{Names, describe_fault, t};
+use leptos::prelude::*;
+
+/// The longest name that fits on a button.
+const MAX_NAME_CHARS: usize = 12;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum FaultButton {
+    Node(ButtonAction),
+    /// Opens the partition dialog, or heals the network while any link is cut.
+    Network,
+    Links,
+    SplitVote,
+    Settings,
+}
+
+impl FaultButton {
+    pub const DEFAULTS: [FaultButton; 3] = [
+        FaultButton::Node(ButtonAction::CrashOrRestart),
+        FaultButton::Node(ButtonAction::PauseOrResume),
+        FaultButton::Network,
+    ];
+
+    fn state(self, session: Session) -> ButtonState {
+        let plain = |text: &str, shortcut| ButtonState::new(text, Some(shortcut));
+        match self {
+            FaultButton::Node(action) => node_button_state(session, action),
+            FaultButton::Network if has_cut_link(session) => plain(&session.words().name("button", "heal"), "H"),
+            FaultButton::Network => plain(t!("faults-partition"), "X"),
+            FaultButton::Links => plain(t!("faults-links"), "L"),
+            FaultButton::SplitVote => plain(t!("faults-split-vote"), "B"),
+            FaultButton::Settings => plain(t!("menu-settings"), "U"),
+        }
+    }
+
+    fn press(self, session: Session, overlays: Overlays) {
+        match self {
+            FaultButton::Node(action) => action.perform(session, action.target(session)),
+            FaultButton::Network if has_cut_link(session) => ButtonAction::Heal.perform(session, None),
+            FaultButton::Network => overlays.partition.set(true),
+            FaultButton::Links => overlays.network.set(true),
+            FaultButton::SplitVote => force_split_vote(session),
+            FaultButton::Settings => overlays.rules.set(true),
+        }
+    }
+}
+
+pub fn has_cut_link(session: Session) -> bool {
+    session.with_sim(|sim| sim.kernel().network.cut_count > 0)
+}
+
+fn node_button_state(session: Session, action: ButtonAction) -> ButtonState {
+    let target = action.target(session);
+    let label = session.with_sim(|sim| action.label(&session.words(), sim, target));
+    // A bare "Pause" would have the same name as the playback button.
+    let text = match target.map(|process| session.with_sim(Names::from_sim).of(process)) {
+        Some(name) => label.full.replace(&name, &truncate_start(&name, MAX_NAME_CHARS)),
+        None if action == ButtonAction::Write => label.verb,
+        None => t!("faults-on-node", verb = label.verb),
+    };
+    ButtonState { text, shortcut: action.shortcut(), is_enabled: label.enabled }
+}
+
+/// Describes what Undo would take back. `None` if there is nothing to undo.
+pub fn describe_undo(session: Session) -> Option<String> {
+    if session.undo_hooks().get()[0].is_some() {
+        return Some(t!("faults-undo-text-edit").into());
+    }
+    let fault = session.undoable_action().get()?;
+    Some(session.with_sim(|sim| t!("faults-undo", action = describe_fault(&session.words(), sim, &fault, None))))
+}
+
+#[component]
+pub fn FaultBar(
+    session: Session,
+    #[prop(default = FaultButton::DEFAULTS.into())] buttons: Vec<FaultButton>,
+) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let button = move |button: FaultButton| {
+        let state = Memo::new(move |_| {
+            session.selected().track();
+            session.panel_tick().track();
+            button.state(session)
+        });
+        view! { <BarButton state=state.into() on_press=Callback::new(move |()| button.press(session, overlays))/> }
+    };
+    let last_action = Signal::derive(move || describe_undo(session).unwrap_or_default());
+    // An exercise chooses its own buttons.
+    let offers_write = buttons == FaultButton::DEFAULTS;
+    let write = move || {
+        (offers_write && overlays.panels.has_board.get()).then(|| button(FaultButton::Node(ButtonAction::Write)))
+    };
+    view! { <ActionBar last_action>{write}{buttons.into_iter().map(button).collect_view()}</ActionBar> }
+}

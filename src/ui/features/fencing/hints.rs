@@ -1,0 +1,38 @@
+//! Suggestions and hints about the store, registered when the store chunk loads.
+
+use super::switch::offered_replay;
+use crate::ui::session::Session;
+use crate::ui::session::suggestion::register_store_guide;
+use conclave_engine::sim::FencingMode;
+use conclave_learn::fencing_replay::FencingChange;
+use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, suggest_for_store};
+use conclave_text::t;
+
+pub fn register_store_hints(session: Session) {
+    register_store_guide(session, (suggest_for_store, hint_text));
+}
+
+fn hint_text(session: Session, suggestion: Suggestion) -> &'static str {
+    match suggestion {
+        Suggestion::Pause => session.words().find(PAUSE_ONLY_HINT).unwrap_or(t!("controls-try-pause")),
+        Suggestion::Resume => t!("store-hint-resume"),
+        Suggestion::ResumeAndRetry => t!("controls-try-resume-and-retry"),
+        Suggestion::EnableFencing => replay_hint(session),
+        // The remaining suggestions need no hint.
+        _ => "",
+    }
+}
+
+fn replay_hint(session: Session) -> &'static str {
+    let is_fenced = session.with_sim(|sim| {
+        let config = sim.kernel().store.config;
+        config.fencing != FencingMode::Off && (sim.kernel().has_fencing_tokens || config.grants_tokens)
+    });
+    match offered_replay(session) {
+        Some(FencingChange::TurnOn | FencingChange::IssueTokens) if is_fenced => t!("hint-replay-too-late"),
+        Some(FencingChange::TurnOn) => t!("hint-replay"),
+        Some(FencingChange::IssueTokens) => t!("hint-replay-issued-tokens"),
+        Some(FencingChange::FenceFirst | FencingChange::Correct) => t!("hint-replay-faulty"),
+        Some(FencingChange::TurnOff) | None => "",
+    }
+}

@@ -1,0 +1,97 @@
+//! The entry points to the store's code, which loads when a run first has a store or the Fencing tab opens.
+
+use super::fencing_tab::FencingTab;
+use super::hints::register_store_hints;
+use super::ledger::{Ledger, ReplayButton, use_ledger_model};
+use super::workload_picker::start_with_workload;
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::session::Session;
+use conclave_engine::sim::Job;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// Whether leaders write to the store in this run.
+pub fn has_workload(session: Session) -> bool {
+    session.generation().track();
+    session.with_sim(|sim| sim.kernel().workload.job != Job::None)
+}
+
+chunk! { store:
+    fn load_tab(session: Session, locked: bool, can_restart: bool, name: &'static str) -> ViewFn {
+        ViewFn::from(move || view! { <FencingTab session locked can_restart name/> })
+    }
+}
+
+/// The store's controls and its ledger.
+#[component]
+pub fn LazyFencingTab(
+    session: Session,
+    /// Leaves out the controls that change the run.
+    locked: bool,
+    /// Offers the workloads, each of which starts a new run.
+    can_restart: bool,
+    /// The ledger's accessible name.
+    #[prop(default = t!("stage-store-label"))]
+    name: &'static str,
+) -> impl IntoView {
+    view! { <Lazy load=move || load_tab(session, locked, can_restart, name)/> }
+}
+
+chunk! { store:
+    fn load_replay_button(session: Session) -> ViewFn {
+        ViewFn::from(move || {
+            register_store_hints(session);
+            view! { <ReplayButton session/> }
+        })
+    }
+}
+
+/// The hint's offer to replay the run with different fencing. Loading it also supplies the hints about the store.
+#[component]
+pub fn LazyReplayButton(session: Session) -> impl IntoView {
+    view! { <Lazy when=Signal::derive(move || has_workload(session)) load=move || load_replay_button(session)/> }
+}
+
+chunk! { store:
+    fn load_ledger(session: Session) -> ViewFn {
+        ViewFn::from(move || view! { <Ledger session model=use_ledger_model(session) name=t!("stage-store-label")/> })
+    }
+}
+
+/// A button that shows the ledger in place of the picture.
+#[component]
+fn LedgerToggle(session: Session) -> impl IntoView {
+    let is_open = RwSignal::new(false);
+    view! {
+        <button class="linkish ledger-toggle" aria-expanded=move || is_open.get().to_string() on:click=move |_| is_open.set(!is_open.get())>
+            {move || if is_open.get() { t!("store-hide-writes") } else { t!("store-all-writes") }}
+        </button>
+        {move || is_open.get().then(|| view! { <div class="ledger-room"><Lazy load=move || load_ledger(session)/></div> })}
+    }
+}
+
+chunk! { store_hints:
+    fn load_ledger_toggle(session: Session, shows_store: bool) -> ViewFn {
+        ViewFn::from(move || {
+            register_store_hints(session);
+            view! { <Show when=move || shows_store && has_workload(session)><LedgerToggle session/></Show> }
+        })
+    }
+}
+
+/// The button that opens the ledger in an embed, which has no side panel. Loading it also supplies the suggestions
+/// about the store.
+#[component]
+pub fn LazyLedgerToggle(session: Session, shows_store: bool) -> impl IntoView {
+    view! { <Lazy when=Signal::derive(move || has_workload(session)) load=move || load_ledger_toggle(session, shows_store)/> }
+}
+
+chunk! { store:
+    fn start_selling_seats(session: Session) -> () { start_with_workload(session, Job::Database); }
+}
+
+/// Starts a new run in which the leader sells seats, with fencing off.
+pub fn add_store(session: Session) {
+    session.spawn(async move { drop(start_selling_seats(session).await) });
+}

@@ -1,0 +1,100 @@
+//! The header's menus, Tools and Menu, and its Share button on pages without a share dialog.
+
+use crate::ui::browser::clipboard::write_clipboard;
+use crate::ui::browser::history;
+use crate::ui::browser::languages::{self, Language};
+use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::scope::spawn;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::saved_scenes;
+use crate::ui::session::{Session, autosave};
+use crate::ui::widgets::key_cap::KeyCap;
+use crate::ui::widgets::menu::{ButtonMenu, dialog_item, item};
+use crate::ui::widgets::menu_button::Menu;
+use conclave_formats::url::PageKind;
+use conclave_text::t;
+use leptos::prelude::window;
+use leptos::prelude::*;
+
+#[component]
+pub fn HeaderMenus(session: Option<Session>) -> impl IntoView {
+    view! {
+        <ButtonMenu menu=Menu::Tools label=t!("nav-tools")>{tool_links()}</ButtonMenu>
+        <ButtonMenu menu=Menu::Main label=t!("menu-title")>{main_items(session)}</ButtonMenu>
+    }
+}
+
+fn tool_links() -> impl IntoView {
+    let link = |(page, url, name, description): (Option<PageKind>, &'static str, &'static str, &'static str)| {
+        let current = (page == Some(history::current_page())).then_some("page");
+        view! { <a class="menu-item described" href=url aria-current=current><b>{name}</b><small>{description}</small></a> }
+    };
+    [
+        (Some(PageKind::Compare), INTRODUCTION_URL, t!("nav-compare"), t!("nav-compare-about")),
+        (Some(PageKind::Lab), "#/lab", t!("nav-lab"), t!("nav-lab-about")),
+        (None, "#/play/custom", t!("nav-editor"), t!("nav-editor-about")),
+        (Some(PageKind::Logs), "#/logs", t!("nav-incident"), t!("nav-incident-about")),
+    ]
+    .map(link)
+    .collect_view()
+}
+
+fn main_items(session: Option<Session>) -> Vec<AnyView> {
+    let (overlays, preferences, page) =
+        (Overlays::from_context(), Preferences::from_context(), history::current_page());
+    let played = session.filter(|_| page == PageKind::Play);
+    let mut items = Vec::new();
+    if played.is_some_and(|session| !session.has_code()) {
+        items.push(dialog_item(t!("cluster-open"), None, overlays.cluster));
+    }
+    if played.is_some() {
+        items.push(dialog_item(t!("menu-import-export"), Some("O"), overlays.files));
+        items.push(dialog_item(t!("menu-edit-as-text"), Some("Y"), overlays.editor));
+    }
+    let lesson = overlays.lesson_caption.get_value();
+    if let Some(session) = session.filter(|session| (played.is_some() || lesson.is_some()) && !session.has_code()) {
+        let add = move || saved_scenes::add_current_moment(session, lesson.and_then(|caption| caption.run(())));
+        items.push(item(t!("scenes-add-moment"), None, add));
+        if played.is_some() {
+            let route = move || format!("/learn/homework?s={}", session.link().encode());
+            items.push(item(t!("homework-create"), None, move || drop(window().location().set_hash(&route()))));
+        }
+    }
+    if matches!(page, PageKind::Play | PageKind::Learn) {
+        let is_on = preferences.presentation.get_untracked();
+        let label = if is_on { t!("menu-leave-presentation-mode") } else { t!("menu-presentation-mode") };
+        items.push(item(label, Some("J"), move || preferences.presentation.set(!is_on)));
+    }
+    let theme = view! {
+        <button class="menu-item" data-keeps-open="" on:click=move |_| preferences.cycle_theme()>
+            {move || t!("menu-theme", name = preferences.theme.get().name())}
+            {session.map(|_| view! { <KeyCap key="D"/> })}
+        </button>
+    };
+    items.push(theme.into_any());
+    items.extend(session.map(|_| dialog_item(t!("menu-keyboard-shortcuts"), Some("?"), overlays.shortcuts)));
+    items.extend(languages::alternatives().into_iter().map(|language| {
+        let (code, name) = (language.code.clone(), language.name.clone());
+        view! { <button class="menu-item" lang=code on:click=move |_| switch_to(&language, played)>{name}</button> }
+            .into_any()
+    }));
+    items
+}
+
+/// Copies the page's URL, and reports the outcome in `notice`.
+pub fn copy_page_link(notice: RwSignal<Option<String>>) {
+    let url = window().location().href().unwrap_or_default();
+    spawn(async move {
+        let text = if write_clipboard(&url).await.is_ok() { t!("url-page-copied") } else { t!("url-copy-blocked") };
+        notice.set(Some(text.into()));
+    });
+}
+
+/// Opens the page in another language. `played` is the run to continue there, on the Play page.
+fn switch_to(language: &Language, played: Option<Session>) {
+    let fragment = played.map_or_else(history::hash, autosave::url_fragment);
+    let _ = window().location().set_href(&format!("{}{fragment}", language.folder));
+}
+
+/// The comparison that the app links to. It plays from just before the partition until both sides have sold a seat twice.
+pub const INTRODUCTION_URL: &str = "#/compare/raft+bully/minority?fencing=off,off&sync=1&t=1400&stop=2300&autoplay=1";

@@ -1,0 +1,110 @@
+//! The hint below the headline. It says what the app is, and then what to try next.
+
+use super::candidate_picker::load_candidate_picker;
+use super::caption::load_caption;
+use super::next_step::NextStep;
+use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::features::fencing::loader::has_workload;
+use crate::ui::session::Session;
+use crate::ui::session::suggestion::{next_suggestion, set_guiding, store_hint};
+use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, is_partitioned};
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// `introduces` opens with an introduction, which stays until the user acts.
+#[component]
+pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
+    let is_dismissed = RwSignal::new(false);
+    Effect::new(move |_| set_guiding(!is_dismissed.get()));
+    on_cleanup(|| set_guiding(false));
+    let is_untouched = move || session.undoable_action().with(Option::is_none);
+    let is_introduction = Memo::new(move |_| introduces && session.generation().get() == 0 && is_untouched());
+    let description = move || session.setup().with(|setup| setup.scenario.description.clone());
+    let has_captions = Memo::new(move |_| session.setup().with(|setup| !setup.scenario.captions.is_empty()));
+    let picks_candidate =
+        Memo::new(move |_| session.setup().with(|setup| setup.is_paper_figure() && setup.scenario.script.is_empty()));
+    // A user who has disabled a rule is following another plan.
+    let is_off = Memo::new(move |_| is_dismissed.get() || !session.disabled_rules_suffix().is_empty());
+    let is_held = Memo::new(move |_| session.hold().get().is_some() && !session.playing().get());
+    let suggestion = Memo::new(move |_| {
+        let next = next_suggestion(session);
+        let is_described = is_untouched() && !description().is_empty() || has_captions.get() || picks_candidate.get();
+        // Damage comes first, even in a scenario that has its own text. At other key moments, the headline is enough.
+        (!is_off.get() && (next == Suggestion::EnableFencing || !is_described && !is_held.get())).then_some(next)
+    });
+    let has_seen_fencing = Memo::new(move |_| {
+        let stats = session.with_sim_tracked(|sim| sim.kernel().store.stats);
+        suggestion.get().is_some() && stats.rejected > 0 && stats.corrupted == 0
+    });
+    let text = move || {
+        session.panel_tick().track();
+        match suggestion.get() {
+            Some(_) if has_seen_fencing.get() => t!("hint-finished").into(),
+            Some(suggestion) => hint_text(session, suggestion, is_untouched()).into(),
+            None if is_held.get() => String::new(),
+            None => session.with_names(description()),
+        }
+    };
+    let content = move || {
+        if has_captions.get() {
+            view! { <Lazy load=move || load_caption(session)/> }.into_any()
+        } else if picks_candidate.get() {
+            view! { <Lazy load=move || load_candidate_picker(session)/> }.into_any()
+        } else if is_introduction.get() {
+            view! { <p><b>{t!("hint-introduction-title")}</b>" "{t!("hint-introduction")}</p> }.into_any()
+        } else {
+            view! { <p class="hint-text">{text}</p> }.into_any()
+        }
+    };
+    let link = move || {
+        let (url, text, class) = match is_introduction.get() {
+            true => ("guide/", t!("hint-guide"), "online-only"),
+            false => has_seen_fencing.get().then(|| ("#/learn", t!("hint-course"), ""))?,
+        };
+        Some(view! { <a class=class href=url>{text}</a> })
+    };
+    let has_own_text = move || has_captions.get() || suggestion.with(Option::is_none) && !description().is_empty();
+    let can_dismiss = move || !(has_captions.get() || is_introduction.get() || is_held.get());
+    view! {
+        <div class="hint-card" class:described=has_own_text hidden=move || is_off.get() && !has_captions.get() && !is_held.get()>
+            {content}
+            <NextStep session suggestion is_held is_finished=has_seen_fencing/>
+            {link}
+            <button
+                class="btn icon quiet"
+                hidden=move || !can_dismiss()
+                aria-label=t!("hint-hide")
+                title=t!("hint-hide")
+                on:click=move |_| is_dismissed.set(true)
+            >
+                <Icon glyph=Glyph::Close/>
+            </button>
+        </div>
+    }
+}
+
+fn hint_text(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'static str {
+    let has_leader = session.leader().is_some();
+    let steps_down_in_time = || {
+        session.words().find(PAUSE_ONLY_HINT).is_some()
+            && !session.with_sim(|sim| sim.kernel().metrics.has_multiple_leaders())
+    };
+    let watch = if session.playing().get() { t!("hint-watch") } else { t!("hint-play") };
+    match suggestion {
+        Suggestion::Crash if session.with_sim(|sim| sim.kernel().labels.regions.len() > 1) => t!("controls-try-region"),
+        Suggestion::Crash => t!("controls-try-crash"),
+        Suggestion::Partition => t!("controls-try-partition"),
+        Suggestion::SplitVote => t!("controls-try-split-vote"),
+        Suggestion::StartWorkload => t!("controls-try-store"),
+        Suggestion::Heal if !session.with_sim(is_partitioned) => t!("controls-try-heal-links"),
+        Suggestion::Heal if has_leader && steps_down_in_time() => t!("hint-heal-no-harm"),
+        Suggestion::Heal => session.words().find("hint.heal").unwrap_or(t!("controls-try-heal")),
+        Suggestion::Duel => session.words().find("hint.duel").unwrap_or_default(),
+        Suggestion::Restart => t!("controls-try-restart"),
+        Suggestion::Watch if !has_leader && is_untouched => session.words().find("headline.before").unwrap_or(watch),
+        Suggestion::Watch if has_leader && !has_workload(session) => t!("hint-explore"),
+        Suggestion::Watch => watch,
+        suggestion => store_hint(session, suggestion),
+    }
+}

@@ -1,0 +1,6 @@
+//! The hint below the headline, which gives the tour and suggests the next step.
+
+mod candidate_picker;
+mod caption;
+pub mod hint;
+mod next_step;

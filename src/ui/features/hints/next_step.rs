@@ -1,0 +1,105 @@
+//! The hint's button, which takes the suggested step or continues the run.
+
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::features::faults::node_actions::action_for;
+use crate::ui::features::faults::split_vote::force_split_vote;
+use crate::ui::features::fencing::loader::{LazyReplayButton, add_store};
+use crate::ui::features::header::menus::INTRODUCTION_URL;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::overlays::open_panels::Tab;
+use crate::ui::session::Session;
+use conclave_engine::sim::{Fault, Target};
+use conclave_learn::suggestion::Suggestion;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// `is_held` is true while playback has stopped at a key moment, and `is_finished` once the hints have shown fencing.
+#[component]
+pub fn NextStep(
+    session: Session,
+    suggestion: Memo<Option<Suggestion>>,
+    is_held: Memo<bool>,
+    is_finished: Memo<bool>,
+) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let panels = overlays.panels;
+    let offers_replay = move || suggestion.get() == Some(Suggestion::EnableFencing);
+    let label = Memo::new(move |_| match suggestion.get() {
+        _ if is_held.get() => t!("hint-continue"),
+        _ if is_finished.get() => "",
+        Some(Suggestion::Watch) if !session.playing().get() => t!("hint-continue"),
+        Some(suggestion) => label(session, suggestion),
+        None => "",
+    });
+    let on_click = move |_| match suggestion.get_untracked().filter(|_| !is_held.get_untracked()) {
+        None | Some(Suggestion::Watch) => session.play(),
+        Some(Suggestion::Duel) => overlays.duel.set(true),
+        Some(suggestion) => {
+            follow(session, suggestion);
+            if !prefers_reduced_motion() {
+                session.playing().set(true);
+            }
+        }
+    };
+    view! {
+        <div class="next-step">
+            // The Fencing tab has this button too.
+            <span class="held" hidden=move || !offers_replay() || panels.is_open(Tab::Fencing)>
+                <LazyReplayButton session/>
+            </span>
+            <button
+                class="btn"
+                class:primary=move || !offers_replay()
+                class:quiet=offers_replay
+                hidden=move || label.get().is_empty()
+                on:click=on_click
+            >
+                {label}
+            </button>
+            <a class="btn primary" href=INTRODUCTION_URL hidden=move || !is_finished.get()>{t!("hint-compare")}</a>
+        </div>
+    }
+}
+
+/// The region of the leader, if the cluster has several.
+fn leader_region(session: Session) -> Option<Target> {
+    let leader = session.leader()?;
+    session.with_sim_tracked(|sim| {
+        let regions = &sim.kernel().labels.regions;
+        let region = regions.iter().find(|region| regions.len() > 1 && region.nodes.contains(leader))?;
+        Some(Target::Region(region.nodes))
+    })
+}
+
+/// Empty if this button has nothing to do for `suggestion`.
+fn label(session: Session, suggestion: Suggestion) -> &'static str {
+    match suggestion {
+        Suggestion::Crash if leader_region(session).is_some() => t!("hint-crash-region"),
+        Suggestion::Crash => t!("hint-crash"),
+        Suggestion::Partition => t!("hint-partition"),
+        Suggestion::SplitVote => t!("hint-split-vote"),
+        Suggestion::Duel => session.words().find("hint.stage.duel").unwrap_or_default(),
+        Suggestion::Heal => t!("hint-heal"),
+        Suggestion::Restart => t!("hint-restart"),
+        Suggestion::StartWorkload => t!("hint-add-store"),
+        Suggestion::Pause => t!("hint-pause"),
+        Suggestion::Resume | Suggestion::ResumeAndRetry => t!("hint-resume"),
+        Suggestion::EnableFencing | Suggestion::Watch => "",
+    }
+}
+
+fn follow(session: Session, suggestion: Suggestion) {
+    match (suggestion, leader_region(session), session.leader()) {
+        (Suggestion::Crash, Some(region), _) => session.apply_action(Fault::Crash(region)),
+        (Suggestion::Partition, _, Some(leader)) => {
+            session.apply_action(Fault::Partition(vec![Vec::new(), vec![Target::Process(leader)]]));
+        }
+        (Suggestion::SplitVote, ..) => force_split_vote(session),
+        (Suggestion::StartWorkload, ..) => add_store(session),
+        _ => {
+            if let Some((action, target)) = session.with_sim(|sim| action_for(suggestion, sim)) {
+                action.perform(session, target);
+            }
+        }
+    }
+}

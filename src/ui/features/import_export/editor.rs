@@ -1,0 +1,266 @@
+//! The editor that shows the current run as a scenario file and applies changes to it.
+
+use super::code_area::{CodeArea, Diagnostic, select_line};
+use super::editor_undo;
+use super::import::{ImportSource, import, pending_code};
+use crate::ui::browser::loading::protocols;
+use crate::ui::features::code_editor::{self, Arrival};
+use crate::ui::features::overlays::Overlays;
+use crate::ui::session::{Session, autosave};
+use crate::ui::widgets::alert_bar::Alerts;
+use crate::ui::widgets::copy_button::CopyButton;
+use crate::ui::widgets::dialog::Dialog;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::ScenarioError;
+use conclave_formats::document::{DocumentError, format_scenario_yaml, validate_scenario};
+use conclave_text::messages::{describe_scenario_error, scenario_editor};
+use conclave_text::t;
+use gloo_timers::callback::Timeout;
+use leptos::html;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use std::cell::RefCell;
+use web_sys::KeyboardEvent;
+
+const VALIDATION_DEBOUNCE_MS: u32 = 300;
+
+/// How many applied scenario texts the editor remembers, so that it can show them again with the user's comments.
+const MAX_APPLIED_TEXTS: usize = 50;
+
+/// Minimum window width for showing the editor beside the cluster view. In a narrower window, it covers that view.
+const SIDE_BY_SIDE_MIN_WIDTH_PX: f64 = 1_000.0;
+
+thread_local! {
+    /// The text of the last scenario file that failed to import.
+    static FAILED_IMPORT: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Text to show instead of the current run when the editor next opens.
+    static INITIAL_TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+pub fn remember_failed_import(text: String) {
+    FAILED_IMPORT.set(Some(text));
+}
+
+/// Opens the editor with `initial_text`, or else with the current run.
+pub fn show(overlays: Overlays, initial_text: Option<String>) {
+    INITIAL_TEXT.set(initial_text);
+    overlays.editor.set(true);
+}
+
+/// Opens the editor with the last scenario file that failed to import.
+pub fn show_failed_import(overlays: Overlays) {
+    show(overlays, FAILED_IMPORT.take());
+}
+
+/// The scenario editor's draft and previously applied texts, which persist while the dialog is closed.
+#[derive(Default)]
+struct EditorState {
+    /// Scenario texts that the user applied, oldest first, each paired with the run that it produced.
+    applied: Vec<(Recording, String)>,
+    /// Unapplied text, and the run that was current when it was typed.
+    draft: Option<(Recording, String)>,
+}
+
+impl EditorState {
+    fn record_applied(&mut self, run: Recording, text: String) {
+        self.draft = None;
+        self.applied.retain(|(source_run, _)| *source_run != run);
+        self.applied.push((run, text));
+        let excess = self.applied.len().saturating_sub(MAX_APPLIED_TEXTS);
+        self.applied.drain(..excess);
+    }
+
+    fn text_for(&self, run: &Recording) -> String {
+        let applied = self.applied.iter().rev().find(|(source_run, _)| source_run == run);
+        applied.map_or_else(|| format_scenario_yaml(run), |(_, text)| text.clone())
+    }
+}
+
+#[component]
+pub fn EditorDialog(session: Session) -> impl IntoView {
+    let state = StoredValue::new_local(EditorState::default());
+    editor_undo::install(session);
+    view! {
+        <Dialog open=Overlays::from_context().editor title=t!("menu-edit-as-text") class="as-text">
+            <Editor session state/>
+        </Dialog>
+    }
+}
+
+#[component]
+fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> impl IntoView {
+    session.pause();
+    let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
+    let initial_text = INITIAL_TEXT.take().unwrap_or_else(|| {
+        let run = session.recording();
+        state.with_value(|state| match &state.draft {
+            Some((source_run, draft)) if *source_run == run => draft.clone(),
+            _ => state.text_for(&run),
+        })
+    });
+    let text = RwSignal::new(initial_text);
+    let diagnostics = RwSignal::new(Vec::<Diagnostic>::new());
+    let status = RwSignal::new(String::new());
+    let textarea: NodeRef<html::Textarea> = NodeRef::new();
+    let debounce = StoredValue::new_local(None::<Timeout>);
+
+    let revalidate = move || {
+        spawn_local(async move {
+            let loaded = protocols::load_all_protocols().await;
+            let Some(text) = text.try_get_untracked() else { return };
+            if loaded.is_err() {
+                return status.set(t!("notice-load-failed").into());
+            }
+            let (run, results) = parse_with_diagnostics(&text);
+            status.set(if run.is_some() && results.is_empty() { t!("editor-no-errors").into() } else { String::new() });
+            diagnostics.set(results);
+        });
+    };
+    Effect::new(move |before: Option<()>| {
+        text.track();
+        if before.is_none() {
+            return revalidate();
+        }
+        state.update_value(|state| state.draft = Some((session.recording(), text.get_untracked())));
+        debounce.set_value(Some(Timeout::new(VALIDATION_DEBOUNCE_MS, revalidate)));
+    });
+
+    // Don't take focus on a small screen, where that opens the on-screen keyboard.
+    Effect::new(move |_| {
+        if let Some(textarea) = textarea.get().filter(|_| is_side_by_side()) {
+            request_animation_frame(move || drop(textarea.focus()));
+        }
+    });
+
+    let apply = move || {
+        debounce.set_value(None);
+        spawn_local(async move {
+            if protocols::load_all_protocols().await.is_err() {
+                return status.set(t!("notice-load-failed").into());
+            }
+            let typed = text.get_untracked();
+            if let Some(algorithm) = pending_code(&typed) {
+                match code_editor::receive(session, Arrival::Inline(algorithm)).await {
+                    Ok(true) if !status.is_disposed() => {}
+                    Ok(_) => return,
+                    Err(error) => return drop(status.try_set(error.to_string())),
+                }
+            }
+            let (run, results) = parse_with_diagnostics(&typed);
+            let first_line = results.first().map(|diagnostic| diagnostic.line);
+            diagnostics.set(results);
+            let Some(run) = run else {
+                if let (Some(textarea), Some(line)) = (textarea.get_untracked(), first_line) {
+                    select_line(&textarea, line);
+                }
+                return;
+            };
+            match editor_undo::record_edit(session, || apply_run(session, &run)) {
+                Ok(message) => {
+                    state.update_value(|state| state.record_applied(run, typed));
+                    if is_side_by_side() {
+                        status.set(message);
+                    } else {
+                        overlays.editor.set(false);
+                        session.show_notice(message);
+                    }
+                }
+                Err(error) => status.set(describe_scenario_error(&error)),
+            }
+        });
+    };
+    // The editor shares one undo history with the rest of the app.
+    let undo_or_redo = move |is_redo: bool| {
+        let before = session.recording();
+        if is_redo {
+            session.redo()
+        } else {
+            session.undo()
+        }
+        let run = session.recording();
+        if run != before {
+            status.set(if is_redo { t!("editor-redone") } else { t!("editor-undone") }.into());
+            text.set(state.with_value(|state| state.text_for(&run)));
+        }
+    };
+    let aria_disabled = move |is_redo: bool| {
+        let is_exhausted =
+            if is_redo { !session.can_redo().get() } else { session.undoable_action().with(Option::is_none) };
+        (is_exhausted && session.undo_hooks().get()[usize::from(is_redo)].is_none()).to_string()
+    };
+    let on_keydown = move |event: KeyboardEvent| {
+        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            event.prevent_default();
+            apply();
+        }
+    };
+    let input: NodeRef<html::Input> = NodeRef::new();
+    let on_file_chosen = move |_| {
+        let Some(input) = input.get_untracked() else { return };
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            import(session, overlays, alerts, ImportSource::File(file));
+        }
+        input.set_value("");
+    };
+    let diagnostic = move |diagnostic: Diagnostic| {
+        let line = diagnostic.line;
+        let on_click = move |_| {
+            if let Some(textarea) = textarea.get_untracked() {
+                select_line(&textarea, line);
+            }
+        };
+        view! { <li class:doubt=diagnostic.is_warning><button class="btn quiet" on:click=on_click>{t!("editor-line", number = line)}</button><span>{diagnostic.text}</span></li> }
+    };
+    view! {
+        <div class="text-edit" on:keydown=on_keydown>
+            <p class="hint">{t!("editor-hint")}</p>
+            <CodeArea text diagnostics textarea label=t!("editor-label")/>
+            <ul class="text-found" aria-live="polite">{move || diagnostics.get().into_iter().map(diagnostic).collect_view()}</ul>
+            <div class="dialog-foot">
+                <p class="text-said" role="status">{status}</p>
+                <button class="btn" data-act="OpenText" on:click=move |_| if let Some(input) = input.get_untracked() { input.click() }>{t!("files-import")}</button>
+                <input node_ref=input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=on_file_chosen/>
+                <CopyButton text label=t!("editor-copy")/>
+                <button class="btn" data-act="UndoText" aria-disabled=move || aria_disabled(false) on:click=move |_| undo_or_redo(false)>{t!("controls-undo")}</button>
+                <button class="btn" data-act="RedoText" aria-disabled=move || aria_disabled(true) on:click=move |_| undo_or_redo(true)>{t!("controls-redo")}</button>
+                <button class="btn primary" data-act="ApplyText" aria-keyshortcuts="Control+Enter" on:click=move |_| apply()>{t!("editor-apply")}</button>
+            </div>
+        </div>
+    }
+}
+
+fn is_side_by_side() -> bool {
+    window().inner_width().ok().and_then(|width| width.as_f64()) >= Some(SIDE_BY_SIDE_MIN_WIDTH_PX)
+}
+
+/// Parses a scenario file. Returns the run and its warnings, or no run and the errors.
+fn parse_with_diagnostics(text: &str) -> (Option<Recording>, Vec<Diagnostic>) {
+    let to_diagnostics = |errors: Vec<DocumentError>, is_warning| {
+        // Code that hasn't run yet is no mistake. Applying the text asks whether to run it.
+        errors.iter().map(|error| Diagnostic::from_error(error, is_warning || error.pending_code().is_some())).collect()
+    };
+    match validate_scenario(text) {
+        Ok((run, warnings)) => (Some(run), to_diagnostics(warnings, true)),
+        Err(errors) => (None, to_diagnostics(errors, false)),
+    }
+}
+
+/// Replaces the current run and keeps the playback position. Returns a status message.
+fn apply_run(session: Session, run: &Recording) -> Result<String, ScenarioError> {
+    let (before, moment) = (session.recording(), session.moment());
+    let mut renamed = run.clone();
+    renamed.scenario.title.clone_from(&before.scenario.title);
+    renamed.scenario.description.clone_from(&before.scenario.description);
+    // A step count identifies the same moment only in the same run. Otherwise, seek by time.
+    let at = if renamed == before { SeekTarget::Moment(moment) } else { SeekTarget::At(moment.at) };
+    let speed = session.fixed_speed();
+    let arrived = autosave::with_history_entry(session, || session.open_recording(run.clone(), at))?;
+    if let Some(speed) = speed {
+        session.set_speed(speed);
+    }
+    Ok(if arrived {
+        scenario_editor::changes_applied(session.now().get_untracked())
+    } else {
+        t!("url-seek-too-far").into()
+    })
+}

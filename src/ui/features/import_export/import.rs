@@ -1,0 +1,181 @@
+//! Imports a scenario file or a link, from a file or from pasted text.
+
+use super::editor;
+use crate::ui::browser::loading::chunk_macro::{self, chunk};
+use crate::ui::browser::loading::protocols;
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::features::code_editor::{self, Arrival};
+use crate::ui::features::log_import::log_detection;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::session::{Session, autosave};
+use crate::ui::widgets::alert_bar::Alerts;
+use conclave_engine::playback::SeekTarget;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::document::{DocumentError, validate_scenario};
+use conclave_formats::link::ShareLink;
+use conclave_formats::syntax::encoding_and_file_type::{self, detect_text_format};
+use conclave_formats::url::{AppRoute, Page, RunSpec, Url};
+use conclave_learn::validate::{Document, validate};
+use conclave_text::messages::describe_scenario_error;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::prelude::*;
+use web_sys::File;
+
+const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
+
+pub enum ImportSource {
+    File(File),
+    Pasted(String),
+}
+
+chunk! { text:
+    fn start_import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) -> () {
+        match source {
+            ImportSource::File(file) => read_file(session, overlays, alerts, &file),
+            ImportSource::Pasted(text) => import_bytes(session, overlays, alerts, t!("files-pasted-text").into(), text.into_bytes()),
+        }
+    }
+}
+
+/// Imports a file or pasted text. Errors appear in the dialog if it is open, and otherwise in the alert bar.
+pub fn import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) {
+    spawn_local(async move {
+        drop(start_import(session, overlays, alerts, source).await);
+    });
+}
+
+fn read_file(session: Session, overlays: Overlays, alerts: Alerts, file: &File) {
+    let name = file.name();
+    let error_list = if overlays.files.get_untracked() { alerts.file_dialog } else { alerts.page };
+    if file.size() > MAX_FILE_BYTES {
+        error_list.set(vec![t!("files-too-large", name)]);
+        return;
+    }
+    let name_for_error = name.clone();
+    let on_loaded = Closure::once_into_js(move |bytes: JsValue| {
+        import_bytes(session, overlays, alerts, name, js_sys::Uint8Array::new(&bytes).to_vec());
+    });
+    let on_error =
+        Closure::once_into_js(move |_: JsValue| error_list.set(vec![t!("files-unreadable", name = name_for_error)]));
+    let bytes = file.array_buffer();
+    if let Ok(then) = js_sys::Reflect::get(&bytes, &"then".into()) {
+        let _ = then.unchecked_into::<js_sys::Function>().call2(&bytes, &on_loaded, &on_error);
+    }
+}
+
+/// Detects the type of the content and opens it. Every import goes through this function.
+fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: String, bytes: Vec<u8>) {
+    let from_dialog = overlays.files.get_untracked();
+    let error_list = if from_dialog { alerts.file_dialog } else { alerts.page };
+    let is_script = name.to_ascii_lowercase().ends_with(".js");
+    if !is_script && log_detection::looks_like_log(&bytes) {
+        return log_detection::import_logs(session, alerts, log_detection::bytes_to_files(&name, &bytes), None);
+    }
+    spawn_local(async move {
+        let text = encoding_and_file_type::decode_text(bytes);
+        let loaded = protocols::load_all_protocols().await;
+        let code = text.as_ref().ok().and_then(|text| match is_script {
+            true => Some(Arrival::Script(text.clone())),
+            false => pending_code(text).map(Arrival::Imported),
+        });
+        if let Some(code) = code {
+            match code_editor::receive(session, code).await {
+                Ok(true) => {}
+                Ok(false) => return overlays.files.set(false),
+                Err(error) => return error_list.set(vec![format!("{name}: {error}")]),
+            }
+        }
+        let errors = match (&text, loaded) {
+            (Ok(text), Ok(())) => autosave::with_history_entry(session, || import_text(session, text)),
+            (Ok(_), Err(chunk_macro::ChunkLoadError)) => vec![t!("notice-load-failed").into()],
+            (Err(error), _) => vec![error.to_string()],
+        };
+        if errors.is_empty() {
+            overlays.files.set(false);
+            error_list.set(Vec::new());
+            session.show_notice(t!("files-imported", name));
+            if overlays.editor.get_untracked() {
+                editor::show(overlays, None);
+            }
+            return;
+        }
+        error_list.set(errors.iter().map(|error| format!("{name}: {error}")).collect());
+        // Offer an invalid scenario file in the editor, where errors appear next to their lines.
+        if let Ok(text) = text
+            && validate_scenario(&text).is_err()
+            && !Url::looks_like_url(&text)
+            && detect_text_format(&text).is_none()
+            && text.contains([':', '{'])
+        {
+            editor::remember_failed_import(text);
+            if !from_dialog {
+                editor::show_failed_import(overlays);
+            }
+        }
+    });
+}
+
+/// The custom code that must be loaded before the scenario file or link in `text` can be parsed.
+pub fn pending_code(text: &str) -> Option<Algorithm> {
+    let in_url = |url: &str| AppRoute::parse(url).pending_code().filter(|algorithm| algorithm.code() != Some(""));
+    if Url::looks_like_url(text) {
+        return in_url(text);
+    }
+    let in_document = validate_scenario(text).err()?.iter().find_map(DocumentError::pending_code);
+    in_document.or_else(|| in_url(&Url::find_in_text(text).filter(|_| !text.contains("algorithm"))?))
+}
+
+/// Replaces the current run with the scenario or link in `text`. Returns the errors or warnings to show as alerts.
+fn import_text(session: Session, text: &str) -> Vec<String> {
+    let navigate = |fragment: &str| {
+        let _ = window().location().set_hash(fragment);
+        Vec::new()
+    };
+    // The Compare page can't replace one of its runs, so it navigates to Play instead.
+    let is_compare_page = document().query_selector(".compare").ok().flatten().is_some();
+    if Url::looks_like_url(text) {
+        let route = AppRoute::parse(text);
+        let errors: Vec<String> = route.errors.iter().map(ToString::to_string).collect();
+        return match &route.page {
+            _ if !errors.is_empty() => errors,
+            Page::Play(RunSpec::Shared(link)) if !is_compare_page => {
+                session.open_link(link, route.view.start).unwrap_or_else(|error| vec![describe_scenario_error(&error)])
+            }
+            _ => navigate(&route.to_string()),
+        };
+    }
+    let parsed = match validate(text) {
+        // Scenes for teaching open on their own page.
+        Ok((Document::Scenes(scenes), _)) => return navigate(&scenes.to_fragment()),
+        Ok(_) => validate_scenario(text),
+        Err(errors) => Err(errors),
+    };
+    // Text that names no algorithm isn't a scenario, but it may be a message that contains a link.
+    if parsed.is_err()
+        && !text.contains("algorithm")
+        && let Some(url) = Url::find_in_text(text)
+    {
+        return import_text(session, &url);
+    }
+    let (recording, warnings) = match parsed {
+        Ok(parsed) => parsed,
+        Err(errors) => return errors.iter().map(ToString::to_string).collect(),
+    };
+    if is_compare_page {
+        let last = recording.actions.last().map_or(0, |action| action.at);
+        return navigate(&format!("/play?s={}", ShareLink::from_recording(recording, last).encode()));
+    }
+    let has_actions = !recording.actions.is_empty();
+    let at = if has_actions { SeekTarget::End } else { SeekTarget::START };
+    match session.open_recording(recording, at) {
+        Ok(true) => {
+            session.playing().set(!has_actions && !prefers_reduced_motion());
+            // The run opens despite any warnings.
+            warnings.into_iter().map(|warning| warning.message).collect()
+        }
+        Ok(false) => vec![t!("url-seek-too-far").into()],
+        Err(error) => vec![describe_scenario_error(&error)],
+    }
+}

@@ -1,0 +1,15 @@
+//! Importing and exporting runs, editing them as text, and switching between the session's runs.
+
+mod code_area;
+mod dialog;
+mod drag_and_drop;
+mod editor;
+mod editor_undo;
+mod export;
+pub mod import;
+mod run_list;
+
+pub use crate::ui::widgets::alert_bar::AlertBar;
+pub use dialog::FilesDialog;
+pub use drag_and_drop::DropOverlay;
+pub use editor::EditorDialog;

@@ -1,0 +1,92 @@
+//! The nodes as a table: an accessible text alternative to the stage.
+
+use crate::ui::session::Session;
+use crate::ui::session::selection::Selection;
+use conclave_engine::sim::{ProcessId, Simulation, Status};
+use conclave_text::headline::notes;
+use conclave_text::inspector::{format_tally, format_value};
+use conclave_text::{Words, format_duration, role_title, sentence_case, t, with_names};
+use leptos::prelude::*;
+
+const COLUMNS: usize = 6;
+/// The column with the leader that a node follows.
+const FOLLOWS: usize = 2;
+
+#[derive(Clone, PartialEq, Eq)]
+struct NodeRow {
+    process: ProcessId,
+    cells: [String; COLUMNS],
+}
+
+#[component]
+pub fn NodeTable(session: Session) -> impl IntoView {
+    let rows = Memo::new(move |_| session.with_sim_tracked(|sim| node_rows(&session.words(), sim)));
+    let term_heading = move || {
+        session.generation().track();
+        sentence_case(session.words().term_word())
+    };
+    // Cells update in place, so that a node's button keeps the focus during playback.
+    let row = move |process: ProcessId| {
+        let cell = move |column: usize| {
+            let text =
+                move || rows.with(|rows| Some(rows.iter().find(|row| row.process == process)?.cells[column].clone()));
+            view! { <td hidden=move || column == FOLLOWS && !session.elects_leader()>{text}</td> }
+        };
+        view! {
+            <tr>
+                <th scope="row">
+                    <button class="linkish" on:click=move |_| session.select(Some(Selection::Process(process)))>{move || session.with_sim_tracked(|sim| with_names(sim, process.to_string()))}</button>
+                </th>
+                {(0..COLUMNS).map(cell).collect_view()}
+            </tr>
+        }
+    };
+    let processes = Memo::new(move |_| rows.with(|rows| rows.iter().map(|row| row.process).collect::<Vec<_>>()));
+    view! {
+        <div class="node-table" role="region" aria-label=t!("menu-node-table")>
+            <table>
+                <thead>
+                    <tr>
+                        <th scope="col">{t!("panel-column-node")}</th>
+                        <th scope="col">{t!("panel-column-state")}</th>
+                        <th scope="col">{term_heading}</th>
+                        <th scope="col" hidden=move || !session.elects_leader()>{t!("panel-column-follows")}</th>
+                        <th scope="col">{t!("panel-column-timer")}</th>
+                        <th scope="col">{t!("panel-column-tally")}</th>
+                        <th scope="col">{t!("panel-column-on-disk")}</th>
+                    </tr>
+                </thead>
+                <tbody>{move || processes.get().into_iter().map(row).collect_view()}</tbody>
+            </table>
+        </div>
+    }
+}
+
+fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
+    let kernel = sim.kernel();
+    let row = |slot: usize| {
+        let process = kernel.topology.process_at(slot);
+        let inspection = sim.inspect(process);
+        let role_state = kernel.role_states[slot];
+        let state = match kernel.statuses[slot] {
+            Status::Down => t!("panel-crashed").into(),
+            Status::Paused => t!("panel-paused", role = role_title(words, &role_state)),
+            Status::Up => role_title(words, &role_state),
+        };
+        let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
+            t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(kernel.now)))
+        });
+        let tally = notes::joint_tally(&inspection).or_else(|| Some(format_tally(words, &inspection.quorum?)));
+        let durable = inspection.rows.iter().filter(|row| row.durable);
+        let disk: Vec<_> =
+            durable.map(|row| format!("{} {}", words.name("row", row.id), format_value(words, &row.value))).collect();
+        let term = role_state.term.map_or_else(String::new, |term| term.to_string());
+        let follows = role_state.leader.map_or_else(String::new, |leader| leader.to_string());
+        NodeRow {
+            process,
+            cells: [state, term, follows, timer, tally.unwrap_or_default(), disk.join("; ")]
+                .map(|cell| with_names(sim, cell)),
+        }
+    };
+    (0..kernel.topology.process_count()).map(row).collect()
+}

@@ -1,0 +1,31 @@
+//! The views and actions that pages are built from.
+
+pub mod cluster_setup;
+pub mod code_editor;
+pub mod counterexamples;
+pub mod event_log;
+pub mod experiments;
+pub mod faults;
+pub mod fencing;
+pub mod header;
+pub mod headline;
+pub mod hints;
+pub mod image_export;
+pub mod import_export;
+pub mod inspector;
+pub mod keyboard;
+pub mod live_regions;
+pub mod log_import;
+pub mod overlays;
+pub mod playback;
+pub mod presentation;
+pub mod pseudocode;
+pub mod run_dialogs;
+pub mod saved_scenes;
+pub mod share;
+pub mod side_panel;
+pub mod site_search;
+pub mod stage;
+pub mod timeline;
+pub mod url_loading;
+pub mod why;

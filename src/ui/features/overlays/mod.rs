@@ -1,0 +1,99 @@
+//! Tracks which dialogs, menus and panels are open.
+
+pub mod open_panels;
+
+use crate::ui::browser::dom;
+use crate::ui::session::selection::Selection;
+use crate::ui::widgets::menu_button::Menu;
+use conclave_text::why::Question;
+use leptos::prelude::*;
+use open_panels::{OpenPanels, Tab};
+
+/// The subject of a context menu, and the menu's position in viewport pixels.
+pub type ContextMenuState = (Selection, (i32, i32));
+
+/// One signal per overlay. A `bool` signal is true while its overlay is open.
+#[derive(Clone, Copy)]
+pub struct Overlays {
+    pub shortcuts: RwSignal<bool>,
+    pub event_log: RwSignal<bool>,
+    /// Whether the dialog that lists network links and in-flight messages is open.
+    pub network: RwSignal<bool>,
+    pub partition: RwSignal<bool>,
+    /// Whether the user is dragging a line across the cluster view to partition the network.
+    pub drawing_partition: RwSignal<bool>,
+    pub rules: RwSignal<bool>,
+    /// Whether the dialog that sets up the cluster is open.
+    pub cluster: RwSignal<bool>,
+    /// Whether the dialog that stages a Paxos duel is open.
+    pub duel: RwSignal<bool>,
+    pub share: RwSignal<bool>,
+    /// Whether the import and export dialog is open.
+    pub files: RwSignal<bool>,
+    /// Whether the scenario text editor is open.
+    pub editor: RwSignal<bool>,
+    pub menu: RwSignal<Option<Menu>>,
+    pub context_menu: RwSignal<Option<ContextMenuState>>,
+    pub panels: OpenPanels,
+    /// The "Why?" question whose explanation covers the side panel, if any.
+    pub question: RwSignal<Option<Question>>,
+    /// What the code editor shows in the side panel's Result tab, if anything.
+    pub code_result: RwSignal<Option<ViewFn>>,
+    /// While a lesson is open, gives the text of its step, unless the run has moved on from there.
+    pub lesson_caption: StoredValue<Option<Callback<(), Option<String>>>>,
+}
+
+impl Overlays {
+    /// Creates the page's overlays, all closed, and provides them as context.
+    pub fn provide() -> Overlays {
+        let closed = || RwSignal::new(false);
+        let overlays = Overlays {
+            shortcuts: closed(),
+            event_log: closed(),
+            network: closed(),
+            partition: closed(),
+            drawing_partition: closed(),
+            rules: closed(),
+            cluster: closed(),
+            duel: closed(),
+            share: closed(),
+            files: closed(),
+            editor: closed(),
+            menu: RwSignal::new(None),
+            context_menu: RwSignal::new(None),
+            panels: OpenPanels::load(),
+            question: RwSignal::new(None),
+            code_result: RwSignal::new(None),
+            lesson_caption: StoredValue::new(None),
+        };
+        provide_context(overlays.menu);
+        provide_context(overlays);
+        overlays
+    }
+
+    pub fn from_context() -> Overlays {
+        use_context().expect("the page provides overlays")
+    }
+
+    /// Shows `tab` in the side panel, or closes the panel if the tab is already in view.
+    pub fn toggle_tab(&self, tab: Tab) {
+        if tab == Tab::Log {
+            // The board needs the room that the panel takes, so Log first closes an open panel.
+            let had_panel = self.panels.tab.get_untracked().is_some_and(|tab| tab != Tab::Result);
+            if had_panel {
+                self.panels.tab.set(None);
+            }
+            return self.panels.board_choice.set(Some(had_panel || !self.panels.has_board.get_untracked()));
+        }
+        let is_in_view = self.question.get_untracked().is_none() && self.panels.tab.get_untracked() == Some(tab);
+        self.question.set(None);
+        self.panels.tab.set((!is_in_view).then_some(tab));
+    }
+
+    /// Whether a dialog is open, which suspends the global shortcuts.
+    pub fn is_dialog_open(&self) -> bool {
+        let Overlays { shortcuts, event_log, network, partition, rules, files, editor, share, .. } = *self;
+        let dialogs = [shortcuts, event_log, network, partition, rules, files, editor, share];
+        dialogs.iter().any(|dialog| dialog.get_untracked()) || dom::query("dialog[open]").is_some()
+    }
+}

@@ -1,0 +1,78 @@
+//! Tracks the side panel's tab, the board and the message diagram, and remembers them between visits.
+
+use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::storage::{Area, storage_key};
+use leptos::prelude::*;
+
+/// A tab of the side panel. Each page offers some of them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tab {
+    Fencing,
+    Pseudocode,
+    /// Switches the board on the stage on and off, and has no page in the panel.
+    Log,
+    Inspect,
+    /// A counterexample, a bug in the user's code, or the measurements of a comparison.
+    Result,
+    Report,
+    Events,
+    Input,
+}
+
+const STORAGE_KEY: &str = storage_key!("panels");
+const DIAGRAM_ID: &str = "messages";
+const BOARD_ID: &str = "logs";
+
+/// The stored name of each tab that is remembered. Earlier releases had three panels for Inspect and could store
+/// several names, of which the first in this list wins.
+const STORED_TABS: [(&str, Tab); 5] = [
+    ("code", Tab::Pseudocode),
+    ("node", Tab::Inspect),
+    ("events", Tab::Inspect),
+    ("promises", Tab::Inspect),
+    ("store", Tab::Fencing),
+];
+
+#[derive(Clone, Copy)]
+pub struct OpenPanels {
+    /// `None` while the side panel is closed.
+    pub tab: RwSignal<Option<Tab>>,
+    /// Whether the timeline is expanded to a diagram with one lane per node.
+    pub diagram: RwSignal<bool>,
+    /// Whether the user wants to see the board. `None` leaves it to the scenario.
+    pub board_choice: RwSignal<Option<bool>>,
+    /// Whether the stage shows the board.
+    pub has_board: RwSignal<bool>,
+}
+
+impl OpenPanels {
+    /// Loads what was open on the last visit.
+    pub fn load() -> OpenPanels {
+        let stored = Area::Local.get(STORAGE_KEY).unwrap_or_default();
+        let is_stored = |id: &str| stored.split(' ').any(|other| other == id);
+        let tab = STORED_TABS.iter().find(|(id, _)| is_stored(id)).map(|&(_, tab)| tab);
+        OpenPanels {
+            tab: RwSignal::new(tab),
+            diagram: RwSignal::new(is_stored(DIAGRAM_ID)),
+            board_choice: RwSignal::new(is_stored(BOARD_ID).then_some(true)),
+            has_board: RwSignal::new(false),
+        }
+    }
+
+    /// Saves every change from now on.
+    pub fn remember(self) {
+        let mut has_changed = false;
+        render_effect(move || {
+            let tab = STORED_TABS.iter().find(|&&(_, tab)| self.tab.get() == Some(tab)).map(|&(id, _)| id);
+            let board = (self.board_choice.get() == Some(true)).then_some(BOARD_ID);
+            let ids: Vec<_> = tab.into_iter().chain(board).chain(self.diagram.get().then_some(DIAGRAM_ID)).collect();
+            if std::mem::replace(&mut has_changed, true) {
+                Area::Local.set(STORAGE_KEY, &ids.join(" "));
+            }
+        });
+    }
+
+    pub fn is_open(self, tab: Tab) -> bool {
+        self.tab.get() == Some(tab)
+    }
+}

@@ -1,0 +1,140 @@
+//! Lazy loaders for dialogs and menus, none of which is in the initial download.
+
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::loading::lazy_view::{Lazy, ViewLoader};
+use crate::ui::browser::preferences::Preferences;
+use crate::ui::features::cluster_setup::ClusterDialog;
+use crate::ui::features::cluster_setup::advanced_settings::AdvancedSettingsDialog;
+use crate::ui::features::cluster_setup::picker_menus::SetupMenus;
+use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
+use crate::ui::features::counterexamples::rules_dialog::RulesDialog;
+use crate::ui::features::counterexamples::search_dialog::SearchDialog;
+use crate::ui::features::event_log::list::EventLogDialog;
+use crate::ui::features::faults::menus::{ContextMenu, MoreMenu};
+use crate::ui::features::faults::network_dialog::NetworkDialog;
+use crate::ui::features::faults::partition_dialog::PartitionDialog;
+use crate::ui::features::faults::proposal_dialog::{DuelDialog, ProposalDialog};
+use crate::ui::features::import_export::{EditorDialog, FilesDialog};
+use crate::ui::features::keyboard::shortcuts_dialog::ShortcutsDialog;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::presentation::{PresentationOverlay, Subtitle};
+use crate::ui::features::share::dialog::ShareDialog;
+use crate::ui::session::Session;
+use crate::ui::widgets::menu_button::Menu;
+use leptos::prelude::*;
+
+chunk! { dialogs: fn load_shortcuts() -> ViewFn { ViewFn::from(ShortcutsDialog) } }
+chunk! { dialogs: fn load_presentation_overlay() -> ViewFn { ViewFn::from(PresentationOverlay) } }
+chunk! { dialogs:
+    fn load_advanced_settings(session: Session) -> ViewFn {
+        ViewFn::from(move || view! { <AdvancedSettingsDialog session/> })
+    }
+}
+chunk! { dialogs:
+    fn load_partition(session: Session) -> ViewFn { ViewFn::from(move || view! { <PartitionDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_network(session: Session) -> ViewFn { ViewFn::from(move || view! { <NetworkDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_event_log(session: Session) -> ViewFn { ViewFn::from(move || view! { <EventLogDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_files(session: Session) -> ViewFn { ViewFn::from(move || view! { <FilesDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_subtitle(session: Session) -> ViewFn { ViewFn::from(move || view! { <Subtitle session/> }) }
+}
+chunk! { menus:
+    fn load_context_menu(session: Session) -> ViewFn { ViewFn::from(move || view! { <ContextMenu session/> }) }
+}
+chunk! { menus:
+    fn load_run_menus(session: Session) -> ViewFn {
+        ViewFn::from(move || view! { <MoreMenu session/><SetupMenus session/> })
+    }
+}
+chunk! { cluster:
+    fn load_cluster_setup(session: Session) -> ViewFn { ViewFn::from(move || view! { <ClusterDialog session/> }) }
+}
+chunk! { proposal:
+    fn load_proposal(session: Session) -> ViewFn { ViewFn::from(move || view! { <ProposalDialog session/> }) }
+}
+chunk! { proposal:
+    fn load_duel(session: Session, open: RwSignal<bool>) -> ViewFn { ViewFn::from(move || view! { <DuelDialog session open/> }) }
+}
+chunk! { share:
+    fn load_share(session: Session) -> ViewFn { ViewFn::from(move || view! { <ShareDialog session/> }) }
+}
+chunk! { text:
+    fn load_editor(session: Session) -> ViewFn { ViewFn::from(move || view! { <EditorDialog session/> }) }
+}
+chunk! { search:
+    fn load_rules(session: Session, dialog: RulesDialogState) -> ViewFn {
+        ViewFn::from(move || view! { <RulesDialog session dialog/> })
+    }
+}
+chunk! { search:
+    fn load_search(session: Session, dialog: SearchDialogState) -> ViewFn {
+        ViewFn::from(move || view! { <SearchDialog session dialog/> })
+    }
+}
+
+/// Loads an overlay when it first opens, and closes it again if loading fails.
+#[component]
+fn LazyOverlay(open: RwSignal<bool>, #[prop(into)] load: ViewLoader) -> impl IntoView {
+    view! { <Lazy when=open load on_error=Callback::new(move |()| open.set(false))/> }
+}
+
+/// All dialogs and menus of the Play and Learn pages, each loaded when it first opens.
+#[component]
+pub fn LazyDialogs(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let has_menu =
+        Signal::derive(move || matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::More)));
+    view! {
+        <div class="held">
+            <LazyContextMenu session/>
+            <Lazy when=has_menu on_error=Callback::new(move |()| overlays.menu.set(None)) load=move || load_run_menus(session)/>
+            <LazyShortcuts/>
+            <LazyOverlay open=overlays.rules load=move || load_advanced_settings(session)/>
+            <LazyOverlay open=overlays.cluster load=move || load_cluster_setup(session)/>
+            <LazyOverlay open=overlays.partition load=move || load_partition(session)/>
+            <LazyOverlay open=overlays.duel load=move || load_duel(session, overlays.duel)/>
+            <LazyOverlay open=overlays.network load=move || load_network(session)/>
+            <LazyOverlay open=overlays.files load=move || load_files(session)/>
+            <LazyOverlay open=overlays.editor load=move || load_editor(session)/>
+            <LazyOverlay open=overlays.share load=move || load_share(session)/>
+            <LazyOverlay open=overlays.event_log load=move || load_event_log(session)/>
+            <Lazy when=Preferences::from_context().presentation load=load_presentation_overlay/>
+            {RulesDialogState::from_context().map(|dialog| view! {
+                <LazyOverlay open=dialog.0 load=move || load_rules(session, dialog)/>
+            })}
+            {SearchDialogState::from_context().map(|dialog| view! {
+                <LazyOverlay open=dialog.open load=move || load_search(session, dialog)/>
+            })}
+        </div>
+    }
+}
+
+#[component]
+pub fn LazyShortcuts() -> impl IntoView {
+    view! { <LazyOverlay open=Overlays::from_context().shortcuts load=load_shortcuts/> }
+}
+
+/// The context menu of a node or link, and the dialog that its Propose item opens.
+#[component]
+pub fn LazyContextMenu(session: Session) -> impl IntoView {
+    let menu = Overlays::from_context().context_menu;
+    let when = Signal::derive(move || menu.with(Option::is_some));
+    let on_error = Callback::new(move |()| menu.set(None));
+    view! {
+        <Lazy when on_error load=move || load_context_menu(session)/>
+        <LazyOverlay open=session.is_proposing() load=move || load_proposal(session)/>
+    }
+}
+
+/// The latest event in large type, for presentation mode.
+#[component]
+pub fn LazySubtitle(session: Session) -> impl IntoView {
+    view! { <Lazy when=Preferences::from_context().presentation load=move || load_subtitle(session)/> }
+}

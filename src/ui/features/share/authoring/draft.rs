@@ -1,0 +1,88 @@
+//! The figure that is being written. It is stored in the run's scenario, so autosave, links and files all keep it.
+
+use crate::ui::browser::reactive::SetIfChanged;
+use crate::ui::session::Session;
+use conclave_engine::playback::Recording;
+use conclave_engine::scenarios::{Figure, Scenario};
+use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_formats::check_figure;
+use conclave_formats::figure_draft::{actions_as_script, as_figure, caption_times};
+use conclave_text::{format_instant, printable, t};
+use gloo_timers::callback::Timeout;
+use leptos::prelude::*;
+
+/// The preview and the output follow an edit once the author has stopped typing for this long.
+const SETTLE_MS: u32 = 350;
+
+#[derive(Clone, Copy)]
+pub struct Draft {
+    pub session: Session,
+    /// The finished figure, with the user's actions in its script.
+    pub figure: Memo<Recording>,
+    /// When each of the scenario's captions appears.
+    pub times: Memo<Vec<Option<Micros>>>,
+    settled: Trigger,
+    timer: StoredValue<Option<Timeout>, LocalStorage>,
+}
+
+impl Draft {
+    pub fn new(session: Session) -> Draft {
+        let settled = Trigger::new();
+        let script = Memo::new(move |_| {
+            session.generation().track();
+            actions_as_script(&session.recording())
+        });
+        let figure = Memo::new(move |_| {
+            session.generation().track();
+            settled.track();
+            script.with(|script| as_figure(&session.recording(), script.as_deref()))
+        });
+        let times = Memo::new(move |_| {
+            session.setup().track();
+            caption_times(&session.recording())
+        });
+        Draft { session, figure, times, settled, timer: StoredValue::new_local(None) }
+    }
+
+    /// Reads the scenario, and subscribes the caller to edits.
+    pub fn with_scenario<R>(self, read: impl FnOnce(&Scenario) -> R) -> R {
+        self.session.setup().with(|setup| read(&setup.scenario))
+    }
+
+    /// The current moment, rounded up to a whole millisecond so that it includes the latest event.
+    pub fn moment(self) -> Micros {
+        self.session.now().get().next_multiple_of(MILLISECOND)
+    }
+
+    /// Changes the captions or the figure. If the result is invalid, nothing changes and `error` says why. Returns
+    /// whether the change was made.
+    pub fn edit(self, error: RwSignal<String>, change: impl FnOnce(&mut Scenario)) -> bool {
+        let mut scenario = untrack(|| self.with_scenario(Scenario::clone));
+        change(&mut scenario);
+        let checked = check_figure(&scenario);
+        error.set_if_changed(checked.as_ref().err().map(ToString::to_string).unwrap_or_default());
+        if checked.is_ok() {
+            self.save(scenario);
+        }
+        checked.is_ok()
+    }
+
+    /// Like `edit`, for the `figure` section.
+    pub fn edit_figure(self, error: RwSignal<String>, change: impl FnOnce(&mut Figure)) {
+        self.edit(error, |scenario| change(scenario.figure.get_or_insert_default()));
+    }
+
+    fn save(self, scenario: Scenario) {
+        self.session.set_figure(scenario.captions, scenario.figure);
+        self.timer.set_value(Some(Timeout::new(SETTLE_MS, move || self.settled.notify())));
+    }
+}
+
+/// Typed text as one line of a caption or a label.
+pub fn single_line(text: &str) -> String {
+    printable(&text.replace(['\r', '\n', '\t'], " ")).trim().to_owned()
+}
+
+pub fn format_time(at: Micros) -> String {
+    t!("authoring-time", ms = format_instant(at))
+}

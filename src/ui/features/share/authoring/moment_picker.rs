@@ -1,0 +1,69 @@
+//! The controls that move through the run, to find the moment for a caption.
+
+use super::draft::{Draft, format_time};
+use super::preview::Preview;
+use crate::ui::session::open_run::story;
+use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_engine::playback::last_action_time;
+use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_render::story::Story;
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
+    let session = draft.session;
+    let story_end = Memo::new(move |_| {
+        draft.figure.with(|figure| match Story::plan(figure, None, None) {
+            Ok(story) => story.span().to,
+            Err(_) => last_action_time(figure) + SECOND,
+        })
+    });
+    let end_ms = move || story_end.get().max(session.latest_time().get()).div_ceil(MILLISECOND);
+    let on_slide = move |event| {
+        if let Ok(ms) = event_target_value(&event).parse::<f64>() {
+            preview.go_to(ms.round() as Micros * MILLISECOND);
+        }
+    };
+    let step = move |is_forward: bool| {
+        // Several changes can share a millisecond, which is as precise as a caption gets.
+        let from = untrack(|| draft.moment());
+        loop {
+            let before = session.moment();
+            story::step_now(&[session], is_forward);
+            let at = untrack(|| draft.moment());
+            if at != from || session.moment() == before {
+                return preview.go_to(at);
+            }
+        }
+    };
+    view! {
+        <div class="author-time">
+            <button class="btn icon" aria-label=t!("authoring-previous") title=t!("authoring-previous") on:click=move |_| step(false)>
+                <Icon glyph=Glyph::StepBack/>
+            </button>
+            <input
+                type="range"
+                min="0"
+                max=end_ms
+                step="any"
+                aria-label=t!("authoring-moment")
+                aria-valuetext=move || format_time(draft.moment())
+                prop:value=move || (draft.moment() / MILLISECOND).min(end_ms()).to_string()
+                on:input=on_slide
+            />
+            <button class="btn icon" aria-label=t!("authoring-next") title=t!("authoring-next") on:click=move |_| step(true)>
+                <Icon glyph=Glyph::StepForward/>
+            </button>
+            {Preview::is_available().then(|| view! {
+                <button class="btn" on:click=move |_| preview.play_from_start()>
+                    <Icon glyph=Glyph::Play/>{t!("authoring-play")}
+                </button>
+            })}
+        </div>
+        <p class="hint author-now">
+            <b>{move || format_time(draft.moment())}</b> " "
+            {move || session.headline().with(|headline| headline.title.clone())}
+        </p>
+    }
+}

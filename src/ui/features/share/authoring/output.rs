@@ -1,0 +1,69 @@
+//! Offers the finished figure as a Markdown code block, as HTML or as a GIF.
+
+use super::draft::Draft;
+use crate::ui::browser::error_message::ErrorMessage;
+use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::features::share::base_url::BaseUrl;
+use crate::ui::features::share::gif::load_gif_panel;
+use crate::ui::widgets::copy_button::CopyField;
+use conclave_formats::embed::Block;
+use conclave_formats::figure_draft::{code_block, figure_text};
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Format {
+    CodeBlock,
+    Html,
+    Gif,
+}
+
+#[component]
+pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
+    let format = RwSignal::new(Format::CodeBlock);
+    let text = Memo::new(move |_| draft.figure.with(figure_text));
+    let formats = [
+        (Format::CodeBlock, t!("authoring-format-code-block")),
+        (Format::Html, t!("authoring-format-html")),
+        (Format::Gif, t!("share-image-gif")),
+    ];
+    let chip = move |(option, name): (Format, &'static str)| {
+        view! {
+            <button class="chip-button" aria-pressed=move || (format.get() == option).to_string() on:click=move |_| format.set(option)>{name}</button>
+        }
+    };
+    let content = move || {
+        match format.get() {
+        Format::CodeBlock => view! {
+            <CopyField text=Signal::derive(move || code_block(&text.get())) label=t!("authoring-format-code-block") rows=8/>
+            <p class="hint">{t!("authoring-code-block-hint")}</p>
+        }
+        .into_any(),
+        Format::Html => match html(&text.get(), &base_url.url.get()) {
+            Ok(html) => view! {
+                <CopyField text=html label=t!("authoring-format-html") rows=8/>
+                <p class="hint">{t!("authoring-html-hint")}</p>
+            }
+            .into_any(),
+            Err(ErrorMessage(message)) => view! { <p class="hint wrong" role="alert">{message}</p> }.into_any(),
+        },
+        Format::Gif => {
+            let figure = draft.figure.get();
+            view! { <Lazy load=move || load_gif_panel(draft.session, base_url, figure.clone())/> }.into_any()
+        }
+    }
+    };
+    view! {
+        <section class="author-output">
+            <h3 id="author-formats">{t!("authoring-output")}</h3>
+            <div class="chip-row" role="group" aria-labelledby="author-formats">{formats.map(chip)}</div>
+            {content}
+        </section>
+    }
+}
+
+/// The script tag and the element. `BaseUrl` has already rejected characters that could end the attribute.
+fn html(text: &str, site: &str) -> Result<String, ErrorMessage> {
+    let (element, _) = Block { text, options: "" }.html(site)?;
+    Ok(format!("<script src=\"{site}embed.js\" defer></script>\n\n{element}\n"))
+}

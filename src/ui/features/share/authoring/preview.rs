@@ -1,0 +1,200 @@
+//! The preview: the `<leader-election>` element with a recording of the draft, as readers will get it.
+//!
+//! The preview shows the session's current moment. While it plays, the session follows it instead.
+
+use super::draft::Draft;
+use crate::ui::browser::dom;
+use crate::ui::browser::error_message::ErrorMessage;
+use crate::ui::browser::history::app_base_url;
+use conclave_engine::playback::SeekTarget;
+use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_formats::embed::Block;
+use conclave_formats::figure_draft::figure_text;
+use conclave_render::story::Story;
+use conclave_text::t;
+use js_sys::{Function, Reflect};
+use leptos::html;
+use leptos::prelude::*;
+use std::ops::Range;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, Event};
+
+/// The attributes that describe the run.
+const RUN_ATTRIBUTES: [&str; 3] = ["link", "start", "recording"];
+
+/// What is known about the element.
+#[derive(Clone, Default)]
+struct ElementState {
+    /// The scenario file that it was last given, and the time from which that was recorded if it isn't the default.
+    run: (String, Option<Micros>),
+    /// The recorded times before the branch point.
+    span: Range<Micros>,
+    is_loading: bool,
+    is_playing: bool,
+    /// Whether it should play its story from the start, instead of showing the current moment.
+    should_play: bool,
+}
+
+#[derive(Clone, Copy)]
+pub struct Preview {
+    draft: Draft,
+    container: NodeRef<html::Div>,
+    text: Memo<String>,
+    state: StoredValue<ElementState>,
+    /// Why there is no preview, or what is wrong with the figure.
+    problem: RwSignal<String>,
+}
+
+impl Preview {
+    pub fn new(draft: Draft) -> Preview {
+        Preview {
+            draft,
+            container: NodeRef::new(),
+            text: Memo::new(move |_| draft.figure.with(figure_text)),
+            state: StoredValue::new(ElementState::default()),
+            problem: RwSignal::new(String::new()),
+        }
+    }
+
+    /// Whether there can be a preview. The offline page lacks the element's script.
+    pub fn is_available() -> bool {
+        !app_base_url().starts_with("file:")
+    }
+
+    /// Moves the session and the preview to this time.
+    pub fn go_to(self, at: Micros) {
+        self.draft.session.seek_bounded(SeekTarget::At(at));
+        self.show_moment();
+    }
+
+    /// Stops the preview at the session's current moment.
+    pub fn show_moment(self) {
+        self.state.update_value(|state| (state.should_play, state.is_playing) = (false, false));
+        self.update();
+    }
+
+    pub fn play_from_start(self) {
+        self.state.update_value(|state| state.should_play = true);
+        self.update();
+    }
+
+    pub fn pause(self) {
+        self.call("pause", &JsValue::UNDEFINED);
+    }
+
+    fn element(self) -> Option<Element> {
+        self.container.get_untracked()?.first_element_child()
+    }
+
+    /// Brings the element up to date. After a new recording, its `ready` event leads back here.
+    fn update(self) {
+        let (text, state) = (self.text.get_untracked(), self.state.get_value());
+        let Some(element) = self.element().filter(|_| !state.is_loading) else { return };
+        let moment = untrack(|| self.draft.moment());
+        let start = match state.run.0 == text {
+            true if state.span.contains(&moment) && !state.should_play => state.run.1,
+            // The author may look at a moment that the story leaves out.
+            _ => Some(moment).filter(|_| !state.should_play && !self.span(None).contains(&moment)),
+        };
+        let seek = |at: Micros| self.call("seek", &(at as f64 / MILLISECOND as f64).into());
+        if state.run != (text.clone(), start) {
+            let result = self.record(&element, text, start);
+            self.problem.set(result.unwrap_or_else(|ErrorMessage(message)| message));
+        } else if state.should_play {
+            self.state.update_value(|state| state.should_play = false);
+            seek(state.span.start);
+            self.call("play", &JsValue::UNDEFINED);
+        } else {
+            self.pause();
+            seek(moment);
+        }
+    }
+
+    fn span(self, start: Option<Micros>) -> Range<Micros> {
+        let story = self.draft.figure.with_untracked(|figure| Story::plan(figure, start, None));
+        story.map_or(0..0, |story| story.span().from..story.span().to)
+    }
+
+    /// Gives the element a new run, and returns the first warning about it or an empty string.
+    fn record(self, element: &Element, text: String, start: Option<Micros>) -> Result<String, ErrorMessage> {
+        let options = start.map(|at| format!("start={}ms", at / MILLISECOND)).unwrap_or_default();
+        let (embed, warnings) = Block { text: &text, options: &options }.recorded("", None)?;
+        let span = self.span(start);
+        self.state.update_value(|state| (state.run, state.span, state.is_loading) = ((text, start), span, true));
+        for name in RUN_ATTRIBUTES {
+            let _ = match embed.attributes.iter().find(|(known, _)| *known == name) {
+                Some((_, value)) => element.set_attribute(name, value),
+                None => element.remove_attribute(name),
+            };
+        }
+        Ok(warnings.into_iter().next().map(|warning| warning.message).unwrap_or_default())
+    }
+
+    fn receive(self, event: &Event) {
+        let detail = Reflect::get(event, &"detail".into()).unwrap_or_default();
+        let field = |name: &str| Reflect::get(&detail, &name.into()).unwrap_or_default();
+        let Some(was_playing) = self.state.try_with_value(|state| state.is_playing && !state.is_loading) else {
+            return;
+        };
+        if let Some(ms) = field("ms").as_f64().filter(|_| was_playing) {
+            self.draft.session.seek_bounded(SeekTarget::At(ms as Micros * MILLISECOND));
+        }
+        match event.type_().as_str() {
+            "ready" => {
+                self.state.update_value(|state| (state.is_loading, state.is_playing) = (false, false));
+                self.update();
+            }
+            "error" => self.state.update_value(|state| state.is_loading = false),
+            "statechange" => self.state.update_value(|state| state.is_playing = field("playing").is_truthy()),
+            _ => {}
+        }
+    }
+
+    /// Calls a method of the element, unless its script is still loading.
+    fn call(self, method: &str, argument: &JsValue) {
+        let Some(element) = self.element() else { return };
+        if let Ok(method) = Reflect::get(&element, &method.into()).and_then(JsCast::dyn_into::<Function>) {
+            let _ = method.call1(&element, argument);
+        }
+    }
+
+    /// Creates the element, and loads the script that defines it.
+    fn mount(self, container: &Element) -> Result<(), JsValue> {
+        let element = document().create_element("leader-election")?;
+        element.set_attribute("autoplay", "false")?;
+        element.set_attribute("theme", "page")?;
+        // A listener may call a method that dispatches another event, so this can't be a `FnMut`.
+        let listener = Closure::<dyn Fn(Event)>::new(move |event| self.receive(&event)).into_js_value();
+        for event in ["ready", "error", "statechange", "time"] {
+            element.add_event_listener_with_callback(event, listener.unchecked_ref())?;
+        }
+        container.append_child(&element)?;
+        if let (None, Some(head)) = (dom::query("script[src='embed.js']"), dom::query("head")) {
+            let script = document().create_element("script")?;
+            script.set_attribute("src", "embed.js")?;
+            head.append_child(&script)?;
+        }
+        Ok(())
+    }
+}
+
+#[component]
+pub fn PreviewFrame(preview: Preview) -> impl IntoView {
+    Effect::new(move |_| {
+        preview.text.track();
+        let Some(container) = preview.container.get() else { return };
+        if !Preview::is_available() {
+            return preview.problem.set(t!("share-no-preview").into());
+        }
+        if preview.element().is_none() {
+            let _ = preview.mount(&container);
+        }
+        untrack(|| preview.update());
+    });
+    view! {
+        <div class="author-preview" role="group" aria-label=t!("share-preview")>
+            <div node_ref=preview.container></div>
+            <p class="hint" class:gone=move || preview.problem.with(String::is_empty)>{preview.problem}</p>
+        </div>
+    }
+}

@@ -1,0 +1,56 @@
+//! The base URL for shared links, which the user can change if the app is published somewhere else.
+
+use crate::ui::browser::history::app_base_url;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// The URL of the app that generated links and embeds point to. All tabs of the Share dialog use this setting.
+#[derive(Clone, Copy)]
+pub struct BaseUrl {
+    /// The URL of the app's directory, with a trailing slash. Shared links start with it.
+    pub url: RwSignal<String>,
+    is_invalid: RwSignal<bool>,
+}
+
+impl BaseUrl {
+    #[allow(clippy::new_without_default)]
+    pub fn new() -> BaseUrl {
+        BaseUrl { url: RwSignal::new(app_base_url()), is_invalid: RwSignal::new(false) }
+    }
+
+    /// Normalizes and validates user input. Adds a missing `https://` and strips `index.html`, the query and the
+    /// fragment.
+    fn set_from_input(&self, input: &str) {
+        let folder = input.trim().split(['#', '?']).next().unwrap_or("").trim_end_matches("index.html");
+        let has_scheme = ["https://", "http://", "/"].iter().any(|prefix| folder.starts_with(prefix));
+        let folder = match folder {
+            "" => app_base_url(),
+            _ if has_scheme => folder.to_owned(),
+            _ => format!("https://{folder}"),
+        };
+        let is_valid =
+            folder.chars().all(|c| c.is_ascii_graphic() && !"\"<>'`".contains(c)) && !folder.contains(":///");
+        self.is_invalid.set(!is_valid);
+        if is_valid {
+            self.url.set(if folder.ends_with('/') { folder } else { folder + "/" });
+        }
+    }
+}
+
+#[component]
+pub fn BaseUrlField(base_url: BaseUrl) -> impl IntoView {
+    let is_file = app_base_url().starts_with("file:");
+    let hint = move || match base_url.is_invalid.get() {
+        true => t!("share-base-url-invalid"),
+        false if is_file && base_url.url.with(|url| url.starts_with("file:")) => t!("share-base-url-local"),
+        false => "",
+    };
+    view! {
+        <div class="share-published">
+            <label class="field">{t!("share-base-url")}
+                <input class="pick" data-act="Published" inputmode="url" spellcheck="false" autocapitalize="off" aria-invalid=move || base_url.is_invalid.get().to_string() prop:value=base_url.url on:change=move |event| base_url.set_from_input(&event_target_value(&event))/>
+            </label>
+            <p class="hint" role="status">{hint}</p>
+        </div>
+    }
+}

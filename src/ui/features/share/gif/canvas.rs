@@ -1,0 +1,93 @@
+//! Creates a GIF in the browser. A canvas converts the frames to pixels, which saves downloading an SVG renderer.
+
+use crate::ui::browser::downloads::svg_data_url;
+use crate::ui::features::image_export::embedded_font::EmbeddedFont;
+use conclave_raster::{Clip, GifEncoder, PixelSize};
+use conclave_render::export::ExportContext;
+use js_sys::{Array, Function, JSON, Promise, Reflect, Uint8Array};
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
+
+/// A finished GIF. Its URL stops working when this value is dropped.
+pub struct GifFile {
+    pub url: String,
+    pub byte_count: usize,
+}
+
+impl GifFile {
+    fn new(bytes: &[u8]) -> Result<GifFile, JsValue> {
+        let options = BlobPropertyBag::new();
+        options.set_type("image/gif");
+        let blob = Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(bytes)), &options)?;
+        Ok(GifFile { url: Url::create_object_url_with_blob(&blob)?, byte_count: bytes.len() })
+    }
+}
+
+impl Drop for GifFile {
+    fn drop(&mut self) {
+        let _ = Url::revoke_object_url(&self.url);
+    }
+}
+
+/// Draws and encodes `clip`, yielding to the browser for each frame. `report` receives the number of finished frames,
+/// and returns false to cancel the export, in which case the result is `None`.
+///
+/// # Errors
+/// Fails if the browser can't draw a frame or denies access to its pixels.
+pub async fn create_gif(
+    clip: &Clip,
+    context: &ExportContext<'_>,
+    font: &EmbeddedFont,
+    width: u16,
+    report: impl Fn(usize) -> bool,
+) -> Result<Option<GifFile>, JsValue> {
+    let size = PixelSize::of_frames(context, width);
+    let (width, height) = (f64::from(size.width), f64::from(size.height));
+    let canvas = readable_canvas(size)?;
+    let mut encoder = GifEncoder::new(context, size);
+    for (index, frame) in clip.frames(context).enumerate() {
+        let image = load_image(&font.add_to(&frame.svg)).await?;
+        canvas.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+        encoder.add_frame(&read_pixels(&canvas, size)?, frame.duration);
+        if !report(index + 1) {
+            return Ok(None);
+        }
+    }
+    GifFile::new(&encoder.finish()).map(Some)
+}
+
+fn readable_canvas(size: PixelSize) -> Result<CanvasRenderingContext2d, JsValue> {
+    let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
+    canvas.set_width(size.width.into());
+    canvas.set_height(size.height.into());
+    let context = canvas.get_context_with_context_options("2d", &JSON::parse(r#"{"willReadFrequently":true}"#)?)?;
+    let context: CanvasRenderingContext2d = context.ok_or(JsValue::NULL)?.unchecked_into();
+    // Fingerprinting protection can replace the pixels with white or with noise, so check that black reads back.
+    context.fill_rect(0.0, 0.0, 4.0, 4.0);
+    let pixels = read_pixels(&context, PixelSize { width: 4, height: 4 })?;
+    let is_black = |pixel: &[u8]| pixel[..3].iter().all(|&value| value < 8);
+    if pixels.chunks(4).all(is_black) { Ok(context) } else { Err(JsValue::NULL) }
+}
+
+/// The pixels in the canvas's top left corner, four bytes each. The call is dynamic, because bindings for `ImageData`
+/// would add JavaScript to the first load.
+fn read_pixels(canvas: &CanvasRenderingContext2d, size: PixelSize) -> Result<Vec<u8>, JsValue> {
+    let get_image_data: Function = Reflect::get(canvas, &"getImageData".into())?.unchecked_into();
+    let area: Array = [0, 0, size.width, size.height].into_iter().map(JsValue::from).collect();
+    let image_data = get_image_data.apply(canvas, &area)?;
+    Ok(Uint8Array::new(&Reflect::get(&image_data, &"data".into())?).to_vec())
+}
+
+async fn load_image(svg: &str) -> Result<HtmlImageElement, JsValue> {
+    let image = HtmlImageElement::new()?;
+    // `decode()` would stall while the tab is in the background.
+    let loaded = Promise::new(&mut |resolve, reject| {
+        let _ = image.add_event_listener_with_callback("load", &resolve);
+        let _ = image.add_event_listener_with_callback("error", &reject);
+    });
+    image.set_src(&svg_data_url(svg));
+    JsFuture::from(loaded).await?;
+    Ok(image)
+}

@@ -1,0 +1,15 @@
+//! The Share dialog: links, embeds, figures, images and the offline file.
+
+mod authoring;
+mod base_url;
+mod default_range;
+pub mod dialog;
+mod embed_size;
+mod embed_tab;
+mod gif;
+mod image_tab;
+mod link_tab;
+pub mod offline_export;
+mod range_fields;
+pub mod run_links;
+mod start_position;

@@ -1,0 +1,47 @@
+//! Names the message that is under the pointer, selected or in focus, and lets the keyboard reach the messages.
+
+use super::pointer_input::StageContext;
+use crate::ui::session::selection::Selection;
+use conclave_render::model::fmt_num;
+use conclave_text::t;
+use leptos::prelude::*;
+use web_sys::KeyboardEvent;
+
+#[component]
+pub(super) fn MessageName(ctx: StageContext) -> impl IntoView {
+    let signals = ctx.signals;
+    let name = move || signals.message_name.with(|name| name.as_ref().map(|(text, _)| text.clone()));
+    // Moving the label left by its own share of the width keeps it inside the stage.
+    let position = move || {
+        let (at, bounds) = (signals.message_name.with(|name| name.as_ref().map(|(_, at)| *at))?, signals.bounds.get());
+        let [x, y] = [at.x / bounds.w, at.y / bounds.h].map(|share| fmt_num(100.0 * share));
+        let dy = if at.y < 64.0 { "1.25rem" } else { "calc(-100% - 1.25rem)" };
+        Some(format!("left:{x}%;top:{y}%;translate:-{x}% {dy}"))
+    };
+    let step = move |step: isize| signals.point_at_message(|painter| painter.message_after_pointed(step));
+    let on_key = move |event: KeyboardEvent| {
+        match event.key().as_str() {
+            "ArrowRight" | "ArrowDown" => step(1),
+            "ArrowLeft" | "ArrowUp" => step(-1),
+            "Enter" => ctx.select(signals.frame.with_value(|frame| frame.painter.pointed).map(Selection::Message)),
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    };
+    // Messages come and go too fast to hold the focus while the run plays.
+    let is_out_of_reach = move || ctx.session.playing().get() || !signals.has_messages.get();
+    view! {
+        <div
+            class="st-messages"
+            role="group"
+            tabindex="0"
+            aria-label=t!("stage-messages-control")
+            hidden=is_out_of_reach
+            on:focus=move |_| step(0)
+            on:blur=move |_| signals.point_at_message(|_| None)
+            on:keydown=on_key
+        ></div>
+        <p class="st-message-name" aria-live="polite" style=position>{name}</p>
+    }
+}

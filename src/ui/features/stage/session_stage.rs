@@ -1,0 +1,54 @@
+//! The stage of a session.
+
+use super::{Stage, StageContext, StageLegend, StageSignals};
+use crate::ui::features::overlays::Overlays;
+use crate::ui::session::Session;
+use crate::ui::widgets::toast::Toast;
+use leptos::prelude::*;
+
+/// How the user may interact with the stage.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum StageMode {
+    ReadOnly,
+    Interactive,
+    /// Like `Interactive`, but the board starts out hidden unless the scenario is about the logs.
+    Play,
+}
+
+impl StageMode {
+    pub fn from_locked(locked: bool) -> StageMode {
+        if locked { StageMode::ReadOnly } else { StageMode::Interactive }
+    }
+}
+
+/// The picture of a session's cluster, and its notices.
+#[component]
+pub fn SessionStage(
+    session: Session,
+    #[prop(optional)] signals: StageSignals,
+    mode: StageMode,
+    /// The stage's element ID. A second stage on the same page must override the default.
+    #[prop(default = "stage")]
+    id: &'static str,
+    /// Extra elements to place in the picture's container.
+    #[prop(optional)]
+    children: Option<Children>,
+) -> impl IntoView {
+    session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
+    let ctx = StageContext {
+        session,
+        signals,
+        overlays: Overlays::from_context(),
+        tab_stop_slot: RwSignal::new(0),
+        locked: mode == StageMode::ReadOnly,
+        is_play_page: mode == StageMode::Play,
+    };
+    view! {
+        <div class="stage-room" id=id>
+            <Stage ctx/>
+            <StageLegend signals/>
+            <Toast notice=session.notice() on_expire=move || session.notice().set(None)/>
+            {children.map(|children| children())}
+        </div>
+    }
+}

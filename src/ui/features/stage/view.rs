@@ -1,0 +1,189 @@
+//! Assembles the stage's layers from back to front and keeps its layout up to date.
+
+use super::board::{Board, log_layer};
+use super::link_controls::LinkControls;
+use super::message_name::MessageName;
+use super::node_control::NodeControl;
+use super::partition_drag::LazyPartitionDrag;
+use super::pointer_input::StageContext;
+use super::positioning::position_style;
+use super::region_controls::RegionControls;
+use super::signals::StageSignals;
+use crate::ui::browser::dom::target_element;
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::media::{prefers_reduced_motion, root_font_size};
+use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
+use crate::ui::session::selection::Selection;
+use conclave_engine::sim::ProcessId;
+use conclave_render::model::Rect;
+use conclave_render::picture::{Boxes, PartKey, StageLayer, StageOptions};
+use conclave_text::t;
+use gloo_timers::callback::Timeout;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
+use leptos::wasm_bindgen::closure::Closure;
+use leptos::{html, svg};
+
+/// How long nodes glide when a partition opens or heals. It is a little longer than `--d-slow`.
+const MOVE_MS: u32 = 450;
+
+/// The stage: the animated drawing of the cluster's nodes, links and messages. It fills its container.
+#[component]
+pub fn Stage(ctx: StageContext) -> impl IntoView {
+    let signals = ctx.signals;
+    let section = NodeRef::new();
+    track_layout(ctx, observe_size(section));
+
+    let message_layer = NodeRef::<svg::G>::new();
+    render_effect(move || {
+        let Some(layer) = message_layer.get() else { return };
+        signals.frame.update_value(|frame| {
+            frame.painter.reduced_motion = prefers_reduced_motion();
+            frame.painter.set_layer(layer.into());
+            signals.publish(frame, false);
+        });
+    });
+    let processes = Memo::new(move |_| {
+        signals.targets.with(|targets| targets.iter().map(|target| target.process).collect::<Vec<_>>())
+    });
+    let node = move |(index, process): (usize, ProcessId)| view! { <NodeControl ctx index process/> };
+    let nodes = move || processes.get().into_iter().enumerate().map(node).collect_view();
+    let is_moving = is_rearranging(signals);
+    view! {
+        <section
+            node_ref=section
+            class="stage"
+            data-keys=t!("stage-keys")
+            class:st-moving=move || is_moving.get()
+            role="group"
+            aria-label=move || t!("stage-label", count = signals.topology.get().0)
+        >
+            <svg
+                class="scene"
+                role="none"
+                style=move || position_style(Some(signals.area.get()))
+                viewBox=move || signals.view_box()
+                on:click=move |_| ctx.select(None)
+            >
+                <PartGroup signals part=PartKey::Backdrop/>
+                <Lazy when=signals.needs_boxes load=move || load_boxes(ctx)/>
+                <PartGroup signals part=PartKey::Links/>
+                <LinkControls ctx/>
+                <g
+                    node_ref=message_layer
+                    class="messages"
+                    aria-hidden="true"
+                    on:pointerdown=move |event| ctx.on_message_press(&event)
+                    on:pointerover=move |event| signals.point_at_message(|painter| painter.message_at(&target_element(&event)?))
+                    on:pointerout=move |_| signals.point_at_message(|_| None)
+                    on:click=|event| event.stop_propagation()
+                />
+                <PartGroup signals part=PartKey::Timing/>
+                <g
+                    role="img"
+                    aria-hidden=move || signals.description.with(String::is_empty).to_string()
+                    aria-label=move || signals.description.get()
+                >
+                    <PartGroup signals part=PartKey::Ranking/>
+                    <PartGroup signals part=PartKey::Hub/>
+                    <g inner_html=move || signals.countdown.get()/>
+                    <PartGroup signals part=PartKey::Store/>
+                </g>
+                <g>{nodes}</g>
+                <Board signals/>
+            </svg>
+            <MessageName ctx/>
+            <LazyPartitionDrag ctx/>
+        </section>
+    }
+}
+
+/// A signal that is true while the nodes glide to new places.
+pub(super) fn is_rearranging(signals: StageSignals) -> RwSignal<bool> {
+    let is_moving = RwSignal::new(false);
+    let settle = StoredValue::new_local(None::<Timeout>);
+    render_effect(move || {
+        if signals.rearrangements.get() > 0 {
+            is_moving.set_if_changed(true);
+            settle.set_value(Some(Timeout::new(MOVE_MS, move || is_moving.set_if_changed(false))));
+        }
+    });
+    is_moving
+}
+
+chunk! { boxes:
+    /// Supplies the code that draws the store, the service, Zab's ranking and the regions. Returns the regions' controls.
+    fn load_boxes(ctx: StageContext) -> ViewFn {
+        ctx.signals.boxes.update(|boxes| *boxes = boxes.and(Boxes::CARDS));
+        ViewFn::from(move || view! { <RegionControls ctx/> })
+    }
+}
+
+/// One part of the picture. Its markup is replaced only when it changes, which plays the part's transition.
+#[component]
+pub(super) fn PartGroup(signals: StageSignals, part: PartKey) -> impl IntoView {
+    let markup = Memo::new(move |_| {
+        signals.parts.with(|parts| {
+            parts.iter().find(|other| other.key == part).map(|part| part.markup.clone()).unwrap_or_default()
+        })
+    });
+    view! { <g class=part.class() aria-hidden="true" inner_html=move || markup.get()/> }
+}
+
+/// A signal with the stage's width and height, in layout units (1/16 rem).
+fn observe_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
+    let size = RwSignal::new((936.0, 488.0));
+    render_effect(move || {
+        let Some(stage) = stage.get() else { return };
+        let element = stage.clone();
+        let measure = move || {
+            let scale = root_font_size() / 16.0;
+            let new_size = (f64::from(element.client_width()) / scale, f64::from(element.client_height()) / scale);
+            if new_size.0 > 1.0 && new_size.1 > 1.0 {
+                size.set_if_changed(new_size);
+            }
+        };
+        // Measure as soon as the stage is mounted, so that the first paint uses the right layout.
+        measure();
+        let on_resize = Closure::<dyn FnMut()>::new(measure);
+        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+            observer.observe(&stage);
+            let handles = StoredValue::new_local((observer, on_resize));
+            on_cleanup(move || handles.with_value(|(observer, _)| observer.disconnect()));
+        }
+    });
+    size
+}
+
+/// Passes the picture its size and its other options.
+fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
+    let (signals, has_log, preferences) = (ctx.signals, log_layer(ctx), use_context::<Preferences>());
+    render_effect(move || {
+        let (width, height) = size.get();
+        signals.area.set_if_changed(Rect::new(0.0, 0.0, width, height));
+    });
+    render_effect(move || {
+        let (area, selection) = (signals.area.get(), ctx.session.selected().get());
+        let mut options = StageOptions {
+            layers: signals.layers.get().with(StageLayer::Log, has_log.get()),
+            boxes: signals.boxes.get(),
+            hides_outcome: signals.hides_outcome.get(),
+            ..StageOptions::sized(area.w, area.h)
+        };
+        if preferences.is_some_and(|preferences| preferences.presentation.get()) {
+            let screen_width = document().document_element().map_or(0, |root| root.client_width());
+            options = options.for_presentation(f64::from(screen_width) * 16.0 / root_font_size());
+        }
+        let mut message = None;
+        match selection {
+            Some(Selection::Process(process)) => options.selected = Some(process),
+            Some(Selection::Link(a, b)) => options.selected_link = Some((a, b)),
+            Some(Selection::Message(id)) => message = Some(id),
+            Some(Selection::Region(_)) | None => {}
+        }
+        signals.frame.update_value(|frame| frame.painter.selected = message);
+        signals.set_options(options);
+    });
+}

@@ -1,0 +1,53 @@
+//! The bar at the bottom of the page: playback buttons, the clock and the run's timeline.
+
+use super::diagram_tools::DiagramTools;
+use super::{Timeline, lane_count};
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::playback::clock::Clock;
+use crate::ui::features::playback::speed::SpeedSelect;
+use crate::ui::session::Session;
+use crate::ui::session::open_run::story;
+use crate::ui::widgets::transport::Transport;
+use conclave_text::t;
+use leptos::prelude::*;
+
+chunk! { panels:
+    fn load_diagram(session: Session, has_lanes: bool) -> ViewFn {
+        ViewFn::from(move || {
+            let is_open = Overlays::from_context().panels.diagram;
+            view! {
+                <Show when=move || is_open.get()>
+                    <DiagramTools session/>
+                    {has_lanes.then(|| view! { <Timeline session/> })}
+                </Show>
+            }
+        })
+    }
+}
+
+/// The timeline of `sessions`, which share the first one's clock. `children` are their overview sliders. With several
+/// sessions, the page places the message diagrams itself.
+#[component]
+pub fn TimelineBar(sessions: Vec<Session>, children: Children) -> impl IntoView {
+    let (session, is_single) = (sessions[0], sessions.len() == 1);
+    let diagram = Overlays::from_context().panels.diagram;
+    let on_step = Callback::new(move |is_forward| story::step(&sessions, is_forward));
+    view! {
+        <section
+            class="timeline-bar"
+            class:expanded=move || diagram.get()
+            class:single=is_single
+            style=move || format!("--lanes:{}", session.setup().with(lane_count))
+            aria-label=t!("playback-controls")
+        >
+            <Transport playing=session.playing() on_toggle=Callback::new(move |()| session.toggle_playback()) on_step/>
+            <SpeedSelect session/>
+            <Clock session/>
+            <div class="timeline-overview">{children()}</div>
+            <Lazy when=diagram on_error=Callback::new(move |()| diagram.set(false)) load=move || load_diagram(session, is_single)/>
+        </section>
+    }
+    .into_any()
+}

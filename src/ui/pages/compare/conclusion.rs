@@ -1,0 +1,44 @@
+//! Says what explains the two results, and offers the next step: the same faults with fencing changed on both sides.
+
+use super::session_pair::SessionPair;
+use crate::ui::browser::media::prefers_reduced_motion;
+use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_text::{conclusion, t};
+use leptos::prelude::*;
+
+/// The runs restart this long before their first fault.
+const LEAD_IN: Micros = 100 * MILLISECOND;
+
+#[component]
+pub fn Conclusion(pair: SessionPair) -> impl IntoView {
+    let text = Memo::new(move |_| pair.describe(conclusion));
+    let is_fenced = Memo::new(move |_| pair.is_fenced(0) && pair.is_fenced(1));
+    // The generation of the run that the button has started, until it has stopped at its result.
+    let restarted = StoredValue::new(None::<u32>);
+    Effect::new(move |_| {
+        let stats = pair.sides.map(|side| side.with_sim_tracked(|sim| sim.kernel().store.stats));
+        let has_result = stats.iter().all(|stats| stats.conflicts() + stats.rejected > 0);
+        if has_result && restarted.get_value() == Some(pair.sides[0].generation().get_untracked()) {
+            restarted.set_value(None);
+            pair.sides[0].pause();
+        }
+    });
+    let switch_fencing = move |_| {
+        let left = pair.sides[0];
+        let first_fault = left.with_sim(|sim| sim.history().actions.first().map_or(0, |action| action.at));
+        pair.set_fencing([!is_fenced.get_untracked(); 2]);
+        left.seek(first_fault.saturating_sub(LEAD_IN));
+        restarted.set_value(Some(left.generation().get_untracked()));
+        left.playing().set(!prefers_reduced_motion());
+    };
+    // The faults of a shared link can't be played with other settings.
+    let can_switch = move || !text.with(String::is_empty) && pair.comparison.with(|it| it.schedule.is_some());
+    view! {
+        <div class="conclusion" hidden=move || pair.rule_label(0).is_some()>
+            <p role="status">{text}</p>
+            <button class="btn" class:primary=move || !is_fenced.get() hidden=move || !can_switch() on:click=switch_fencing>
+                {move || if is_fenced.get() { t!("compare-unfence-both") } else { t!("compare-fence-both") }}
+            </button>
+        </div>
+    }
+}

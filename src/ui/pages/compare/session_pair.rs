@@ -1,0 +1,199 @@
+//! Two sessions on a shared clock: advancing or seeking one also moves the other.
+
+use super::rule_effect::play_past_earlier_violations;
+use crate::ui::browser::history;
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::reactive::SetIfChanged;
+use crate::ui::session::{Session, url_options};
+use conclave_engine::playback::SeekTarget;
+use conclave_engine::sim::{Fault, MILLISECOND, Micros, Simulation, Target};
+use conclave_formats::link::ShareLink;
+use conclave_formats::url::{AppRoute, Comparison, Page, ViewOptions};
+use conclave_text::messages::describe_scenario_error;
+use conclave_text::{ComparisonStats, Side, Words, t};
+use leptos::prelude::*;
+
+/// The simulated time at which a comparison opens if it starts paused (for reduced motion). It is late enough for the
+/// faults to have had an effect.
+const PAUSED_START_TIME: Micros = 3_600 * MILLISECOND;
+
+/// The two runs that a URL asks the Compare page to show side by side, and the view options.
+#[derive(Clone)]
+pub struct CompareRequest {
+    pub comparison: Comparison,
+    /// Recordings of both runs, including user actions, to open instead of new runs.
+    pub link: Option<ShareLink>,
+    pub view: ViewOptions,
+}
+
+#[derive(Clone, Copy)]
+pub struct SessionPair {
+    pub sides: [Session; 2],
+    /// For each side, the reason that the last action had no effect, or an empty string.
+    pub notes: [RwSignal<String>; 2],
+    pub comparison: RwSignal<Comparison>,
+}
+
+impl SessionPair {
+    /// Sets up the requested comparison in the page's session (`left`) and a new one. Also returns notices about
+    /// problems with the URL.
+    pub fn new(left: Session, request: CompareRequest) -> (SessionPair, Vec<String>) {
+        let comparison = request.comparison;
+        let [left_setup, right_setup] = comparison.setups();
+        let right = Session::new(right_setup.clone(), false);
+        left.start_run(left_setup);
+        right.start_run(right_setup);
+        let pair = SessionPair {
+            sides: [left, right],
+            notes: [RwSignal::new(String::new()), RwSignal::new(String::new())],
+            comparison: RwSignal::new(comparison),
+        };
+        let mut notices = Vec::new();
+        let at = request.view.start;
+        if let Some(link) = &request.link {
+            for (side, session) in pair.sides.iter().enumerate() {
+                let opened = session.open_side(link, side, at);
+                notices.extend(opened.unwrap_or_else(|error| vec![describe_scenario_error(&error)]));
+            }
+            right.select(None);
+            notices.dedup();
+        } else if let Some(at) = at {
+            if !left.seek_bounded(at) {
+                notices.push(t!("url-seek-too-far").into());
+            }
+        } else if !left.playing().get_untracked() {
+            left.seek(PAUSED_START_TIME);
+        }
+        if let Some(speed) = request.view.speed {
+            left.set_nearest_speed(speed);
+        }
+        if let Some(stop) = request.view.stop {
+            url_options::pause_at(left, stop);
+            if untrack(|| pair.rule_label(0)).is_some() {
+                play_past_earlier_violations(left, stop);
+            }
+        }
+        if request.view.autoplay && !prefers_reduced_motion() {
+            left.play();
+        }
+        right.sync_to(left.now().get_untracked());
+        left.subscribe(move |sim, _| right.sync_to(sim.now()));
+        right.subscribe(move |sim, _| left.sync_to(sim.now()));
+        // A session throttles its updates only while playing, so mirror the playing state.
+        Effect::new(move |_| right.playing().set_if_changed(left.playing().get()));
+        Effect::new(move |_| right.set_speed(left.speed().get()));
+        (pair, notices)
+    }
+
+    /// A label that says whether the run on `side` (0 is left, 1 is right) has a rule disabled or enabled. `None` if
+    /// both runs have the same rules.
+    pub fn rule_label(&self, side: usize) -> Option<&'static str> {
+        let mask = |side: usize| self.sides[side].setup().with(|setup| setup.scenario.disabled_rule_mask());
+        let (own, other) = (mask(side), mask(1 - side));
+        (own != other).then(|| if own & !other != 0 { t!("compare-rule-disabled") } else { t!("compare-rule-enabled") })
+    }
+
+    /// A side's display name: its `rule_label`, or else the algorithm, plus the fencing setting if both sides run the
+    /// same algorithm.
+    pub fn side_name(&self, side: usize) -> String {
+        if let Some(label) = self.rule_label(side) {
+            return label.into();
+        }
+        self.comparison.with(|comparison| {
+            let (algorithm, fenced) = comparison.sides[side];
+            let algorithm_name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
+            match comparison.sides[0].0 == comparison.sides[1].0 {
+                true => t!("compare-side-name", algorithm = algorithm_name, fenced),
+                false => algorithm_name,
+            }
+        })
+    }
+
+    /// Passes both runs' names and results so far to `describe`. Subscribes the caller to changes of either run.
+    pub fn describe<R>(&self, describe: fn(&Side<'_>, &Side<'_>) -> R) -> R {
+        let names = [self.side_name(0), self.side_name(1)];
+        let [left, right] = [0, 1].map(|side| {
+            let session = self.sides[side];
+            let stats = session.with_sim_tracked(ComparisonStats::from_simulation);
+            Side { name: &names[side], words: session.words(), stats }
+        });
+        describe(&left, &right)
+    }
+
+    /// Whether the store on `side` checks tokens. An older link may have fencing on for an algorithm that has none.
+    pub fn is_fenced(&self, side: usize) -> bool {
+        self.sides[side].with_sim_tracked(ComparisonStats::from_simulation).fenced
+    }
+
+    pub fn set_fencing(&self, fenced: [bool; 2]) {
+        let comparison = self.comparison.get_untracked();
+        self.restart(Comparison { sides: [0, 1].map(|side| (comparison.sides[side].0, fenced[side])), ..comparison });
+    }
+
+    /// Restarts both runs with a new comparison.
+    pub fn restart(&self, comparison: Comparison) {
+        let supplies_tokens = comparison.sides.iter().any(|&(_, is_fenced)| is_fenced);
+        let comparison = Comparison { is_synchronized: true, supplies_tokens, ..comparison };
+        history::replace(&AppRoute::new(Page::Compare(comparison, None)).to_string());
+        self.comparison.set(comparison);
+        for (side, setup) in comparison.setups().into_iter().enumerate() {
+            self.sides[side].start_run(setup);
+            self.notes[side].set(String::new());
+        }
+    }
+
+    /// Injects a fault into both runs. A side on which `fault` finds no target shows `no_target_note` instead.
+    pub fn inject(&self, no_target_note: &'static str, fault: impl Fn(&dyn Simulation) -> Option<Fault>) {
+        for (session, note) in self.sides.iter().zip(self.notes) {
+            match session.with_sim(|sim| fault(sim).filter(|fault| has_target(sim, fault))) {
+                Some(fault) => {
+                    note.set(String::new());
+                    session.apply_action(fault);
+                }
+                None => note.set(no_target_note.to_owned()),
+            }
+        }
+    }
+
+    /// Undoes the most recent user action in whichever of the two compared runs it was applied to.
+    pub fn undo(&self) {
+        let last = self.sides.map(|session| session.recording().actions.last().map(|action| action.at));
+        let latest = last.into_iter().max().flatten();
+        for (session, last) in self.sides.iter().zip(last) {
+            if last.is_some() && last == latest {
+                session.undo();
+            }
+        }
+    }
+
+    /// The URL fragment for the current state: `#/compare/raft+bully/minority?sync=1&fencing=on,on&t=2300`, or
+    /// `#/compare/raft+bully/minority?s=1...` with both recordings.
+    pub fn url_fragment(&self) -> String {
+        let comparison = self.comparison.get_untracked();
+        let [left, right] = self.sides;
+        let at = left.now().get_untracked();
+        let is_instant_complete =
+            self.sides.iter().all(|session| session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > at)));
+        let is_unmodified =
+            comparison.schedule.is_some() && self.sides.iter().all(|session| session.action_count() == 0);
+        let route = match ShareLink::from_pair(left.link(), right.link(), is_instant_complete) {
+            Some(link) if !(is_unmodified && at.is_multiple_of(MILLISECOND) && is_instant_complete) => {
+                AppRoute::new(Page::Compare(comparison, Some(link)))
+            }
+            _ => {
+                let start = Some(SeekTarget::At(at / MILLISECOND * MILLISECOND));
+                let view = ViewOptions { start, ..ViewOptions::default() };
+                AppRoute { view, ..AppRoute::new(Page::Compare(comparison, None)) }
+            }
+        };
+        route.to_string()
+    }
+}
+
+fn has_target(sim: &dyn Simulation, fault: &Fault) -> bool {
+    let exists = |target: Target| sim.kernel().resolve(target).is_some();
+    match fault {
+        Fault::Partition(groups) => groups.iter().flatten().copied().all(exists),
+        fault => fault.target().is_none_or(exists),
+    }
+}

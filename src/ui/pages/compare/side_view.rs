@@ -1,0 +1,84 @@
+//! One side of a comparison: its algorithm picker, headline, stage and timeline.
+
+use super::actions::SelectedMessageActions;
+use super::rule_effect::RuleEffect;
+use super::session_pair::SessionPair;
+use crate::ui::features::headline::is_alarming;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
+use crate::ui::features::timeline::Timeline;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_text::{ComparisonStats, Words, t, verdict};
+use leptos::prelude::*;
+
+#[component]
+pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
+    let session = pair.sides[side];
+    let headline = session.headline();
+    let on_algorithm_change = move |event| {
+        let mut comparison = pair.comparison.get_untracked();
+        if let Some(algorithm) = Algorithm::by_id(&event_target_value(&event)) {
+            comparison.sides[side].0 = algorithm;
+            pair.restart(comparison);
+        }
+    };
+    let on_fencing_change = move |event| {
+        let mut fenced = untrack(|| [pair.is_fenced(0), pair.is_fenced(1)]);
+        fenced[side] = event_target_value(&event) == "on";
+        pair.set_fencing(fenced);
+    };
+    let is_fenced = Memo::new(move |_| pair.is_fenced(side));
+    let result = Memo::new(move |_| verdict(&session.with_sim_tracked(ComparisonStats::from_simulation)));
+    let option = |algorithm: Algorithm| {
+        let name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
+        view! { <option value=algorithm.id()>{name}</option> }
+    };
+    let (side_id, stage_id) = if side == 0 { ("left", "stage") } else { ("right", "stage-right") };
+    let side_label = if side == 0 { t!("compare-left") } else { t!("compare-right") };
+    let note = pair.notes[side];
+    let panels = Overlays::from_context().panels;
+    let timeline_label = if side == 0 { t!("compare-timeline-left") } else { t!("compare-timeline-right") };
+    view! {
+        <section class="compared-run" aria-label=t!("compare-side", side = side_label) data-side=side_id>
+            <div class="simulation" class:alarmed=move || is_alarming(headline)>
+                <div class="story">
+                    <div class="pickers">
+                    <select
+                        class="picker"
+                        data-act="Family"
+                        aria-label=t!("compare-side-algorithm", side = side_label)
+                        prop:value=move || pair.comparison.with(|comparison| comparison.sides[side].0.id())
+                        on:change=on_algorithm_change
+                    >
+                        {Algorithm::all().map(option).collect_view()}
+                    </select>
+                    <select
+                        class="picker"
+                        data-act="Fenced"
+                        aria-label=t!("compare-side-fencing", side = side_label)
+                        hidden=move || pair.rule_label(side).is_some()
+                        prop:value=move || if is_fenced.get() { "on" } else { "off" }
+                        on:change=on_fencing_change
+                    >
+                        <option value="on">{t!("compare-fencing-on")}</option>
+                        <option value="off">{t!("compare-fencing-off")}</option>
+                    </select>
+                        {move || pair.rule_label(side).map(|label| view! { <b class="rule-label">{label}</b> })}
+                    </div>
+                    <div class="headline">
+                        <h2 class="headline-title">{move || headline.with(|headline| headline.title.clone())}</h2>
+                        <p class="headline-why">{move || headline.with(|headline| headline.details.clone())}</p>
+                    </div>
+                </div>
+                <SessionStage session mode=StageMode::ReadOnly id=stage_id/>
+            </div>
+            <p class="verdict">{result}</p>
+            {(side == 1).then(|| view! { <RuleEffect pair/> })}
+            <p class="run-note" role="status">{move || note.get()}</p>
+            <SelectedMessageActions session/>
+            <Show when=move || panels.diagram.get()>
+                <Timeline session label=timeline_label side_by_side=true/>
+            </Show>
+        </section>
+    }
+}

@@ -1,0 +1,128 @@
+//! A figure: the stage alone, the author's caption and at most one button.
+
+use super::figure_playback::{ButtonState, FigurePlayback};
+use super::pacing::{current_caption, is_skipping};
+use super::state::Embed;
+use crate::ui::browser::host_messages::post_height;
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
+use crate::ui::features::stage::{StageSignals, StaticStage};
+use crate::ui::widgets::toast::Toast;
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::sim::Micros;
+use conclave_formats::url::Controls;
+use conclave_render::export::is_right_to_left;
+use conclave_render::figure::{FIGURE_WIDTH_PX, FigureStage};
+use conclave_render::picture::{Boxes, StageOptions};
+use conclave_text::t;
+use leptos::html;
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+
+/// The start and the end that the author chose. The story supplies the defaults.
+#[derive(Clone, Copy)]
+pub struct FigureRange {
+    pub start: Option<Micros>,
+    pub end: Option<Micros>,
+}
+
+chunk! { figure:
+    pub fn preload() -> () {}
+}
+
+chunk! { figure:
+    /// Returns the view of the session's run, which must be a figure.
+    pub fn load_view(embed: Embed, range: FigureRange) -> ViewFn {
+        ViewFn::from(move || view! { <Figure embed range/> })
+    }
+}
+
+#[component]
+fn Figure(embed: Embed, range: FigureRange) -> impl IntoView {
+    let session = embed.session;
+    let playback = FigurePlayback::start(embed, range);
+    let (stage, texts) =
+        session.setup().with_untracked(|setup| (FigureStage::new(&setup.scenario), caption_texts(&setup.scenario)));
+    let signals = StageSignals::new();
+    let options = Memo::new(move |_| {
+        // A frame in a hidden tab or slide has no width.
+        let width = Some(embed.size.get().0).filter(|&width| width > 1.0).unwrap_or(FIGURE_WIDTH_PX);
+        StageOptions { boxes: Boxes::CARDS.and(signals.boxes.get()), ..stage.options(width) }
+    });
+    let caption = current_caption(session);
+    let footer = NodeRef::<html::Div>::new();
+    let footer_height = observe_height(footer, embed.size);
+    Effect::new(move |_| footer_height.get().map(|height| post_height(stage.height().ceil() as u32 + height)));
+    let has_button = embed.view.with_value(|view| view.controls != Controls::None);
+    let picture = view! { <StaticStage signals options/> }.into_any();
+    session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
+    view! {
+        <div class="figure-page" class:skipping=move || is_skipping(session, playback.pacing.pace)>
+            {picture}
+            <div node_ref=footer class="figure-footer">
+                <p class="figure-captions">
+                    <span role="status" dir=move || if caption.get().is_some_and(|text| is_right_to_left(&text)) { "rtl" } else { "ltr" }>{move || caption.get().unwrap_or_default()}</span>
+                    // These reserve the room for the longest caption.
+                    {texts.into_iter().map(|text| view! { <span aria-hidden="true">{text}</span> }).collect_view()}
+                </p>
+                {has_button.then(|| view! { <FigureButton playback/> })}
+            </div>
+            <Toast notice=session.notice() on_expire=move || session.notice().set(None)/>
+            <p class="sr" role="alert">{move || session.notice().get()}</p>
+        </div>
+    }
+}
+
+#[component]
+fn FigureButton(playback: FigurePlayback) -> impl IntoView {
+    let state = Memo::new(move |_| playback.button_state());
+    let label = move || match state.get() {
+        ButtonState::Action(label) | ButtonState::Busy(label) => label,
+        ButtonState::Play => t!("playback-play").into(),
+        ButtonState::Pause => t!("playback-pause").into(),
+        ButtonState::Replay => t!("embed-replay").into(),
+    };
+    let class = move || match state.get() {
+        ButtonState::Action(_) => "figure-button main-action",
+        ButtonState::Pause => "figure-button plain",
+        _ => "figure-button",
+    };
+    let is_busy = move || matches!(state.get(), ButtonState::Busy(_)).then_some("true");
+    view! {
+        <button class=class data-act="FigureButton" aria-disabled=is_busy on:click=move |_| playback.press()>
+            <span>{label}</span>
+        </button>
+    }
+}
+
+fn caption_texts(scenario: &Scenario) -> Vec<String> {
+    let after_press = scenario.button().into_iter().flat_map(|button| &button.captions);
+    scenario.captions.iter().chain(after_press).map(|caption| caption.text.clone()).collect()
+}
+
+/// The element's height in pixels, once it is mounted.
+fn observe_height(element: NodeRef<html::Div>, frame_size: RwSignal<(f64, f64)>) -> RwSignal<Option<u32>> {
+    let height = RwSignal::new(None);
+    let measure = move || {
+        let element = element.try_get_untracked().flatten().filter(|element| element.offset_width() > 0);
+        if let Some(element) = element {
+            height.set_if_changed(Some(element.offset_height().unsigned_abs()));
+        }
+    };
+    // Browsers don't run the observers of a frame that isn't visible yet.
+    Effect::new(move |_| {
+        frame_size.track();
+        element.track();
+        measure();
+    });
+    render_effect(move || {
+        let Some(element) = element.get() else { return };
+        let on_resize = Closure::<dyn FnMut()>::new(measure);
+        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+            observer.observe(&element);
+            let handles = StoredValue::new_local((observer, on_resize));
+            on_cleanup(move || handles.with_value(|(observer, _)| observer.disconnect()));
+        }
+    });
+    height
+}

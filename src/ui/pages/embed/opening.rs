@@ -1,0 +1,228 @@
+//! Opens the run that the iframe's URL or a `load` command names. A run that can't be opened is never replaced by another.
+
+use super::figure::{self, FigureRange};
+use super::incremental_seek::cancel_seek;
+use super::state::{Content, Embed};
+use crate::ui::browser::error_message::ErrorMessage;
+use crate::ui::browser::history;
+use crate::ui::browser::host_messages::post_event;
+use crate::ui::browser::loading::chunk_macro::{ChunkLoadError, chunk};
+use crate::ui::browser::loading::protocols;
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::features::code_editor::{self, Arrival};
+use crate::ui::features::url_loading::MissingEngine;
+use crate::ui::session::Session;
+use conclave_engine::playback::{CaptionTrack, Recording, SeekTarget};
+use conclave_engine::scenarios::Scenario;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::Micros;
+use conclave_formats::Setup;
+use conclave_formats::document::{DocumentError, ScenarioFile, named_algorithm, parse_scenario_file};
+use conclave_formats::embed::{Event, missing_run_message};
+use conclave_formats::link::ShareLink;
+use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec, ViewOptions};
+use conclave_render::story::default_start;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::{spawn_local, tick};
+
+enum Source {
+    Setup(Setup),
+    Link(ShareLink),
+    /// A scenario file, and its `until` field.
+    File(Recording, Option<Micros>),
+}
+
+impl Source {
+    fn from_route(route: AppRoute) -> Result<Source, ErrorMessage> {
+        if let Some(message) = missing_run_message(&route) {
+            return Err(ErrorMessage(message));
+        }
+        match route.page {
+            Page::Play(RunSpec::Shared(link)) | Page::Embed(RunSpec::Shared(link)) => Ok(Source::from_link(link)),
+            Page::Play(run) | Page::Embed(run) => Ok(Source::Setup(run.setup())),
+            _ => Err(t!("embed-link-not-a-run").into()),
+        }
+    }
+
+    /// The link to a file with captions or a figure has the file's `until` as its position.
+    fn from_link(link: ShareLink) -> Source {
+        match link.replay_checks.is_empty() && link.scenarios()[0].is_narrated() {
+            true => Source::File(link.recordings().swap_remove(0), Some(link.moment.at).filter(|&at| at > 0)),
+            false => Source::Link(link),
+        }
+    }
+
+    fn scenario(&self) -> &Scenario {
+        match self {
+            Source::Setup(setup) => &setup.scenario,
+            Source::Link(link) => &link.scenarios()[0],
+            Source::File(recording, _) => &recording.scenario,
+        }
+    }
+}
+
+impl From<ChunkLoadError> for ErrorMessage {
+    fn from(_: ChunkLoadError) -> ErrorMessage {
+        t!("notice-load-failed").into()
+    }
+}
+
+/// Opens the run in the iframe's URL, whose code has already been loaded.
+pub fn open_own_url(embed: Embed, route: AppRoute) {
+    start(embed, async move { show(embed, Source::from_route(route)?, embed.view.get_value()).await });
+}
+
+/// Opens the run that a URL fragment names. If the URL has any error, nothing is loaded.
+pub fn load_url(embed: Embed, fragment: String) {
+    start(embed, async move {
+        let code = AppRoute::parse(&fragment).pending_code().filter(|algorithm| algorithm.code() != Some(""));
+        if !load_code(code, embed.session).await? {
+            return Ok(());
+        }
+        while let Some(missing) = MissingEngine::for_route(&AppRoute::parse(&fragment)) {
+            missing.load().await?;
+        }
+        let route = AppRoute::parse(&fragment);
+        let (view, mistake) = (route.view.clone(), route.errors.first().map(RouteError::to_string));
+        let source = Source::from_route(route)?;
+        match mistake {
+            Some(message) => Err(ErrorMessage(message)),
+            None => show(embed, source, ViewOptions { autoplay: false, ..view }).await,
+        }
+    });
+}
+
+/// Opens a scenario file with the options in the iframe's URL.
+pub fn load_document(embed: Embed, text: String) {
+    start(embed, async move {
+        if let Some(algorithm) = find_algorithm(text.clone()).await? {
+            protocols::load_protocol(algorithm).await?;
+        }
+        let file = match read_file(text.clone()).await? {
+            Ok(file) => file,
+            Err(errors) => {
+                let code = errors.iter().find_map(DocumentError::pending_code);
+                if code.is_none() {
+                    // An error message may point to another protocol's preset or setting.
+                    protocols::load_all_protocols().await?;
+                }
+                if !load_code(code, embed.session).await? {
+                    return Ok(());
+                }
+                read_file(text).await??
+            }
+        };
+        let mut view = embed.view.get_value();
+        if embed.is_player() {
+            view.autoplay = embed.session.playing().get_untracked();
+        }
+        show(embed, Source::File(file.recording, file.until), view).await
+    });
+}
+
+chunk! { document:
+    fn find_algorithm(text: String) -> Option<Algorithm> { named_algorithm(&text) }
+}
+
+chunk! { document:
+    fn read_file(text: String) -> Result<ScenarioFile, Vec<DocumentError>> { parse_scenario_file(&text) }
+}
+
+fn start(embed: Embed, task: impl Future<Output = Result<(), ErrorMessage>> + 'static) {
+    cancel_seek();
+    code_editor::dismiss_consent();
+    spawn_local(async move {
+        if let Err(ErrorMessage(message)) = task.await {
+            embed.fail(message);
+        }
+    });
+}
+
+/// Loads a run's custom code, if it has any, once the reader agrees. Returns whether the run can be opened.
+async fn load_code(code: Option<Algorithm>, session: Session) -> Result<bool, ErrorMessage> {
+    match code {
+        Some(algorithm) => code_editor::receive(session, Arrival::Inline(algorithm)).await,
+        None => Ok(true),
+    }
+}
+
+/// Replaces the content with a run. `view` supplies its start, its speed and whether it plays.
+async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), ErrorMessage> {
+    let session = embed.session;
+    let is_first = !untrack(|| embed.has_run());
+    let scenario = source.scenario();
+    let is_figure = scenario.figure.is_some();
+    let until = if let Source::File(_, until) = &source { *until } else { None };
+    // Fail before the current content is touched.
+    scenario.open()?;
+    if is_figure {
+        figure::preload().await?;
+    }
+    if !is_first && (is_figure || embed.is_figure()) {
+        embed.content.set(Content::Waiting);
+        tick().await;
+    }
+    session.set_captioned(is_figure || !scenario.captions.is_empty());
+    let plays = view.autoplay && !prefers_reduced_motion();
+    let mut warnings = open(session, source, &view, is_first && !plays)?;
+    if let Some(speed) = view.speed {
+        session.set_nearest_speed(speed);
+    }
+    if is_first {
+        let is_relevant = |error: &&RouteError| **error != RouteError::LoopWithoutStop || !is_figure && until.is_none();
+        let errors = history::current_route().errors;
+        warnings.splice(..0, errors.iter().filter(is_relevant).map(RouteError::message_with_fallback));
+    }
+    let start = view.start.map(|_| session.now().get_untracked());
+    let end = embed.view.with_value(|view| view.stop).or(until.filter(|&until| start.unwrap_or(0) < until));
+    if is_figure {
+        embed.content.set(Content::Figure(figure::load_view(embed, FigureRange { start, end }).await?));
+    } else {
+        session.playing().set(plays);
+        // Show only the first warning. Space is tight, and a reader can't fix it anyway.
+        if let Some(warning) = warnings.first() {
+            session.show_notice(warning.clone());
+        }
+        if !embed.content.with_untracked(|content| matches!(content, Content::Run { stop } if *stop == end)) {
+            embed.content.set(Content::Run { stop: end });
+        }
+    }
+    warnings.into_iter().for_each(|warning| embed.warn(warning));
+    tick().await;
+    post_event(&Event::Ready { title: untrack(|| embed.title()), at: session.now().get_untracked(), is_figure });
+    Ok(())
+}
+
+/// Opens the run in the session, paused, and returns warnings. Without a start position, a file with captions opens
+/// where its story begins, and any other file at a representative moment. So does a setup if it `shows_preview`.
+fn open(
+    session: Session,
+    source: Source,
+    view: &ViewOptions,
+    shows_preview: bool,
+) -> Result<Vec<String>, ErrorMessage> {
+    let recording = match source {
+        Source::Link(link) => return Ok(session.open_link(&link, view.start)?),
+        Source::File(recording, _) => recording,
+        Source::Setup(setup) => {
+            let start = view.start.unwrap_or(SeekTarget::At(if shows_preview { setup.preview_time() } else { 0 }));
+            session.start_run(setup);
+            return Ok(seek_warning(session.seek_bounded(start)));
+        }
+    };
+    let find_start = || match &recording.scenario {
+        // A figure plans its own story.
+        Scenario { figure: Some(_), .. } => 0,
+        scenario if scenario.is_narrated() => {
+            default_start(&recording, &CaptionTrack::resolve(&recording)).unwrap_or(0)
+        }
+        scenario => Setup::from_scenario(scenario.clone()).preview_time(),
+    };
+    let start = view.start.unwrap_or_else(|| SeekTarget::At(find_start()));
+    Ok(seek_warning(session.open_recording(recording, start)?))
+}
+
+fn seek_warning(has_arrived: bool) -> Vec<String> {
+    if has_arrived { Vec::new() } else { vec![t!("url-seek-too-far").into()] }
+}

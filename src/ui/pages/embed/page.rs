@@ -1,0 +1,78 @@
+//! The Embed page: a player or a figure in an iframe on another site. It never takes focus and never scrolls.
+
+use super::player::EmbeddedRun;
+use super::state::{Content, Embed};
+use super::{controls, host_page, opening, post_message};
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::{history, host_messages, languages};
+use crate::ui::features::keyboard::shortcuts;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::session::{Session, crash_report, frame_loop};
+use crate::ui::widgets::alert_bar::Alerts;
+use conclave_formats::embed::Event;
+use conclave_formats::url::{AppRoute, Page, RouteError, Url};
+use conclave_render::Theme;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// The run plays only while the element with this ID is on screen.
+const SENTINEL_ID: &str = "embed-sentinel";
+
+chunk! { embed:
+    /// Builds the page for the current URL. The code for its protocols must already be loaded.
+    pub fn load_page() -> ViewFn { ViewFn::from(|| build_page(history::current_route())) }
+}
+
+fn build_page(route: AppRoute) -> AnyView {
+    // The host must not talk to a page that is about to be replaced by its translation.
+    let is_leaving = languages::alternatives().into_iter().any(|other| route.view.language == Some(other.code));
+    let (Page::Embed(run), false) = (&route.page, is_leaving) else { return ().into_any() };
+    history::mark_active();
+    let url = Url::parse(&history::hash());
+    let has = |key: &str, value: &str| url.parameter(key).is_some_and(|parameter| parameter.trimmed_value() == value);
+    // A session that starts paused would simulate its run up to the preview.
+    let session = Session::new(run.setup(), true);
+    session.playing().set(false);
+    let embed = Embed {
+        session,
+        content: RwSignal::new(Content::Waiting),
+        view: StoredValue::new(route.view.clone()),
+        asks_for_loop: route.view.looping || route.errors.contains(&RouteError::LoopWithoutStop),
+        is_in_element: has("host", "element"),
+        size: controls::frame_size(),
+    };
+    // An embed ignores the user's saved theme.
+    let preferences = Preferences::load(route.view.theme.or(Some(Theme::Auto)), route.view.presentation, false);
+    let (overlays, alerts) = (Overlays::provide(), Alerts::default());
+    provide_context(preferences);
+    provide_context(alerts);
+
+    shortcuts::listen(session, overlays, preferences, route.view.locked);
+    crash_report::track_run(session);
+    controls::pass_wheel_to_host();
+    controls::enable_shortcuts_on_click(preferences);
+    host_page::return_keys(embed, overlays);
+    post_message::connect(embed, preferences);
+    frame_loop::start(session, SENTINEL_ID);
+    Effect::new(move |_| embed.has_run().then(|| document().set_title(&embed.title())));
+    match has("wait", "1") {
+        true => host_messages::post_event(&Event::Waiting),
+        false => opening::open_own_url(embed, route),
+    }
+    let content = move || {
+        let content = embed.content.get();
+        untrack(|| {
+            match content {
+            Content::Waiting => ().into_any(),
+            Content::Failed(message) => view! {
+                <main class="embed-error"><div role="alert"><h1>{t!("embed-cannot-load")}</h1><p>{message}</p></div></main>
+            }
+            .into_any(),
+            Content::Run { stop } => view! { <EmbeddedRun embed stop/> }.into_any(),
+            Content::Figure(figure) => figure.run(),
+        }
+        })
+    };
+    view! { <div class="held">{content}</div><div id=SENTINEL_ID></div> }.into_any()
+}

@@ -1,0 +1,45 @@
+//! Exports an experiment as CSV, PNG, an experiment file or a link.
+
+use super::state::LabState;
+use crate::ui::browser::downloads::{download, download_url};
+use conclave_formats::report::{csv_header, write_csv_rows};
+use leptos::prelude::*;
+
+/// Downloads all results in the same CSV format that the CLI prints.
+pub fn download_csv(lab: LabState) {
+    let Some(loaded) = lab.loaded.get_untracked() else { return };
+    let samples = lab.samples(&loaded.experiment);
+    let mut text = csv_header(&loaded.experiment) + "\n";
+    for seed in samples.first_seed..samples.first_seed + samples.trials() {
+        write_csv_rows(&loaded.experiment, &samples, seed, &mut text);
+    }
+    let _ = download(&format!("{}.csv", file_stem(lab)), &text, "");
+}
+
+/// Downloads the experiment as a file for `conclave-cli lab`.
+pub fn download_experiment(lab: LabState) {
+    if let Some(loaded) = lab.loaded.get_untracked() {
+        let _ = download(&format!("{}.json", file_stem(lab)), &loaded.document, "");
+    }
+}
+
+pub fn download_png(lab: LabState, canvas: &web_sys::HtmlCanvasElement) {
+    if let Ok(url) = canvas.to_data_url() {
+        download_url(&url, &format!("{}.png", file_stem(lab)));
+    }
+}
+
+fn file_stem(lab: LabState) -> String {
+    format!("conclave-{}", lab.route.with_untracked(|route| route.experiment.clone()))
+}
+
+/// Copies a link that reproduces the results.
+pub fn copy_link(lab: LabState) {
+    let mut route = lab.route.get_untracked();
+    let (first_seed, trials) = lab.result_seeds();
+    route.seeds = Some((first_seed, first_seed + trials.max(1) - 1));
+    let page_url = window().location().href().unwrap_or_default();
+    let page_url = page_url.split('#').next().unwrap_or_default();
+    let link = format!("{page_url}{}", lab.fragment(route));
+    let _ = window().navigator().clipboard().write_text(&link);
+}

@@ -1,0 +1,20 @@
+//! The Lab page, which runs experiments in web workers and plots the results.
+//!
+//! The URL holds the experiment, its changed settings and the seeds, so a link reproduces the results exactly.
+
+mod case_results;
+mod controls;
+mod custom_form;
+mod export;
+pub mod page;
+mod plot_view;
+mod plots;
+mod recommendation;
+mod result_cache;
+mod results;
+mod setting_field;
+mod setting_values;
+mod slider_value;
+mod state;
+mod table;
+pub mod worker;

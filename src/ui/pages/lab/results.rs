@@ -1,0 +1,204 @@
+//! The Lab's main pane: the experiment's title, plot or table, findings and caveats.
+
+use super::export;
+use super::plot_view::PlotView;
+use super::recommendation::Recommendation;
+use super::state::LabState;
+use super::table::ResultsTable;
+use crate::ui::widgets::linked_text::render_segments;
+use conclave_engine::lab::job_scheduler::Phase;
+use conclave_engine::lab::{Experiment, Plot, ReferencePoints, Summary, sorted_values, statistics};
+use conclave_learn::link_citations;
+use conclave_text::messages::{CITATION_URLS, distance_sentence, empty_plot_hint, lab_page, summary_sentence};
+use conclave_text::{Words, rule_effects, t};
+use leptos::html;
+use leptos::prelude::*;
+
+#[component]
+pub fn ResultsPane(lab: LabState) -> impl IntoView {
+    let canvas: NodeRef<html::Canvas> = NodeRef::new();
+    let title = move || lab.with_experiment(heading);
+    Effect::new(move |_| title().inspect(|title| document().set_title(&t!("learn-tab-title", heading = title))));
+    let has_errors = move || lab.errors.with(|errors| !errors.is_empty());
+    let description = move || lab.with_experiment(|experiment| experiment.description.clone());
+    let is_table = move || lab.with_experiment(|experiment| experiment.display.plot) == Some(Plot::Table);
+    let shows_table = Memo::new(move |_| is_table() || lab.route.with(|route| route.show_table));
+    let summary = Signal::derive(move || {
+        lab.revision.track();
+        lab.loaded.get().map(|loaded| main_summary(lab, &loaded.experiment)).unwrap_or_default()
+    });
+    let toggle_table = move |_| {
+        lab.route.update(|route| route.show_table = !route.show_table);
+        lab.update_url();
+    };
+    let copied = RwSignal::new(String::new());
+    let on_copy = move |_| {
+        export::copy_link(lab);
+        copied.set(t!("lab-copied").to_owned());
+        set_timeout(move || drop(copied.try_set(String::new())), std::time::Duration::from_secs(2));
+    };
+    // A legend for plots that are too narrow to label their lines directly.
+    let names = move || {
+        let loaded = lab.loaded.get()?;
+        let is_curve = loaded.experiment.display.plot == Plot::Curve && !shows_table.get();
+        let names = loaded.experiment.series.iter().map(|series| series.name.clone());
+        is_curve.then(|| names.collect::<Vec<_>>())
+    };
+    let is_empty = move || {
+        lab.revision.track();
+        lab.with_results(|results| results.iter().all(|results| results.seeds.is_empty()))
+    };
+    let on_export_png = move |_| {
+        if let Some(canvas) = canvas.get_untracked() {
+            export::download_png(lab, &canvas);
+        }
+    };
+    let copy_label = move || if copied.with(String::is_empty) { t!("lab-copy-link").to_owned() } else { copied.get() };
+    view! {
+        <main class="lab-main" id="lab-main" tabindex="-1">
+            <header class="lab-title">
+                <h1>{move || title().or_else(|| has_errors().then(|| t!("lab-error-not-found").into()))}</h1>
+                <p>{description}</p>
+            </header>
+            <Recommendation lab/>
+            <section class="lab-plot" aria-label=t!("lab-results")>
+                <div class="lab-view" class:hidden=shows_table>
+                    <PlotView lab canvas summary/>
+                </div>
+                {move || names().map(|names| view! { <ol class="lab-legend">{names.into_iter().map(|name| view! { <li>{name}</li> }).collect_view()}</ol> })}
+                {move || shows_table.get().then(|| view! { <ResultsTable lab/> })}
+                <div class="lab-exports">
+                    <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() class:hidden=is_table on:click=toggle_table>
+                        {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}
+                    </button>
+                    <span class="grow"></span>
+                    <button class="btn" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { export::download_csv(lab) }>{t!("lab-export-csv")}</button>
+                    <button class="btn" data-act="SavePicture" class:hidden=shows_table on:click=on_export_png>{t!("lab-export-png")}</button>
+                    <button class="btn" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| export::download_experiment(lab)>{t!("lab-export-experiment")}</button>
+                    <button class="btn" data-act="CopyLab" on:click=on_copy><span aria-live="polite">{copy_label}</span></button>
+                </div>
+            </section>
+            <Findings lab/>
+            <Notes lab/>
+        </main>
+    }
+}
+
+/// The experiment's title, or the question that it answers if the page recommends a timeout.
+fn heading(experiment: &Experiment) -> String {
+    match experiment.display.plot {
+        Plot::TradeOff => t!("lab-answer-question").into(),
+        _ => experiment.title.clone(),
+    }
+}
+
+/// A sentence that summarizes the first metric for the highlighted configuration, or else for the first configuration.
+fn main_summary(lab: LabState, experiment: &Experiment) -> String {
+    lab.with_visible_results(|results| {
+        if results.iter().all(|results| results.seeds.is_empty()) {
+            return empty_plot_hint(lab.trials.get_untracked(), experiment.cases.len());
+        }
+        // The recommendation has this plot's numbers.
+        if experiment.display.plot == Plot::TradeOff {
+            return t!("lab-plot-trade-off-summary").into();
+        }
+        let (cases, highlighted) = (&experiment.cases, &experiment.display.highlighted);
+        let by_name = (0..cases.len()).find(|&case| experiment.case_name(case) == *highlighted);
+        let by_series = || cases.iter().rposition(|case| experiment.series[case.series].name == *highlighted);
+        let by_point = || cases.iter().position(|case| experiment.points[case.point].name == *highlighted);
+        let case = by_name.or_else(by_series).or_else(by_point).unwrap_or(0);
+        let metric = experiment.metrics[0];
+        let summary = Summary::new(metric, results[case].values(0));
+        summary_sentence(&experiment.case_name(case), metric, &summary, experiment.cases[case].plan.limit)
+    })
+}
+
+/// One summary sentence per configuration, with how far it is from measurements of real clusters where they exist.
+#[component]
+fn Findings(lab: LabState) -> impl IntoView {
+    let lines = move || {
+        lab.revision.track();
+        let loaded = lab.loaded.get()?;
+        let has_ended = matches!(lab.progress.get().phase, Phase::Done | Phase::Stopped);
+        let experiment = &loaded.experiment;
+        if !has_ended || experiment.display.plot != Plot::Cdf {
+            return None;
+        }
+        let metric = experiment.metrics[0];
+        let summarize = |case: usize| {
+            lab.with_results(|results| {
+                let name = experiment.case_name(case);
+                let values = results.get(case)?.values(0);
+                let summary = Summary::new(metric, values);
+                let index = experiment.display.references.iter().position(|reference| reference.compared_to == name);
+                let distance =
+                    index.and_then(|index| statistics::ks_distance(&sorted_values(values), &loaded.measured[index]));
+                let mut line = summary_sentence(&name, metric, &summary, experiment.cases[case].plan.limit);
+                if let Some(distance) = distance {
+                    line = format!("{line} {}", distance_sentence(&distance));
+                }
+                Some(line)
+            })
+        };
+        Some((0..experiment.cases.len()).filter_map(summarize).collect::<Vec<_>>())
+    };
+    view! {
+        <section class="lab-findings" aria-label=t!("lab-findings")>
+            {move || lines().map(|lines| view! {
+                <h2>{t!("lab-findings")}</h2>
+                <ul>{lines.into_iter().map(|line| view! { <li>{line}</li> }).collect_view()}</ul>
+            })}
+        </section>
+    }
+}
+
+/// Describes the protocol rules that the experiment disables, grouping configurations that disable the same ones.
+fn describe_disabled_rules(experiment: &Experiment) -> Vec<String> {
+    let mut groups: Vec<(Vec<String>, Vec<String>)> = Vec::new();
+    for case in 0..experiment.cases.len() {
+        let words = Words::for_algorithm(experiment.cases[case].scenario.algorithm.id());
+        let effects = rule_effects(&words, &experiment.disabled_rules(case)).unwrap_or_default();
+        let name = experiment.case_name(case);
+        match groups.iter_mut().find(|(other, _)| *other == effects) {
+            Some((_, names)) => names.push(name),
+            None => groups.push((effects, vec![name])),
+        }
+    }
+    let all_same = groups.len() == 1;
+    groups.retain(|(effects, _)| !effects.is_empty());
+    let describe = |(effects, names): (Vec<String>, Vec<String>)| {
+        lab_page::disabled_rules(if all_same { &[] } else { &names }, &effects)
+    };
+    groups.into_iter().map(describe).collect()
+}
+
+/// The model's simplifications, and the sources of published and measured numbers.
+#[component]
+fn Notes(lab: LabState) -> impl IntoView {
+    let notes = move || {
+        lab.with_experiment(|experiment| {
+            let display = &experiment.display;
+            let mut sources: Vec<String> = Vec::new();
+            for reference in &display.references {
+                let line = match &reference.points {
+                    ReferencePoints::Formula(_) => format!("{} ({})", reference.name, reference.source),
+                    _ => reference.source.clone(),
+                };
+                if !sources.contains(&line) {
+                    sources.push(line);
+                }
+            }
+            ([describe_disabled_rules(experiment), display.notes.clone()].concat(), sources)
+        })
+    };
+    view! {
+        <section class="lab-notes" aria-label=t!("lab-notes")>
+            {move || notes().map(|(notes, sources)| view! {
+                <Show when={let none = notes.is_empty(); move || !none}><h2>{t!("lab-notes")}</h2></Show>
+                {notes.into_iter().map(|note| view! { <p>{note}</p> }).collect_view()}
+                {(!sources.is_empty()).then(|| view! { <p class="lab-source">{t!("lab-reference-label")} {render_segments(link_citations(&sources.join("; "), CITATION_URLS))} "."</p> })}
+            })}
+            <p class="lab-source">{t!("lab-method")}</p>
+        </section>
+    }
+}

@@ -1,0 +1,64 @@
+//! The ways to open a class's answers, and the bar that names what is open.
+
+use super::drop_and_paste::open_pasted;
+use super::exercise_picker::{OwnExercise, TeacherExercise};
+use super::select::FileButton;
+use super::state::GradeState;
+use crate::ui::browser::dom;
+use conclave_learn::gradebook::{MAX_FILE_BYTES, MAX_ROWS};
+use conclave_text::t;
+use leptos::html;
+use leptos::prelude::*;
+
+#[component]
+pub fn SourcePicker(state: GradeState) -> impl IntoView {
+    let pasted = RwSignal::new(String::new());
+    let on_submit = move |event: web_sys::SubmitEvent| {
+        event.prevent_default();
+        open_pasted(state, pasted.get_untracked());
+    };
+    view! {
+        <div class="grade-start">
+            <section class="grade-drop">
+                <h2>{t!("gradebook-drop")}</h2>
+                <p>{t!("gradebook-formats", megabytes = MAX_FILE_BYTES >> 20, thousands = MAX_ROWS / 1_000)}</p>
+                <div class="grade-actions">
+                    <FileButton label=t!("gradebook-choose-file") act="AnswersFile" accept=".csv,.tsv,.txt,.xlsx" primary=true on_pick=Callback::new(move |file| state.open_file(file))/>
+                    <button type="button" class="btn" data-act="Sample" on:click=move |_| state.open_sample()>{t!("gradebook-try-sample")}</button>
+                </div>
+                <p><b>{t!("gradebook-privacy")}</b></p>
+            </section>
+            <form class="grade-paste" on:submit=on_submit>
+                <label class="grade-field"><span>{t!("gradebook-paste-label")}</span>
+                    <textarea data-act="Pasted" rows="5" wrap="off" spellcheck="false" on:input=move |event| pasted.set(event_target_value(&event))></textarea>
+                </label>
+                <button type="submit" class="btn" data-act="GradePasted">{t!("gradebook-grade-pasted")}</button>
+            </form>
+        </div>
+        <section class="grade-card">
+            <TeacherExercise state/>
+            <OwnExercise state/>
+        </section>
+    }
+}
+
+#[component]
+pub fn SourceBar(state: GradeState) -> impl IntoView {
+    let name = move || state.source.get().map(|source| source.name.clone());
+    let count = move || state.current_sheet().map(|sheet| t!("gradebook-row-count", count = sheet.student_count()));
+    let is_legacy = move || state.source.get().is_some_and(|source| source.is_legacy_encoding);
+    // The control that opened the file is gone, so keyboard users continue from here.
+    let summary = NodeRef::<html::P>::new();
+    Effect::new(move |_| summary.get().map(|summary| summary.focus()));
+    let close = move |_| {
+        state.close();
+        request_animation_frame(|| dom::focus(dom::query(".grade-drop input")));
+    };
+    view! {
+        <div class="grade-source">
+            <p node_ref=summary tabindex="-1"><b>{name}</b><span>{count}</span><span>{t!("gradebook-privacy")}</span></p>
+            <button type="button" class="btn" data-act="Close" on:click=close>{t!("gradebook-start-over")}</button>
+        </div>
+        <p class="grade-ask" hidden=move || !is_legacy()>{t!("gradebook-legacy-encoding")}</p>
+    }
+}

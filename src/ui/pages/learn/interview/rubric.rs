@@ -1,0 +1,42 @@
+//! The rubric checklist of a mock interview, and the summary of missed points.
+
+use crate::ui::pages::learn::trainer::storage;
+use conclave_learn::interview::MockInterview;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// A checklist of the points that a good answer to one prompt covers. Every change is saved at once.
+#[component]
+pub fn RubricChecklist(mock_id: String, prompt_index: usize, points: Vec<String>) -> impl IntoView {
+    let attempt = storage::load().mock_attempt(&mock_id);
+    let render_point = move |(index, point): (usize, String)| {
+        let mock_id = mock_id.clone();
+        let on_toggle = move |event| {
+            storage::update(|progress, now| {
+                let mut attempt = progress.mock_attempt(&mock_id);
+                attempt.set_covered(prompt_index, index, event_target_checked(&event));
+                progress.record_mock_attempt(&mock_id, attempt, now);
+            });
+        };
+        let is_covered = attempt.is_covered(prompt_index, index);
+        view! { <li><label class="point"><input type="checkbox" prop:checked=is_covered on:change=on_toggle/><span>{point}</span></label></li> }
+    };
+    view! { <ul class="points">{points.into_iter().enumerate().map(render_point).collect_view()}</ul> }
+}
+
+/// Renders how many rubric points the candidate covered, and lists the others with links to the related questions.
+pub fn render_results(mock: &MockInterview) -> AnyView {
+    let missed = storage::load().mock_attempt(&mock.id).missed_points(mock);
+    if missed.is_empty() {
+        return view! { <p>{t!("trainer-missed-nothing")}</p> }.into_any();
+    }
+    let total: usize = mock.prompts.iter().map(|prompt| prompt.rubric.len()).sum();
+    let result = t!("learn-mock-result", covered = total - missed.len(), total);
+    let render_point = |(point, card_id): (&str, Option<&str>)| {
+        let href = card_id.map(|card_id| format!("#/learn/interview/{card_id}?ask=0"));
+        let link = href.map(|href| view! { " "<a href=href>{t!("trainer-read-more")}</a> });
+        view! { <li>{point.to_owned()}{link}</li> }
+    };
+    let points = missed.into_iter().map(render_point).collect_view();
+    view! { <p>{result}</p><h2>{t!("trainer-missed-points")}</h2><ul class="bullets missed">{points}</ul> }.into_any()
+}

@@ -1,0 +1,46 @@
+//! Keyboard shortcuts for Learn: Page Up and Page Down (as sent by presentation remotes) and Escape.
+
+use super::lesson_player::{Guide, GuideMode};
+use super::route::LearnRoute;
+use crate::ui::browser::listeners::add_listener;
+use conclave_formats::url::LearnPage;
+use leptos::prelude::*;
+use web_sys::KeyboardEvent;
+
+/// Installs the Learn page's keyboard shortcuts, such as Page Down for the next step. Call this before installing the
+/// app-wide shortcuts, so that these take precedence.
+pub fn listen(guide: Guide, route: RwSignal<LearnRoute>) {
+    add_listener(&document(), "keydown", move |event: KeyboardEvent| {
+        if event.default_prevented() {
+            return;
+        }
+        let has_stage = route.with_untracked(|route| route.page.has_stage());
+        let is_playback_key = event.key().chars().count() == 1 || event.key().starts_with("Arrow");
+        if !has_stage {
+            // Suppress the playback shortcuts on pages without a simulation.
+            let is_in_menu = document().query_selector(".menu").ok().flatten().is_some();
+            if is_in_menu {
+                return;
+            }
+            if is_playback_key || matches!(event.key().as_str(), "PageUp" | "PageDown" | "Home" | "End") {
+                event.stop_immediate_propagation();
+            }
+            return;
+        }
+        let is_guided =
+            guide.mode.get_untracked() != GuideMode::Idle && guide.stops.with_untracked(|stops| !stops.is_empty());
+        let in_dialog = document().query_selector("dialog[open],.menu").ok().flatten().is_some();
+        if in_dialog || !is_guided {
+            return;
+        }
+        match event.key().as_str() {
+            "PageDown" => guide.next(),
+            "PageUp" => guide.previous(),
+            "Escape" if route.with_untracked(|route| !matches!(route.page, LearnPage::Practice)) => {
+                guide.toggle_free_play()
+            }
+            _ => return,
+        }
+        event.prevent_default();
+    });
+}

@@ -1,0 +1,67 @@
+//! Presents scenes as the steps of a walkthrough. Each scene opens its own run.
+
+use super::{Guide, GuideError, GuideMode};
+use conclave_engine::playback::player::Moment;
+use conclave_learn::lesson::walkthrough::Stop;
+use conclave_learn::scenes::{Scene, Scenes};
+use leptos::prelude::*;
+
+impl Guide {
+    /// Starts presenting `scenes` (captioned moments of runs, shown like slides) at the zero-based index `step`.
+    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), GuideError> {
+        let to_stop = |scene: &Scene| {
+            let (title, caption) = scene.heading();
+            let (title, caption) = (title.to_owned(), caption.to_owned());
+            let Moment { at, steps } = scene.link.moment;
+            Stop { at, events: 0, done: steps, caption, title, highlighted: Vec::new(), errors: Vec::new() }
+        };
+        let stops: Vec<Stop> = scenes.scenes.iter().map(to_stop).collect();
+        let step = step.min(stops.len().saturating_sub(1));
+        self.scenes.set_value(scenes.scenes);
+        self.stops.set(stops);
+        self.reopen_at(step)
+    }
+
+    pub fn has_scenes(&self) -> bool {
+        self.scenes.with_value(|scenes| !scenes.is_empty())
+    }
+
+    pub fn scene(&self, step: usize) -> Option<Scene> {
+        self.scenes.with_value(|scenes| scenes.get(step).cloned())
+    }
+
+    pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), GuideError> {
+        let warnings = self.session.open_link(&scene.link, None).map_err(GuideError::Scenario)?;
+        self.record_action_count();
+        self.destination.set_value(None);
+        self.revealed.set(false);
+        self.step.set(step);
+        self.mode.set(if scene.is_interactive { GuideMode::Free } else { GuideMode::Held });
+        self.session.announcer().announce(&format!("{} {}", scene.caption, scene.question));
+        if !warnings.is_empty() {
+            self.session.show_notice(warnings.join(" "));
+        }
+        Ok(())
+    }
+
+    pub(super) fn record_action_count(&self) {
+        self.initial_action_count.set_value(self.session.action_count());
+    }
+
+    /// Whether the user has added or undone actions since the run was opened.
+    pub fn is_modified(&self) -> bool {
+        self.session.action_count() != self.initial_action_count.get_value()
+    }
+
+    /// Whether the current scene's caption still applies: the scene is interactive (viewers can inject faults right
+    /// away), and the user hasn't changed its run yet.
+    pub fn is_caption_current(&self) -> bool {
+        self.session.undoable_action().track();
+        self.scene(self.step.get()).is_some_and(|scene| scene.is_interactive) && !self.is_modified()
+    }
+
+    /// Whether a walkthrough is paused at a step, or scenes are being presented (even while a scene's run is playing).
+    pub fn is_at_step(&self) -> bool {
+        self.mode.get() == GuideMode::Held || self.has_scenes()
+    }
+}

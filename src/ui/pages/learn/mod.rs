@@ -1,0 +1,33 @@
+//! The Learn section: lessons, exercises, practice questions, interview prep and scenes.
+//!
+//! All of its pages share one simulation pane, which a `Guide` drives through walkthroughs.
+
+mod cheat_sheet;
+mod code_path;
+mod content_loader;
+mod course;
+mod exercises;
+mod figure;
+mod full_screen;
+mod grade;
+mod incidents;
+mod index;
+mod interview;
+mod lesson;
+mod lesson_keys;
+mod lesson_player;
+pub mod page;
+mod passage;
+mod practice;
+mod prediction;
+mod real_systems;
+mod route;
+mod scenes;
+mod stage_pane;
+mod stage_toggle;
+mod step_caption;
+mod step_navigation;
+mod tab_title;
+mod teacher_notes;
+mod teachers;
+mod trainer;

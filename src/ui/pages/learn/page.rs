@@ -1,0 +1,135 @@
+//! The Learn page: interactive lessons, interview questions and real-world systems, all sharing one stage.
+
+use super::cheat_sheet::CheatSheetPage;
+use super::exercises::editor::NewExercisePage;
+use super::exercises::list::ExerciseListPage;
+use super::exercises::page::ExercisePage;
+use super::exercises::toolbar::ActiveExercise;
+use super::full_screen::sync_full_screen;
+use super::grade::LazyGradePage;
+use super::incidents::IncidentPage;
+use super::index::IndexPage;
+use super::interview::card::InterviewCardPage;
+use super::interview::mock::MockInterviewPage;
+use super::interview::overview::InterviewIndexPage;
+use super::interview::plan::StudyPlanPage;
+use super::interview::plan_navigation::{ActivePlan, PlanControls};
+use super::lesson::LessonPage;
+use super::lesson_player::{Guide, GuideMode};
+use super::practice::PracticePage;
+use super::real_systems::{SystemListPage, SystemPage};
+use super::scenes::page::LazyScenesPage;
+use super::stage_pane::StagePane;
+use super::stage_toggle::{StageCollapse, StageToggle};
+use super::tab_title::update_tab_title;
+use super::teacher_notes::TeacherNotesPage;
+use super::teachers::LazyTeachersPage;
+use super::trainer::backup::UnsavedWarning;
+use super::trainer::page::TrainerPage;
+use super::{lesson_keys, route};
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::preferences::Preferences;
+use crate::ui::features::header::site_header::SiteHeader;
+use crate::ui::features::keyboard::shortcuts;
+use crate::ui::features::live_regions::LiveRegions;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::overlays::open_panels::Tab;
+use crate::ui::session::{Session, crash_report, frame_loop};
+use crate::ui::widgets::alert_bar::Alerts;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::Setup;
+use conclave_formats::url::{LearnPage, ViewOptions};
+use conclave_text::t;
+use leptos::prelude::*;
+
+chunk! { learn: pub fn load_page() -> ViewFn { ViewFn::from(LearnApp) } }
+
+#[component]
+fn LearnApp() -> impl IntoView {
+    let Some(algorithm) = Algorithm::all().next() else {
+        return view! { <p class="empty">{t!("learn-no-algorithms")}</p> }.into_any();
+    };
+    let route = route::watch();
+    let ViewOptions { theme, presentation, locked, .. } = route.with_untracked(|route| route.view.clone());
+    let setup = Setup { scenario: conclave_engine::scenarios::Scenario::new(algorithm), builtin: None };
+    // Start paused at time zero, so that nothing is announced. Each lesson loads its own run.
+    let session = Session::new(setup, true);
+    session.playing().set(false);
+    let preferences = Preferences::load(theme, presentation, true);
+    let overlays = Overlays::provide();
+    // The other tabs could give away the answer to a question, so only the pseudocode reopens by itself.
+    overlays.panels.tab.update(|tab| *tab = tab.filter(|&tab| tab == Tab::Pseudocode));
+    overlays.panels.diagram.set(false);
+    let guide = Guide::new(session);
+    provide_context(Alerts::default());
+    provide_context(preferences);
+    ActiveExercise::provide();
+    lesson_keys::listen(guide, route);
+    shortcuts::listen(session, overlays, preferences, locked);
+    crash_report::track_run(session);
+    sync_full_screen(session, preferences);
+    // Watch the whole page rather than the stage, because a lesson waits on the run even when the stage is out of view.
+    frame_loop::start(session, "learn");
+    let location = Memo::new(move |_| route.with(|route| route.page.clone()));
+    // Stop playback on pages that have no stage.
+    Effect::new(move |_| {
+        if !location.with(LearnPage::has_stage) {
+            session.pause();
+        }
+        guide.reset();
+    });
+    Effect::new(move |_| {
+        location.track();
+        update_tab_title();
+    });
+    ActivePlan::provide(route);
+    let stage = StageCollapse::provide(location);
+    let page = move || match location.get() {
+        LearnPage::Index => view! { <IndexPage/> }.into_any(),
+        LearnPage::Lesson(id) => view! { <LessonPage id guide route locked/> }.into_any(),
+        LearnPage::TeachingNotes(id) => view! { <TeacherNotesPage id/> }.into_any(),
+        LearnPage::Practice => view! { <PracticePage guide/> }.into_any(),
+        LearnPage::Questions => view! { <InterviewIndexPage/> }.into_any(),
+        LearnPage::Question(id) => view! { <InterviewCardPage id guide/> }.into_any(),
+        LearnPage::MockInterview(id) => view! { <MockInterviewPage id/> }.into_any(),
+        LearnPage::StudyPlan(id) => view! { <StudyPlanPage id/> }.into_any(),
+        LearnPage::CheatSheet => view! { <CheatSheetPage/> }.into_any(),
+        LearnPage::Systems => view! { <SystemListPage/> }.into_any(),
+        LearnPage::System(id) => view! { <SystemPage id guide/> }.into_any(),
+        LearnPage::Exercises => view! { <ExerciseListPage/> }.into_any(),
+        page @ (LearnPage::Exercise(..) | LearnPage::SharedExercise(..) | LearnPage::Answer { .. }) => {
+            view! { <ExercisePage page guide/> }.into_any()
+        }
+        LearnPage::NewExercise(run) => view! { <NewExercisePage run guide/> }.into_any(),
+        LearnPage::Grade { id, payload } => view! { <LazyGradePage id payload/> }.into_any(),
+        LearnPage::Trainer => view! { <TrainerPage/> }.into_any(),
+        LearnPage::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),
+        location @ (LearnPage::Teachers | LearnPage::Lecture | LearnPage::Worksheet(_) | LearnPage::Homework(_)) => {
+            view! { <LazyTeachersPage page=location/> }.into_any()
+        }
+        location @ (LearnPage::SceneEditor | LearnPage::Scenes(_) | LearnPage::Handout(_)) => {
+            view! { <LazyScenesPage guide route page=location/> }.into_any()
+        }
+    };
+    let is_lesson =
+        Memo::new(move |_| location.with(|location| matches!(location, LearnPage::Lesson(_) | LearnPage::Scenes(_))));
+    let has_stage = Memo::new(move |_| location.with(LearnPage::has_stage));
+    let layout = move || match location.with(LearnPage::has_stage) {
+        true if is_lesson.get() => "lesson",
+        true => "walk",
+        false => "paper",
+    };
+    view! {
+        <div class="learn" id="learn" data-shape=layout data-controls=move || route.with(|route| route.view.controls.name()) class:projecting=move || preferences.presentation.get() && has_stage.get() class:stage-collapsed=stage.is_collapsed class:free=move || guide.mode.get() == GuideMode::Free>
+            <SiteHeader session/>
+            <main class="learn-text" id="learn-text" tabindex="-1">
+                <div class="learn-bar no-print"><PlanControls/><StageToggle/></div>
+                <UnsavedWarning/>
+                {page}
+            </main>
+            <StagePane session guide locked is_lesson has_stage/>
+        </div>
+        <LiveRegions announcer=session.announcer()/>
+    }
+    .into_any()
+}

@@ -1,0 +1,150 @@
+//! The practice page: generated prediction questions, filtered by algorithm and difficulty. Missed ones come back.
+
+use super::content_loader::{fetch, render_loaded};
+use super::lesson_player::Guide;
+use super::prediction::Prediction;
+use super::trainer::storage;
+use super::trainer::tabs::PracticeTabs;
+use conclave_engine::playback::SeekTarget;
+use conclave_engine::playback::player::Moment;
+use conclave_learn::prediction::practice::{
+    PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
+};
+use conclave_text::{Words, t};
+use leptos::prelude::*;
+
+/// The number of recent questions that are excluded from the next pick.
+const RECENT_LIMIT: usize = 10;
+
+#[component]
+pub fn PracticePage(guide: Guide) -> impl IntoView {
+    let situations = fetch("lessons/practice.json".into(), parse_situations);
+    render_loaded(situations, move |situations| view! { <PracticeView situations guide/> }.into_any())
+}
+
+#[component]
+fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
+    let algorithm = RwSignal::new(String::new());
+    let level = RwSignal::new(0_u64);
+    let seed = RwSignal::new(seed_from_clock());
+    let mut algorithms: Vec<String> = Vec::new();
+    for situation in &situations {
+        if !algorithms.contains(&situation.algorithm) {
+            algorithms.push(situation.algorithm.clone());
+        }
+    }
+    let situations = StoredValue::new(situations);
+    let recent = StoredValue::new(Vec::<String>::new());
+    let current = RwSignal::new(None);
+    Effect::new(move |_| {
+        let (algorithm, level, seed) = (algorithm.get(), level.get(), seed.get());
+        let next = situations.with_value(|situations| {
+            recent.with_value(|recent| pick_question(situations, &algorithm, level, seed, recent))
+        });
+        if let Ok(next) = &next {
+            recent.update_value(|recent| {
+                recent.push(next.id.clone());
+                recent.drain(..recent.len().saturating_sub(RECENT_LIMIT));
+            });
+        }
+        current.set(Some(next));
+    });
+    Effect::new(move |_| {
+        if let Some(Ok(question)) = current.get() {
+            let at = SeekTarget::Moment(Moment { at: question.moment.at, steps: question.done });
+            guide.open_paused(question.recording, at);
+        }
+    });
+    let on_answer = Callback::new(move |is_correct: bool| {
+        if let Some(Ok(question)) = current.get_untracked() {
+            storage::record_answer(&format!("practice/{}", question.id), is_correct);
+        }
+    });
+    let render_question = move || {
+        match current.get() {
+        None => ().into_any(),
+        Some(Ok(question)) => view! {
+            {storage::load().needs_review(&format!("practice/{}", question.id)).then(|| view! { <p class="aside-line">{t!("learn-practice-review")}</p> })}
+            <p class="caption"><b>{algorithm_name(question.recording.scenario.algorithm.id())}":"</b>" "{question.intro.clone()}</p>
+            <Prediction guide question=question.with_node_facts() on_answer=Some(on_answer)/>
+        }
+        .into_any(),
+        Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
+    }
+    };
+    let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
+    let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
+    let on_main_button = move |_| match untrack(|| guide.is_answer_pending()) {
+        true => guide.reveal_answer(),
+        false => seed.update(|seed| *seed += 1),
+    };
+    let main_label =
+        move || if guide.is_answer_pending() { t!("learn-show-answer") } else { t!("learn-next-question") };
+    let is_answered = move || guide.is_answer_pending() || guide.revealed.get();
+    let score_text = move || match storage::watch().practice_score() {
+        (_, 0) => t!("learn-no-answers-yet").into(),
+        (correct, total) => t!("learn-score", correct, total = total),
+    };
+    view! {
+        <article class="learn-column">
+            <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <h1>{t!("learn-practice")}</h1>
+            <PracticeTabs is_review=false/>
+            <div class="deal-bar">
+                <label class="field"><span class="field-name">{t!("learn-algorithm")}</span>
+                    <select class="pick" data-act="Family" on:change=on_algorithm_change>
+                        <option value="">{t!("learn-any")}</option>
+                        {algorithms.into_iter().map(|id| {
+                            let name = algorithm_name(&id);
+                            view! { <option value=id>{name}</option> }
+                        }).collect_view()}
+                    </select>
+                </label>
+                <label class="field"><span class="field-name">{t!("learn-difficulty")}</span>
+                    <select class="pick" data-act="Level" on:change=on_level_change>
+                        <option value="0">{t!("learn-any")}</option>
+                        <option value="1">{t!("learn-easy")}</option>
+                        <option value="2">{t!("learn-medium")}</option>
+                        <option value="3">{t!("learn-hard")}</option>
+                    </select>
+                </label>
+                <button class="linkish" on:click=|_| storage::update(|progress, _| progress.reset_practice_score())>{t!("learn-reset-score")}</button>
+            </div>
+            {render_question}
+        </article>
+        <nav class="pager" aria-label=t!("learn-practice")>
+            <button class="btn" class:primary=is_answered data-act="Deal" on:click=on_main_button>{main_label}</button>
+            <span class="pager-count" role="status">{score_text}</span>
+        </nav>
+    }
+}
+
+fn algorithm_name(id: &str) -> String {
+    Words::for_algorithm(id).algorithm_name(id)
+}
+
+/// Picks a practice question: one answered incorrectly that is due for review, or else a new one from the templates in
+/// `situations`. Filters by `algorithm` and `level` (empty or 0 means any), and skips `recent` ones.
+fn pick_question(
+    situations: &[Situation],
+    algorithm: &str,
+    level: u64,
+    seed: u64,
+    recent: &[String],
+) -> Result<PracticeQuestion, PracticeError> {
+    let progress = storage::load();
+    let due = progress.due("practice/", storage::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
+    let matches_filter = |id: &str| {
+        let situation_id = id.split('/').next();
+        situations.iter().any(|situation| situation_id == Some(&situation.id) && situation.matches(algorithm, level))
+    };
+    let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| matches_filter(id));
+    let review = due.and_then(|id| regenerate(situations, id, seed));
+    review.map_or_else(|| generate_unseen(situations, algorithm, level, seed, recent), Ok)
+}
+
+/// Returns a seed that differs on each visit. It only selects a run and never affects a run's outcome.
+fn seed_from_clock() -> u64 {
+    let now = js_sys::Date::now();
+    if now.is_finite() && now > 0.0 { now as u64 } else { 1 }
+}

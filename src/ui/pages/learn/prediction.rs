@@ -1,0 +1,109 @@
+//! A multiple-choice question about what happens next. After the user chooses, the run plays on to reveal the answer.
+
+use super::lesson_player::Guide;
+use crate::ui::widgets::rule_link::RuleLink;
+use conclave_engine::sim::EventId;
+use conclave_learn::prediction::{Choice, Question};
+use conclave_text::t;
+use leptos::html;
+use leptos::prelude::*;
+
+#[component]
+pub fn Prediction(
+    guide: Guide,
+    question: Question,
+    /// Called once when the user answers the prediction question, with `true` if the answer was correct.
+    on_answer: Option<Callback<bool>>,
+) -> impl IntoView {
+    let selected = RwSignal::new(None::<usize>);
+    let correct = question.correct;
+    let letters = ["A", "B", "C", "D"];
+    let reported = RwSignal::new(false);
+    let feedback_box: NodeRef<html::Div> = NodeRef::new();
+    Effect::new(move |_| {
+        if let Some(element) = feedback_box.get() {
+            element.scroll_into_view_with_bool(false);
+            // Restore focus if the focused button has been removed.
+            if document().active_element().is_none_or(|element| element.tag_name() == "BODY") {
+                let _ = element.focus();
+            }
+        }
+    });
+    let revealed = move || selected.get().is_some() && guide.revealed.get();
+    Effect::new(move |_| {
+        if let (true, false, Some(answer)) = (guide.revealed.get(), reported.get_untracked(), selected.get()) {
+            reported.set(true);
+            if let Some(on_answer) = on_answer {
+                on_answer.run(answer == correct);
+            }
+        }
+    });
+    let question = StoredValue::new(question);
+    let choose = move |index: usize| {
+        if selected.get_untracked().is_none() {
+            selected.set(Some(index));
+            question.with_value(|question| guide.play_to_answer(question));
+        }
+    };
+    let render_choice = move |(index, choice): (usize, Choice)| {
+        let mark = move || match (revealed(), index == correct, selected.get() == Some(index)) {
+            (true, true, _) => Some(("opt right", t!("learn-correct-answer"))),
+            (_, _, true) => Some(("opt own", t!("learn-your-answer"))),
+            _ => None,
+        };
+        let class = move || mark().map_or("opt", |(class, _)| class);
+        let badge = move || mark().map(|(_, badge)| view! { <em class="opt-mark">{badge}</em> });
+        let detail = (!choice.detail.is_empty()).then(|| view! { <small>{choice.detail.clone()}</small> });
+        view! {
+            <button class=class data-act="Answer" aria-disabled=move || selected.get().is_some().to_string() on:click=move |_| choose(index)>
+                <span class="slipk" aria-hidden="true">{letters.get(index).copied().unwrap_or("")}</span>
+                <span class="opt-text"><b>{choice.label.clone()}</b>{detail}</span>
+                {badge}
+            </button>
+        }
+    };
+    let feedback = move || {
+        let answer = selected.get().filter(|_| guide.revealed.get())?;
+        question.with_value(|question| {
+            let is_correct = answer == question.correct;
+            let feedback_for =
+                |index: usize| question.choices.get(index).map(|choice| choice.feedback.clone()).unwrap_or_default();
+            let title = if is_correct { t!("learn-correct") } else { t!("learn-incorrect") };
+            let own_feedback = (!is_correct && feedback_for(answer) != feedback_for(question.correct)).then(|| feedback_for(answer));
+            let event_text = (!question.event_text.is_empty()).then(|| question.event_text.clone());
+            let rule = question.rule;
+            let causes = question.causes.clone();
+            let render_cause = move |(event, text): (Option<EventId>, String)| match event {
+                Some(event) => view! { <li><button class="linkish" on:click=move |_| guide.session.go_to_event(event)>{text}</button></li> }.into_any(),
+                None => view! { <li>{text}</li> }.into_any(),
+            };
+            guide.session.announcer().announce(&format!("{title} {}", feedback_for(question.correct)));
+            Some(view! {
+                <div node_ref=feedback_box class="feedback" tabindex="-1" data-right=is_correct.to_string()>
+                    <p><b>{title}</b>" "{feedback_for(question.correct)}</p>
+                    {own_feedback.map(|own_feedback| view! { <p>{own_feedback}</p> })}
+                    {event_text.map(|event_text| view! { <p class="feedback-line">{t!("learn-deciding-event")}{event_text}</p> })}
+                    {rule.map(|rule| view! { <p class="feedback-rule">{rule.text}<RuleLink rule=Some(rule)/></p> })}
+                    {(!causes.is_empty()).then(|| view! {
+                        <details class="chain"><summary>{t!("learn-why")}</summary><ol class="bullets">{causes.into_iter().map(render_cause).collect_view()}</ol></details>
+                    })}
+                </div>
+            })
+        })
+    };
+    let is_waiting = move || selected.get().is_some() && !guide.revealed.get();
+    let (prompt, choices) = question.with_value(|question| (question.prompt.clone(), question.choices.clone()));
+    let facts = question.with_value(|question| question.facts.join(" "));
+    let facts = (!facts.is_empty()).then(|| view! { <p class="q-facts">{facts}</p> });
+    // Short choices, such as numbers and node names, fit in one row even on a phone.
+    let are_short = choices.iter().all(|choice| choice.detail.is_empty() && choice.label.chars().count() < 5);
+    view! {
+        <fieldset class="q">
+            <legend class:sr=revealed>{prompt}</legend>
+            {feedback}
+            {facts}
+            <div class="opts" class:short=are_short>{choices.into_iter().enumerate().map(render_choice).collect_view()}</div>
+            <p class="hint" role="status">{move || is_waiting().then_some(t!("learn-watch-for-answer"))}</p>
+        </fieldset>
+    }
+}

@@ -1,0 +1,108 @@
+//! Imports scenes from a link, a selected or dropped file, or pasted text.
+
+use super::editor::SceneList;
+use crate::ui::browser::file_input::has_files;
+use conclave_formats::document::DocumentError;
+use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text};
+use conclave_learn::scenes::import::import_scenes;
+use conclave_text::t;
+use js_sys::Reflect;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{DataTransfer, Element, File, HtmlInputElement};
+
+const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
+
+#[component]
+pub fn ImportForm(list: SceneList) -> impl IntoView {
+    let error = RwSignal::new(String::new());
+    let import_text = move |text: &str| match import_scenes(text) {
+        Ok(scenes) => {
+            error.set(String::new());
+            list.append(scenes);
+        }
+        Err(reason) => error.set(reason.to_string()),
+    };
+    let import_file = move |file: File| {
+        spawn_local(async move {
+            match read_file_text(&file).await {
+                Ok(text) => import_text(&text),
+                Err(reason) => error.set(reason.to_string()),
+            }
+        });
+    };
+    let drag_listener = window_event_listener(leptos::ev::dragover, move |event| {
+        if event.data_transfer().is_some_and(|transfer| has_files(&transfer)) {
+            event.prevent_default();
+        }
+    });
+    let drop_listener = window_event_listener(leptos::ev::drop, move |event| {
+        if let Some(file) = event.data_transfer().and_then(|transfer| transfer.files()?.get(0)) {
+            event.prevent_default();
+            import_file(file);
+        }
+    });
+    let paste_listener = window_event_listener_untyped("paste", move |event| {
+        let is_field = |target: Element| target.matches("input,textarea,select").unwrap_or(true);
+        if event.target().is_some_and(|target| target.dyn_into().is_ok_and(is_field)) {
+            return;
+        }
+        let transfer = Reflect::get(&event, &"clipboardData".into()).map(JsCast::unchecked_into::<DataTransfer>);
+        let text = transfer.and_then(|transfer| transfer.get_data("text")).unwrap_or_default();
+        if !text.trim().is_empty() {
+            import_text(&text);
+        }
+    });
+    on_cleanup(move || {
+        [drag_listener, drop_listener, paste_listener].into_iter().for_each(WindowListenerHandle::remove)
+    });
+    let link_text = RwSignal::new(String::new());
+    let on_submit = move |event: web_sys::SubmitEvent| {
+        event.prevent_default();
+        import_text(&link_text.get_untracked());
+        if error.with_untracked(String::is_empty) {
+            link_text.set(String::new());
+        }
+    };
+    let on_file_selected = move |event: web_sys::Event| {
+        let input: HtmlInputElement = event_target(&event);
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            import_file(file);
+        }
+        // Clear the input so that selecting the same file again fires a change event.
+        input.set_value("");
+    };
+    view! {
+        <h2>{t!("scenes-import")}</h2>
+        <form class="from-link" on:submit=on_submit>
+            <label class="field"><span class="field-name">{t!("scenes-import-link")}</span>
+                <input type="text" class="pick" data-act="Link" autocomplete="off" spellcheck="false" prop:value=link_text on:input=move |event| link_text.set(event_target_value(&event))/>
+            </label>
+            <button class="btn" type="submit" data-act="Add">{t!("scenes-import-add")}</button>
+            <label class="btn file-pick">{t!("scenes-import-file")}<input type="file" accept=".json,.yaml,.yml,.txt,application/json,text/plain" on:change=on_file_selected/></label>
+        </form>
+        <p class="hint">{t!("scenes-import-hint")}</p>
+        <p role="alert">{error}</p>
+    }
+}
+
+/// Why a scenes file couldn't be read. Each variant holds the file name.
+#[derive(Debug, thiserror::Error)]
+enum FileError {
+    #[error("{}", t!("files-too-large", name = .0))]
+    TooLarge(String),
+    #[error("{}", t!("files-unreadable", name = .0))]
+    Unreadable(String),
+    #[error("{}: {}", .0, DocumentError::from(*.1).message)]
+    NotText(String, DecodeError),
+}
+
+async fn read_file_text(file: &File) -> Result<String, FileError> {
+    if file.size() > MAX_FILE_BYTES {
+        return Err(FileError::TooLarge(file.name()));
+    }
+    let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| FileError::Unreadable(file.name()))?;
+    decode_text(js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| FileError::NotText(file.name(), error))
+}

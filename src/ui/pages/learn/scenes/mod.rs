@@ -1,0 +1,11 @@
+//! Lazily loaded pages for editing, presenting, printing and sharing scenes (captioned moments of a run).
+
+mod bundled;
+mod editor;
+mod editor_row;
+mod export;
+mod handout;
+mod import;
+pub mod page;
+mod presentation;
+mod previews;

@@ -1,0 +1,87 @@
+//! Presents scenes one at a time in the simulation pane.
+
+use crate::ui::features::saved_scenes;
+use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
+use crate::ui::pages::learn::lesson::sync_step_with_url;
+use crate::ui::pages::learn::lesson_player::Guide;
+use crate::ui::pages::learn::route::LearnRoute;
+use crate::ui::pages::learn::stage_pane::FreePlayButton;
+use crate::ui::pages::learn::step_navigation::{Pager, StepDots, StepText};
+use conclave_formats::document::{DocumentError, first_message};
+use conclave_formats::url::LearnPage;
+use conclave_learn::scenes::import::{ImportError, parse_url_payload};
+use conclave_learn::scenes::{Scenes, parse_scenes};
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn PresentationPage(payload: Option<String>, guide: Guide, route: RwSignal<LearnRoute>) -> impl IntoView {
+    let page = LearnPage::Scenes(payload.clone());
+    let is_shared = payload.is_some();
+    render_loaded(load_local(move || load_scenes(payload)), move |scenes| {
+        view! { <PresentationView scenes is_shared guide route page=page.clone()/> }.into_any()
+    })
+}
+
+#[derive(Debug, thiserror::Error)]
+pub enum ScenesError {
+    #[error(transparent)]
+    Payload(#[from] ImportError),
+    #[error("{}", first_message(.0))]
+    Stored(Vec<DocumentError>),
+    #[error("{}", t!("scenes-empty"))]
+    Empty,
+}
+
+/// Loads the scenes from a URL payload, or from local storage if there is none. An empty list is an error.
+pub fn load_scenes(payload: Option<String>) -> Result<Scenes, ScenesError> {
+    let scenes = match (payload, saved_scenes::load()) {
+        (Some(encoded), _) => parse_url_payload(&encoded)?,
+        (None, Some(text)) => parse_scenes(&text).map_err(ScenesError::Stored)?,
+        (None, None) => Scenes::default(),
+    };
+    if scenes.scenes.is_empty() { Err(ScenesError::Empty) } else { Ok(scenes) }
+}
+
+#[component]
+fn PresentationView(
+    scenes: Scenes,
+    is_shared: bool,
+    guide: Guide,
+    route: RwSignal<LearnRoute>,
+    page: LearnPage,
+) -> impl IntoView {
+    let locked = route.with_untracked(|route| route.view.locked);
+    let title = if scenes.title.is_empty() { t!("scenes-untitled").to_owned() } else { scenes.title.clone() };
+    guide.title.set(title.clone());
+    let start_step = route.with_untracked(|route| route.step - 1);
+    let shared = scenes.clone();
+    let error = guide.start_scenes(scenes, start_step).err().map(|error| error.to_string());
+    sync_step_with_url(guide, route, page);
+    let question = move || {
+        guide.stops.track();
+        guide.scene(guide.step.get()).map(|scene| scene.question).unwrap_or_default()
+    };
+    let on_save = move |_| match saved_scenes::append(&shared) {
+        Ok(()) => drop(window().location().set_hash("/learn/scenes")),
+        Err(error) => guide.session.show_notice(error.to_string()),
+    };
+    let exit_button = match is_shared {
+        true => {
+            view! { <button class="btn quiet" data-act="Keep" on:click=on_save>{t!("scenes-keep")}</button> }.into_any()
+        }
+        false => view! { <a class="btn quiet" data-act="List" href="#/learn/scenes">{t!("scenes-all")}</a> }.into_any(),
+    };
+    view! {
+        <article class="lesson">
+            <div class="sr"><h1>{title}</h1><StepText guide/></div>
+            {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
+            <p class="scene-question">{question}</p>
+        </article>
+        <Pager guide>
+            <StepDots guide/>
+            {exit_button}
+            <FreePlayButton guide locked/>
+        </Pager>
+    }
+}

@@ -1,0 +1,59 @@
+//! Keeps the learner's progress in local storage. It never leaves the browser.
+
+use crate::ui::browser::storage::{Area, saved_work, storage_key};
+use conclave_learn::TrainerProgress;
+
+const STORAGE_KEY: &str = storage_key!("trainer");
+/// Earlier releases kept the practice score under this key. It moves into the progress on the next save.
+const LEGACY_SCORE_KEY: &str = storage_key!("practice");
+
+/// Seconds since the Unix epoch.
+pub fn now_s() -> u64 {
+    (js_sys::Date::now() / 1_000.0) as u64
+}
+
+/// Loads the saved progress, which is empty if the stored content is invalid.
+pub fn load() -> TrainerProgress {
+    let mut progress = TrainerProgress::default();
+    for copy in saved_work::copies(STORAGE_KEY).filter_map(|text| TrainerProgress::parse(&text).ok()) {
+        progress.merge(copy);
+    }
+    if let Some(score) = Area::Local.get(LEGACY_SCORE_KEY) {
+        progress.absorb_legacy_score(&score);
+    }
+    progress
+}
+
+/// Loads the saved progress, and reruns the calling view or effect whenever any tab changes it.
+pub fn watch() -> TrainerProgress {
+    saved_work::track(STORAGE_KEY);
+    load()
+}
+
+/// Applies `change` to the learner's progress and saves the result. `change` also receives the current time in seconds.
+pub fn update(change: impl FnOnce(&mut TrainerProgress, u64)) {
+    let mut progress = load();
+    change(&mut progress, now_s());
+    if saved_work::write(STORAGE_KEY, &progress.to_json()) {
+        Area::Local.remove(LEGACY_SCORE_KEY);
+    }
+}
+
+/// Whether closing the tab would lose progress. Tracks the answer.
+pub fn has_unsaved() -> bool {
+    saved_work::has_unsaved(STORAGE_KEY)
+}
+
+pub fn clear() {
+    Area::Local.remove(LEGACY_SCORE_KEY);
+    saved_work::remove(STORAGE_KEY);
+}
+
+pub fn record_answer(id: &str, is_correct: bool) {
+    update(|progress, now| progress.record_answer(id, is_correct, now));
+}
+
+/// The number of interview and practice questions that are due for review now.
+pub fn due_count(progress: &TrainerProgress) -> usize {
+    ["interview/", "practice/"].into_iter().map(|prefix| progress.due(prefix, now_s()).len()).sum()
+}

@@ -1,0 +1,62 @@
+//! Exports an incident as a still image, an animation or a sequence diagram.
+
+use super::state::{Incident, LogViewer};
+use crate::ui::browser::clipboard::write_clipboard;
+use crate::ui::browser::downloads::{download_url, svg_data_url};
+use crate::ui::features::image_export::png_export::save_svg_as_png;
+use crate::ui::features::image_export::style_sheets::AppStyles;
+use conclave_render::Theme;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use std::sync::Arc;
+
+#[derive(Clone, Copy)]
+enum ImageKind {
+    Still,
+    Animation,
+    Sequence,
+}
+
+#[component]
+pub fn ImageExport(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
+    let export = {
+        let incident = Arc::clone(&incident);
+        move |kind: ImageKind, save: fn(&str)| {
+            let incident = Arc::clone(&incident);
+            spawn_local(async move {
+                let sheets = AppStyles::load().await;
+                let (run, window) = (&incident.run, viewer.window.get_untracked());
+                let moment = (viewer.now.get_untracked(), viewer.event_count.get_untracked());
+                save(&match kind {
+                    ImageKind::Still => run.export_snapshot(moment, window, &sheets.sheets(), Theme::Light),
+                    ImageKind::Animation => run.export_animation(window, &sheets.sheets(), Theme::Light),
+                    ImageKind::Sequence => run.export_sequence_diagram(window, &sheets.sheets(), Theme::Light),
+                });
+            });
+        }
+    };
+    let (export_png, export_animation, export_sequence) = (export.clone(), export.clone(), export.clone());
+    let copied = RwSignal::new(None::<bool>);
+    let copy = move |_| {
+        let text = incident.run.export_mermaid(viewer.window.get_untracked());
+        spawn_local(async move { copied.set(Some(write_clipboard(&text).await.is_ok())) });
+    };
+    let label = move || match copied.get() {
+        None => t!("logs-copy-mermaid"),
+        Some(true) => t!("logs-copied"),
+        Some(false) => t!("logs-copy-failed"),
+    };
+    view! {
+        <div class="logs-onward">
+            <div class="logs-if">
+                <button class="btn" data-act="SaveSvg" on:click=move |_| export(ImageKind::Still, |svg| download_url(&svg_data_url(svg), "incident.svg"))>{t!("logs-export-svg")}</button>
+                <button class="btn" data-act="SavePng" on:click=move |_| export_png(ImageKind::Still, |svg| save_svg_as_png(svg, "incident.png".into()))>{t!("logs-export-png")}</button>
+                <button class="btn" data-act="SaveMoving" on:click=move |_| export_animation(ImageKind::Animation, |svg| download_url(&svg_data_url(svg), "incident-moving.svg"))>{t!("logs-export-animation")}</button>
+                <button class="btn" data-act="SaveSequence" on:click=move |_| export_sequence(ImageKind::Sequence, |svg| download_url(&svg_data_url(svg), "incident-sequence.svg"))>{t!("logs-export-sequence")}</button>
+                <button class="btn" data-act="CopyMermaid" on:click=copy>{label}</button>
+            </div>
+            <p class="hint">{t!("logs-export-hint")}</p>
+        </div>
+    }
+}

@@ -1,0 +1,85 @@
+//! Imports logs from chosen or dropped files and folders, and from pasted text.
+
+use super::state::LogViewer;
+use crate::ui::browser::file_input::{file_list_to_vec, has_files};
+use crate::ui::browser::listeners::add_listener;
+use crate::ui::features::log_import::folders::{NamedFile, dropped_folders, list_files};
+use crate::ui::features::log_import::reading::{
+    PASTED_FILE_NAME, describe_size, describe_unreadable, read_entries, with_names,
+};
+use conclave_text::messages::log_page;
+use conclave_text::t;
+use js_sys::{Array, Uint8Array};
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::prelude::*;
+use web_sys::{ClipboardEvent, DragEvent, File};
+
+pub fn load_files(viewer: LogViewer, files: Vec<File>) {
+    if !files.is_empty() {
+        spawn_local(parse_files(viewer, with_names(files)));
+    }
+}
+
+fn load_folders(viewer: LogViewer, entries: Array) {
+    spawn_local(async move {
+        match list_files(&entries).await {
+            Ok(files) if files.is_empty() => viewer.set_error(t!("logs-error-empty-folder")),
+            Ok(files) => parse_files(viewer, files).await,
+            Err(error) => viewer.set_error(&describe_unreadable(error)),
+        }
+    });
+}
+
+async fn parse_files(viewer: LogViewer, files: Vec<NamedFile>) {
+    match read_entries(&files).await {
+        Ok(entries) => viewer.parse(entries, describe_size(&files)),
+        Err(error) => viewer.set_error(&describe_unreadable(error)),
+    }
+}
+
+pub fn load_text(viewer: LogViewer, text: &str) {
+    let entries = Array::of2(&PASTED_FILE_NAME.into(), &Uint8Array::from(text.as_bytes()));
+    viewer.parse(entries, log_page::file_size(1, text.len() as u64));
+}
+
+/// Treats anything dropped or pasted on the Logs page as a log.
+pub fn listen_for_drop_and_paste(viewer: LogViewer, is_dragging: RwSignal<bool>) {
+    add_listener(&document(), "dragover", move |event: DragEvent| {
+        if event.data_transfer().is_some_and(|transfer| has_files(&transfer)) {
+            event.prevent_default();
+            is_dragging.set(true);
+        }
+    });
+    add_listener(&document(), "dragleave", move |event: DragEvent| {
+        if event.related_target().is_none() {
+            is_dragging.set(false);
+        }
+    });
+    add_listener(&document(), "drop", move |event: DragEvent| {
+        is_dragging.set(false);
+        let Some(transfer) = event.data_transfer().filter(has_files) else { return };
+        event.prevent_default();
+        match dropped_folders(&transfer) {
+            Some(entries) => load_folders(viewer, entries),
+            None => load_files(viewer, transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files))),
+        }
+    });
+    add_listener(&document(), "paste", move |event: ClipboardEvent| {
+        let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+        let is_field = target.is_some_and(|target| target.matches("input,textarea").unwrap_or(false));
+        let Some(transfer) = event.clipboard_data() else { return };
+        let files = transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
+        if !files.is_empty() {
+            event.prevent_default();
+            return load_files(viewer, files);
+        }
+        match transfer.get_data("text/plain") {
+            Ok(text) if !is_field && text.trim().contains('\n') => {
+                event.prevent_default();
+                load_text(viewer, &text);
+            }
+            _ => {}
+        }
+    });
+}

@@ -1,0 +1,79 @@
+//! Draws the cluster and the headline for the current moment of an incident.
+
+use super::state::{Incident, LogViewer};
+use crate::ui::browser::dom;
+use crate::ui::browser::media::root_font_size;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
+use crate::ui::features::headline::{HeadlineView, is_alarming};
+use conclave_text::headline::Headline;
+use conclave_text::t;
+use conclave_text::why::Question;
+use leptos::html;
+use leptos::prelude::*;
+use std::sync::Arc;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, ResizeObserver};
+
+/// A signal that tracks an element's width and height, in sixteenths of a rem.
+pub fn observe_size<E: html::ElementType>(element: NodeRef<E>, initial: (f64, f64)) -> RwSignal<(f64, f64)>
+where
+    E::Output: JsCast + Clone + 'static + AsRef<Element>,
+{
+    let size = RwSignal::new(initial);
+    Effect::new(move |_| {
+        let Some(element) = element.get() else { return };
+        let target: Element = AsRef::<Element>::as_ref(&element).clone();
+        let on_resize = Closure::<dyn FnMut()>::new(move || {
+            let unit = root_font_size() / 16.0;
+            let new_size = (f64::from(target.client_width()) / unit, f64::from(target.client_height()) / unit);
+            if new_size.0 > 1.0 && size.try_get_untracked().is_some_and(|old| old != new_size) {
+                size.set(new_size);
+            }
+        });
+        if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+            observer.observe(AsRef::<Element>::as_ref(&element));
+        }
+        on_resize.forget();
+    });
+    size
+}
+
+#[component]
+pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
+    let element: NodeRef<html::Section> = NodeRef::new();
+    let size = observe_size(element, (864.0, 470.0));
+    let states = Memo::new(move |_| viewer.member_states());
+    let shared = Arc::clone(&incident);
+    let markup = move || states.with(|states| shared.run.render_stage(states, size.get())).concat();
+    let view_box = move || {
+        let (width, height) = size.get();
+        format!("0 0 {} {}", width as u32, height as u32)
+    };
+    let shared = Arc::clone(&incident);
+    let headline = RwSignal::new(Headline::default());
+    render_effect(move || headline.set_if_changed(states.with(|states| shared.run.headline(states, viewer.now.get()))));
+    let explain = move |_| viewer.question.set(Some(Question::Headline));
+    let why_button =
+        view! { <button class="linkish why-ask" data-act="Why" on:click=explain>{t!("logs-why")}</button> }.into_any();
+    // On a page that scrolls, keep the stage in view while the user steps through an explanation.
+    Effect::new(move |_| {
+        if let Some(main) = dom::query(".simulation").filter(|_| viewer.question.with(Option::is_some)) {
+            main.scroll_into_view();
+        }
+    });
+    let has_diagnosis = incident.run.diagnosis.is_some();
+    let aria_label = move || headline.with(|headline| headline.title.clone());
+    view! {
+        <section class="simulation" aria-label=t!("logs-stage") class:secondary=has_diagnosis class:alarmed=move || is_alarming(headline)>
+            <div class="story">
+                <p class="logs-what">{incident.run.describe_cluster()}</p>
+                <HeadlineView headline why_button defines_terms=|| true/>
+            </div>
+            <div class="stage-room">
+                <section class="stage" node_ref=element>
+                    <svg class="scene" role="img" aria-label=aria_label viewBox=view_box inner_html=markup></svg>
+                </section>
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,119 @@
+//! The screens shown before logs are loaded: the import form with the supported systems, and the progress bar.
+
+use super::import::{load_files, load_text};
+use super::state::{LoadState, LogViewer};
+use crate::ui::browser::file_input::file_list_to_vec;
+use crate::ui::features::log_import::worker_client::{stop_warm_worker, warm_up_worker};
+use conclave_text::messages::log_page;
+use conclave_text::t;
+use js_sys::{Array, Uint8Array};
+use leptos::html;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+const EXAMPLE_PATH: &str = "logs/example.log";
+
+#[component]
+pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
+    let input: NodeRef<html::Input> = NodeRef::new();
+    let folder_input: NodeRef<html::Input> = NodeRef::new();
+    folder_input.on_load(|input| drop(input.set_attribute("webkitdirectory", "")));
+    let lines: NodeRef<html::Textarea> = NodeRef::new();
+    let is_adding = viewer.is_adding();
+    // The button that had the focus is gone.
+    if is_adding {
+        lines.on_load(|lines| request_animation_frame(move || drop(lines.focus())));
+    }
+    warm_up_worker();
+    on_cleanup(stop_warm_worker);
+    let open_picker = move |input: NodeRef<html::Input>| {
+        if let Some(input) = input.get_untracked() {
+            input.click();
+        }
+    };
+    let on_files_chosen = move |input: NodeRef<html::Input>| {
+        let Some(input) = input.get_untracked() else { return };
+        let files = input.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
+        load_files(viewer, files);
+        // Reset the input, so that the same files can be chosen again.
+        input.set_value("");
+    };
+    let load_example = move |_| {
+        spawn_local(async move {
+            match fetch_bytes(EXAMPLE_PATH).await {
+                Ok(bytes) => viewer.parse(Array::of2(&EXAMPLE_PATH.into(), &bytes), EXAMPLE_PATH.into()),
+                Err(_) => viewer.set_error(t!("logs-example-failed")),
+            }
+        });
+    };
+    let analyze_text = move |_| {
+        if let Some(text) =
+            lines.get_untracked().map(|textarea| textarea.value()).filter(|text| !text.trim().is_empty())
+        {
+            load_text(viewer, &text);
+        }
+    };
+    let error = move || {
+        viewer.state.with(|state| match state {
+            LoadState::Failed(message) => message.clone(),
+            _ => String::new(),
+        })
+    };
+    let system_item =
+        |&(name, description): &(&'static str, &'static str)| view! { <li><b>{name}</b>{description}</li> };
+    view! {
+        <main class="logs-ask" id="logs-main" tabindex="-1">
+            <div class="logs-door">
+                <h1>{if is_adding { t!("logs-add") } else { t!("logs-heading") }}</h1>
+                <p class="logs-lead">{if is_adding { t!("logs-add-intro") } else { t!("logs-intro") }}</p>
+                <p class="logs-wrong" role="alert">{error}</p>
+                <div class="logs-acts">
+                    <button class="btn primary" data-act="OpenLogs" on:click=move |_| open_picker(input)>{t!("logs-open-files")}</button>
+                    <button class="btn" data-act="OpenFolder" on:click=move |_| open_picker(folder_input)>{t!("logs-open-folder")}</button>
+                    {(!is_adding).then(|| view! { <button class="btn" data-act="Example" on:click=load_example>{t!("logs-show-example")}</button> })}
+                    {is_adding.then(|| view! { <button class="btn" data-act="CancelAdding" on:click=move |_| viewer.cancel_adding()>{t!("logs-add-cancel")}</button> })}
+                    <input node_ref=input type="file" multiple class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(input)/>
+                    <input node_ref=folder_input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(folder_input)/>
+                </div>
+                <label class="logs-paste">
+                    <span>{t!("logs-paste")}</span>
+                    <textarea node_ref=lines rows="4" spellcheck="false"></textarea>
+                </label>
+                <button class="btn" data-act="ReadLines" on:click=analyze_text>{t!("logs-analyze")}</button>
+                <p class="logs-private">{t!("logs-privacy")}</p>
+            </div>
+            <section class="logs-systems">
+                <h2>{t!("logs-supported")}</h2>
+                <ul>{log_page::supported_systems().iter().map(system_item).collect_view()}</ul>
+                <p>{t!("logs-supported-formats")}</p>
+            </section>
+        </main>
+    }
+}
+
+async fn fetch_bytes(path: &str) -> Result<Uint8Array, JsValue> {
+    let response: web_sys::Response = JsFuture::from(window().fetch_with_str(path)).await?.dyn_into()?;
+    if !response.ok() {
+        return Err(JsValue::NULL);
+    }
+    Ok(Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?))
+}
+
+#[component]
+pub fn ParseProgress(description: String, viewer: LogViewer) -> impl IntoView {
+    let part = move || {
+        viewer.state.with(|state| match state {
+            LoadState::Parsing(_, progress) => *progress,
+            _ => 1.0,
+        })
+    };
+    view! {
+        <main class="logs-reading" id="logs-main" tabindex="-1" role="status">
+            <p>{t!("logs-reading", input = description)}</p>
+            <progress class="lab-bar" max="1" prop:value=part></progress>
+        </main>
+    }
+}

@@ -1,0 +1,56 @@
+//! Opens the Play page with the run that a non-default URL names.
+
+use super::page::PlayPage;
+use crate::ui::browser::history;
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::loading::protocols::load_all_protocols;
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::preferences::Preferences;
+use crate::ui::features::experiments::open_trial;
+use crate::ui::session::{Session, autosave, url_options};
+use crate::ui::widgets::alert_bar::Alerts;
+use conclave_formats::url::{AppRoute, LabRoute, Page, RunSpec, TrialId};
+use leptos::prelude::*;
+
+chunk! { address:
+    /// Builds the page for the current URL and opens its run. The code for its protocols must already be loaded.
+    pub fn load_page(reopen: Callback<()>) -> ViewFn {
+        ViewFn::from(move || build_page(history::current_route(), reopen))
+    }
+}
+
+fn build_page(route: AppRoute, reopen: Callback<()>) -> AnyView {
+    let (Page::Play(run), view) = (&route.page, &route.view) else { return ().into_any() };
+    let autoplay = !prefers_reduced_motion();
+    let session = Session::new(run.setup(), autoplay || view.start.is_some() || matches!(run, RunSpec::Shared(_)));
+    let alerts = Alerts::default();
+    let is_restored = autosave::restore_after_reload(session);
+    if !is_restored {
+        alerts.page.set(url_options::apply_route(session, &route));
+        if view.autoplay && autoplay {
+            session.playing().set(true);
+        }
+    }
+    match run.clone() {
+        // A lab trial loads asynchronously, and its URL must not be overwritten until then.
+        RunSpec::Trial(_, lab, trial) if !is_restored => open_trial(session, lab, trial),
+        _ => history::mark_active(),
+    }
+    let preferences = Preferences::load(view.theme, view.presentation, true);
+    let (appearance_query, locked) = (url_options::appearance_query(view), view.locked);
+    view! { <PlayPage session preferences alerts reopen appearance_query locked/> }.into_any()
+}
+
+chunk! { lab:
+    fn load_trial(session: Session, lab: LabRoute, trial: TrialId) -> () { open_trial::open_trial(session, lab, trial); }
+}
+
+/// Opens a lab trial on the Play page.
+fn open_trial(session: Session, lab: LabRoute, trial: TrialId) {
+    session.spawn(async move {
+        // The experiment may use any protocol.
+        if load_all_protocols().await.is_err() || load_trial(session, lab, trial).await.is_err() {
+            history::mark_active();
+        }
+    });
+}

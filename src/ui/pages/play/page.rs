@@ -1,0 +1,210 @@
+//! The Play page, where the user injects faults into one cluster and moves through time.
+//!
+//! The stage renders first. The surrounding controls load in the background and replace their placeholders.
+
+use super::navigation;
+use crate::ui::browser::history;
+use crate::ui::browser::listeners::add_window_listener;
+use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::reactive::SetIfChanged;
+use crate::ui::browser::scope::spawn;
+use crate::ui::features::cluster_setup::pickers::Pickers;
+use crate::ui::features::code_editor::LazyCodePanel;
+use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
+use crate::ui::features::faults::fault_bar::FaultBar;
+use crate::ui::features::header::site_header::SiteHeader;
+use crate::ui::features::headline::{HeadlineView, is_alarming};
+use crate::ui::features::hints::hint::Hint;
+use crate::ui::features::import_export::import::{ImportSource, import};
+use crate::ui::features::import_export::{AlertBar, DropOverlay};
+use crate::ui::features::keyboard::shortcuts;
+use crate::ui::features::live_regions::LiveRegions;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::features::playback::fast_forward::FastForwardIndicator;
+use crate::ui::features::playback::slow_motion::SlowMotionIndicator;
+use crate::ui::features::pseudocode::PseudocodeAccess;
+use crate::ui::features::run_dialogs::{LazyDialogs, LazySubtitle};
+use crate::ui::features::side_panel::run_panel::RunPanel;
+use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
+use crate::ui::features::stage::{StageLegend, StageSignals};
+use crate::ui::features::timeline::Scrubber;
+use crate::ui::features::timeline::timeline_bar::TimelineBar;
+use crate::ui::features::why::buttons::WhyHeadlineButton;
+use crate::ui::session::autosave::{self, early_actions};
+use crate::ui::session::{Session, crash_report, frame_loop};
+use crate::ui::widgets::alert_bar::Alerts;
+use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::Setup;
+use leptos::either::Either;
+use leptos::prelude::*;
+
+/// The page of the default URL, which shows a running cluster using only the initial download.
+#[component]
+pub fn DefaultPage(reopen: Callback<()>) -> impl IntoView {
+    let session = Session::new(Setup::default_for(Algorithm::first()), !prefers_reduced_motion());
+    let preferences = Preferences::load(None, false, true);
+    view! { <PlayPage session preferences alerts=Alerts::default() reopen is_default_route=true/> }
+}
+
+#[component]
+pub fn PlayPage(
+    session: Session,
+    preferences: Preferences,
+    alerts: Alerts,
+    /// Replaces the page with a new one for the current URL.
+    reopen: Callback<()>,
+    /// URL parameters for autosave to preserve, such as `&theme=dark`.
+    #[prop(optional)]
+    appearance_query: String,
+    /// Disables the shortcuts that change the run.
+    #[prop(optional)]
+    locked: bool,
+    #[prop(optional)] is_default_route: bool,
+) -> impl IntoView {
+    Overlays::provide();
+    provide_context(preferences);
+    provide_context(alerts);
+    let controls = RwSignal::new(None::<Callback<Region, AnyView>>);
+    let region = move |region: Region| {
+        move || match controls.get() {
+            Some(controls) => Either::Left(untrack(|| controls.run(region))),
+            None => Either::Right(region.placeholder()),
+        }
+    };
+    spawn(async move {
+        controls.set(load_controls(session, reopen, appearance_query, locked, is_default_route).await.ok());
+    });
+    frame_loop::start(session, "stage");
+    let signals = StageSignals::new();
+    // The first screen has as few controls as possible.
+    let defines_terms = move || !is_default_route || session.with_sim(|sim| !sim.history().actions.is_empty());
+    view! {
+        <div class="frame play" class:projecting=move || preferences.presentation.get()>
+            <SiteHeader session shares_run=true/>
+            {region(Region::Alerts)}
+            {region(Region::Editor)}
+            <main class="workspace">
+                <div class="simulation" class:alarmed=move || is_alarming(session.headline())>
+                    <div class="story">
+                        {region(Region::Pickers)}
+                        <HeadlineView headline=session.headline() why_button=WhyHeadlineButton().into_any() defines_terms/>
+                        {region(Region::Hint)}
+                        <StageLegend signals/>
+                    </div>
+                    <SessionStage session signals mode=StageMode::Play/>
+                    {region(Region::Actions)}
+                </div>
+                {region(Region::SidePanel)}
+            </main>
+            {region(Region::Timeline)}
+        </div>
+        {region(Region::Dialogs)}
+        <LiveRegions announcer=session.announcer()/>
+    }
+}
+
+/// An area of the Play page that is filled in once the lazily loaded `controls` code has arrived.
+#[derive(Clone, Copy)]
+enum Region {
+    Alerts,
+    Editor,
+    Pickers,
+    Hint,
+    Actions,
+    SidePanel,
+    Timeline,
+    Dialogs,
+}
+
+impl Region {
+    /// An empty element that reserves the region's space, so that the layout doesn't shift when the chunk arrives.
+    fn placeholder(self) -> impl IntoView {
+        let panels = Overlays::from_context().panels;
+        let class = match self {
+            Region::Pickers => "pickers",
+            Region::Hint => "hint-card",
+            Region::Actions => "action-bar",
+            Region::SidePanel if panels.tab.get_untracked().is_some() => "panel-tabs open",
+            Region::SidePanel => "panel-tabs",
+            Region::Timeline if panels.diagram.get_untracked() => "timeline-bar expanded",
+            Region::Timeline => "timeline-bar",
+            Region::Alerts | Region::Editor | Region::Dialogs => "held",
+        };
+        view! { <div class=class data-coming=""></div> }
+    }
+}
+
+chunk! { keeping:
+    /// Returns a view that renders nothing and exists only to start autosaving the session.
+    fn load_autosave(session: Session, is_default_route: bool) -> ViewFn {
+        ViewFn::from(move || {
+            if is_default_route {
+                early_actions::restore(session);
+                autosave::start_on_interaction(session);
+            } else {
+                autosave::start(session);
+            }
+        })
+    }
+}
+
+chunk! { controls:
+    /// Installs the page's event listeners, and returns the callback that renders each `Region` of the page.
+    fn load_controls(
+        session: Session,
+        reopen: Callback<()>,
+        appearance_query: String,
+        locked: bool,
+        is_default_route: bool
+    ) -> Callback<Region, AnyView> {
+        let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
+        shortcuts::listen(session, overlays, Preferences::from_context(), locked);
+        crash_report::track_run(session);
+        navigation::listen(session, alerts, reopen);
+        if (is_default_route || history::has_active_fragment()) && history::is_navigation_pending() {
+            // The URL changed while this chunk was loading.
+            reopen.run(());
+        }
+        autosave::set_appearance_query(appearance_query);
+        // The untouched default run needs no autosave, so load it at the first sign of interaction.
+        let needs_autosave = RwSignal::new(!is_default_route || early_actions::save_on_unload(session));
+        for event in ["pointerover", "keydown", "click"] {
+            add_window_listener(event, move || needs_autosave.set_if_changed(true));
+        }
+        RulesDialogState::provide();
+        SearchDialogState::provide();
+        let on_open_file = Callback::new(move |file| import(session, overlays, alerts, ImportSource::File(file)));
+        Callback::new(move |region| match region {
+            Region::Alerts => view! { <AlertBar/> }.into_any(),
+            Region::Editor => view! { <LazyCodePanel session on_open_file/> }.into_any(),
+            Region::Pickers => view! { <Pickers session/> }.into_any(),
+            Region::Hint => view! { <Hint session introduces=is_default_route/> }.into_any(),
+            Region::Actions => view! { <FaultBar session/> }.into_any(),
+            Region::SidePanel => {
+                view! { <RunPanel session pseudocode=PseudocodeAccess::fixed(true, !locked) locked/> }.into_any()
+            }
+            Region::Timeline => view! {
+                <LazySubtitle session/>
+                <TimelineBar sessions=vec![session]>
+                    <Scrubber session/>
+                    <SlowMotionIndicator session introduces=is_default_route holds=true/>
+                    <FastForwardIndicator sessions=vec![session]/>
+                </TimelineBar>
+            }
+            .into_any(),
+            Region::Dialogs => view! {
+                <div class="held">
+                    <LazyDialogs session/>
+                    <DropOverlay session/>
+                    <Lazy when=needs_autosave load=move || load_autosave(session, is_default_route)/>
+                    <GlossaryTooltips track_text=move || session.headline().track()/>
+                </div>
+            }
+            .into_any(),
+        })
+    }
+}

@@ -1,0 +1,195 @@
+//! The box that every menu appears in, and its items.
+
+use super::icon::{Glyph, Icon};
+use super::key_cap::KeyCap;
+use super::menu_button::{Menu, open_menu};
+use super::roving_focus::move_roving_focus;
+use crate::ui::browser::dom::{self, focus};
+use crate::ui::browser::listeners::add_window_listener;
+use crate::ui::browser::timers::on_next_frame;
+use leptos::html;
+use leptos::prelude::*;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, FocusEvent, HtmlElement, KeyboardEvent, MouseEvent};
+
+/// The space between a menu and its button, and between a menu and the window's edge.
+const GAP_PX: f64 = 6.0;
+
+const TOP_LEVEL_CONTROLS: &str = "summary,:is(button,a):not(.submenu *)";
+
+/// What a menu opens next to, in viewport pixels.
+#[derive(Clone, Copy)]
+pub struct Anchor {
+    left: f64,
+    top: f64,
+    bottom: f64,
+    /// Where the menu's right edge goes if there is no room to the right of `left`.
+    fallback_right: Option<f64>,
+}
+
+impl Anchor {
+    pub fn at((x, y): (i32, i32)) -> Anchor {
+        Anchor { left: x.into(), top: y.into(), bottom: y.into(), fallback_right: None }
+    }
+
+    /// To the right or left of `element`, so that the menu doesn't cover it.
+    pub fn beside(element: &Element) -> Anchor {
+        let bounds = element.get_bounding_client_rect();
+        let (top, fallback_right) = (bounds.top(), Some(bounds.left() - GAP_PX));
+        Anchor { left: bounds.right() + GAP_PX, top, bottom: top, fallback_right }
+    }
+}
+
+/// A menu that closes on a click outside, Escape, Tab or navigation, and after a click on a `.menu-item`.
+#[component]
+pub fn Popup(
+    anchor: Anchor,
+    /// The element that gets the focus back.
+    opener: Option<Element>,
+    label: String,
+    #[prop(optional)] class: &'static str,
+    on_close: Callback<()>,
+    children: Children,
+) -> impl IntoView {
+    let opener = StoredValue::new_local(opener);
+    let close = move || {
+        focus(opener.try_get_value().flatten());
+        on_close.run(());
+    };
+    add_window_listener("hashchange", move || on_close.run(()));
+    let menu = NodeRef::<html::Div>::new();
+    menu.on_load(move |menu| {
+        place(&menu, anchor);
+        let find = |selector| menu.query_selector(selector).ok().flatten();
+        focus(find("[aria-current=true]").or_else(|| find(TOP_LEVEL_CONTROLS)));
+    });
+    let on_key = move |event: KeyboardEvent| {
+        let has =
+            |selector| menu.get_untracked().is_some_and(|menu| matches!(menu.query_selector(selector), Ok(Some(_))));
+        let is_in_field =
+            dom::target_element(&event).is_some_and(|target| target.matches("select,input").unwrap_or(false));
+        match event.key().as_str() {
+            "Escape" => {
+                event.prevent_default();
+                event.stop_propagation();
+                close();
+            }
+            // The focus returns first, so that Tab continues from the opener.
+            "Tab" if !has("select") => close(),
+            _ if is_in_field => {}
+            _ if has(".submenu[open]") => move_roving_focus(&event, ".submenu[open] .menu-item", false),
+            _ => move_roving_focus(&event, TOP_LEVEL_CONTROLS, false),
+        }
+    };
+    let on_click = move |event: MouseEvent| {
+        let item = dom::target_element(&event).and_then(|target| target.closest(".menu-item").ok().flatten());
+        if item.is_some_and(|item| !item.has_attribute("data-keeps-open")) {
+            return close();
+        }
+        // Opening or leaving a submenu changes the menu's size.
+        on_next_frame(move || menu.get_untracked().iter().for_each(|menu| place(menu, anchor)));
+    };
+    let on_focus_out = move |event: FocusEvent| {
+        let next = event.related_target().and_then(|next| next.dyn_into::<Element>().ok());
+        if next.is_some_and(|next| matches!(next.closest(".menu"), Ok(None))) {
+            on_close.try_run(());
+        }
+    };
+    view! {
+        <div class="menu-backdrop" on:pointerdown=move |_| on_close.run(())></div>
+        <div
+            node_ref=menu
+            class=format!("menu {class}")
+            role="group"
+            aria-label=label
+            on:keydown=on_key
+            on:click=on_click
+            on:focusout=on_focus_out
+        >
+            {children()}
+        </div>
+    }
+    .into_any()
+}
+
+/// Shows `children` next to the button of `menu` while that menu is open.
+#[component]
+pub fn ButtonMenu(
+    menu: Menu,
+    label: &'static str,
+    #[prop(optional)] class: &'static str,
+    children: ChildrenFn,
+) -> impl IntoView {
+    let open = open_menu();
+    let is_open = Memo::new(move |_| open.get() == Some(menu));
+    let on_close = Callback::new(move |()| open.set(None));
+    move || {
+        let button = is_open.get().then(|| dom::query(&format!("[data-menu={}]", menu.id())))??;
+        let bounds = button.get_bounding_client_rect();
+        let anchor = Anchor { left: bounds.left(), top: bounds.top(), bottom: bounds.bottom(), fallback_right: None };
+        let children = children.clone();
+        Some(untrack(
+            || view! { <Popup anchor opener=Some(button) label=label.into() class on_close>{children()}</Popup> },
+        ))
+    }
+}
+
+/// Puts the menu below its anchor, or above if there is no room, and keeps it inside the window.
+fn place(menu: &HtmlElement, anchor: Anchor) {
+    let bounds = menu.get_bounding_client_rect();
+    let size = |length: Result<JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or_default();
+    let max_left = size(window().inner_width()) - bounds.width() - GAP_PX;
+    let max_top = size(window().inner_height()) - bounds.height() - GAP_PX;
+    let (below, above) = (anchor.bottom + GAP_PX, anchor.top - GAP_PX - bounds.height());
+    let top = if below > max_top && above >= GAP_PX { above } else { below.min(max_top).max(GAP_PX) };
+    let flipped = anchor.fallback_right.filter(|_| anchor.left > max_left).map(|right| right - bounds.width());
+    let left = flipped.unwrap_or(anchor.left).min(max_left).max(GAP_PX);
+    let _ = menu.set_attribute("style", &format!("left:{left:.0}px;top:{top:.0}px;visibility:visible"));
+}
+
+/// A menu item that runs `action` and closes the menu.
+pub fn item(label: impl Into<String>, shortcut: Option<&'static str>, action: impl Fn() + 'static) -> AnyView {
+    render_item(label.into(), shortcut, Some(Box::new(action)))
+}
+
+/// A menu item that doesn't apply at the moment.
+pub fn disabled_item(label: impl Into<String>) -> AnyView {
+    render_item(label.into(), None, None)
+}
+
+/// A menu item that opens a dialog.
+pub fn dialog_item(label: &'static str, shortcut: Option<&'static str>, open: RwSignal<bool>) -> AnyView {
+    item(label, shortcut, move || open.set(true))
+}
+
+fn render_item(label: String, shortcut: Option<&'static str>, action: Option<Box<dyn Fn()>>) -> AnyView {
+    let is_disabled = action.is_none();
+    view! {
+        <button
+            class="menu-item"
+            aria-keyshortcuts=shortcut
+            aria-disabled=is_disabled.then_some("true")
+            on:click=move |_| action.iter().for_each(|action| action())
+        >
+            {label}
+            {shortcut.map(|key| view! { <KeyCap key/> })}
+        </button>
+    }
+    .into_any()
+}
+
+/// Items under a heading.
+pub fn section(title: impl Into<String>, items: Vec<AnyView>) -> AnyView {
+    let title = title.into();
+    view! { <div class="menu-section" role="group" aria-label=title.clone()><p aria-hidden="true">{title.clone()}</p>{items}</div> }
+        .into_any()
+}
+
+/// An item that replaces the menu's contents with `items`, and then leads back. A single item needs no submenu.
+pub fn submenu(title: impl Into<String>, mut items: Vec<AnyView>) -> Option<AnyView> {
+    if items.len() <= 1 {
+        return items.pop();
+    }
+    let summary = view! { <summary class="menu-item" data-keeps-open="">{title.into()}<Icon glyph=Glyph::ChevronDown/></summary> };
+    Some(view! { <details class="submenu">{summary}{items}</details> }.into_any())
+}

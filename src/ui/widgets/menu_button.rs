@@ -1,0 +1,45 @@
+//! The button that opens a menu.
+
+use super::icon::{Glyph, Icon};
+use leptos::prelude::*;
+
+#[component]
+pub fn MenuButton(menu: Menu, #[prop(into)] label: Signal<String>, class: &'static str) -> impl IntoView {
+    let open = open_menu();
+    let is_open = move || open.get() == Some(menu);
+    view! {
+        <button
+            class=class
+            data-menu=menu.id()
+            aria-haspopup="true"
+            aria-expanded=move || is_open().to_string()
+            on:click=move |_| open.set((!is_open()).then_some(menu))
+        >
+            <span>{label}</span>
+            <Icon glyph=Glyph::ChevronDown/>
+        </button>
+    }
+    .into_any()
+}
+
+/// A menu that opens from a button.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Menu {
+    Tools,
+    Main,
+    Algorithm,
+    Cluster,
+    More,
+}
+
+impl Menu {
+    /// The `data-menu` attribute of the menu's button.
+    pub fn id(self) -> &'static str {
+        ["tools", "main", "algorithm", "cluster", "more"][self as usize]
+    }
+}
+
+/// The page's open menu, which the page provides as context.
+pub fn open_menu() -> RwSignal<Option<Menu>> {
+    use_context().expect("the page provides its open menu")
+}
