@@ -2,6 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads the source files")]
 
 use crate::sources::{code_lines, product_files, rust_files};
+use crate::ui_imports::{Imports, Module, reaches, read_imports};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,6 +14,9 @@ const CRATES: &[&str] =
 
 /// Each module of the engine may use only the modules listed before it.
 const ENGINE_LAYERS: &[&str] = &["sim", "protocols", "scenarios", "playback", "lab", "search"];
+
+/// Each layer of the web app may use only the layers listed before it.
+const UI_LAYERS: &[&str] = &["browser", "widgets", "session", "features", "pages", "app"];
 
 /// Crates that only the web app may use.
 const BROWSER_CRATES: &[&str] = &["leptos", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers", "plotters"];
@@ -89,10 +93,48 @@ fn only_the_web_app_uses_browser_crates() {
     assert_none(&find_lines(files, uses_browser), "browser code outside src/ui");
 }
 
+/// The imports between modules of the web app that match `is_wrong`.
+fn find_ui_imports(is_wrong: impl Fn(&Imports, &Module, &Module) -> bool) -> Vec<String> {
+    let imports = read_imports();
+    let pairs = imports.iter().flat_map(|(from, imported)| imported.iter().map(move |to| (from, to)));
+    let wrong = pairs.filter(|(from, to)| is_wrong(&imports, from, to));
+    wrong.map(|(from, to)| format!("{}/{} imports {}/{}", from.layer, from.name, to.layer, to.name)).collect()
+}
+
+#[test]
+fn ui_layers_use_only_lower_layers() {
+    let rank = |module: &Module| UI_LAYERS.iter().position(|layer| *layer == module.layer);
+    assert_eq!(read_imports().keys().find(|module| rank(module).is_none()), None, "outside the layers");
+    assert_none(&find_ui_imports(|_, from, to| rank(to) > rank(from)), "uses a higher layer");
+}
+
+#[test]
+fn ui_modules_form_no_cycle() {
+    assert_none(&find_ui_imports(|imports, from, to| reaches(imports, to, from)), "part of a cycle");
+}
+
+#[test]
+fn no_page_imports_another() {
+    assert_none(&find_ui_imports(|_, from, to| from.layer == "pages" && to.layer == "pages"), "move it to features");
+}
+
+#[test]
+fn the_session_has_no_views() {
+    assert_none(&find_lines(rust_files("src/ui/session"), |line| line.contains("view!")), "move it to features");
+}
+
+#[test]
+fn only_the_browser_layer_starts_unscoped_work() {
+    let files = rust_files("src/ui").into_iter().filter(|path| !path.starts_with("src/ui/browser")).collect();
+    let escapes = |line: &str| ["disallowed_methods", "leak(", "mem::forget"].iter().any(|word| line.contains(word));
+    assert_none(&find_lines(files, escapes), "outlives its owner");
+}
+
 #[test]
 fn ui_uses_the_player_only_through_the_session() {
     let files = rust_files("src/ui").into_iter().filter(|path| !path.starts_with("src/ui/session")).collect();
-    assert_none(&find_lines(files, |line| line.contains("Player")), "uses the player outside the session");
+    let names_player = |line: &str| line.split(|c: char| !c.is_alphanumeric()).any(|word| word == "Player");
+    assert_none(&find_lines(files, names_player), "uses the player outside the session");
 }
 
 #[test]

@@ -17,3 +17,4 @@ mod settings_docs;
 mod single_definitions;
 mod sources;
 mod test_layout;
+mod ui_imports;

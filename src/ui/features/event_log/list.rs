@@ -2,6 +2,7 @@
 
 use super::event_provider::{EventFilter, EventProvider, PAGE_SIZE};
 use super::simulated_run::SimulatedRun;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
@@ -56,7 +57,7 @@ pub fn EventLog<A: EventProvider>(run: A, filter: RwSignal<EventFilter>) -> impl
     Effect::new(move |_| {
         if current.get().is_some() {
             // Wait one frame, until the row has its `now` class.
-            request_animation_frame(move || scroll_to_current(list));
+            on_next_frame(move || scroll_to_current(list));
         }
     });
     view! {
@@ -77,7 +78,7 @@ pub fn EventLog<A: EventProvider>(run: A, filter: RwSignal<EventFilter>) -> impl
 
 /// Scrolls the current event into view without scrolling the page.
 fn scroll_to_current(list: NodeRef<html::Ol>) {
-    let Some(list) = list.try_get_untracked().flatten() else { return };
+    let Some(list) = list.get_untracked() else { return };
     let Some(row) = list.query_selector(".now").ok().flatten() else { return };
     let (row, viewport) = (row.get_bounding_client_rect(), list.get_bounding_client_rect());
     if row.top() < viewport.top() || row.bottom() > viewport.bottom() {

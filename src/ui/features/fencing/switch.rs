@@ -9,7 +9,6 @@ use conclave_learn::fencing_replay::{FencingChange, FencingReplay};
 use conclave_render::story::SPEEDS;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 
 const FENCING_KEY: u8 = 0;
 const ISSUE_TOKENS_KEY: u8 = 1;
@@ -29,7 +28,7 @@ pub fn toggle_fencing(session: Session) {
         match sequencer_key(session) {
             Some(key) => session.apply_action(Fault::ChangeSetting(SettingScope::Protocol, key, Value::Bool(true))),
             None if is_intact && history::current_page() == PageKind::Play => {
-                return spawn_local(async move { drop(issue_tokens_from_start(session).await) });
+                return session.spawn(async move { drop(issue_tokens_from_start(session).await) });
             }
             None => set_issues_tokens(session, true),
         }

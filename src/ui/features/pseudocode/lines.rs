@@ -2,6 +2,7 @@
 
 use super::trace::Trace;
 use crate::ui::browser::dom;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::counterexamples::dialog_state::SearchDialogState;
 use crate::ui::features::counterexamples::saved_result::open_example;
 use crate::ui::session::Session;
@@ -10,7 +11,6 @@ use conclave_learn::pseudocode::{Execution, Row, Span};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
@@ -86,12 +86,12 @@ fn CodeLine(
         let text = t!("pseudocode-disabled", effect = session.words().name("without", id));
         let example_button = search.filter(|_| trace.access.can_disable_rules.get()).map(|search| {
             let on_click = move |_| {
-                spawn_local(async move {
+                session.spawn(async move {
                     drop(open_example(session, search, 1 << position).await);
                 });
             };
             let button = NodeRef::<html::Button>::new();
-            button.on_load(|button| request_animation_frame(move || reveal(&button)));
+            button.on_load(|button| on_next_frame(move || reveal(&button)));
             view! { <button node_ref=button class="btn" data-act="FindFromLine" on:click=on_click>{t!("pseudocode-find-counterexample")}</button> }
         });
         Some(view! { <p class="code-notice">{text}{example_button}</p> })
@@ -146,8 +146,8 @@ fn keep_highlight_in_view(session: Session, trace: Trace, list: NodeRef<html::Ol
     });
     let reveal = move |rows: Vec<usize>| {
         // Wait until the rows have their new heights.
-        request_animation_frame(move || {
-            if let Some(list) = list.try_get_untracked().flatten() {
+        on_next_frame(move || {
+            if let Some(list) = list.get_untracked() {
                 let numbers = rows.into_iter().filter_map(|index| untrack(|| trace.line_number(index)));
                 numbers.for_each(|number| scroll_to_row(&list, number));
             }

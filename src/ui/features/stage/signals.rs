@@ -8,21 +8,10 @@ use conclave_render::model::scene::all_processes;
 use conclave_render::model::{Point, Rect, fmt_num, motion};
 use conclave_render::picture::{Boxes, Layers, Legend, Part, Picture, StageOptions, StageState, Target, render_marks};
 use leptos::prelude::*;
-use std::ops::Deref;
 
 /// Reactive state of one stage (the drawing of the cluster). Call `draw` once per frame.
 #[derive(Clone, Copy)]
-pub struct StageSignals(&'static SignalsInner);
-
-impl Deref for StageSignals {
-    type Target = SignalsInner;
-
-    fn deref(&self) -> &SignalsInner {
-        self.0
-    }
-}
-
-pub struct SignalsInner {
+pub struct StageSignals {
     /// Number of cluster nodes, and number of servers in the coordination service (zero if there is none).
     pub(super) topology: RwSignal<(u8, u8)>,
     pub(super) parts: RwSignal<Vec<Part>>,
@@ -77,7 +66,7 @@ impl StageSignals {
         let (width, height) = (936.0, 488.0);
         let area = Rect::new(0.0, 0.0, width, height);
         let frame = FrameState { options: StageOptions::sized(width, height), ..FrameState::default() };
-        StageSignals(Box::leak(Box::new(SignalsInner {
+        StageSignals {
             topology: RwSignal::new((5, 0)),
             parts: RwSignal::new(Vec::new()),
             targets: RwSignal::new(Vec::new()),
@@ -98,7 +87,7 @@ impl StageSignals {
             layers: RwSignal::new(Layers::default()),
             hides_outcome: RwSignal::new(false),
             frame: StoredValue::new_local(frame),
-        })))
+        }
     }
 
     /// Updates the stage to time `now`, given the `changes` since the last call. Pass `Changes::all()` after a

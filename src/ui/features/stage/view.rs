@@ -10,20 +10,19 @@ use super::positioning::position_style;
 use super::region_controls::RegionControls;
 use super::signals::StageSignals;
 use crate::ui::browser::dom::target_element;
+use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::media::{prefers_reduced_motion, root_font_size};
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
+use crate::ui::browser::timers::after_delay;
 use crate::ui::session::selection::Selection;
 use conclave_engine::sim::ProcessId;
 use conclave_render::model::Rect;
 use conclave_render::picture::{Boxes, PartKey, StageLayer, StageOptions};
 use conclave_text::t;
-use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsCast;
-use leptos::wasm_bindgen::closure::Closure;
 use leptos::{html, svg};
 
 /// How long nodes glide when a partition opens or heals. It is a little longer than `--d-slow`.
@@ -34,7 +33,7 @@ const MOVE_MS: u32 = 450;
 pub fn Stage(ctx: StageContext) -> impl IntoView {
     let signals = ctx.signals;
     let section = NodeRef::new();
-    track_layout(ctx, observe_size(section));
+    track_layout(ctx, stage_size(section));
 
     let message_layer = NodeRef::<svg::G>::new();
     render_effect(move || {
@@ -103,11 +102,11 @@ pub fn Stage(ctx: StageContext) -> impl IntoView {
 /// A signal that is true while the nodes glide to new places.
 pub(super) fn is_rearranging(signals: StageSignals) -> RwSignal<bool> {
     let is_moving = RwSignal::new(false);
-    let settle = StoredValue::new_local(None::<Timeout>);
+
     render_effect(move || {
         if signals.rearrangements.get() > 0 {
             is_moving.set_if_changed(true);
-            settle.set_value(Some(Timeout::new(MOVE_MS, move || is_moving.set_if_changed(false))));
+            after_delay(MOVE_MS, move || is_moving.set_if_changed(false));
         }
     });
     is_moving
@@ -133,7 +132,7 @@ pub(super) fn PartGroup(signals: StageSignals, part: PartKey) -> impl IntoView {
 }
 
 /// A signal with the stage's width and height, in layout units (1/16 rem).
-fn observe_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
+fn stage_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
     let size = RwSignal::new((936.0, 488.0));
     render_effect(move || {
         let Some(stage) = stage.get() else { return };
@@ -147,12 +146,7 @@ fn observe_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
         };
         // Measure as soon as the stage is mounted, so that the first paint uses the right layout.
         measure();
-        let on_resize = Closure::<dyn FnMut()>::new(measure);
-        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-            observer.observe(&stage);
-            let handles = StoredValue::new_local((observer, on_resize));
-            on_cleanup(move || handles.with_value(|(observer, _)| observer.disconnect()));
-        }
+        observe_size(&stage, move |_| measure());
     });
     size
 }

@@ -3,9 +3,10 @@
 use super::canvas::{Palette, drawing_surface, paint};
 use super::client_lane::LazyClientLane;
 use super::viewport::{ActivePointer, PaintKey, Press, Viewport};
+use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
-use crate::ui::browser::timers::wall_clock_ms;
+use crate::ui::browser::timers::{on_next_frame, wall_clock_ms};
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use conclave_engine::sim::{Job, MILLISECOND, Micros};
@@ -15,11 +16,7 @@ use conclave_render::timeline::{DisplayList, TimelineScene, draw_overview, draw_
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{
-    HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent, ResizeObserver, ResizeObserverEntry, WheelEvent,
-};
+use web_sys::{HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
 
 /// Minimum wall-clock time between repaints during playback.
 const MIN_REPAINT_INTERVAL_MS: f64 = 190.0;
@@ -92,8 +89,8 @@ fn Diagram(session: Session, viewport: Viewport, contents: Contents) -> impl Int
     render_effect(move || {
         preferences.track_colors();
         // Wait until the new theme has been applied to the document.
-        request_animation_frame(move || {
-            viewport.try_update_value(|viewport| viewport.palette = Palette::from_document());
+        on_next_frame(move || {
+            viewport.update_value(|viewport| viewport.palette = Palette::from_document());
             invalidate();
         });
     });
@@ -376,19 +373,14 @@ fn update_tooltip(
 
 /// Caches the canvas size (zero while hidden), so that painting never forces a layout.
 fn watch_size(canvas: &HtmlCanvasElement, viewport: StoredValue<Viewport, LocalStorage>, revision: RwSignal<u32>) {
-    let on_resize = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
-        let last = entries.get(entries.length().saturating_sub(1)).dyn_into::<ResizeObserverEntry>();
-        let Ok(rect) = last.map(|entry| entry.content_rect()) else { return };
-        viewport.try_update_value(|viewport| {
+    observe_size(canvas, move |entry| {
+        let rect = entry.content_rect();
+        viewport.update_value(|viewport| {
             viewport.size = (rect.width(), rect.height());
             if rect.width() > 0.0 {
                 viewport.palette = Palette::from_document();
             }
         });
-        revision.try_update(|count| *count = count.wrapping_add(1));
+        revision.update(|count| *count = count.wrapping_add(1));
     });
-    if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-        observer.observe(canvas);
-    }
-    on_resize.forget();
 }

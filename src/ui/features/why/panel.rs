@@ -1,6 +1,8 @@
 //! The "Why?" panel: a chain of causes in which each step links to its event.
 
 use crate::ui::browser::dom::focus;
+use crate::ui::browser::scope::spawn_for_app;
+use crate::ui::browser::timers::next_frame;
 use crate::ui::features::counterexamples::dialog_state::SearchDialogState;
 use crate::ui::features::event_log::event_provider::EventProvider;
 use crate::ui::features::event_log::simulated_run::SimulatedRun;
@@ -59,7 +61,10 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
         let opener = opener.get_value();
         run.set_question(None);
         // The opener may be in the tab that this panel covers.
-        request_animation_frame(move || focus(opener.filter(|element| element.is_connected())));
+        spawn_for_app(async move {
+            next_frame().await;
+            focus(opener.filter(|element| element.is_connected()));
+        });
     };
     let on_key = move |event: web_sys::KeyboardEvent| {
         if event.key() == "Escape" {
