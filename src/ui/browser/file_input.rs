@@ -1,6 +1,5 @@
 //! Lists the files that the user has chosen, dropped or pasted.
 
-use leptos::prelude::*;
 use web_sys::{DataTransfer, File, FileList};
 
 pub fn has_files(transfer: &DataTransfer) -> bool {

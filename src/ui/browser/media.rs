@@ -1,6 +1,5 @@
 //! Media queries and the root font size.
 
-use leptos::prelude::*;
 use leptos::prelude::{document, window};
 
 /// The size of one rem in CSS pixels.

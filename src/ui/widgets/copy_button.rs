@@ -6,8 +6,6 @@ use crate::ui::browser::timers::Timer;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsCast;
-use wasm_bindgen::prelude::*;
 
 /// A read-only text field with a Copy button.
 #[component]
