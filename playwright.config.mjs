@@ -1,6 +1,9 @@
 // The browser tests. PAGE names the build to test, which is dist/ by default.
 import { defineConfig } from "@playwright/test";
 import { chromiumOptions } from "./scripts/chromium.mjs";
+import { DISABLE_FEATURES } from "./scripts/testing/chromium-features.mjs";
+
+const { args = [], ...chromium } = chromiumOptions();
 
 export default defineConfig({
   testMatch: "*.spec.mjs",
@@ -15,7 +18,7 @@ export default defineConfig({
   use: {
     viewport: { width: 1280, height: 800 },
     screenshot: "only-on-failure",
-    launchOptions: { ...chromiumOptions(), slowMo: Number(process.env.SLOW_MO ?? 0) },
+    launchOptions: { ...chromium, args: [...args, DISABLE_FEATURES], slowMo: Number(process.env.SLOW_MO ?? 0) },
   },
   projects: [
     { name: "app", testDir: "tests/browser" },

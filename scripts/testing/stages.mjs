@@ -161,6 +161,8 @@ export const STAGES = [
     commands: [["node", "tests/browser/firefox.mjs"]],
     runsTests: true,
     missingTool: () => (findFirefox() ? undefined : "Firefox"),
+    // This stage and the next each drive a single page, and often wait for playback.
+    background: true,
   },
   {
     name: "webkit",
