@@ -15,6 +15,7 @@ pub mod loading;
 pub mod media;
 pub mod preferences;
 pub mod reactive;
+pub mod removable;
 pub mod scope;
 pub mod storage;
 pub mod thread;

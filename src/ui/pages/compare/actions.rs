@@ -15,7 +15,7 @@ use leptos::prelude::*;
 
 /// The node selected in either of the two compared runs. Actions then target that node in both runs.
 fn selected_node(pair: SessionPair) -> Option<ProcessId> {
-    pair.sides.iter().find_map(|session| match session.selected().get() {
+    pair.sides().iter().find_map(|session| match session.selected().get() {
         Some(Selection::Process(process)) if process != ProcessId::Store => Some(process),
         _ => None,
     })
@@ -41,7 +41,7 @@ enum Action {
 impl Action {
     fn label(self, pair: SessionPair) -> String {
         let target = selected_node(pair)
-            .map_or_else(|| t!("compare-target-leader").into(), |node| pair.sides[0].with_names(node.to_string()));
+            .map_or_else(|| t!("compare-target-leader").into(), |node| pair.sides()[0].with_names(node.to_string()));
         match self {
             Action::Crash => t!("compare-crash", target),
             Action::Pause => t!("compare-pause", target),
@@ -64,7 +64,7 @@ impl Action {
                 Action::Crash | Action::Pause | Action::Isolate => true,
             })
         };
-        pair.sides.iter().any(applies_to)
+        pair.sides().iter().any(applies_to)
     }
 
     fn perform(self, pair: SessionPair) {
@@ -105,7 +105,7 @@ pub fn CompareActionBar(pair: SessionPair) -> impl IntoView {
             true => item(action.label(pair), None, move || action.perform(pair)),
             false => disabled_item(action.label(pair)),
         };
-        let undo = match pair.sides.iter().any(|session| session.undoable_action().with(Option::is_some)) {
+        let undo = match pair.sides().iter().any(|session| session.undoable_action().with(Option::is_some)) {
             true => item(t!("compare-undo"), None, move || pair.undo()),
             false => disabled_item(t!("faults-nothing-to-undo")),
         };

@@ -16,15 +16,15 @@ pub fn Conclusion(pair: SessionPair) -> impl IntoView {
     // The generation of the run that the button has started, until it has stopped at its result.
     let restarted = StoredValue::new(None::<u32>);
     Effect::new(move |_| {
-        let stats = pair.sides.map(|side| side.with_sim_tracked(|sim| sim.kernel().store.stats));
+        let stats = pair.sides().map(|side| side.with_sim_tracked(|sim| sim.kernel().store.stats));
         let has_result = stats.iter().all(|stats| stats.conflicts() + stats.rejected > 0);
-        if has_result && restarted.get_value() == Some(pair.sides[0].generation().get_untracked()) {
+        if has_result && restarted.get_value() == Some(pair.sides()[0].generation().get_untracked()) {
             restarted.set_value(None);
-            pair.sides[0].pause();
+            pair.sides()[0].pause();
         }
     });
     let switch_fencing = move |_| {
-        let left = pair.sides[0];
+        let left = pair.sides()[0];
         let first_fault = left.with_sim(|sim| sim.history().actions.first().map_or(0, |action| action.at));
         pair.set_fencing([!is_fenced.get_untracked(); 2]);
         left.seek(first_fault.saturating_sub(LEAD_IN));
@@ -32,7 +32,7 @@ pub fn Conclusion(pair: SessionPair) -> impl IntoView {
         left.playing().set(!prefers_reduced_motion());
     };
     // The faults of a shared link can't be played with other settings.
-    let can_switch = move || !text.with(String::is_empty) && pair.comparison.with(|it| it.schedule.is_some());
+    let can_switch = move || !text.with(String::is_empty) && pair.comparison().schedule.is_some();
     view! {
         <div class="conclusion" hidden=move || pair.rule_label(0).is_some()>
             <p role="status">{text}</p>

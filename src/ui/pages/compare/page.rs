@@ -26,7 +26,6 @@ use crate::ui::session::Session;
 use crate::ui::session::{crash_report, frame_loop, url_options};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::scenarios::{FAULT_SCHEDULES, FaultSchedule};
-use conclave_formats::url::Comparison;
 use conclave_formats::url::{AppRoute, Page};
 use conclave_text::messages::compare_page;
 use conclave_text::t;
@@ -70,12 +69,12 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     url_sync::copy_url_on_share(Overlays::from_context().share, pair);
     let on_schedule_change = move |event| {
         if let Some(schedule) = FaultSchedule::by_id(&event_target_value(&event)) {
-            pair.restart(Comparison { schedule: Some(schedule), ..pair.comparison.get_untracked() });
+            pair.set_schedule(schedule);
         }
     };
     // A shared link can bring its own faults instead of a preset schedule.
     let custom_option = move || {
-        let is_custom = pair.comparison.with(|comparison| comparison.schedule.is_none());
+        let is_custom = pair.comparison().schedule.is_none();
         let label = match pair.rule_label(0) {
             Some(_) => t!("counterexample-scenario"),
             None => t!("compare-scenario-from-link"),
@@ -86,7 +85,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     let ledger = move |side: usize, name: &'static str| {
         view! {
             <h3>{move || pair.side_name(side)}</h3>
-            <LazyFencingTab session=pair.sides[side] locked=true can_restart=false name/>
+            <LazyFencingTab session=pair.sides()[side] locked=true can_restart=false name/>
         }
     };
     let content = Callback::new(move |tab| {
@@ -100,7 +99,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     let scrubber_row = move |side: usize| {
         let label = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
         view! {
-            <div class="overview-row"><b>{move || pair.side_name(side)}</b><Scrubber session=pair.sides[side] label/></div>
+            <div class="overview-row"><b>{move || pair.side_name(side)}</b><Scrubber session=pair.sides()[side] label/></div>
         }
     };
     view! {
@@ -116,7 +115,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
                         <span>{t!("compare-scenario")}</span>
                         <select
                             class="pick"
-                            prop:value=move || pair.comparison.with(|comparison| comparison.schedule.map_or("", |schedule| schedule.id))
+                            prop:value=move || pair.comparison().schedule.map_or("", |schedule| schedule.id)
                             on:change=on_schedule_change
                         >
                             {custom_option}
@@ -127,10 +126,10 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
                 </div>
                 <SidePanel tabs=vec![Tab::Result, Tab::Fencing] content/>
             </main>
-            <TimelineBar sessions=pair.sides.to_vec()>
+            <TimelineBar sessions=pair.sides().to_vec()>
                 {scrubber_row(0)}
                 {scrubber_row(1)}
-                <FastForwardIndicator sessions=pair.sides.to_vec()/>
+                <FastForwardIndicator sessions=pair.sides().to_vec()/>
             </TimelineBar>
         </div>
         <DropOverlay session/>

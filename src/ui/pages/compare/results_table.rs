@@ -8,7 +8,7 @@ use leptos::prelude::*;
 #[component]
 pub fn ResultsTable(pair: SessionPair) -> impl IntoView {
     let stats =
-        Memo::new(move |_| pair.sides.map(|session| session.with_sim_tracked(ComparisonStats::from_simulation)));
+        Memo::new(move |_| pair.sides().map(|session| session.with_sim_tracked(ComparisonStats::from_simulation)));
     let names = Memo::new(move |_| [pair.side_name(0), pair.side_name(1)]);
     let rows = move || {
         let stats = stats.get();
@@ -28,7 +28,7 @@ pub fn ResultsTable(pair: SessionPair) -> impl IntoView {
     };
     let summary =
         move || pair.describe(summarize_comparison).into_iter().map(|line| view! { <p>{line}</p> }).collect_view();
-    let is_same = move || pair.comparison.with(|comparison| comparison.sides[0] == comparison.sides[1]);
+    let is_same = move || pair.comparison().sides[0] == pair.comparison().sides[1];
     view! {
         <div class="comparison-results">
             <table>

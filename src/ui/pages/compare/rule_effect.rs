@@ -18,7 +18,7 @@ fn is_violated(session: Session) -> bool {
 /// Says what the enabled rule is for, how it changed the right run, and that it prevented the left run's violation.
 #[component]
 pub fn RuleEffect(pair: SessionPair) -> impl IntoView {
-    let [left, right] = pair.sides;
+    let [left, right] = pair.sides();
     let (words, generation) = (right.words(), right.generation().get_untracked());
     let (disabled, enabled) = (left.recording().scenario, right.recording().scenario);
     let until = left.latest_time().get_untracked().min(MAX_REPLAY);
@@ -31,7 +31,7 @@ pub fn RuleEffect(pair: SessionPair) -> impl IntoView {
     let divergence = step.with_rule.map(|events| t!("counterexample-runs-diverge", ms = format_instant(at), events));
     let text = Memo::new(move |_| {
         // The explanation describes only the original runs.
-        let has_actions = pair.sides.iter().any(|side| side.undoable_action().with(Option::is_some));
+        let has_actions = pair.sides().iter().any(|side| side.undoable_action().with(Option::is_some));
         if has_actions || right.generation().get() != generation {
             return String::new();
         }

@@ -6,6 +6,8 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::session::{Session, url_options};
 use conclave_engine::playback::SeekTarget;
+use conclave_engine::scenarios::FaultSchedule;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, MILLISECOND, Micros, Simulation, Target};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Comparison, Page, ViewOptions};
@@ -28,10 +30,9 @@ pub struct CompareRequest {
 
 #[derive(Clone, Copy)]
 pub struct SessionPair {
-    pub sides: [Session; 2],
-    /// For each side, the reason that the last action had no effect, or an empty string.
-    pub notes: [RwSignal<String>; 2],
-    pub comparison: RwSignal<Comparison>,
+    sides: [Session; 2],
+    notes: [RwSignal<String>; 2],
+    comparison: RwSignal<Comparison>,
 }
 
 impl SessionPair {
@@ -85,6 +86,20 @@ impl SessionPair {
         (pair, notices)
     }
 
+    /// The left and the right session.
+    pub fn sides(&self) -> [Session; 2] {
+        self.sides
+    }
+
+    pub fn comparison(&self) -> Comparison {
+        self.comparison.get()
+    }
+
+    /// The reason that the last action had no effect on `side`, or an empty string.
+    pub fn note(&self, side: usize) -> String {
+        self.notes[side].get()
+    }
+
     /// A label that says whether the run on `side` (0 is left, 1 is right) has a rule disabled or enabled. `None` if
     /// both runs have the same rules.
     pub fn rule_label(&self, side: usize) -> Option<&'static str> {
@@ -125,13 +140,23 @@ impl SessionPair {
         self.sides[side].with_sim_tracked(ComparisonStats::from_simulation).fenced
     }
 
+    pub fn set_algorithm(&self, side: usize, algorithm: Algorithm) {
+        let mut comparison = self.comparison.get_untracked();
+        comparison.sides[side].0 = algorithm;
+        self.restart(comparison);
+    }
+
+    pub fn set_schedule(&self, schedule: FaultSchedule) {
+        self.restart(Comparison { schedule: Some(schedule), ..self.comparison.get_untracked() });
+    }
+
     pub fn set_fencing(&self, fenced: [bool; 2]) {
         let comparison = self.comparison.get_untracked();
         self.restart(Comparison { sides: [0, 1].map(|side| (comparison.sides[side].0, fenced[side])), ..comparison });
     }
 
     /// Restarts both runs with a new comparison.
-    pub fn restart(&self, comparison: Comparison) {
+    fn restart(&self, comparison: Comparison) {
         let supplies_tokens = comparison.sides.iter().any(|&(_, is_fenced)| is_fenced);
         let comparison = Comparison { is_synchronized: true, supplies_tokens, ..comparison };
         history::replace(&AppRoute::new(Page::Compare(comparison, None)).to_string());

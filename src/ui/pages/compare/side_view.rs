@@ -13,13 +13,11 @@ use leptos::prelude::*;
 
 #[component]
 pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
-    let session = pair.sides[side];
+    let session = pair.sides()[side];
     let headline = session.headline();
     let on_algorithm_change = move |event| {
-        let mut comparison = pair.comparison.get_untracked();
         if let Some(algorithm) = Algorithm::by_id(&event_target_value(&event)) {
-            comparison.sides[side].0 = algorithm;
-            pair.restart(comparison);
+            pair.set_algorithm(side, algorithm);
         }
     };
     let on_fencing_change = move |event| {
@@ -35,7 +33,6 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
     };
     let (side_id, stage_id) = if side == 0 { ("left", "stage") } else { ("right", "stage-right") };
     let side_label = if side == 0 { t!("compare-left") } else { t!("compare-right") };
-    let note = pair.notes[side];
     let panels = Overlays::from_context().panels;
     let timeline_label = if side == 0 { t!("compare-timeline-left") } else { t!("compare-timeline-right") };
     view! {
@@ -47,7 +44,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                         class="picker"
                         data-act="Family"
                         aria-label=t!("compare-side-algorithm", side = side_label)
-                        prop:value=move || pair.comparison.with(|comparison| comparison.sides[side].0.id())
+                        prop:value=move || pair.comparison().sides[side].0.id()
                         on:change=on_algorithm_change
                     >
                         {Algorithm::all().map(option).collect_view()}
@@ -74,7 +71,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
             </div>
             <p class="verdict">{result}</p>
             {(side == 1).then(|| view! { <RuleEffect pair/> })}
-            <p class="run-note" role="status">{move || note.get()}</p>
+            <p class="run-note" role="status">{move || pair.note(side)}</p>
             <SelectedMessageActions session/>
             <Show when=move || panels.diagram.get()>
                 <Timeline session label=timeline_label side_by_side=true/>

@@ -25,12 +25,12 @@ pub fn copy_url_on_share(overlay: RwSignal<bool>, pair: SessionPair) {
         overlay.set(false);
         history::replace(&pair.url_fragment());
         let url = window().location().href().unwrap_or_default();
-        pair.sides[0].spawn(async move {
+        pair.sides()[0].spawn(async move {
             let notice = match write_clipboard(&url).await {
                 Ok(_) => links::comparison_link_copied(url.len(), LONG_LINK_CHARS),
                 Err(_) => t!("url-copy-blocked").into(),
             };
-            pair.sides[0].show_notice(notice);
+            pair.sides()[0].show_notice(notice);
         });
     });
 }
@@ -38,7 +38,7 @@ pub fn copy_url_on_share(overlay: RwSignal<bool>, pair: SessionPair) {
 pub fn sync_url(pair: SessionPair) {
     history::claim_entry();
     let save = move || {
-        if pair.sides.iter().any(|side| side.action_count() > 0) {
+        if pair.sides().iter().any(|side| side.action_count() > 0) {
             history::defer_state(&pair.url_fragment());
         }
     };
@@ -46,11 +46,11 @@ pub fn sync_url(pair: SessionPair) {
     on_cleanup(save);
     let last_state = StoredValue::new(None::<([usize; 2], Option<Micros>)>);
     let timer = Timer::default();
-    let [left, right] = pair.sides;
+    let [left, right] = pair.sides();
     Effect::new(move |_| {
         left.panel_tick().track();
         right.panel_tick().track();
-        pair.comparison.track();
+        let _ = pair.comparison();
         let paused_at = (!left.playing().get()).then(|| left.now().get_untracked());
         let state = ([left.action_count(), right.action_count()], paused_at);
         let previous = last_state.get_value();

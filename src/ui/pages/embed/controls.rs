@@ -1,27 +1,13 @@
 //! Controls and input handling that only embeds use.
 
+use crate::ui::browser::listeners::{add_capturing_listener, add_listener};
 use crate::ui::browser::preferences::Preferences;
-use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::features::presentation::full_screen;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_text::{Topic, describe_event, format_instant, t};
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
-
-/// A signal with the iframe's width and height.
-pub fn frame_size() -> RwSignal<(f64, f64)> {
-    let measure = || {
-        let dimension = |value: Result<JsValue, JsValue>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
-        (dimension(window().inner_width()), dimension(window().inner_height()))
-    };
-    let size = RwSignal::new(measure());
-    let on_resize = Closure::<dyn FnMut()>::new(move || size.set_if_changed(measure()));
-    let _ = window().add_event_listener_with_callback("resize", on_resize.as_ref().unchecked_ref());
-    on_resize.forget();
-    size
-}
 
 /// Pauses playback at the stop time, or rewinds if the run loops. Pressing Play there also rewinds.
 pub fn enforce_stop_time(session: Session, stop: Option<Micros>, looping: bool) {
@@ -46,20 +32,16 @@ pub fn enforce_stop_time(session: Session, stop: Option<Micros>, looping: bool) 
 
 /// Enables single-key shortcuts after the first click in the iframe. Until then, those keys belong to the host page.
 pub fn enable_shortcuts_on_click(preferences: Preferences) {
-    let on_click = Closure::<dyn FnMut()>::new(move || preferences.enable_shortcuts());
-    let _ = document().add_event_listener_with_callback("pointerdown", on_click.as_ref().unchecked_ref());
-    on_click.forget();
+    add_listener(&document(), "pointerdown", move |_: web_sys::Event| preferences.enable_shortcuts());
 }
 
 /// Lets wheel events scroll the host page. The embed handles only Ctrl+wheel, which zooms.
 pub fn pass_wheel_to_host() {
-    let on_wheel = Closure::<dyn FnMut(web_sys::WheelEvent)>::new(|event: web_sys::WheelEvent| {
+    add_capturing_listener(&window(), "wheel", |event: web_sys::WheelEvent| {
         if !event.ctrl_key() {
             event.stop_propagation();
         }
     });
-    let _ = window().add_event_listener_with_callback_and_bool("wheel", on_wheel.as_ref().unchecked_ref(), true);
-    on_wheel.forget();
 }
 
 /// The latest fault, leadership and client events.

@@ -4,6 +4,7 @@ use super::figure_playback::{ButtonState, FigurePlayback};
 use super::pacing::{current_caption, is_skipping};
 use super::state::Embed;
 use crate::ui::browser::host_messages::post_height;
+use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::features::stage::{StageSignals, StaticStage};
@@ -17,7 +18,6 @@ use conclave_render::picture::{Boxes, StageOptions};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
 
 /// The start and the end that the author chose. The story supplies the defaults.
 #[derive(Clone, Copy)]
@@ -39,21 +39,21 @@ chunk! { figure:
 
 #[component]
 fn Figure(embed: Embed, range: FigureRange) -> impl IntoView {
-    let session = embed.session;
+    let session = embed.session();
     let playback = FigurePlayback::start(embed, range);
     let (stage, texts) =
         session.setup().with_untracked(|setup| (FigureStage::new(&setup.scenario), caption_texts(&setup.scenario)));
     let signals = StageSignals::new();
     let options = Memo::new(move |_| {
         // A frame in a hidden tab or slide has no width.
-        let width = Some(embed.size.get().0).filter(|&width| width > 1.0).unwrap_or(FIGURE_WIDTH_PX);
+        let width = Some(embed.size().0).filter(|&width| width > 1.0).unwrap_or(FIGURE_WIDTH_PX);
         StageOptions { boxes: Boxes::CARDS.and(signals.boxes.get()), ..stage.options(width) }
     });
     let caption = current_caption(session);
     let footer = NodeRef::<html::Div>::new();
-    let footer_height = observe_height(footer, embed.size);
+    let footer_height = observe_height(footer, Signal::derive(move || embed.size()));
     Effect::new(move |_| footer_height.get().map(|height| post_height(stage.height().ceil() as u32 + height)));
-    let has_button = embed.view.with_value(|view| view.controls != Controls::None);
+    let has_button = embed.view().controls != Controls::None;
     let picture = view! { <StaticStage signals options/> }.into_any();
     session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
     view! {
@@ -101,10 +101,10 @@ fn caption_texts(scenario: &Scenario) -> Vec<String> {
 }
 
 /// The element's height in pixels, once it is mounted.
-fn observe_height(element: NodeRef<html::Div>, frame_size: RwSignal<(f64, f64)>) -> RwSignal<Option<u32>> {
+fn observe_height(element: NodeRef<html::Div>, frame_size: Signal<(f64, f64)>) -> RwSignal<Option<u32>> {
     let height = RwSignal::new(None);
     let measure = move || {
-        let element = element.try_get_untracked().flatten().filter(|element| element.offset_width() > 0);
+        let element = element.get_untracked().filter(|element| element.offset_width() > 0);
         if let Some(element) = element {
             height.set_if_changed(Some(element.offset_height().unsigned_abs()));
         }
@@ -117,12 +117,7 @@ fn observe_height(element: NodeRef<html::Div>, frame_size: RwSignal<(f64, f64)>)
     });
     render_effect(move || {
         let Some(element) = element.get() else { return };
-        let on_resize = Closure::<dyn FnMut()>::new(measure);
-        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-            observer.observe(&element);
-            let handles = StoredValue::new_local((observer, on_resize));
-            on_cleanup(move || handles.with_value(|(observer, _)| observer.disconnect()));
-        }
+        observe_size(&element, move |_| measure());
     });
     height
 }

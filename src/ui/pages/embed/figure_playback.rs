@@ -50,7 +50,7 @@ pub struct FigurePlayback {
 
 impl FigurePlayback {
     pub fn start(embed: Embed, range: FigureRange) -> FigurePlayback {
-        let (session, view) = (embed.session, embed.view.get_value());
+        let (session, view) = (embed.session(), embed.view());
         let recording = session.recording();
         // A link may already contain the press.
         let has_button = !view.locked && recording.button_presses().is_empty();
@@ -69,7 +69,7 @@ impl FigurePlayback {
         if !playback.pacing.has_story() {
             embed.warn(t!("embed-figure-too-long").into());
         }
-        let loops = embed.asks_for_loop && !prefers_reduced_motion();
+        let loops = embed.asks_for_loop() && !prefers_reduced_motion();
         render_effect(move || playback.follow(loops));
         playback
     }

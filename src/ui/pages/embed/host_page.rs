@@ -21,7 +21,7 @@ pub fn return_keys(embed: Embed, overlays: Overlays) {
             |selector| target_element(&event).is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))));
         let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key();
         let has_open_overlay =
-            || overlays.context_menu.get_untracked().is_some() || embed.session.selected().get_untracked().is_some();
+            || overlays.context_menu.get_untracked().is_some() || embed.session().selected().get_untracked().is_some();
         let key = event.key();
         let is_hosts = match key.as_str() {
             "PageUp" | "PageDown" => true,

@@ -1,11 +1,11 @@
-//! Support for running in an iframe: the player, figures and `postMessage` handling. `pages::embed` assembles them.
+//! Support for running in an iframe: the player, figures and `postMessage` handling. `page` assembles them.
 //! `docs/embedding.md` is the guide for authors.
 
 mod controls;
 mod figure;
 mod figure_playback;
 mod host_page;
-pub mod incremental_seek;
+mod incremental_seek;
 mod opening;
 mod pacing;
 pub mod page;

@@ -1,8 +1,7 @@
 //! Opens the run that the iframe's URL or a `load` command names. A run that can't be opened is never replaced by another.
 
 use super::figure::{self, FigureRange};
-use super::incremental_seek::cancel_seek;
-use super::state::{Content, Embed};
+use super::state::Embed;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history;
 use crate::ui::browser::host_messages::post_event;
@@ -24,7 +23,7 @@ use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec, ViewOptions};
 use conclave_render::story::default_start;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::{spawn_local, tick};
+use leptos::task::tick;
 
 enum Source {
     Setup(Setup),
@@ -70,14 +69,14 @@ impl From<ChunkLoadError> for ErrorMessage {
 
 /// Opens the run in the iframe's URL, whose code has already been loaded.
 pub fn open_own_url(embed: Embed, route: AppRoute) {
-    start(embed, async move { show(embed, Source::from_route(route)?, embed.view.get_value()).await });
+    start(embed, async move { show(embed, Source::from_route(route)?, embed.view()).await });
 }
 
 /// Opens the run that a URL fragment names. If the URL has any error, nothing is loaded.
 pub fn load_url(embed: Embed, fragment: String) {
     start(embed, async move {
         let code = AppRoute::parse(&fragment).pending_code().filter(|algorithm| algorithm.code() != Some(""));
-        if !load_code(code, embed.session).await? {
+        if !load_code(code, embed.session()).await? {
             return Ok(());
         }
         while let Some(missing) = MissingEngine::for_route(&AppRoute::parse(&fragment)) {
@@ -107,15 +106,15 @@ pub fn load_document(embed: Embed, text: String) {
                     // An error message may point to another protocol's preset or setting.
                     protocols::load_all_protocols().await?;
                 }
-                if !load_code(code, embed.session).await? {
+                if !load_code(code, embed.session()).await? {
                     return Ok(());
                 }
                 read_file(text).await??
             }
         };
-        let mut view = embed.view.get_value();
+        let mut view = embed.view();
         if embed.is_player() {
-            view.autoplay = embed.session.playing().get_untracked();
+            view.autoplay = embed.session().playing().get_untracked();
         }
         show(embed, Source::File(file.recording, file.until), view).await
     });
@@ -130,9 +129,9 @@ chunk! { document:
 }
 
 fn start(embed: Embed, task: impl Future<Output = Result<(), ErrorMessage>> + 'static) {
-    cancel_seek();
+    embed.seek().cancel();
     code_editor::dismiss_consent();
-    spawn_local(async move {
+    embed.session().spawn(async move {
         if let Err(ErrorMessage(message)) = task.await {
             embed.fail(message);
         }
@@ -149,7 +148,7 @@ async fn load_code(code: Option<Algorithm>, session: Session) -> Result<bool, Er
 
 /// Replaces the content with a run. `view` supplies its start, its speed and whether it plays.
 async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), ErrorMessage> {
-    let session = embed.session;
+    let session = embed.session();
     let is_first = !untrack(|| embed.has_run());
     let scenario = source.scenario();
     let is_figure = scenario.figure.is_some();
@@ -160,7 +159,7 @@ async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), Err
         figure::preload().await?;
     }
     if !is_first && (is_figure || embed.is_figure()) {
-        embed.content.set(Content::Waiting);
+        embed.clear();
         tick().await;
     }
     session.set_captioned(is_figure || !scenario.captions.is_empty());
@@ -175,18 +174,16 @@ async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), Err
         warnings.splice(..0, errors.iter().filter(is_relevant).map(RouteError::message_with_fallback));
     }
     let start = view.start.map(|_| session.now().get_untracked());
-    let end = embed.view.with_value(|view| view.stop).or(until.filter(|&until| start.unwrap_or(0) < until));
+    let end = embed.view().stop.or(until.filter(|&until| start.unwrap_or(0) < until));
     if is_figure {
-        embed.content.set(Content::Figure(figure::load_view(embed, FigureRange { start, end }).await?));
+        embed.show_figure(figure::load_view(embed, FigureRange { start, end }).await?);
     } else {
         session.playing().set(plays);
         // Show only the first warning. Space is tight, and a reader can't fix it anyway.
         if let Some(warning) = warnings.first() {
             session.show_notice(warning.clone());
         }
-        if !embed.content.with_untracked(|content| matches!(content, Content::Run { stop } if *stop == end)) {
-            embed.content.set(Content::Run { stop: end });
-        }
+        embed.show_player(end);
     }
     warnings.into_iter().for_each(|warning| embed.warn(warning));
     tick().await;

@@ -5,13 +5,14 @@ use super::state::{Content, Embed};
 use super::{controls, host_page, opening, post_message};
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::removable::Removable;
 use crate::ui::browser::{history, host_messages, languages};
 use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::{Session, crash_report, frame_loop};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_formats::embed::Event;
-use conclave_formats::url::{AppRoute, Page, RouteError, Url};
+use conclave_formats::url::{AppRoute, Page, Url};
 use conclave_render::Theme;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -34,14 +35,7 @@ fn build_page(route: AppRoute) -> AnyView {
     // A session that starts paused would simulate its run up to the preview.
     let session = Session::new(run.setup(), true);
     session.playing().set(false);
-    let embed = Embed {
-        session,
-        content: RwSignal::new(Content::Waiting),
-        view: StoredValue::new(route.view.clone()),
-        asks_for_loop: route.view.looping || route.errors.contains(&RouteError::LoopWithoutStop),
-        is_in_element: has("host", "element"),
-        size: controls::frame_size(),
-    };
+    let embed = Embed::new(session, &route, has("host", "element"));
     // An embed ignores the user's saved theme.
     let preferences = Preferences::load(route.view.theme.or(Some(Theme::Auto)), route.view.presentation, false);
     let (overlays, alerts) = (Overlays::provide(), Alerts::default());
@@ -61,18 +55,20 @@ fn build_page(route: AppRoute) -> AnyView {
         false => opening::open_own_url(embed, route),
     }
     let content = move || {
-        let content = embed.content.get();
-        untrack(|| {
-            match content {
-            Content::Waiting => ().into_any(),
-            Content::Failed(message) => view! {
-                <main class="embed-error"><div role="alert"><h1>{t!("embed-cannot-load")}</h1><p>{message}</p></div></main>
-            }
-            .into_any(),
-            Content::Run { stop } => view! { <EmbeddedRun embed stop/> }.into_any(),
-            Content::Figure(figure) => figure.run(),
-        }
-        })
+        let content = embed.content();
+        view! { <Removable>{render_content(embed, content)}</Removable> }
     };
     view! { <div class="held">{content}</div><div id=SENTINEL_ID></div> }.into_any()
+}
+
+fn render_content(embed: Embed, content: Content) -> AnyView {
+    match content {
+        Content::Waiting => ().into_any(),
+        Content::Failed(message) => view! {
+            <main class="embed-error"><div role="alert"><h1>{t!("embed-cannot-load")}</h1><p>{message}</p></div></main>
+        }
+        .into_any(),
+        Content::Run { stop } => view! { <EmbeddedRun embed stop/> }.into_any(),
+        Content::Figure(figure) => figure.run(),
+    }
 }

@@ -28,7 +28,6 @@ use conclave_render::picture::StageLayer;
 use conclave_render::story::Pace;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use web_sys::MouseEvent;
 
 /// Above this width and height, the timeline and legend are shown by default.
@@ -71,12 +70,12 @@ fn shown_caption(session: Session) -> Memo<Option<String>> {
 
 #[component]
 pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
-    let Embed { session, size, .. } = embed;
-    let view = embed.view.get_value();
+    let session = embed.session();
+    let view = embed.view();
     let locked = view.locked;
     let title = Memo::new(move |_| embed.title());
     let caption = shown_caption(session);
-    controls::enforce_stop_time(session, stop, embed.asks_for_loop);
+    controls::enforce_stop_time(session, stop, embed.asks_for_loop());
     // A custom algorithm may be slow or fail, so its story isn't planned ahead.
     let has_code = Memo::new(move |_| session.has_code());
     let pace = RwSignal::new(Pace::Normal);
@@ -95,7 +94,7 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
     let open_full_app = move |event: MouseEvent| {
         event.prevent_default();
         session.pause();
-        spawn_local(async move {
+        session.spawn(async move {
             let url = current_fragment(session).await.unwrap_or_else(|_| setup_url());
             let _ = window().open_with_url_and_target_and_features(&url, "_blank", "noopener");
         });
@@ -103,11 +102,14 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
     let signals = StageSignals::new();
     let show_legend = [view.shows("key", false), view.shows("key", true)];
     let (controls, shows) = (view.controls, move |panel: &str, default: bool| view.shows(panel, default));
-    let height = Memo::new(move |_| size.with(|&(width, _)| (width > 0.0).then(|| preferred_height(width, controls))));
+    let height = Memo::new(move |_| {
+        let (width, _) = embed.size();
+        (width > 0.0).then(|| preferred_height(width, controls))
+    });
     Effect::new(move |_| height.get().map(post_height));
     let (show_store, show_log, show_headline) = (shows("store", true), shows("log", false), shows("say", true));
     let pseudocode = shows("code", false).then(|| PseudocodeAccess::fixed(controls == Controls::Full, !locked));
-    let is_large = move || size.with(|&(width, height)| width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1);
+    let is_large = move || embed.size().0 > LARGE_SIZE_PX.0 && embed.size().1 > LARGE_SIZE_PX.1;
     render_effect(move || signals.shows_legend.set_if_changed(show_legend[usize::from(is_large())]));
     let show_timeline = Memo::new(move |_| shows("timeline", is_large()));
     signals.layers.update(|layers| *layers = layers.with(StageLayer::Store, show_store));

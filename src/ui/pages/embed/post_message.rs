@@ -1,6 +1,6 @@
 //! Carries out the host page's commands, and reports the run's events to it.
 
-use super::incremental_seek::{SeekGoal, advance_pending_seek, seek};
+use super::incremental_seek::SeekGoal;
 use super::opening::{load_document, load_url};
 use super::state::Embed;
 use crate::ui::browser::host_messages::{host_window, listen_for_commands, post_event};
@@ -16,7 +16,7 @@ use std::cell::RefCell;
 /// Connects the embed to the host page for the lifetime of the iframe.
 pub fn connect(embed: Embed, preferences: Preferences) {
     let Some(host) = host_window() else { return };
-    let session = embed.session;
+    let session = embed.session();
     listen_for_commands(host, move |command, immediate| execute(command, embed, preferences, immediate));
     Effect::new(move |_| {
         let (playing, speed) = (session.playing().get(), SPEEDS[session.speed().get()]);
@@ -48,9 +48,10 @@ enum ExecuteError {
 }
 
 fn execute(command: Command, embed: Embed, preferences: Preferences, immediate: bool) -> Result<(), ExecuteError> {
-    let session = embed.session;
+    let session = embed.session();
     if !matches!(command, Command::Seek(_) | Command::SeekEvent(_)) {
-        advance_pending_seek(session);
+        // A short seek finishes before the next command.
+        embed.seek().run_batch();
     }
     match command {
         Command::LoadScenario(id) => load_url(embed, format!("/play/?scene={id}")),
@@ -69,8 +70,8 @@ fn execute(command: Command, embed: Embed, preferences: Preferences, immediate: 
         Command::StepForward => session.step(),
         Command::StepBackward => session.step_back(),
         Command::Seek(to) if to > MAX_SEEK_TIME => return Err(ExecuteError::SeekOutOfRange),
-        Command::Seek(to) => seek(session, SeekGoal::Time(to), immediate),
-        Command::SeekEvent(event) => seek(session, SeekGoal::Event(event), immediate),
+        Command::Seek(to) => embed.seek().start(SeekGoal::Time(to), immediate),
+        Command::SeekEvent(event) => embed.seek().start(SeekGoal::Event(event), immediate),
         Command::SetSpeed((numerator, denominator)) => {
             let is_match = |&(a, b): &(u32, u32)| numerator * u64::from(b) == denominator * u64::from(a);
             let index = SPEEDS.iter().position(is_match);

@@ -2,7 +2,7 @@
 
 use super::content_loader::{fetch, render_loaded};
 use super::interview::plan_navigation::{NextStepButton, StepGoal};
-use super::teacher_notes::print;
+use super::lesson::teacher_notes::print;
 use crate::ui::widgets::linked_text::render_linked;
 use conclave_learn::interview::{Measurement, Myth, TradeOffRow, parse_index, parse_trade_offs};
 use conclave_text::messages::cheat_sheet;

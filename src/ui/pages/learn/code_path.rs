@@ -1,7 +1,7 @@
 //! The section of the Learn index page that lists the tasks of the guided path to writing an election.
 
 use super::trainer::meter::{ProgressMeter, StepMark};
-use crate::ui::browser::history;
+use crate::ui::browser::{dom, history};
 use crate::ui::features::code_editor::{ALL_TASKS_URL, is_solved, task_url};
 use conclave_custom::course::Task;
 use conclave_text::t;
@@ -25,12 +25,11 @@ pub fn CodePath() -> impl IntoView {
         let tasks = Task::ALL.into_iter().filter(|task| task.is_exercise() == is_exercise);
         view! { <div><h3>{title}</h3><ol class="study-steps">{tasks.map(render_task).collect_view()}</ol></div> }
     };
-    let section = NodeRef::<leptos::html::Section>::new();
     if history::hash() == ALL_TASKS_URL {
-        section.on_load(|section| request_animation_frame(move || drop(section.focus())));
+        dom::focus_after_render(".code-path");
     }
     view! {
-        <section class="home-reference code-path" tabindex="-1" node_ref=section>
+        <section class="home-reference code-path" tabindex="-1">
             <h2>{t!("path-title")}</h2>
             <p>{t!("path-about")}</p>
             <ProgressMeter finished total label=t!("path-progress", finished, total)/>

@@ -2,6 +2,9 @@
 
 use super::passage;
 use crate::ui::browser::fetch::{FetchError, fetch_text};
+use crate::ui::browser::listeners::add_window_listener;
+use crate::ui::browser::scope::spawn;
+use crate::ui::browser::timers::on_next_frame;
 use conclave_text::t;
 use js_sys::Promise;
 use leptos::prelude::*;
@@ -25,13 +28,13 @@ impl<T, E: Display> From<Result<T, E>> for LoadState<T> {
     }
 }
 
-/// Fetches and parses `url`. The result is dropped if the user has left the page by then.
+/// Fetches and parses `url`.
 pub fn fetch<T: Send + Sync + 'static, E: Display + 'static>(
     url: String,
     parse: fn(&str) -> Result<T, E>,
 ) -> RwSignal<LoadState<T>> {
     let state = RwSignal::new(LoadState::Loading);
-    leptos::task::spawn_local(async move {
+    spawn(async move {
         loop {
             let outcome = match fetch_text(&url).await {
                 Ok(text) => parse(&text).into(),
@@ -39,13 +42,12 @@ pub fn fetch<T: Send + Sync + 'static, E: Display + 'static>(
                 Err(FetchError::Failed(_)) => LoadState::Retrying,
             };
             let should_retry = matches!(outcome, LoadState::Retrying);
-            if state.try_set(outcome).is_some() || !should_retry {
+            state.set(outcome);
+            if !should_retry {
                 return;
             }
             wait_until_online().await;
-            if state.try_set(LoadState::Loading).is_some() {
-                return;
-            }
+            state.set(LoadState::Loading);
         }
     });
     state
@@ -56,7 +58,7 @@ const ONLINE_EVENT: &str = "online";
 
 async fn wait_until_online() {
     let online =
-        Promise::new(&mut |resolve, _| drop(window().add_event_listener_with_callback(ONLINE_EVENT, &resolve)));
+        Promise::new(&mut |resolve, _| add_window_listener(ONLINE_EVENT, move || drop(resolve.call0(&window()))));
     let _ = JsFuture::from(online).await;
 }
 
@@ -72,9 +74,7 @@ pub fn load_local<T: Send + Sync + 'static, E: Display>(
     parse: impl FnOnce() -> Result<T, E> + 'static,
 ) -> RwSignal<LoadState<T>> {
     let state = RwSignal::new(LoadState::Loading);
-    leptos::task::spawn_local(async move {
-        let _ = state.try_set(parse().into());
-    });
+    spawn(async move { state.set(parse().into()) });
     state
 }
 
@@ -94,7 +94,7 @@ pub fn render_loaded<T: Clone + Send + Sync + 'static>(
         .into_any(),
         LoadState::Failed(message) => render_not_found(message),
         LoadState::Ready(content) => {
-            request_animation_frame(passage::reveal);
+            on_next_frame(passage::reveal);
             render(content)
         }
     })

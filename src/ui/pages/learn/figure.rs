@@ -2,6 +2,7 @@
 
 use super::content_loader::LoadState;
 use crate::ui::browser::downloads::svg_data_url;
+use crate::ui::browser::scope::spawn;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use conclave_learn::Figure;
 use conclave_learn::prediction::NodeTable;
@@ -13,9 +14,7 @@ use std::sync::Arc;
 /// Loads the style sheets that figures are drawn with.
 pub fn load_styles() -> RwSignal<LoadState<Arc<AppStyles>>> {
     let state = RwSignal::new(LoadState::Loading);
-    leptos::task::spawn_local(async move {
-        let _ = state.try_set(LoadState::Ready(Arc::new(AppStyles::load().await)));
-    });
+    spawn(async move { state.set(LoadState::Ready(Arc::new(AppStyles::load().await))) });
     state
 }
 

@@ -1,8 +1,8 @@
 //! Incident guides: a simulation of a production symptom, what to check, and which settings to change.
 
 use super::content_loader::{LoadState, fetch, render_loaded, render_not_found};
-use super::lesson_player::Guide;
-use super::step_navigation::{Pager, StepCount, StepPanel};
+use super::lesson::player::LessonPlayer;
+use super::lesson::step_navigation::{Pager, StepCount, StepPanel};
 use crate::ui::widgets::linked_text::render_linked;
 use conclave_learn::{Incident, IncidentSource, Remedy, parse_incident_source, parse_incidents};
 use conclave_text::messages::incidents;
@@ -22,13 +22,13 @@ pub fn IncidentList() -> impl IntoView {
 }
 
 #[component]
-pub fn IncidentPage(id: String, guide: Guide) -> impl IntoView {
+pub fn IncidentPage(id: String, player: LessonPlayer) -> impl IntoView {
     let incidents = fetch("incidents/index.json".into(), parse_incidents);
     render_loaded(incidents, move |incidents| match incidents.into_iter().find(|incident| incident.id == id) {
         Some(incident) => {
             let source = fetch(format!("{}.json", incident.from), parse_incident_source);
             render_loaded(source, move |source| {
-                view! { <IncidentView incident=incident.clone() source guide/> }.into_any()
+                view! { <IncidentView incident=incident.clone() source player/> }.into_any()
             })
         }
         None => render_not_found(t!("learn-no-such-page").into()),
@@ -36,14 +36,15 @@ pub fn IncidentPage(id: String, guide: Guide) -> impl IntoView {
 }
 
 #[component]
-fn IncidentView(incident: Incident, source: IncidentSource, guide: Guide) -> impl IntoView {
+fn IncidentView(incident: Incident, source: IncidentSource, player: LessonPlayer) -> impl IntoView {
     let selected = RwSignal::new(incident.run);
     let error = RwSignal::new(None::<String>);
     let runs = StoredValue::new(source.runs.clone());
     let open = move |index: usize| {
         selected.set(index);
         let walkthrough = runs.with_value(|runs| runs.get(index).map(|(_, walkthrough)| walkthrough.clone()));
-        error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err().map(|error| error.to_string())));
+        error
+            .set(walkthrough.and_then(|walkthrough| player.start(walkthrough, 0).err().map(|error| error.to_string())));
     };
     open(incident.run);
     let run_button = move |index: usize, name: &'static str| {
@@ -69,7 +70,7 @@ fn IncidentView(incident: Incident, source: IncidentSource, guide: Guide) -> imp
                 <div class="story-pick" role="group" aria-label=t!("learn-scenarios")>{run_button(incident.run, t!("incident-before-fix"))}{run_button(fixed_run, t!("incident-after-fix"))}</div>
             })}
             {move || error.get().map(|error| view! { <p role="alert">{t!("learn-run-failed")}{error}"."</p> })}
-            <StepPanel guide/>
+            <StepPanel player/>
             <h2>{t!("incident-what-to-check")}</h2>
             <ul class="bullets">{incident.checks.iter().map(render_check).collect_view()}</ul>
             <h2>{t!("incident-what-to-change")}</h2>
@@ -83,6 +84,6 @@ fn IncidentView(incident: Incident, source: IncidentSource, guide: Guide) -> imp
             {log_section}
             <p class="src"><a href=format!("#/learn/{}", incident.from)>{t!("incident-more")}</a></p>
         </article>
-        <Pager guide><StepCount guide/></Pager>
+        <Pager player><StepCount player/></Pager>
     }
 }

@@ -1,6 +1,6 @@
 //! The Learn section: lessons, exercises, practice questions, interview prep and scenes.
 //!
-//! All of its pages share one simulation pane, which a `Guide` drives through walkthroughs.
+//! All of its pages share one simulation pane, which a `LessonPlayer` drives through walkthroughs.
 
 mod cheat_sheet;
 mod code_path;
@@ -14,20 +14,14 @@ mod incidents;
 mod index;
 mod interview;
 mod lesson;
-mod lesson_keys;
-mod lesson_player;
 pub mod page;
 mod passage;
 mod practice;
-mod prediction;
 mod real_systems;
 mod route;
 mod scenes;
 mod stage_pane;
 mod stage_toggle;
-mod step_caption;
-mod step_navigation;
 mod tab_title;
-mod teacher_notes;
 mod teachers;
 mod trainer;

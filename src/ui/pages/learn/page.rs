@@ -14,21 +14,23 @@ use super::interview::mock::MockInterviewPage;
 use super::interview::overview::InterviewIndexPage;
 use super::interview::plan::StudyPlanPage;
 use super::interview::plan_navigation::{ActivePlan, PlanControls};
-use super::lesson::LessonPage;
-use super::lesson_player::{Guide, GuideMode};
+use super::lesson::keys;
+use super::lesson::page::{LessonPage, offer_scenes};
+use super::lesson::player::{LessonMode, LessonPlayer};
+use super::lesson::teacher_notes::TeacherNotesPage;
 use super::practice::PracticePage;
 use super::real_systems::{SystemListPage, SystemPage};
+use super::route;
 use super::scenes::page::LazyScenesPage;
 use super::stage_pane::StagePane;
 use super::stage_toggle::{StageCollapse, StageToggle};
 use super::tab_title::update_tab_title;
-use super::teacher_notes::TeacherNotesPage;
 use super::teachers::LazyTeachersPage;
 use super::trainer::backup::UnsavedWarning;
 use super::trainer::page::TrainerPage;
-use super::{lesson_keys, route};
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::removable::Removable;
 use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::live_regions::LiveRegions;
@@ -60,11 +62,11 @@ fn LearnApp() -> impl IntoView {
     // The other tabs could give away the answer to a question, so only the pseudocode reopens by itself.
     overlays.panels.tab.update(|tab| *tab = tab.filter(|&tab| tab == Tab::Pseudocode));
     overlays.panels.diagram.set(false);
-    let guide = Guide::new(session);
+    let player = LessonPlayer::new(session);
     provide_context(Alerts::default());
     provide_context(preferences);
     ActiveExercise::provide();
-    lesson_keys::listen(guide, route);
+    keys::listen(player, route);
     shortcuts::listen(session, overlays, preferences, locked);
     crash_report::track_run(session);
     sync_full_screen(session, preferences);
@@ -76,40 +78,45 @@ fn LearnApp() -> impl IntoView {
         if !location.with(LearnPage::has_stage) {
             session.pause();
         }
-        guide.reset();
+        player.reset();
     });
     Effect::new(move |_| {
         location.track();
         update_tab_title();
     });
+    offer_scenes(player, location);
     ActivePlan::provide(route);
     let stage = StageCollapse::provide(location);
-    let page = move || match location.get() {
+    let render_page = move |page| match page {
         LearnPage::Index => view! { <IndexPage/> }.into_any(),
-        LearnPage::Lesson(id) => view! { <LessonPage id guide route locked/> }.into_any(),
+        LearnPage::Lesson(id) => view! { <LessonPage id player route locked/> }.into_any(),
         LearnPage::TeachingNotes(id) => view! { <TeacherNotesPage id/> }.into_any(),
-        LearnPage::Practice => view! { <PracticePage guide/> }.into_any(),
+        LearnPage::Practice => view! { <PracticePage player/> }.into_any(),
         LearnPage::Questions => view! { <InterviewIndexPage/> }.into_any(),
-        LearnPage::Question(id) => view! { <InterviewCardPage id guide/> }.into_any(),
+        LearnPage::Question(id) => view! { <InterviewCardPage id player/> }.into_any(),
         LearnPage::MockInterview(id) => view! { <MockInterviewPage id/> }.into_any(),
         LearnPage::StudyPlan(id) => view! { <StudyPlanPage id/> }.into_any(),
         LearnPage::CheatSheet => view! { <CheatSheetPage/> }.into_any(),
         LearnPage::Systems => view! { <SystemListPage/> }.into_any(),
-        LearnPage::System(id) => view! { <SystemPage id guide/> }.into_any(),
+        LearnPage::System(id) => view! { <SystemPage id player/> }.into_any(),
         LearnPage::Exercises => view! { <ExerciseListPage/> }.into_any(),
         page @ (LearnPage::Exercise(..) | LearnPage::SharedExercise(..) | LearnPage::Answer { .. }) => {
-            view! { <ExercisePage page guide/> }.into_any()
+            view! { <ExercisePage page player/> }.into_any()
         }
-        LearnPage::NewExercise(run) => view! { <NewExercisePage run guide/> }.into_any(),
+        LearnPage::NewExercise(run) => view! { <NewExercisePage run player/> }.into_any(),
         LearnPage::Grade { id, payload } => view! { <LazyGradePage id payload/> }.into_any(),
         LearnPage::Trainer => view! { <TrainerPage/> }.into_any(),
-        LearnPage::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),
+        LearnPage::Incident(id) => view! { <IncidentPage id player/> }.into_any(),
         location @ (LearnPage::Teachers | LearnPage::Lecture | LearnPage::Worksheet(_) | LearnPage::Homework(_)) => {
             view! { <LazyTeachersPage page=location/> }.into_any()
         }
         location @ (LearnPage::SceneEditor | LearnPage::Scenes(_) | LearnPage::Handout(_)) => {
-            view! { <LazyScenesPage guide route page=location/> }.into_any()
+            view! { <LazyScenesPage player route page=location/> }.into_any()
         }
+    };
+    let page = move || {
+        let page = location.get();
+        view! { <Removable>{render_page(page)}</Removable> }
     };
     let is_lesson =
         Memo::new(move |_| location.with(|location| matches!(location, LearnPage::Lesson(_) | LearnPage::Scenes(_))));
@@ -120,14 +127,22 @@ fn LearnApp() -> impl IntoView {
         false => "paper",
     };
     view! {
-        <div class="learn" id="learn" data-shape=layout data-controls=move || route.with(|route| route.view.controls.name()) class:projecting=move || preferences.presentation.get() && has_stage.get() class:stage-collapsed=stage.is_collapsed class:free=move || guide.mode.get() == GuideMode::Free>
+        <div
+            class="learn"
+            id="learn"
+            data-shape=layout
+            data-controls=move || route.with(|route| route.view.controls.name())
+            class:projecting=move || preferences.presentation.get() && has_stage.get()
+            class:stage-collapsed=stage.is_collapsed
+            class:free=move || player.mode() == LessonMode::Free
+        >
             <SiteHeader session/>
             <main class="learn-text" id="learn-text" tabindex="-1">
                 <div class="learn-bar no-print"><PlanControls/><StageToggle/></div>
                 <UnsavedWarning/>
                 {page}
             </main>
-            <StagePane session guide locked is_lesson has_stage/>
+            <StagePane session player locked is_lesson has_stage/>
         </div>
         <LiveRegions announcer=session.announcer()/>
     }

@@ -1,8 +1,8 @@
 //! The practice page: generated prediction questions, filtered by algorithm and difficulty. Missed ones come back.
 
 use super::content_loader::{fetch, render_loaded};
-use super::lesson_player::Guide;
-use super::prediction::Prediction;
+use super::lesson::player::LessonPlayer;
+use super::lesson::prediction::Prediction;
 use super::trainer::storage;
 use super::trainer::tabs::PracticeTabs;
 use conclave_engine::playback::SeekTarget;
@@ -17,13 +17,13 @@ use leptos::prelude::*;
 const RECENT_LIMIT: usize = 10;
 
 #[component]
-pub fn PracticePage(guide: Guide) -> impl IntoView {
+pub fn PracticePage(player: LessonPlayer) -> impl IntoView {
     let situations = fetch("lessons/practice.json".into(), parse_situations);
-    render_loaded(situations, move |situations| view! { <PracticeView situations guide/> }.into_any())
+    render_loaded(situations, move |situations| view! { <PracticeView situations player/> }.into_any())
 }
 
 #[component]
-fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
+fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoView {
     let algorithm = RwSignal::new(String::new());
     let level = RwSignal::new(0_u64);
     let seed = RwSignal::new(seed_from_clock());
@@ -52,7 +52,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     Effect::new(move |_| {
         if let Some(Ok(question)) = current.get() {
             let at = SeekTarget::Moment(Moment { at: question.moment.at, steps: question.done });
-            guide.open_paused(question.recording, at);
+            player.open_paused(question.recording, at);
         }
     });
     let on_answer = Callback::new(move |is_correct: bool| {
@@ -66,7 +66,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
         Some(Ok(question)) => view! {
             {storage::load().needs_review(&format!("practice/{}", question.id)).then(|| view! { <p class="aside-line">{t!("learn-practice-review")}</p> })}
             <p class="caption"><b>{algorithm_name(question.recording.scenario.algorithm.id())}":"</b>" "{question.intro.clone()}</p>
-            <Prediction guide question=question.with_node_facts() on_answer=Some(on_answer)/>
+            <Prediction player question=question.with_node_facts() on_answer=Some(on_answer)/>
         }
         .into_any(),
         Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
@@ -74,13 +74,13 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
     };
     let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
     let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
-    let on_main_button = move |_| match untrack(|| guide.is_answer_pending()) {
-        true => guide.reveal_answer(),
+    let on_main_button = move |_| match untrack(|| player.is_answer_pending()) {
+        true => player.reveal_answer(),
         false => seed.update(|seed| *seed += 1),
     };
     let main_label =
-        move || if guide.is_answer_pending() { t!("learn-show-answer") } else { t!("learn-next-question") };
-    let is_answered = move || guide.is_answer_pending() || guide.revealed.get();
+        move || if player.is_answer_pending() { t!("learn-show-answer") } else { t!("learn-next-question") };
+    let is_answered = move || player.is_answer_pending() || player.is_revealed();
     let score_text = move || match storage::watch().practice_score() {
         (_, 0) => t!("learn-no-answers-yet").into(),
         (correct, total) => t!("learn-score", correct, total = total),

@@ -1,8 +1,8 @@
 //! Pages about real systems: their election algorithms, defaults, fencing, and simulations of well-known failures.
 
 use super::content_loader::{fetch, render_loaded};
-use super::lesson_player::Guide;
-use super::step_navigation::{Pager, StepCount, StepPanel};
+use super::lesson::player::LessonPlayer;
+use super::lesson::step_navigation::{Pager, StepCount, StepPanel};
 use crate::ui::widgets::linked_text::render_linked;
 use conclave_learn::real_systems::{DefaultSetting, RealSystem, parse_index, parse_system};
 use conclave_text::t;
@@ -32,20 +32,21 @@ pub fn SystemListPage() -> impl IntoView {
 }
 
 #[component]
-pub fn SystemPage(id: String, guide: Guide) -> impl IntoView {
+pub fn SystemPage(id: String, player: LessonPlayer) -> impl IntoView {
     let system = fetch(format!("wild/{id}.json"), parse_system);
-    render_loaded(system, move |system| view! { <SystemView system guide/> }.into_any())
+    render_loaded(system, move |system| view! { <SystemView system player/> }.into_any())
 }
 
 #[component]
-fn SystemView(system: RealSystem, guide: Guide) -> impl IntoView {
+fn SystemView(system: RealSystem, player: LessonPlayer) -> impl IntoView {
     let error = RwSignal::new(None::<String>);
     let selected = RwSignal::new(0_usize);
     let case_studies = StoredValue::new(system.case_studies.clone());
     let open = move |index: usize| {
         selected.set(index);
         let walkthrough = case_studies.with_value(|studies| studies.get(index).map(|study| study.walkthrough.clone()));
-        error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err().map(|error| error.to_string())));
+        error
+            .set(walkthrough.and_then(|walkthrough| player.start(walkthrough, 0).err().map(|error| error.to_string())));
     };
     open(0);
     let render_button = move |(index, title): (usize, String)| {
@@ -67,7 +68,7 @@ fn SystemView(system: RealSystem, guide: Guide) -> impl IntoView {
             <p>{render_linked(&system.incident)}</p>
             <div class="story-pick" role="group" aria-label=t!("learn-scenarios")>{titles.into_iter().enumerate().map(render_button).collect_view()}</div>
             {move || error.get().map(|error| view! { <p role="alert">{t!("learn-run-failed")}{error}"."</p> })}
-            <StepPanel guide/>
+            <StepPanel player/>
             <h2>{t!("learn-system-defaults")}</h2>
             <div class="table-room" tabindex="0" role="group" aria-label=t!("learn-defaults-table")>
                 <table class="defaults">
@@ -82,6 +83,6 @@ fn SystemView(system: RealSystem, guide: Guide) -> impl IntoView {
             <h2>{t!("learn-system-simplifications")}</h2><ul class="bullets">{system.simplifications.clone().into_iter().map(line).collect_view()}</ul>
             <h2>{t!("learn-sources")}</h2><ul class="bullets sources">{system.sources.clone().into_iter().map(line).collect_view()}</ul>
         </article>
-        <Pager guide><StepCount guide/></Pager>
+        <Pager player><StepCount player/></Pager>
     }
 }

@@ -1,9 +1,11 @@
 //! The simulation pane that all Learn pages share: headline, stage, timeline and playback controls.
 
 use super::exercises::toolbar::LearnActionBar;
-use super::lesson_player::{Guide, GuideMode};
-use super::step_caption::StepCaption;
+use super::lesson::player::{LessonMode, LessonPlayer};
+use super::lesson::step_caption::StepCaption;
+use super::lesson::step_navigation::FreePlayButton;
 use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::removable::Removable;
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
@@ -16,56 +18,55 @@ use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::session::Session;
 use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
-use crate::ui::widgets::key_cap::KeyCap;
 use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
 pub fn StagePane(
     session: Session,
-    guide: Guide,
+    player: LessonPlayer,
     locked: bool,
     is_lesson: Memo<bool>,
     has_stage: Memo<bool>,
 ) -> impl IntoView {
     RulesDialogState::provide();
-    let is_free_play = move || guide.mode.get() == GuideMode::Free;
+    let is_free_play = move || player.mode() == LessonMode::Free;
     // Offer fast-forward during free play in a walkthrough, but not in an exercise, which has no stops.
-    let show_fast_forward = Memo::new(move |_| is_free_play() && guide.stops.with(|stops| !stops.is_empty()));
+    let show_fast_forward = Memo::new(move |_| is_free_play() && player.has_steps());
     // UI elements that the step highlights. Processes are highlighted by selecting them instead.
     let highlights = move || {
-        guide.stops.track();
-        let step = guide.step_definition(guide.step.get()).filter(|_| !is_free_play());
+        player.track_steps();
+        let step = player.step_definition(player.step()).filter(|_| !is_free_play());
         step.map(|step| step.highlights.join(" "))
     };
     // The headline's explanation and some of the stage's labels could give away the answer.
-    let is_question_open = Memo::new(move |_| guide.is_question_open());
-    let (signals, layers) = (StageSignals::new(), Memo::new(move |_| guide.layers()));
+    let is_question_open = Memo::new(move |_| player.is_question_open());
+    let (signals, layers) = (StageSignals::new(), Memo::new(move |_| player.layers()));
     render_effect(move || signals.layers.set(layers.get().unwrap_or_default()));
     render_effect(move || signals.hides_outcome.set(is_question_open.get()));
     let track_text = move || {
         session.headline().track();
-        guide.step.track();
-        guide.stops.track();
-        guide.mode.track();
+        player.track_position();
     };
     view! {
         <section class="workspace learn-stage" class:simplified=move || layers.get().is_some() data-look=highlights aria-label=t!("learn-simulation")>
             <div class="simulation" class:alarmed=move || is_alarming(session.headline())>
                 <div class="story">
-                    <Show when=move || is_lesson.get()><StepCaption guide/></Show>
+                    <Show when=move || is_lesson.get()><StepCaption player/></Show>
                     <div class="learn-line" hidden=move || is_lesson.get()>
                         <p>
                             <b>{move || session.headline().with(|headline| format!("{}. ", headline.title))}</b>
                             <span class:away=move || is_question_open.get()>{move || session.headline().with(|headline| headline.details.clone())}</span>
                         </p>
-                        <FreePlayButton guide locked/>
+                        <FreePlayButton player locked/>
                     </div>
                 </div>
                 <SessionStage session signals mode=StageMode::from_locked(locked)/>
                 <Show when=move || !locked && is_free_play()><LearnActionBar session/></Show>
             </div>
-            <Show when=move || has_stage.get()><RunPanel session pseudocode=pseudocode_access(guide, locked) locked/></Show>
+            <Show when=move || has_stage.get()>
+                <Removable><RunPanel session pseudocode=pseudocode_access(player, locked) locked/></Removable>
+            </Show>
         </section>
         <div class="learn-time">
             <TimelineBar sessions=vec![session]>
@@ -80,36 +81,11 @@ pub fn StagePane(
 
 /// In a walkthrough, clicking a line or disabling a rule starts free play. Exercises and practice questions have no
 /// steps and don't allow disabling rules. A practice question also allows no jump that would reveal its answer.
-fn pseudocode_access(guide: Guide, locked: bool) -> PseudocodeAccess {
-    let offers_free_play = move || !locked && guide.stops.with(|stops| !stops.is_empty());
-    let enter_free_play = move |()| {
-        if guide.mode.get_untracked() != GuideMode::Free {
-            guide.toggle_free_play();
-        }
-    };
+fn pseudocode_access(player: LessonPlayer, locked: bool) -> PseudocodeAccess {
+    let offers_free_play = move || !locked && player.has_steps();
     PseudocodeAccess {
-        can_seek: Signal::derive(move || offers_free_play() || guide.mode.get() == GuideMode::Free),
+        can_seek: Signal::derive(move || offers_free_play() || player.mode() == LessonMode::Free),
         can_disable_rules: Signal::derive(offers_free_play),
-        on_take_control: Some(Callback::new(enter_free_play)),
-    }
-}
-
-/// A button that switches between the guided walkthrough and free play, where the user controls the run. Hidden if
-/// `locked`.
-#[component]
-pub fn FreePlayButton(guide: Guide, locked: bool) -> impl IntoView {
-    let is_guided = move || guide.stops.with(|stops| !stops.is_empty());
-    let label = move || {
-        guide.stops.track();
-        match guide.mode.get() {
-            GuideMode::Free if guide.has_scenes() => t!("scenes-back-to-scene"),
-            GuideMode::Free => t!("learn-back-to-lesson"),
-            _ => t!("learn-try-it-yourself"),
-        }
-    };
-    view! {
-        <button class="btn" data-act="Take" class:away=move || !is_guided() || locked aria-keyshortcuts="Escape" on:click=move |_| guide.toggle_free_play()>
-            {label} <KeyCap key="Esc"/>
-        </button>
+        on_take_control: Some(Callback::new(move |()| player.take_control())),
     }
 }

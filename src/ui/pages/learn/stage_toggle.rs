@@ -1,5 +1,6 @@
 //! Lets readers on a narrow screen collapse the stage, so that a page's text gets the full height.
 
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_formats::url::LearnPage;
 use conclave_text::t;
@@ -56,7 +57,7 @@ pub fn ShowStageButton() -> impl IntoView {
     let expand = move |_| {
         is_collapsed.set(false);
         // The stage takes space from the text, so keep the current step in view. This button is now hidden.
-        request_animation_frame(|| {
+        on_next_frame(|| {
             let Ok(Some(dot)) = document().query_selector(".learn-text .dot.cur") else { return };
             let dot: web_sys::HtmlElement = wasm_bindgen::JsCast::unchecked_into(dot);
             let _ = dot.focus();

@@ -2,7 +2,7 @@
 
 use super::goal_progress::GoalList;
 use super::page::{render_task, start_free_play};
-use crate::ui::pages::learn::lesson_player::Guide;
+use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_formats::url::LearnPage;
@@ -22,7 +22,7 @@ pub fn AnswerView(
     seed: Option<u64>,
     /// The student's run, encoded as in the answer link.
     answer: String,
-    guide: Guide,
+    player: LessonPlayer,
 ) -> impl IntoView {
     let try_link = view! { <a class="btn" data-act="Try" href=page.to_fragment()>{t!("exercise-answer-try")}</a> };
     let run = match decode_answer(&answer) {
@@ -54,13 +54,13 @@ pub fn AnswerView(
         .map(|seed| t!("exercise-answer-other-seed", seed = seed.to_string()));
     let (task, end) = (render_task(&exercise), exercise.end_time(&run));
     let (exercise, run) = (StoredValue::new(exercise), StoredValue::new(run));
-    let replay = move || start_free_play(guide, run.get_value(), end);
+    let replay = move || start_free_play(player, run.get_value(), end);
     let actions = RwSignal::new(None);
-    // Start in an effect, because navigating to a page resets the guide.
+    // Start in an effect, because navigating to a page resets the player.
     Effect::new(move |_| {
         untrack(|| {
             replay();
-            actions.set(Some(run.with_value(|run| describe_actions(guide.session, run))));
+            actions.set(Some(run.with_value(|run| describe_actions(player.session(), run))));
         });
     });
     view! {

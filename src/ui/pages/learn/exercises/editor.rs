@@ -3,7 +3,7 @@
 use super::page::start_free_play;
 use crate::ui::browser::history::app_base_url;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
-use crate::ui::pages::learn::lesson_player::Guide;
+use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::session::file_saving::save_file;
 use crate::ui::widgets::copy_button::CopyField;
 use conclave_engine::playback::Recording;
@@ -16,16 +16,16 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
-pub fn NewExercisePage(run: String, guide: Guide) -> impl IntoView {
+pub fn NewExercisePage(run: String, player: LessonPlayer) -> impl IntoView {
     let homework_url = LearnPage::Homework(run.clone()).to_fragment();
     render_loaded(load_local(move || parse_submission(&run)), move |run| {
-        view! { <ExerciseEditor run guide homework_url=homework_url.clone()/> }.into_any()
+        view! { <ExerciseEditor run player homework_url=homework_url.clone()/> }.into_any()
     })
 }
 
 #[component]
-fn ExerciseEditor(run: Recording, guide: Guide, homework_url: String) -> impl IntoView {
-    let session = guide.session;
+fn ExerciseEditor(run: Recording, player: LessonPlayer, homework_url: String) -> impl IntoView {
+    let session = player.session();
     let draft = Exercise::from_run(&run);
     let goals = draft.suggested_goals();
     let has_goals = !goals.is_empty();
@@ -43,7 +43,7 @@ fn ExerciseEditor(run: Recording, guide: Guide, homework_url: String) -> impl In
         None => t!("exercise-new-limit-invalid", count = own_faults),
     };
     let draft = StoredValue::new(draft);
-    Effect::new(move |_| start_free_play(guide, run.clone(), draft.with_value(|draft| draft.until)));
+    Effect::new(move |_| start_free_play(player, run.clone(), draft.with_value(|draft| draft.until)));
     let exercise = move || {
         let mut exercise = selected.with(|selected| draft.with_value(|draft| draft.clone().with_goals(selected)));
         (exercise.title, exercise.about) = (title.get(), description.get());

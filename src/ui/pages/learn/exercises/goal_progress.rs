@@ -9,14 +9,13 @@ use leptos::prelude::*;
 /// Returns a signal that tracks the current run's progress toward the exercise's goal.
 pub fn track_progress(session: Session, exercise: StoredValue<Exercise>) -> RwSignal<Progress> {
     let progress = RwSignal::new(Progress::default());
-    let tracker = StoredValue::new_local(ProgressTracker::default());
+    let mut tracker = ProgressTracker::default();
     Effect::new(move |_| {
         session.panel_tick().track();
         session.generation().track();
         let (run, furthest) = (session.recording(), session.latest_time().get_untracked());
-        let next = exercise
-            .with_value(|exercise| tracker.try_update_value(|tracker| tracker.update(exercise, &run, furthest)));
-        if let Some(next) = next.filter(|next| progress.with_untracked(|current| current != next)) {
+        let next = exercise.with_value(|exercise| tracker.update(exercise, &run, furthest));
+        if progress.with_untracked(|current| *current != next) {
             if next.outcome == Outcome::Solved && progress.with_untracked(|current| current.outcome != Outcome::Solved)
             {
                 session.announcer().announce(t!("exercise-solved"));

@@ -9,7 +9,7 @@ use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::pages::learn::content_loader::{fetch, load_local, render_loaded};
-use crate::ui::pages::learn::lesson_player::{Guide, GuideMode};
+use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::trainer::storage;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::{Micros, SECOND};
@@ -24,7 +24,7 @@ const TARGET_PLAYBACK_TIME: Micros = 20 * SECOND;
 
 /// Shows a built-in exercise, a custom exercise that is encoded in the URL, or an answer to either.
 #[component]
-pub fn ExercisePage(page: LearnPage, guide: Guide) -> impl IntoView {
+pub fn ExercisePage(page: LearnPage, player: LessonPlayer) -> impl IntoView {
     let (page, answer) = match page {
         LearnPage::Answer { exercise, run } => (*exercise, Some(run)),
         page => (page, None),
@@ -37,8 +37,8 @@ pub fn ExercisePage(page: LearnPage, guide: Guide) -> impl IntoView {
     render_loaded(exercise, move |exercise| {
         let page = page.clone();
         match answer.clone() {
-            Some(answer) => view! { <AnswerView page exercise seed answer guide/> }.into_any(),
-            None => view! { <ExerciseView page exercise seed guide/> }.into_any(),
+            Some(answer) => view! { <AnswerView page exercise seed answer player/> }.into_any(),
+            None => view! { <ExerciseView page exercise seed player/> }.into_any(),
         }
     })
 }
@@ -57,10 +57,9 @@ pub fn progress_key(id: &str) -> String {
 }
 
 /// Opens `run` with the controls unlocked, at a speed that reaches `end` in about `TARGET_PLAYBACK_TIME`.
-pub fn start_free_play(guide: Guide, run: Recording, end: Micros) {
-    let session = guide.session;
-    if session.open_recording(run, SeekTarget::START).is_ok() {
-        guide.mode.set(GuideMode::Free);
+pub fn start_free_play(player: LessonPlayer, run: Recording, end: Micros) {
+    let session = player.session();
+    if player.open_for_free_play(run) {
         session.set_nearest_speed((end, TARGET_PLAYBACK_TIME));
         session.playing().set(!prefers_reduced_motion());
     }
@@ -76,19 +75,19 @@ pub fn render_task(exercise: &Exercise) -> impl IntoView + use<> {
 }
 
 #[component]
-fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, guide: Guide) -> impl IntoView {
-    let session = guide.session;
+fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: LessonPlayer) -> impl IntoView {
+    let session = player.session();
     let seed = seed.unwrap_or(exercise.base.seed);
     let id = if let LearnPage::Exercise(id, _) = &page { Some(id.clone()) } else { None };
     let (task, allowed) = (render_task(&exercise), render_allowed(&exercise));
     let (par, hints, has_solution) = (exercise.par, exercise.hints.clone(), exercise.solution.is_some());
     // A scripted event would otherwise pass while the student is still reading the task.
     let starts_paused = !exercise.base.script.is_empty();
+    ActiveExercise::activate(&exercise);
     let exercise = StoredValue::new(exercise);
-    ActiveExercise::activate(exercise);
     let play = move |run: Recording| {
         let end = exercise.with_value(|exercise| exercise.end_time(&run));
-        start_free_play(guide, run, end);
+        start_free_play(player, run, end);
     };
     // The student's run and how far it had played, set aside while the solution is shown.
     let own_run = RwSignal::new(None::<(Recording, Micros)>);
@@ -100,7 +99,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, guide: G
             session.playing().set(false);
         }
     };
-    // Start in an effect, because navigating to a page resets the guide.
+    // Start in an effect, because navigating to a page resets the player.
     Effect::new(move |_| restart());
     let progress = track_progress(session, exercise);
     let is_reference = Memo::new(move |_| progress.with(|progress| progress.is_reference_solution));

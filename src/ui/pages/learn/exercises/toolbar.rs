@@ -1,5 +1,6 @@
 //! The action bar of the Learn pages. In an exercise, its buttons are the actions that the exercise calls for.
 
+use crate::ui::browser::removable::Removable;
 use crate::ui::features::faults::fault_bar::{FaultBar, FaultButton};
 use crate::ui::features::faults::node_actions::ButtonAction;
 use crate::ui::session::Session;
@@ -8,9 +9,9 @@ use conclave_engine::sim::faults::descriptions::ACTIONS;
 use conclave_learn::exercise::Exercise;
 use leptos::prelude::*;
 
-/// The exercise that the student is working on, if any. The exercise page shares it with the stage through the context.
+/// The buttons of the open exercise, if any. The exercise page shares them with the stage through the context.
 #[derive(Clone, Copy)]
-pub struct ActiveExercise(RwSignal<Option<StoredValue<Exercise>>>);
+pub struct ActiveExercise(RwSignal<Option<Vec<FaultButton>>>);
 
 impl ActiveExercise {
     pub fn provide() {
@@ -18,12 +19,10 @@ impl ActiveExercise {
     }
 
     /// Makes `exercise` the active one until the calling component is removed.
-    pub(super) fn activate(exercise: StoredValue<Exercise>) {
+    pub(super) fn activate(exercise: &Exercise) {
         let ActiveExercise(active) = expect_context();
-        active.set(Some(exercise));
-        on_cleanup(move || {
-            active.try_update(|active| active.take_if(|active| *active == exercise));
-        });
+        active.set(Some(exercise_buttons(exercise)));
+        on_cleanup(move || active.set(None));
     }
 }
 
@@ -31,8 +30,8 @@ impl ActiveExercise {
 pub fn LearnActionBar(session: Session) -> impl IntoView {
     let ActiveExercise(active) = expect_context();
     move || {
-        let buttons = active.get().and_then(|exercise| exercise.try_with_value(exercise_buttons));
-        view! { <FaultBar session buttons=buttons.unwrap_or_else(|| FaultButton::DEFAULTS.into())/> }
+        let buttons = active.get().unwrap_or_else(|| FaultButton::DEFAULTS.into());
+        view! { <Removable><FaultBar session buttons/></Removable> }
     }
 }
 

@@ -4,6 +4,7 @@ use super::exercise_picker::open_exercise_file;
 use super::state::GradeState;
 use crate::ui::browser::dom::target_element;
 use crate::ui::browser::file_input::has_files;
+use crate::ui::browser::listeners::add_capturing_listener;
 use conclave_formats::url::Url;
 use conclave_learn::gradebook::find_exercise_link;
 use conclave_text::t;
@@ -46,12 +47,10 @@ pub fn listen(state: GradeState) -> RwSignal<bool> {
             open_transfer(state, &transfer);
         }
     };
-    StoredValue::new_local([
-        CapturingListener::new("dragover", on_dragover),
-        CapturingListener::new("dragleave", on_dragleave),
-        CapturingListener::new("drop", on_drop),
-        CapturingListener::new("paste", on_paste),
-    ]);
+    add_capturing_listener(&window(), "dragover", on_dragover);
+    add_capturing_listener(&window(), "dragleave", on_dragleave);
+    add_capturing_listener(&window(), "drop", on_drop);
+    add_capturing_listener(&window(), "paste", on_paste);
     is_dragging
 }
 
@@ -84,26 +83,5 @@ pub fn open_pasted(state: GradeState, text: String) {
             }
         }
         None => state.open_text(text),
-    }
-}
-
-/// A `window` listener that runs before all others, and is removed when it is dropped.
-struct CapturingListener {
-    event_type: &'static str,
-    handler: Closure<dyn FnMut(Event)>,
-}
-
-impl CapturingListener {
-    fn new(event_type: &'static str, handler: impl FnMut(Event) + 'static) -> CapturingListener {
-        let handler = Closure::<dyn FnMut(Event)>::new(handler);
-        let _ = window().add_event_listener_with_callback_and_bool(event_type, handler.as_ref().unchecked_ref(), true);
-        CapturingListener { event_type, handler }
-    }
-}
-
-impl Drop for CapturingListener {
-    fn drop(&mut self) {
-        let handler = self.handler.as_ref().unchecked_ref();
-        let _ = window().remove_event_listener_with_callback_and_bool(self.event_type, handler, true);
     }
 }

@@ -1,5 +1,6 @@
 //! The page's form controls: a labeled drop-down list and a button that picks a file.
 
+use crate::ui::browser::scope::spawn;
 use conclave_text::t;
 use leptos::prelude::*;
 use web_sys::{File, HtmlInputElement};
@@ -48,7 +49,7 @@ pub fn Select(
         choices.track();
         let value = selected.get().map_or_else(|| "?".into(), value_text);
         if let Some(element) = element.get() {
-            queue_microtask(move || element.set_value(&value));
+            spawn(async move { element.set_value(&value) });
         }
     });
     view! {

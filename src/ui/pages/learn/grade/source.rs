@@ -52,7 +52,7 @@ pub fn SourceBar(state: GradeState) -> impl IntoView {
     Effect::new(move |_| summary.get().map(|summary| summary.focus()));
     let close = move |_| {
         state.close();
-        request_animation_frame(|| dom::focus(dom::query(".grade-drop input")));
+        dom::focus_after_render(".grade-drop input");
     };
     view! {
         <div class="grade-source">

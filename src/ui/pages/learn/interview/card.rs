@@ -3,9 +3,10 @@
 use super::countdown::Countdown;
 use super::self_rating::SelfRating;
 use crate::ui::browser::history;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
-use crate::ui::pages::learn::lesson_player::Guide;
-use crate::ui::pages::learn::step_navigation::{Pager, StepPanel};
+use crate::ui::pages::learn::lesson::player::LessonPlayer;
+use crate::ui::pages::learn::lesson::step_navigation::{Pager, StepPanel};
 use crate::ui::widgets::linked_text::{render_linked, render_paragraphs};
 use conclave_learn::interview::{InterviewCard, THINKING_TIME_S, parse_card};
 use conclave_text::t;
@@ -13,9 +14,9 @@ use leptos::html;
 use leptos::prelude::*;
 
 #[component]
-pub fn InterviewCardPage(id: String, guide: Guide) -> impl IntoView {
+pub fn InterviewCardPage(id: String, player: LessonPlayer) -> impl IntoView {
     let question = fetch(format!("interview/{id}.json"), parse_card);
-    render_loaded(question, move |question| view! { <InterviewCardView id=id.clone() question guide/> }.into_any())
+    render_loaded(question, move |question| view! { <InterviewCardView id=id.clone() question player/> }.into_any())
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,11 +27,11 @@ enum Phase {
 }
 
 #[component]
-fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl IntoView {
+fn InterviewCardView(id: String, question: InterviewCard, player: LessonPlayer) -> impl IntoView {
     // A link straight to the answer (`ask=0`) skips the question and the countdown.
     let skip_question = history::current_route().view.skip_questions;
     let phase = RwSignal::new(if skip_question { Phase::Reveal } else { Phase::Question });
-    let error = guide.start(question.walkthrough.clone(), 0).err().map(|error| error.to_string());
+    let error = player.start(question.walkthrough.clone(), 0).err().map(|error| error.to_string());
     let advance_button: NodeRef<html::Button> = NodeRef::new();
     // Keep the button focused, so that the space bar advances.
     Effect::new(move |_| {
@@ -39,11 +40,12 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
             let _ = button.focus();
         }
     });
+    let step = Memo::new(move |_| player.step());
     // The steps are below the answer, so scroll to the caption when the candidate moves through them.
     Effect::new(move |previous: Option<usize>| {
-        let step = guide.step.get();
+        let step = step.get();
         if previous.is_some_and(|previous| previous != step) {
-            request_animation_frame(|| {
+            on_next_frame(|| {
                 if let Ok(Some(caption)) = document().query_selector(".interview-card .step") {
                     caption.scroll_into_view_with_bool(false);
                 }
@@ -78,7 +80,7 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
                 <p><b>{t!("learn-strong-answer")}</b>{render_linked(&question.strong_answer)}</p>
                 <div class="wrong-answer"><b>{t!("trainer-misconception")}</b><p>{render_linked(&question.misconception)}</p></div>
                 <h2>{t!("learn-see-it-simulated")}</h2>
-                <StepPanel guide/>
+                <StepPanel player/>
                 {(!question.lesson.is_empty()).then(|| view! {
                     <p><a href=format!("#/learn/{}/1", question.lesson)>{t!("learn-related-lesson")}</a></p>
                 })}
@@ -89,7 +91,7 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
             }
         }
     };
-    let step_count = move || t!("learn-simulation-step", number = guide.step.get() + 1, total = guide.last_step() + 1);
+    let step_count = move || t!("learn-simulation-step", number = player.step() + 1, total = player.last_step() + 1);
     let label = move || if phase.get() == Phase::Question { t!("learn-start-timer") } else { t!("learn-show-answer") };
     view! {
         <article class="learn-column interview-card">
@@ -106,6 +108,6 @@ fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl 
                 </p>
             })}
         </article>
-        {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager guide><span class="pager-count">{step_count}</span><span class="grow"></span></Pager> })}
+        {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager player><span class="pager-count">{step_count}</span><span class="grow"></span></Pager> })}
     }
 }

@@ -3,6 +3,7 @@
 use super::countdown::Countdown;
 use super::plan_navigation::NextStepButton;
 use super::rubric::{RubricChecklist, render_results};
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded, render_not_found};
 use crate::ui::pages::learn::trainer::storage;
 use crate::ui::widgets::linked_text::render_paragraphs;
@@ -37,8 +38,8 @@ fn MockInterviewView(mock: MockInterview) -> impl IntoView {
             progress.record_mock_attempt(&mock.id, attempt, now);
         });
         // The buttons are below a long answer, so bring the start of the new content into view.
-        request_animation_frame(move || {
-            if let Some(content) = content.try_get_untracked().flatten() {
+        on_next_frame(move || {
+            if let Some(content) = content.get_untracked() {
                 let _ = content.focus();
                 content.scroll_into_view_with_bool(true);
             }

@@ -9,7 +9,7 @@ use crate::ui::browser::downloads::download;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::saved_scenes;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
-use crate::ui::pages::learn::lesson_player::Guide;
+use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use conclave_learn::scenes::{MAX_SCENES, MAX_TITLE_CHARS, Scene, Scenes, parse_scenes};
 use conclave_text::messages::scenes;
 use conclave_text::t;
@@ -19,12 +19,12 @@ use std::convert::Infallible;
 /// A copyable handle to the scenes being edited: captioned moments of runs, which are presented like slides.
 #[derive(Clone, Copy, Default)]
 pub struct SceneList {
-    pub scenes: RwSignal<Scenes>,
+    scenes: RwSignal<Scenes>,
     /// Incremented when the rows must be rebuilt. Typing in a row doesn't change it.
-    pub revision: RwSignal<u32>,
+    revision: RwSignal<u32>,
     /// The earlier list of scenes (captioned moments of runs) that `undo` restores, if any.
     undo_state: RwSignal<Option<Scenes>>,
-    pub status: RwSignal<String>,
+    status: RwSignal<String>,
     /// The stored text as this tab last read or wrote it.
     stored: StoredValue<Option<String>>,
 }
@@ -32,6 +32,10 @@ pub struct SceneList {
 impl SceneList {
     fn new(scenes: Scenes, stored: String) -> Self {
         Self { scenes: RwSignal::new(scenes), stored: StoredValue::new(Some(stored)), ..Self::default() }
+    }
+
+    pub fn with_scenes<R>(&self, read: impl FnOnce(&Scenes) -> R) -> R {
+        self.scenes.with(read)
     }
 
     fn save(&self) {
@@ -80,7 +84,7 @@ impl SceneList {
 }
 
 #[component]
-pub fn SceneEditorPage(guide: Guide) -> impl IntoView {
+pub fn SceneEditorPage(player: LessonPlayer) -> impl IntoView {
     // Leave presentation mode when returning from a presentation.
     Preferences::from_context().presentation.set(false);
     let stored = saved_scenes::load().unwrap_or_default();
@@ -90,7 +94,7 @@ pub fn SceneEditorPage(guide: Guide) -> impl IntoView {
         false => Ok(parse_scenes(&text)),
     };
     render_loaded(load_local(parse), move |parsed| match parsed {
-        Ok(scenes) => view! { <SceneEditor list=SceneList::new(scenes, stored.clone()) guide/> }.into_any(),
+        Ok(scenes) => view! { <SceneEditor list=SceneList::new(scenes, stored.clone()) player/> }.into_any(),
         Err(errors) => view! { <UnreadableScenes reason=errors[0].to_string() stored=stored.clone()/> }.into_any(),
     })
 }
@@ -117,7 +121,7 @@ fn UnreadableScenes(reason: String, stored: String) -> impl IntoView {
 }
 
 #[component]
-fn SceneEditor(list: SceneList, guide: Guide) -> impl IntoView {
+fn SceneEditor(list: SceneList, player: LessonPlayer) -> impl IntoView {
     let preferences = Preferences::from_context();
     let previews = ScenePreviews::new(preferences.theme.get_untracked());
     // Pick up changes made in other tabs.
@@ -180,7 +184,7 @@ fn SceneEditor(list: SceneList, guide: Guide) -> impl IntoView {
             {rows}
             <p class="hint" class:away=is_empty>{t!("scenes-add-more-hint")}</p>
             <ImportForm list/>
-            <div class:away=is_empty><ExportSection list session=guide.session/></div>
+            <div class:away=is_empty><ExportSection list session=player.session()/></div>
             <p class="hint">{t!("scenes-privacy")}</p>
         </article>
     }

@@ -2,11 +2,11 @@
 
 use super::editor::SceneList;
 use super::previews::ScenePreviews;
+use crate::ui::browser::dom;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_learn::scenes::{MAX_TEXT_CHARS, Scene};
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsCast;
 
 type TextSetter = fn(&mut Scene, String);
 
@@ -26,7 +26,7 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
         move |_| {
             if to < count {
                 list.restructure(String::new(), |list| list.scenes.swap(index, to));
-                refocus_button(action, to);
+                dom::focus_after_render(format!(".scene-row:nth-child({}) [data-act={action}]", to + 1));
             }
         }
     };
@@ -48,17 +48,4 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
             </div>
         </li>
     }
-}
-
-/// After a scene has been moved and the editor's rows rebuilt, returns focus to the button whose `data-act` is `action`
-/// in row `index` (zero-based).
-fn refocus_button(action: &'static str, index: usize) {
-    request_animation_frame(move || {
-        let selector = format!(".scene-row:nth-child({}) [data-act={action}]", index + 1);
-        if let Ok(Some(element)) = document().query_selector(&selector)
-            && let Some(button) = element.dyn_ref::<web_sys::HtmlElement>()
-        {
-            let _ = button.focus();
-        }
-    });
 }

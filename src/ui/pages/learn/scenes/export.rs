@@ -13,15 +13,15 @@ use leptos::prelude::*;
 
 #[component]
 pub fn ExportSection(list: SceneList, session: Session) -> impl IntoView {
-    let url = Memo::new(move |_| list.scenes.with(|scenes| scenes.to_url(&app_base_url())));
+    let url = Memo::new(move |_| list.with_scenes(|scenes| scenes.to_url(&app_base_url())));
     let link = Signal::derive(move || url.get().unwrap_or_default());
     let too_long =
         move || url.with(|url| url.as_ref().err().map(|&length| scenes::link_too_long(length, MAX_URL_BYTES)));
     let on_export = move |_| {
-        let text = list.scenes.with_untracked(Scenes::to_json);
+        let text = untrack(|| list.with_scenes(Scenes::to_json));
         save_file(session, scenes::FILE_NAME, &text, "application/json");
     };
-    let fragment = Signal::derive(move || list.scenes.with(Scenes::to_fragment));
+    let fragment = Signal::derive(move || list.with_scenes(Scenes::to_fragment));
     view! {
         <h2>{t!("scenes-share")}</h2>
         <div class:away=move || url.with(Result::is_err)><CopyField text=link label=t!("scenes-share-link")/></div>

@@ -1,15 +1,15 @@
 //! A printable handout with each scene's figure, caption and question, and space for an answer.
 
 use super::presentation::load_scenes;
+use crate::ui::browser::timers::after_delay;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
 use crate::ui::pages::learn::figure::{AnswerLines, FigureView, SheetHeading, load_styles};
-use crate::ui::pages::learn::teacher_notes::print;
+use crate::ui::pages::learn::lesson::teacher_notes::print;
 use conclave_learn::scenes::{Scene, Scenes};
 use conclave_text::t;
 use leptos::prelude::*;
 use std::sync::Arc;
-use std::time::Duration;
 
 #[component]
 pub fn HandoutPage(payload: Option<String>) -> impl IntoView {
@@ -42,7 +42,7 @@ fn HandoutScene(scene: Scene, styles: Arc<AppStyles>) -> impl IntoView {
     let (heading, text, question) = (heading.to_owned(), text.to_owned(), scene.question.clone());
     let figure = RwSignal::new(None);
     // Yield between figures, so that a long handout doesn't freeze the page.
-    set_timeout(move || drop(figure.try_set(Some(scene.render_figure(styles.sheets())))), Duration::ZERO);
+    after_delay(0, move || figure.set(Some(scene.render_figure(styles.sheets()))));
     let render_figure = move || {
         figure.get().map(|figure| match figure {
             Ok(figure) => view! { <FigureView figure/> }.into_any(),

@@ -2,16 +2,17 @@
 
 use super::editor::SceneList;
 use crate::ui::browser::file_input::has_files;
+use crate::ui::browser::listeners::add_listener;
+use crate::ui::browser::scope::spawn;
 use conclave_formats::document::DocumentError;
 use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text};
 use conclave_learn::scenes::import::import_scenes;
 use conclave_text::t;
 use js_sys::Reflect;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{DataTransfer, Element, File, HtmlInputElement};
+use web_sys::{DataTransfer, DragEvent, Element, File, HtmlInputElement};
 
 const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
 
@@ -26,25 +27,25 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
         Err(reason) => error.set(reason.to_string()),
     };
     let import_file = move |file: File| {
-        spawn_local(async move {
+        spawn(async move {
             match read_file_text(&file).await {
                 Ok(text) => import_text(&text),
                 Err(reason) => error.set(reason.to_string()),
             }
         });
     };
-    let drag_listener = window_event_listener(leptos::ev::dragover, move |event| {
+    add_listener(&window(), "dragover", move |event: DragEvent| {
         if event.data_transfer().is_some_and(|transfer| has_files(&transfer)) {
             event.prevent_default();
         }
     });
-    let drop_listener = window_event_listener(leptos::ev::drop, move |event| {
+    add_listener(&window(), "drop", move |event: DragEvent| {
         if let Some(file) = event.data_transfer().and_then(|transfer| transfer.files()?.get(0)) {
             event.prevent_default();
             import_file(file);
         }
     });
-    let paste_listener = window_event_listener_untyped("paste", move |event| {
+    add_listener(&window(), "paste", move |event: web_sys::Event| {
         let is_field = |target: Element| target.matches("input,textarea,select").unwrap_or(true);
         if event.target().is_some_and(|target| target.dyn_into().is_ok_and(is_field)) {
             return;
@@ -54,9 +55,6 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
         if !text.trim().is_empty() {
             import_text(&text);
         }
-    });
-    on_cleanup(move || {
-        [drag_listener, drop_listener, paste_listener].into_iter().for_each(WindowListenerHandle::remove)
     });
     let link_text = RwSignal::new(String::new());
     let on_submit = move |event: web_sys::SubmitEvent| {

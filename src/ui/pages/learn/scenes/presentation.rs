@@ -2,11 +2,10 @@
 
 use crate::ui::features::saved_scenes;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
-use crate::ui::pages::learn::lesson::sync_step_with_url;
-use crate::ui::pages::learn::lesson_player::Guide;
+use crate::ui::pages::learn::lesson::page::sync_step_with_url;
+use crate::ui::pages::learn::lesson::player::LessonPlayer;
+use crate::ui::pages::learn::lesson::step_navigation::{FreePlayButton, Pager, StepDots, StepText};
 use crate::ui::pages::learn::route::LearnRoute;
-use crate::ui::pages::learn::stage_pane::FreePlayButton;
-use crate::ui::pages::learn::step_navigation::{Pager, StepDots, StepText};
 use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::url::LearnPage;
 use conclave_learn::scenes::import::{ImportError, parse_url_payload};
@@ -15,11 +14,11 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
-pub fn PresentationPage(payload: Option<String>, guide: Guide, route: RwSignal<LearnRoute>) -> impl IntoView {
+pub fn PresentationPage(payload: Option<String>, player: LessonPlayer, route: RwSignal<LearnRoute>) -> impl IntoView {
     let page = LearnPage::Scenes(payload.clone());
     let is_shared = payload.is_some();
     render_loaded(load_local(move || load_scenes(payload)), move |scenes| {
-        view! { <PresentationView scenes is_shared guide route page=page.clone()/> }.into_any()
+        view! { <PresentationView scenes is_shared player route page=page.clone()/> }.into_any()
     })
 }
 
@@ -47,24 +46,24 @@ pub fn load_scenes(payload: Option<String>) -> Result<Scenes, ScenesError> {
 fn PresentationView(
     scenes: Scenes,
     is_shared: bool,
-    guide: Guide,
+    player: LessonPlayer,
     route: RwSignal<LearnRoute>,
     page: LearnPage,
 ) -> impl IntoView {
     let locked = route.with_untracked(|route| route.view.locked);
     let title = if scenes.title.is_empty() { t!("scenes-untitled").to_owned() } else { scenes.title.clone() };
-    guide.title.set(title.clone());
+    player.set_title(title.clone());
     let start_step = route.with_untracked(|route| route.step - 1);
     let shared = scenes.clone();
-    let error = guide.start_scenes(scenes, start_step).err().map(|error| error.to_string());
-    sync_step_with_url(guide, route, page);
+    let error = player.start_scenes(scenes, start_step).err().map(|error| error.to_string());
+    sync_step_with_url(player, route, page);
     let question = move || {
-        guide.stops.track();
-        guide.scene(guide.step.get()).map(|scene| scene.question).unwrap_or_default()
+        player.track_steps();
+        player.scene(player.step()).map(|scene| scene.question).unwrap_or_default()
     };
     let on_save = move |_| match saved_scenes::append(&shared) {
         Ok(()) => drop(window().location().set_hash("/learn/scenes")),
-        Err(error) => guide.session.show_notice(error.to_string()),
+        Err(error) => player.session().show_notice(error.to_string()),
     };
     let exit_button = match is_shared {
         true => {
@@ -74,14 +73,14 @@ fn PresentationView(
     };
     view! {
         <article class="lesson">
-            <div class="sr"><h1>{title}</h1><StepText guide/></div>
+            <div class="sr"><h1>{title}</h1><StepText player/></div>
             {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
             <p class="scene-question">{question}</p>
         </article>
-        <Pager guide>
-            <StepDots guide/>
+        <Pager player>
+            <StepDots player/>
             {exit_button}
-            <FreePlayButton guide locked/>
+            <FreePlayButton player locked/>
         </Pager>
     }
 }

@@ -1,14 +1,14 @@
 //! Renders scene previews one at a time so that the page stays responsive, and caches them while it is open.
 
 use crate::ui::browser::downloads::svg_data_url;
+use crate::ui::browser::scope::spawn;
+use crate::ui::browser::timers::after_delay;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use conclave_learn::scenes::{Preview, Scene};
 use conclave_render::Theme;
 use conclave_render::export::ReplayError;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 #[derive(Clone, Copy)]
 pub struct ScenePreviews {
@@ -21,10 +21,16 @@ pub struct ScenePreviews {
 impl ScenePreviews {
     pub fn new(theme: Theme) -> ScenePreviews {
         let stylesheets = RwSignal::new(None);
-        spawn_local(async move {
-            let _ = stylesheets.try_set(Some(AppStyles::load().await));
-        });
+        spawn(async move { stylesheets.set(Some(AppStyles::load().await)) });
         ScenePreviews { stylesheets, cache: StoredValue::new(BTreeMap::new()), theme }
+    }
+
+    /// Renders a preview, or takes it from the cache. `None` until the style sheets have loaded.
+    fn draw(self, scene: &Scene) -> Option<Result<Preview, ReplayError>> {
+        let stylesheets = self.stylesheets.read_untracked();
+        let sheets = stylesheets.as_ref()?.sheets();
+        let mut cache = self.cache.write_value();
+        Some(cache.entry(scene.link.encode()).or_insert_with(|| scene.render_preview(sheets, self.theme)).clone())
     }
 
     /// Returns a scene's preview, which is an empty placeholder until the image has been rendered.
@@ -36,22 +42,8 @@ impl ScenePreviews {
             if self.stylesheets.with(Option::is_none) || preview.with_untracked(Option::is_some) {
                 return;
             }
-            let key = key.clone();
-            let draw = move || {
-                let cached = self.cache.try_with_value(|cache| cache.get(&key).cloned()).flatten();
-                let result = cached.or_else(|| {
-                    self.stylesheets.try_with_untracked(|stylesheets| {
-                        let stylesheets = stylesheets.as_ref()?.sheets();
-                        scene.try_with_value(|scene| scene.render_preview(stylesheets, self.theme))
-                    })?
-                });
-                if let Some(result) = result {
-                    self.cache.try_update_value(|cache| cache.insert(key, result.clone()));
-                    let _ = preview.try_set(Some(result));
-                }
-            };
             // Yield so that the browser can paint between previews.
-            set_timeout(draw, Duration::ZERO);
+            after_delay(0, move || preview.set(scene.with_value(|scene| self.draw(scene))));
         });
         let content = move || match preview.get() {
             None => ().into_any(),

@@ -2,7 +2,7 @@
 
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
 use crate::ui::pages::learn::figure::{AnswerLines, FigureView, SheetHeading, load_styles};
-use crate::ui::pages::learn::teacher_notes::print;
+use crate::ui::pages::learn::lesson::teacher_notes::print;
 use conclave_engine::playback::Recording;
 use conclave_formats::link::ShareLink;
 use conclave_learn::exercise::submission::parse_submission;

@@ -4,7 +4,7 @@ use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::saved_scenes;
 use crate::ui::features::share::offline_export::OfflineExport;
 use crate::ui::pages::learn::content_loader::{LoadState, fetch, render_loaded};
-use crate::ui::pages::learn::teacher_notes::print;
+use crate::ui::pages::learn::lesson::teacher_notes::print;
 use conclave_learn::lecture::{Lecture, Part, Slide, parse_lecture};
 use conclave_learn::scenes::{Scene, Scenes};
 use conclave_learn::{exercise, lesson};

@@ -2,7 +2,7 @@
 
 use crate::ui::pages::learn::content_loader::{LoadState, fetch, render_loaded};
 use crate::ui::pages::learn::figure::{AnswerLines, FigureView, SheetHeading, load_styles};
-use crate::ui::pages::learn::teacher_notes::print;
+use crate::ui::pages::learn::lesson::teacher_notes::print;
 use conclave_learn::lesson::parse_lesson;
 use conclave_learn::prediction::Choice;
 use conclave_learn::prediction::practice::parse_situations;

@@ -2,12 +2,12 @@
 
 use super::tabs::PracticeTabs;
 use super::{backup, storage};
+use crate::ui::browser::scope::{finish_for_app, spawn};
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
 use conclave_learn::interview::{InterviewIndex, parse_index};
 use conclave_text::messages::trainer;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
 
@@ -57,10 +57,11 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
     let on_import = move |event: web_sys::Event| {
         let input: HtmlInputElement = event_target(&event);
         let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
-        spawn_local(async move {
+        let message = finish_for_app(async move {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
-            status.set(backup::import(&text).into());
+            backup::import(&text)
         });
+        spawn(async move { status.set(message.await.into()) });
         // Clear the input so that selecting the same file again fires a change event.
         input.set_value("");
     };

@@ -1,6 +1,6 @@
 //! Printable teacher notes for a lesson: objectives, duration, misconceptions, and questions with answers.
 
-use super::content_loader::{fetch, render_loaded};
+use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
 use crate::ui::widgets::linked_text::render_linked;
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_learn::lesson::{Lesson, parse_lesson};

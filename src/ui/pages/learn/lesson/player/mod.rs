@@ -23,9 +23,9 @@ use leptos::prelude::*;
 /// Longest wall-clock time that playback from one walkthrough step to the next should take.
 const MAX_TRANSITION_TIME: Micros = 5_000 * MILLISECOND;
 
-/// Whether the guide or the user controls playback. The CSS and browser tests match these variant names in `data-mode`.
+/// Whether the lesson or the user controls playback. The CSS and browser tests match these names in `data-mode`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum GuideMode {
+pub enum LessonMode {
     /// No walkthrough (step-by-step guided playback of a run) is active.
     Idle,
     /// The run is paused at a walkthrough step or at the answer to its question.
@@ -46,7 +46,7 @@ enum Destination {
 
 /// Why a lesson's walkthrough or a presentation's scene can't be played.
 #[derive(Debug, thiserror::Error)]
-pub enum GuideError {
+pub enum StartError {
     #[error(transparent)]
     Walkthrough(#[from] WalkthroughError),
     #[error("{}", describe_scenario_error(.0))]
@@ -59,18 +59,16 @@ pub enum GuideError {
 
 /// A copyable handle to the state of the active walkthrough or list of scenes.
 #[derive(Clone, Copy)]
-pub struct Guide {
-    pub session: Session,
+pub struct LessonPlayer {
+    session: Session,
     walkthrough: StoredValue<Option<Walkthrough>>,
     /// The scenes (captioned moments, each with its own run) being presented in place of a `walkthrough`.
     scenes: StoredValue<Vec<Scene>>,
-    pub stops: RwSignal<Vec<Stop>>,
-    pub title: RwSignal<String>,
-    /// Zero-based index of the current step.
-    pub step: RwSignal<usize>,
-    pub mode: RwSignal<GuideMode>,
-    /// True once playback has reached the answer to the current step's question.
-    pub revealed: RwSignal<bool>,
+    stops: RwSignal<Vec<Stop>>,
+    title: RwSignal<String>,
+    step: RwSignal<usize>,
+    mode: RwSignal<LessonMode>,
+    revealed: RwSignal<bool>,
     destination: StoredValue<Option<Destination>>,
     /// The point at which the last prediction question was resolved, kept so that Replay can pause there again.
     last_outcome: StoredValue<Option<Destination>>,
@@ -78,16 +76,16 @@ pub struct Guide {
     initial_action_count: StoredValue<usize>,
 }
 
-impl Guide {
-    pub fn new(session: Session) -> Guide {
-        let guide = Guide {
+impl LessonPlayer {
+    pub fn new(session: Session) -> LessonPlayer {
+        let player = LessonPlayer {
             session,
             walkthrough: StoredValue::new(None),
             scenes: StoredValue::new(Vec::new()),
             stops: RwSignal::new(Vec::new()),
             title: RwSignal::new(String::new()),
             step: RwSignal::new(0),
-            mode: RwSignal::new(GuideMode::Idle),
+            mode: RwSignal::new(LessonMode::Idle),
             revealed: RwSignal::new(false),
             destination: StoredValue::new(None),
             last_outcome: StoredValue::new(None),
@@ -95,30 +93,88 @@ impl Guide {
         };
         Effect::new(move |_| {
             let now = session.now().get();
-            if guide.mode.get_untracked() == GuideMode::Running {
-                guide.check_arrival(now);
+            if player.mode.get_untracked() == LessonMode::Running {
+                player.check_arrival(now);
             }
         });
         // Pausing, resuming or injecting an action switches to free play.
         Effect::new(move |_| {
             let playing = session.playing().get();
-            let guided_mode = if playing { GuideMode::Held } else { GuideMode::Running };
-            if guide.mode.get_untracked() == guided_mode {
-                guide.enter_free_play();
+            let guided_mode = if playing { LessonMode::Held } else { LessonMode::Running };
+            if player.mode.get_untracked() == guided_mode {
+                player.enter_free_play();
             }
         });
         Effect::new(move |_| {
             session.undoable_action().track();
-            if guide.is_modified() && matches!(guide.mode.get_untracked(), GuideMode::Held | GuideMode::Running) {
-                guide.enter_free_play();
+            if player.is_modified() {
+                player.take_control();
             }
         });
-        guide
+        player
+    }
+
+    pub fn session(&self) -> Session {
+        self.session
+    }
+
+    pub fn title(&self) -> String {
+        self.title.get()
+    }
+
+    /// Zero-based index of the current step.
+    pub fn step(&self) -> usize {
+        self.step.get()
+    }
+
+    pub fn mode(&self) -> LessonMode {
+        self.mode.get()
+    }
+
+    /// Whether playback has reached the answer to the current step's question.
+    pub fn is_revealed(&self) -> bool {
+        self.revealed.get()
+    }
+
+    pub fn with_stops<R>(&self, read: impl FnOnce(&[Stop]) -> R) -> R {
+        self.stops.with(|stops| read(stops))
+    }
+
+    pub fn step_count(&self) -> usize {
+        self.stops.with(Vec::len)
+    }
+
+    /// Whether a walkthrough or a list of scenes is open. Exercises and practice questions have no steps.
+    pub fn has_steps(&self) -> bool {
+        self.step_count() > 0
+    }
+
+    /// Reruns the caller when the steps are replaced.
+    pub fn track_steps(&self) {
+        self.stops.track();
+    }
+
+    /// Reruns the caller when the steps, the current step or the mode change.
+    pub fn track_position(&self) {
+        self.step.track();
+        self.stops.track();
+        self.mode.track();
+    }
+
+    /// The current step's title and caption, unless the run has moved on from there.
+    pub fn text_of_moment(&self) -> Option<String> {
+        let stop = self.stop(self.step.get_untracked())?;
+        let is_there = self.session.now().get_untracked() == stop.at && !untrack(|| self.is_modified());
+        is_there.then(|| format!("{}\n{}", stop.title, stop.caption))
+    }
+
+    pub fn set_title(&self, title: String) {
+        self.title.set(title);
     }
 
     /// Ends the active walkthrough and clears its state.
     pub fn reset(&self) {
-        self.mode.set(GuideMode::Idle);
+        self.mode.set(LessonMode::Idle);
         self.walkthrough.set_value(None);
         self.scenes.set_value(Vec::new());
         self.stops.set(Vec::new());
@@ -127,7 +183,7 @@ impl Guide {
     }
 
     /// Starts `walkthrough` at the zero-based `step`.
-    pub fn start(&self, walkthrough: Walkthrough, step: usize) -> Result<(), GuideError> {
+    pub fn start(&self, walkthrough: Walkthrough, step: usize) -> Result<(), StartError> {
         let stops = walkthrough.resolve_stops()?;
         let step = step.min(stops.len().saturating_sub(1));
         self.walkthrough.set_value(Some(walkthrough));
@@ -136,13 +192,13 @@ impl Guide {
     }
 
     /// Reopens the recording at `step`, discarding the user's actions.
-    fn reopen_at(&self, step: usize) -> Result<(), GuideError> {
+    fn reopen_at(&self, step: usize) -> Result<(), StartError> {
         if let Some(scene) = self.scene(step) {
             return self.open_scene(step, &scene);
         }
-        let recording = self.recording(step).ok_or(GuideError::NoRun)?;
-        let at = seek_target(&self.stop(step).ok_or(GuideError::NoSuchStep)?);
-        self.session.open_recording(recording, at).map_err(GuideError::Scenario)?;
+        let recording = self.recording(step).ok_or(StartError::NoRun)?;
+        let at = seek_target(&self.stop(step).ok_or(StartError::NoSuchStep)?);
+        self.session.open_recording(recording, at).map_err(StartError::Scenario)?;
         self.record_action_count();
         self.pause_at(step);
         Ok(())
@@ -153,9 +209,18 @@ impl Guide {
         if self.session.open_recording(recording, at).is_ok() {
             self.record_action_count();
             self.destination.set_value(None);
-            self.mode.set(GuideMode::Held);
+            self.mode.set(LessonMode::Held);
             self.revealed.set(false);
         }
+    }
+
+    /// Opens a recording that has no walkthrough at its start, with the user in control. Returns whether it opened.
+    pub fn open_for_free_play(&self, recording: Recording) -> bool {
+        let is_open = self.session.open_recording(recording, SeekTarget::START).is_ok();
+        if is_open {
+            self.mode.set(LessonMode::Free);
+        }
+        is_open
     }
 
     fn recording(&self, step: usize) -> Option<Recording> {
@@ -174,7 +239,7 @@ impl Guide {
             .with_value(|walkthrough| walkthrough.as_ref().map(Walkthrough::step_numbers).unwrap_or_default())
     }
 
-    pub fn stop(&self, step: usize) -> Option<Stop> {
+    fn stop(&self, step: usize) -> Option<Stop> {
         self.stops.with_untracked(|stops| stops.get(step).cloned())
     }
 
@@ -190,7 +255,7 @@ impl Guide {
     /// The step that playback is moving toward, if any.
     pub fn approaching_step(&self) -> Option<usize> {
         match (self.mode.get(), self.destination.get_value()) {
-            (GuideMode::Running, Some(Destination::Stop(step))) => Some(step),
+            (LessonMode::Running, Some(Destination::Stop(step))) => Some(step),
             _ => None,
         }
     }
@@ -199,7 +264,7 @@ impl Guide {
         self.destination.set_value(None);
         self.revealed.set(false);
         self.step.set(step);
-        self.mode.set(GuideMode::Held);
+        self.mode.set(LessonMode::Held);
         let highlighted = self.stop(step).and_then(|stop| stop.highlighted.first().copied());
         self.session.select(highlighted.map(Selection::Process));
         if let Some(stop) = self.stop(step) {
@@ -210,12 +275,12 @@ impl Guide {
     /// Jumps to `step` without playing the time in between.
     pub fn jump(&self, step: usize) {
         let Some(stop) = self.stop(step) else { return };
-        if self.mode.get_untracked() == GuideMode::Free || self.has_scenes() || self.is_in_other_run(step) {
+        if self.mode.get_untracked() == LessonMode::Free || self.has_scenes() || self.is_in_other_run(step) {
             let _ = self.reopen_at(step);
             return;
         }
         // Leave `Running` first, so that the pause isn't mistaken for the user taking over.
-        self.mode.set(GuideMode::Idle);
+        self.mode.set(LessonMode::Idle);
         self.session.seek_bounded(seek_target(&stop));
         self.pause_at(step);
     }
@@ -229,7 +294,7 @@ impl Guide {
         let next = self.step.get_untracked() + 1;
         let Some(stop) = self.stop(next) else { return };
         let now = self.session.now().get_untracked();
-        let is_ahead = self.mode.get_untracked() == GuideMode::Held && stop.at > now && !self.is_in_other_run(next);
+        let is_ahead = self.mode.get_untracked() == LessonMode::Held && stop.at > now && !self.is_in_other_run(next);
         if !is_ahead || self.has_scenes() || prefers_reduced_motion() {
             return self.jump(next);
         }
@@ -240,7 +305,7 @@ impl Guide {
         let step = self.step.get_untracked();
         // During playback or after an answer, Back returns to the start of the current step.
         let is_at_stop =
-            self.has_scenes() || self.mode.get_untracked() == GuideMode::Held && !self.revealed.get_untracked();
+            self.has_scenes() || self.mode.get_untracked() == LessonMode::Held && !self.revealed.get_untracked();
         self.jump(if is_at_stop { step.saturating_sub(1) } else { step });
     }
 
@@ -259,9 +324,9 @@ impl Guide {
     /// Whether the user has answered a prediction question and hasn't seen the result yet.
     pub fn is_answer_pending(&self) -> bool {
         self.session.undoable_action().track();
-        let is_under_way = matches!(self.mode.get(), GuideMode::Running | GuideMode::Free);
+        let is_under_way = matches!(self.mode.get(), LessonMode::Running | LessonMode::Free);
         // A lesson hides its question once the user changes the run.
-        let is_hidden = self.is_modified() && self.stops.with(|stops| !stops.is_empty());
+        let is_hidden = self.is_modified() && self.has_steps();
         !self.revealed.get()
             && is_under_way
             && !is_hidden
@@ -270,7 +335,7 @@ impl Guide {
 
     /// Whether the run is paused at a question that has no answer yet, or is playing toward one.
     pub fn is_question_open(&self) -> bool {
-        let is_held = self.mode.get() == GuideMode::Held && !self.revealed.get();
+        let is_held = self.mode.get() == LessonMode::Held && !self.revealed.get();
         let has_question = |step| self.step_definition(step).is_some_and(|step| step.has_question());
         // A paused run without stops is a practice question.
         if self.stops.with(Vec::is_empty) {
@@ -302,7 +367,7 @@ impl Guide {
             Some(Destination::Outcome(until, event)) => (seek_target(&stop), Destination::Outcome(until, event), until),
             _ => (previous.as_ref().map_or(SeekTarget::At(0), seek_target), Destination::Stop(step), stop.at),
         };
-        self.mode.set(GuideMode::Idle);
+        self.mode.set(LessonMode::Idle);
         self.session.seek_bounded(from);
         match until.saturating_sub(self.session.now().get_untracked()) {
             0 => self.jump(step),
@@ -316,7 +381,7 @@ impl Guide {
         };
         self.session.set_speed(SPEEDS.iter().position(fits).unwrap_or(SPEEDS.len() - 1));
         self.destination.set_value(Some(destination));
-        self.mode.set(GuideMode::Running);
+        self.mode.set(LessonMode::Running);
         self.session.playing().set(true);
     }
 
@@ -332,13 +397,13 @@ impl Guide {
     }
 
     fn on_arrival(&self) {
-        self.mode.set(GuideMode::Idle);
+        self.mode.set(LessonMode::Idle);
         match self.destination.get_value() {
             Some(Destination::Stop(step)) => self.jump(step),
             Some(Destination::Outcome(until, deciding_step)) => {
                 self.session.seek_bounded(deciding_step.map_or(SeekTarget::At(until), SeekTarget::Event));
                 self.destination.set_value(None);
-                self.mode.set(GuideMode::Held);
+                self.mode.set(LessonMode::Held);
                 self.revealed.set(true);
             }
             None => {}
@@ -348,16 +413,23 @@ impl Guide {
     /// Switches to free play, or returns from it to the current step.
     pub fn toggle_free_play(&self) {
         match self.mode.get_untracked() {
-            GuideMode::Idle => {}
-            GuideMode::Free => drop(self.reopen_at(self.step.get_untracked())),
-            GuideMode::Held | GuideMode::Running => self.enter_free_play(),
+            LessonMode::Idle => {}
+            LessonMode::Free => drop(self.reopen_at(self.step.get_untracked())),
+            LessonMode::Held | LessonMode::Running => self.enter_free_play(),
+        }
+    }
+
+    /// Switches to free play if a walkthrough or a question is directing playback.
+    pub fn take_control(&self) {
+        if matches!(self.mode.get_untracked(), LessonMode::Held | LessonMode::Running) {
+            self.enter_free_play();
         }
     }
 
     /// Gives the user the controls and restores the default speed, which guided playback may have changed.
     fn enter_free_play(&self) {
         self.session.set_speed(self.session.setup().with_untracked(Setup::default_speed));
-        self.mode.set(GuideMode::Free);
+        self.mode.set(LessonMode::Free);
     }
 
     /// Builds the prediction question for `step`, with the answer taken from this run.
@@ -371,9 +443,9 @@ impl Guide {
     /// The layers that the current step limits the stage to, if any. Free play has no limit.
     pub fn layers(&self) -> Option<Layers> {
         let (step, mode) = (self.step.get(), self.mode.get());
-        let at = self.stops.with(|stops| Some(stops.get(step)?.at)).filter(|_| mode != GuideMode::Free)?;
+        let at = self.stops.with(|stops| Some(stops.get(step)?.at)).filter(|_| mode != LessonMode::Free)?;
         // Replay starts at the previous step, and looks as it did the first time.
-        let is_replaying = mode == GuideMode::Running && self.session.now().get() < at;
+        let is_replaying = mode == LessonMode::Running && self.session.now().get() < at;
         let step = step.saturating_sub(usize::from(is_replaying));
         self.walkthrough.with_value(|walkthrough| walkthrough.as_ref()?.steps.get(step)?.layers)
     }

@@ -1,14 +1,14 @@
 //! Presents scenes as the steps of a walkthrough. Each scene opens its own run.
 
-use super::{Guide, GuideError, GuideMode};
+use super::{LessonMode, LessonPlayer, StartError};
 use conclave_engine::playback::player::Moment;
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_learn::scenes::{Scene, Scenes};
 use leptos::prelude::*;
 
-impl Guide {
+impl LessonPlayer {
     /// Starts presenting `scenes` (captioned moments of runs, shown like slides) at the zero-based index `step`.
-    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), GuideError> {
+    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), StartError> {
         let to_stop = |scene: &Scene| {
             let (title, caption) = scene.heading();
             let (title, caption) = (title.to_owned(), caption.to_owned());
@@ -30,13 +30,13 @@ impl Guide {
         self.scenes.with_value(|scenes| scenes.get(step).cloned())
     }
 
-    pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), GuideError> {
-        let warnings = self.session.open_link(&scene.link, None).map_err(GuideError::Scenario)?;
+    pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), StartError> {
+        let warnings = self.session.open_link(&scene.link, None).map_err(StartError::Scenario)?;
         self.record_action_count();
         self.destination.set_value(None);
         self.revealed.set(false);
         self.step.set(step);
-        self.mode.set(if scene.is_interactive { GuideMode::Free } else { GuideMode::Held });
+        self.mode.set(if scene.is_interactive { LessonMode::Free } else { LessonMode::Held });
         self.session.announcer().announce(&format!("{} {}", scene.caption, scene.question));
         if !warnings.is_empty() {
             self.session.show_notice(warnings.join(" "));
@@ -62,6 +62,6 @@ impl Guide {
 
     /// Whether a walkthrough is paused at a step, or scenes are being presented (even while a scene's run is playing).
     pub fn is_at_step(&self) -> bool {
-        self.mode.get() == GuideMode::Held || self.has_scenes()
+        self.mode.get() == LessonMode::Held || self.has_scenes()
     }
 }

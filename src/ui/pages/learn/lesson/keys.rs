@@ -1,15 +1,15 @@
 //! Keyboard shortcuts for Learn: Page Up and Page Down (as sent by presentation remotes) and Escape.
 
-use super::lesson_player::{Guide, GuideMode};
-use super::route::LearnRoute;
+use super::player::{LessonMode, LessonPlayer};
 use crate::ui::browser::listeners::add_listener;
+use crate::ui::pages::learn::route::LearnRoute;
 use conclave_formats::url::LearnPage;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;
 
 /// Installs the Learn page's keyboard shortcuts, such as Page Down for the next step. Call this before installing the
 /// app-wide shortcuts, so that these take precedence.
-pub fn listen(guide: Guide, route: RwSignal<LearnRoute>) {
+pub fn listen(player: LessonPlayer, route: RwSignal<LearnRoute>) {
     add_listener(&document(), "keydown", move |event: KeyboardEvent| {
         if event.default_prevented() {
             return;
@@ -27,17 +27,16 @@ pub fn listen(guide: Guide, route: RwSignal<LearnRoute>) {
             }
             return;
         }
-        let is_guided =
-            guide.mode.get_untracked() != GuideMode::Idle && guide.stops.with_untracked(|stops| !stops.is_empty());
+        let is_guided = player.mode() != LessonMode::Idle && player.has_steps();
         let in_dialog = document().query_selector("dialog[open],.menu").ok().flatten().is_some();
         if in_dialog || !is_guided {
             return;
         }
         match event.key().as_str() {
-            "PageDown" => guide.next(),
-            "PageUp" => guide.previous(),
+            "PageDown" => player.next(),
+            "PageUp" => player.previous(),
             "Escape" if route.with_untracked(|route| !matches!(route.page, LearnPage::Practice)) => {
-                guide.toggle_free_play()
+                player.toggle_free_play()
             }
             _ => return,
         }

@@ -1,6 +1,6 @@
 //! A multiple-choice question about what happens next. After the user chooses, the run plays on to reveal the answer.
 
-use super::lesson_player::Guide;
+use super::player::LessonPlayer;
 use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::sim::EventId;
 use conclave_learn::prediction::{Choice, Question};
@@ -10,7 +10,7 @@ use leptos::prelude::*;
 
 #[component]
 pub fn Prediction(
-    guide: Guide,
+    player: LessonPlayer,
     question: Question,
     /// Called once when the user answers the prediction question, with `true` if the answer was correct.
     on_answer: Option<Callback<bool>>,
@@ -29,9 +29,9 @@ pub fn Prediction(
             }
         }
     });
-    let revealed = move || selected.get().is_some() && guide.revealed.get();
+    let revealed = move || selected.get().is_some() && player.is_revealed();
     Effect::new(move |_| {
-        if let (true, false, Some(answer)) = (guide.revealed.get(), reported.get_untracked(), selected.get()) {
+        if let (true, false, Some(answer)) = (player.is_revealed(), reported.get_untracked(), selected.get()) {
             reported.set(true);
             if let Some(on_answer) = on_answer {
                 on_answer.run(answer == correct);
@@ -42,7 +42,7 @@ pub fn Prediction(
     let choose = move |index: usize| {
         if selected.get_untracked().is_none() {
             selected.set(Some(index));
-            question.with_value(|question| guide.play_to_answer(question));
+            question.with_value(|question| player.play_to_answer(question));
         }
     };
     let render_choice = move |(index, choice): (usize, Choice)| {
@@ -63,7 +63,7 @@ pub fn Prediction(
         }
     };
     let feedback = move || {
-        let answer = selected.get().filter(|_| guide.revealed.get())?;
+        let answer = selected.get().filter(|_| player.is_revealed())?;
         question.with_value(|question| {
             let is_correct = answer == question.correct;
             let feedback_for =
@@ -74,10 +74,10 @@ pub fn Prediction(
             let rule = question.rule;
             let causes = question.causes.clone();
             let render_cause = move |(event, text): (Option<EventId>, String)| match event {
-                Some(event) => view! { <li><button class="linkish" on:click=move |_| guide.session.go_to_event(event)>{text}</button></li> }.into_any(),
+                Some(event) => view! { <li><button class="linkish" on:click=move |_| player.session().go_to_event(event)>{text}</button></li> }.into_any(),
                 None => view! { <li>{text}</li> }.into_any(),
             };
-            guide.session.announcer().announce(&format!("{title} {}", feedback_for(question.correct)));
+            player.session().announcer().announce(&format!("{title} {}", feedback_for(question.correct)));
             Some(view! {
                 <div node_ref=feedback_box class="feedback" tabindex="-1" data-right=is_correct.to_string()>
                     <p><b>{title}</b>" "{feedback_for(question.correct)}</p>
@@ -91,7 +91,7 @@ pub fn Prediction(
             })
         })
     };
-    let is_waiting = move || selected.get().is_some() && !guide.revealed.get();
+    let is_waiting = move || selected.get().is_some() && !player.is_revealed();
     let (prompt, choices) = question.with_value(|question| (question.prompt.clone(), question.choices.clone()));
     let facts = question.with_value(|question| question.facts.join(" "));
     let facts = (!facts.is_empty()).then(|| view! { <p class="q-facts">{facts}</p> });

@@ -1,0 +1,108 @@
+//! The lesson page: the current step's text and question, and the navigation bar.
+
+use super::player::{LessonMode, LessonPlayer};
+use super::step_navigation::{FreePlayButton, Pager, StepDots, StepQuestion, StepText};
+use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::features::overlays::Overlays;
+use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
+use crate::ui::pages::learn::course::lesson_end::LessonEnd;
+use crate::ui::pages::learn::route::{self, LearnRoute};
+use crate::ui::pages::learn::trainer::storage;
+use crate::ui::widgets::linked_text::render_linked;
+use conclave_formats::url::LearnPage;
+use conclave_learn::course::lesson_key;
+use conclave_learn::lesson::{Lesson, parse_lesson};
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn LessonPage(id: String, player: LessonPlayer, route: RwSignal<LearnRoute>, locked: bool) -> impl IntoView {
+    let lesson = fetch(format!("lessons/{id}.json"), parse_lesson);
+    render_loaded(lesson, move |lesson| view! { <LessonView id=id.clone() lesson player route locked/> }.into_any())
+}
+
+#[component]
+fn LessonView(
+    id: String,
+    lesson: Lesson,
+    player: LessonPlayer,
+    route: RwSignal<LearnRoute>,
+    locked: bool,
+) -> impl IntoView {
+    player.set_title(lesson.title.clone());
+    let offers_duel = !locked && lesson.walkthrough.recording.scenario.is_single_decree();
+    let start_step = lesson.walkthrough.step_numbers().index(route.with_untracked(|route| route.step));
+    let error = player.start(lesson.walkthrough, start_step).err().map(|error| error.to_string());
+    let show_questions = route.with_untracked(|route| !route.view.skip_questions);
+    sync_step_with_url(player, route, LearnPage::Lesson(id.clone()));
+    save_progress(player, route, &id);
+    let at_end = move || player.step() >= player.last_step();
+    let notes_url = format!("#/learn/teach/{id}");
+    let sources = StoredValue::new(lesson.teacher.sources);
+    view! {
+        <article class="lesson">
+            <div class="sr">
+                <h1>{lesson.title.clone()}</h1>
+                <StepText player/>
+            </div>
+            {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
+            {show_questions.then(|| view! { <StepQuestion player/> })}
+            {move || at_end().then(|| view! { <LessonEnd id=id.clone() offers_duel=offers_duel/> })}
+            {move || at_end().then(|| view! { <p class="src">{t!("learn-sources-label")}{sources.with_value(|sources| render_linked(sources))}</p> })}
+        </article>
+        <Pager player show_questions>
+            {(!prefers_reduced_motion()).then(|| view! { <button class="btn" data-act="Again" on:click=move |_| player.replay()>{t!("learn-replay")}</button> })}
+            <StepDots player/>
+            <a class="btn quiet" href=notes_url>{t!("learn-teacher-notes")}</a>
+            <FreePlayButton player locked/>
+        </Pager>
+    }
+}
+
+/// Keeps the walkthrough's current step and the step number in the URL in sync while `page` is open.
+pub fn sync_step_with_url(player: LessonPlayer, route: RwSignal<LearnRoute>, page: LearnPage) {
+    Effect::new(move |_| {
+        let step = player.step();
+        if player.mode() != LessonMode::Idle && route.with_untracked(|route| route.page == page) && player.is_at_step()
+        {
+            route::push_step(route, player.step_numbers().number(step));
+        }
+    });
+    let url_step = Memo::new(move |_| route.with(|route| route.step));
+    Effect::new(move |_| {
+        let url_step = player.step_numbers().index(url_step.get());
+        if url_step != untrack(|| player.step()) && untrack(|| player.mode()) != LessonMode::Idle {
+            player.jump(url_step);
+        }
+    });
+}
+
+/// Lets the menu add the current moment to My scenes while `location` is a lesson. A menu can stay open after the
+/// lesson is gone, so call this from the Learn page.
+pub fn offer_scenes(player: LessonPlayer, location: Memo<LearnPage>) {
+    let slot = Overlays::from_context().lesson_caption;
+    let caption = Callback::new(move |()| player.text_of_moment());
+    Effect::new(move |_| {
+        let is_lesson = location.with(|page| matches!(page, LearnPage::Lesson(_)));
+        slot.set_value((is_lesson && player.has_steps()).then_some(caption));
+    });
+}
+
+/// Saves the step that the learner is at, and marks the lesson as finished at its last step.
+fn save_progress(player: LessonPlayer, route: RwSignal<LearnRoute>, id: &str) {
+    let (page, key) = (LearnPage::Lesson(id.to_owned()), lesson_key(id));
+    Effect::new(move |_| {
+        let step = player.step();
+        let step_count = player.step_count();
+        // The player is reset or belongs to another page while the learner navigates away.
+        if step_count == 0 || route.with_untracked(|route| route.page != page) {
+            return;
+        }
+        storage::update(|progress, now| {
+            progress.record_position(&key, player.step_numbers().number(step), now);
+            if step + 1 == step_count {
+                progress.record_finished(&key, now);
+            }
+        });
+    });
+}
