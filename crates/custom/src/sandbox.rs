@@ -24,7 +24,6 @@ static SANDBOX: OnceLock<Sandbox> = OnceLock::new();
 /// Sets the engine that runs all scripts. Only the first call has an effect.
 pub fn install(sandbox: Sandbox) {
     SANDBOX.get_or_init(|| sandbox);
-    conclave_formats::link::enable_code_compression();
 }
 
 pub(crate) fn installed() -> Option<Sandbox> {

@@ -2,7 +2,7 @@
 
 use conclave_engine::scenarios::{Scenario, normalize_name, parse_target};
 use conclave_engine::sim::{ClusterLabels, MAX_SERVICE_MEMBERS, NodeSet, ProcessId, Region, Target, Topology};
-use conclave_text::{enable_labels, printable_char, t};
+use conclave_text::{printable_char, t};
 
 /// The most characters in a name. It is the limit for a DNS label, so host names and pod names fit.
 pub const MAX_NAME_CHARS: usize = 63;
@@ -60,7 +60,6 @@ impl NameChecker {
 
     /// Checks that `owner` can have `name`, and keeps the name from being used again.
     pub fn claim(&mut self, name: &str, owner: Owner) -> Result<(), LabelError> {
-        enable_labels();
         let normalized = normalize_name(name);
         if normalized.is_empty() {
             return Err(LabelError::Empty);

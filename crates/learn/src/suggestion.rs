@@ -48,10 +48,7 @@ pub fn adapt_for_store(fault: Fault) -> Fault {
 /// time when partitioned, so that only a pause causes stale writes.
 pub const PAUSE_ONLY_HINT: &str = "algorithm.only_a_pause";
 
-/// Suggests the next step of the fencing demonstration, or `None` once it is complete.
-pub type StoreSuggester = fn(&Words, &dyn Simulation) -> Option<Suggestion>;
-
-pub fn suggest_next(words: &Words, sim: &dyn Simulation, store_suggester: StoreSuggester) -> Suggestion {
+pub fn suggest_next(words: &Words, sim: &dyn Simulation) -> Suggestion {
     let uses_quorum = sim.requires_majority();
     let kernel = sim.kernel();
     let nodes = || kernel.topology.nodes();
@@ -78,7 +75,7 @@ pub fn suggest_next(words: &Words, sim: &dyn Simulation, store_suggester: StoreS
         // Nothing in this run can undo the damage, not even turning fencing on.
         _ if kernel.store.stats.corrupted > 0 => Suggestion::EnableFencing,
         _ if nodes().any(|node| is_candidate(node) && !is_isolated_candidate(sim, node)) => Suggestion::Watch,
-        Some(_) if has_workload && let Some(next) = store_suggester(words, sim) => match next {
+        Some(_) if has_workload && let Some(next) = suggest_for_store(words, sim) => match next {
             // A partition shows its effect most clearly on a healthy network.
             Suggestion::Partition if has_cut_link => Suggestion::Heal,
             next => next,
@@ -123,8 +120,9 @@ fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
         || kernel.flights.iter().any(is_stale_write)
 }
 
-/// Guides the fencing demonstration: a stale leader corrupts the store, then fencing rejects its writes.
-pub fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> {
+/// Guides the fencing demonstration: a stale leader corrupts the store, then fencing rejects its writes. `None` once
+/// it is complete.
+fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> {
     let kernel = sim.kernel();
     let store = &kernel.store;
     let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;

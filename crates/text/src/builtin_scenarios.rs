@@ -1,9 +1,11 @@
 //! Titles and summaries of the built-in scenarios (`locales/*/scenarios.ftl`).
 
 use crate::catalog::{self, Message};
-use crate::label_support::enable_labels;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
+
+/// Also listed in `scripts/build/chunk-catalogs.mjs`, which checks that every chunk loads the messages that it uses.
+const MESSAGE_PREFIX: &str = "scenario-";
 
 /// The title and summary of the built-in scenario with this id.
 pub fn title_and_summary(id: &str) -> Option<(&'static str, &'static str)> {
@@ -16,8 +18,7 @@ pub fn builtin_caption(id: &str, index: usize) -> Option<&'static str> {
 }
 
 fn text(id: &str, part: &str) -> Option<&'static str> {
-    // Not `format!`: the linker merges format strings into the first load, which hides this prefix from the catalog check.
-    catalog::find(&["scenario-", id, "-", part].concat()).map(Message::text)
+    catalog::find(&format!("{MESSAGE_PREFIX}{id}-{part}")).map(Message::text)
 }
 
 /// A built-in scenario with its title, summary and captions filled in.
@@ -28,9 +29,6 @@ pub fn localized_scenario(builtin: &BuiltinScenario) -> Scenario {
     }
     for (index, caption) in scenario.captions.iter_mut().enumerate() {
         caption.text = builtin_caption(builtin.id, index).unwrap_or_default().into();
-    }
-    if !scenario.labels.nodes.is_empty() {
-        enable_labels();
     }
     scenario
 }

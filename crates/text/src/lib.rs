@@ -14,7 +14,6 @@ mod formatting;
 mod glossary;
 pub mod headline;
 pub mod inspector;
-mod label_support;
 mod lookup;
 pub mod message_trace;
 pub mod messages;
@@ -39,7 +38,6 @@ pub use formatting::{
     format_percent,
 };
 pub use glossary::{Entry, Glossary};
-pub use label_support::enable_labels;
 pub use lookup::{Words, fallback_name, fill_template, sentence_case};
 pub use names::{Names, with_names};
 pub use rule_text::RuleText;

@@ -3,7 +3,6 @@
 //! Catalogs and code always write the default names. Functions that describe a simulation replace them as their last
 //! step, so machine-readable output can use the same text without names.
 
-use crate::label_support::{enable_labels, label_support};
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::sim::{ProcessId, Simulation};
@@ -22,10 +21,6 @@ pub fn with_names(sim: &dyn Simulation, text: impl Into<String>) -> String {
 
 impl Names {
     pub fn from_sim(sim: &dyn Simulation) -> Names {
-        label_support().map(|support| (support.collect_names)(sim)).unwrap_or_default()
-    }
-
-    pub(crate) fn collect(sim: &dyn Simulation) -> Names {
         let (labels, topology) = (&sim.kernel().labels, sim.kernel().topology);
         let mut names = Names::default();
         for process in topology.all() {
@@ -47,7 +42,6 @@ impl Names {
 
     /// Gives `process` a name, for a cluster that is not simulated.
     pub fn insert(&mut self, process: ProcessId, name: &str) {
-        enable_labels();
         self.add(process.to_string(), name);
     }
 
@@ -72,14 +66,10 @@ impl Names {
     /// twice is harmless.
     pub fn apply(&self, text: impl Into<String>) -> String {
         let text = text.into();
-        match label_support() {
-            Some(support) if !self.replacements.is_empty() => (support.replace_names)(self, &text),
-            _ => text,
+        if self.replacements.is_empty() {
+            return text;
         }
-    }
-
-    pub(crate) fn replace(&self, text: &str) -> String {
-        let (mut out, mut rest, mut is_in_word) = (String::new(), text, false);
+        let (mut out, mut rest, mut is_in_word) = (String::new(), text.as_str(), false);
         while let Some(first) = rest.chars().next() {
             let found = if is_in_word { None } else { self.longest_match(rest) };
             let (length, replacement) = found.unwrap_or((first.len_utf8(), &rest[..first.len_utf8()]));

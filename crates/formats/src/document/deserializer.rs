@@ -36,7 +36,7 @@ pub fn deserialize_value<'de, S: DeserializeSeed<'de>>(
         .map_err(|error| state.report_and_skip(input, error))
 }
 
-/// Helpers for reading lists and objects. They aren't generic over the visitor, so they are compiled only once.
+/// Helpers for reading lists and objects.
 impl<'de, 'n, 'p> JsonDeserializer<'de, 'n, 'p> {
     fn list_access(self) -> Result<ListAccess<'de, 'n, 'p>> {
         match &self.input.json.value {
@@ -152,7 +152,6 @@ struct ListAccess<'de, 'n, 'p> {
 impl<'de> ListAccess<'de, '_, '_> {
     /// The next list item that hasn't already failed, and its line. Not inlined, so that all element types share one
     /// copy.
-    #[inline(never)]
     fn next_item(&mut self) -> Option<(Located<'de>, u32)> {
         let state = &*self.parent.state;
         let (index, json) = self.items.find(|(_, json)| !state.is_skipped(json))?;
@@ -180,7 +179,6 @@ struct ObjectAccess<'de, 'n, 'p> {
 }
 
 impl<'de> ObjectAccess<'de, '_, '_> {
-    #[inline(never)]
     fn next_key(&mut self) -> Option<&'de str> {
         let (state, is_struct) = (&*self.parent.state, self.is_struct);
         let is_present = |json: &Json| !(state.is_skipped(json) || is_struct && json.value == Value::Null);
@@ -192,7 +190,6 @@ impl<'de> ObjectAccess<'de, '_, '_> {
     }
 
     /// The value of the current field and the line of its name.
-    #[inline(never)]
     fn current_value(&self) -> (Located<'de>, u32) {
         match self.current {
             Some(member) => (self.parent.input.member(member), member.line),

@@ -7,30 +7,14 @@ use conclave_engine::scenarios::custom_code::{CodeError, MAX_CODE_BYTES};
 use conclave_text::t;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_slice_iter_to_slice;
-use std::sync::OnceLock;
 
 /// Leaves room for the block headers of code that doesn't compress.
 const MAX_DEFLATED_BYTES: usize = MAX_CODE_BYTES + 1024;
-
-type Compressor = fn(&[u8]) -> Vec<u8>;
-
-static COMPRESSOR: OnceLock<Compressor> = OnceLock::new();
-
-/// Makes links compress their code. Installing a JavaScript sandbox calls this, so that pages without custom code don't
-/// download the compressor.
-pub fn enable_code_compression() {
-    COMPRESSOR.get_or_init(|| |bytes| compress_to_vec(bytes, 9));
-}
+const COMPRESSION_LEVEL: u8 = 9;
 
 pub fn write_code(code: &str, encoder: &mut Encoder) {
     encoder.write_varint(code.len() as u64);
-    encoder.write_bytes(&COMPRESSOR.get().copied().unwrap_or(stored_block)(code.as_bytes()));
-}
-
-/// A DEFLATE stream of one uncompressed block.
-fn stored_block(bytes: &[u8]) -> Vec<u8> {
-    let length = bytes.len() as u16;
-    [&[1][..], &length.to_le_bytes(), &(!length).to_le_bytes(), bytes].concat()
+    encoder.write_bytes(&compress_to_vec(code.as_bytes(), COMPRESSION_LEVEL));
 }
 
 /// Reads the code without evaluating it. Inflating stops at the declared length, which is checked first.
@@ -68,7 +52,7 @@ mod tests {
     fn compressed_and_stored_code_round_trips() {
         for code in ["x", "// grüß\r\n", &"ab".repeat(MAX_CODE_BYTES / 2)] {
             assert_eq!(read(code.len(), &compress_to_vec(code.as_bytes(), 9)), Some(code));
-            assert_eq!(read(code.len(), &stored_block(code.as_bytes())), Some(code));
+            assert_eq!(read(code.len(), &compress_to_vec(code.as_bytes(), 0)), Some(code));
         }
     }
 
@@ -79,7 +63,7 @@ mod tests {
         assert_eq!(read(100, &spaces(10 << 20)), None);
         assert_eq!(read(100, &spaces(99)), None);
         assert_eq!(read(0, &spaces(0)), None);
-        assert_eq!(read(1, &stored_block(b"\xff")), None);
-        assert_eq!(read(3, &stored_block(b"abc")[..7]), None);
+        assert_eq!(read(1, &compress_to_vec(b"\xff", 0)), None);
+        assert_eq!(read(3, &compress_to_vec(b"abc", 0)[..7]), None);
     }
 }

@@ -14,8 +14,6 @@ mod figure;
 mod scenario;
 mod values;
 
-pub use code::enable_code_compression;
-
 use crate::figure_rules::check_figure;
 use crate::name_rules::check_labels;
 use crate::url::Url;

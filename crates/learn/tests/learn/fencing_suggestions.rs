@@ -9,7 +9,7 @@ use conclave_engine::sim::{
 };
 use conclave_formats::{CLUSTER_SIZES, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
-use conclave_learn::suggestion::{Suggestion, adapt_for_store, suggest_for_store, suggest_next};
+use conclave_learn::suggestion::{Suggestion, adapt_for_store, suggest_next};
 use conclave_text::Words;
 
 /// How often the web app polls for the next suggestion.
@@ -25,7 +25,7 @@ struct User {
 impl User {
     fn suggestion(&self) -> Suggestion {
         let algorithm = self.player.recording().scenario.algorithm;
-        suggest_next(&Words::for_algorithm(algorithm.id()), self.player.sim(), suggest_for_store)
+        suggest_next(&Words::for_algorithm(algorithm.id()), self.player.sim())
     }
 
     /// Advances the run until an action is suggested or `MAX_WAIT` elapses.

@@ -6,7 +6,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, FencingMode, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, Status, Target};
 use conclave_formats::{CLUSTER_SIZES, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
-use conclave_learn::suggestion::{Suggestion, adapt_for_store, is_partitioned, suggest_for_store, suggest_next};
+use conclave_learn::suggestion::{Suggestion, adapt_for_store, is_partitioned, suggest_next};
 use conclave_text::Words;
 
 fn start(setup: &Setup) -> Player {
@@ -26,7 +26,7 @@ fn wait_for_suggestion(player: &mut Player) -> Suggestion {
     let words = Words::for_algorithm(player.recording().scenario.algorithm.id());
     let mut suggestions = (0..1_000).map(|_| {
         player.advance(30 * MILLISECOND);
-        suggest_next(&words, player.sim(), suggest_for_store)
+        suggest_next(&words, player.sim())
     });
     suggestions.find(|&suggestion| suggestion != Suggestion::Watch).unwrap_or(Suggestion::Watch)
 }

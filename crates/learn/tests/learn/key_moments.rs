@@ -12,7 +12,7 @@ use conclave_formats::counterexample::builtin_example;
 use conclave_formats::report::CounterexampleReport;
 use conclave_learn::fencing_replay::{FencingChange, FencingReplay};
 use conclave_learn::stale_write::advance_to_next_write;
-use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, suggest_for_store, suggest_next};
+use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, suggest_next};
 use conclave_render::story::SPEEDS;
 use conclave_render::story::{ElectionPacer, Hold};
 use conclave_text::Words;
@@ -57,7 +57,7 @@ impl Viewer {
     }
 
     fn suggestion(&self) -> Suggestion {
-        suggest_next(&self.words, self.player.sim(), suggest_for_store)
+        suggest_next(&self.words, self.player.sim())
     }
 
     /// Follows each hint after reading it for `reading_time`, until playback stops.

@@ -7,7 +7,7 @@ use conclave_engine::sim::{Fault, MILLISECOND, ProcessId, SECOND, Simulation, Ta
 use conclave_formats::Setup;
 use conclave_formats::proposals::{ValueError, parse_value};
 use conclave_learn::story::next_change;
-use conclave_learn::suggestion::{Suggestion, suggest_for_store, suggest_next};
+use conclave_learn::suggestion::{Suggestion, suggest_next};
 use conclave_text::headline::headline;
 use conclave_text::why::{Question, explain, node_questions};
 use conclave_text::{Words, describe_event};
@@ -113,7 +113,7 @@ fn the_hint_offers_a_duel_unless_one_is_under_way() {
     let (words, mut player) = (Words::for_scenario(&setup.scenario), Player::new(setup.recording()).expect("a run"));
     let suggestions = [0, 50 * MILLISECOND, 5 * SECOND].map(|time| {
         player.advance(time);
-        suggest_next(&words, player.sim(), suggest_for_store)
+        suggest_next(&words, player.sim())
     });
     assert_eq!(suggestions, [Suggestion::Duel, Suggestion::Watch, Suggestion::Duel]);
 }

@@ -8,10 +8,7 @@ use super::svg_document::{ExportContext, FOOTER_HEIGHT_PX, render_document};
 use crate::model::{escape_xml, fmt_num, format_ms, render_text};
 use crate::picture::Font;
 use crate::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
-use crate::timeline::{
-    Anchor, CLIENT_LANE, Color, DisplayList, Paint, Path, Shape, Text, TimelineScene, draw_timeline,
-    register_client_lane,
-};
+use crate::timeline::{Anchor, Color, DisplayList, Paint, Path, Shape, Text, TimelineScene, draw_timeline};
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::{END_OF_TIME, Micros};
 use conclave_text::headline::headline;
@@ -37,7 +34,6 @@ pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportC
     }
     let player = replay_until(recording, SeekTarget::At(span.to))?;
     let sim = player.sim();
-    register_client_lane(CLIENT_LANE);
     let mut lanes = lanes_for(sim);
     if player.timeline().clients.count() > 0 {
         lanes.push(Lane::Clients);

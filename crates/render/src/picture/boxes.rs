@@ -12,6 +12,8 @@ use conclave_engine::sim::Micros;
 /// Which boxes a picture can draw. The space of the cards is reserved either way.
 ///
 /// Only code that names one of the constants links its drawing code, so the web app can keep it out of its first load.
+/// With gzip, that saves about 23 KiB for the cards and 35 KiB for the board. The value has the same effect in every
+/// build: a picture without it draws no such box.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Boxes {
     cards: Option<Renderers>,

@@ -1,6 +1,5 @@
 //! Draws client requests as bars from invocation to response, and highlights stale reads.
 
-use super::client_lane_registry::ClientLaneRenderer;
 use super::display_list::{Color, DisplayList, PathBuilder, Text};
 use super::draw::TimelineScene;
 use super::hit_test::Hit;
@@ -13,8 +12,6 @@ use conclave_text::{describe_event, describe_stale_read, read_value, t};
 const MAX_ROWS: usize = 3;
 /// The minimum width of a client request's bar. Narrower bars are hard to see and to click.
 const MIN_BAR_WIDTH_PX: f64 = 4.0;
-
-pub const CLIENT_LANE: ClientLaneRenderer = ClientLaneRenderer { draw, hit_test, describe };
 
 struct RequestBar<'a> {
     id: RequestId,
@@ -49,7 +46,7 @@ fn layout_bars<'a>(scene: &TimelineScene<'a>) -> (Vec<RequestBar<'a>>, usize) {
     (bars, row_ends.len().max(1))
 }
 
-fn draw(scene: &TimelineScene<'_>, y: f64, list: &mut DisplayList) {
+pub(super) fn draw(scene: &TimelineScene<'_>, y: f64, list: &mut DisplayList) {
     let layout = scene.layout;
     let (bars, rows) = layout_bars(scene);
     let stale = scene.index.stale_reads();
@@ -93,7 +90,7 @@ fn request_label(request: &ClientRequest) -> String {
     read_value(request).map_or_else(|| t!("timeline-read").into(), |value| t!("timeline-read-value", value))
 }
 
-fn hit_test(scene: &TimelineScene<'_>, x: f64) -> Option<Hit> {
+pub(super) fn hit_test(scene: &TimelineScene<'_>, x: f64) -> Option<Hit> {
     let (bars, _) = layout_bars(scene);
     let candidates = bars.into_iter().filter(|bar| bar.from - 2.0 <= x && x <= bar.until + 2.0);
     // Prefer a stale read, and then the shortest bar.
@@ -106,7 +103,7 @@ fn hit_test(scene: &TimelineScene<'_>, x: f64) -> Option<Hit> {
     Some(Hit { event: bar.request.completed.unwrap_or(bar.request.invoked).1, message: None })
 }
 
-fn describe(scene: &TimelineScene<'_>, hit: &Hit) -> Option<String> {
+pub(super) fn describe(scene: &TimelineScene<'_>, hit: &Hit) -> Option<String> {
     let clients = &scene.index.clients;
     let is_hit = |request: &ClientRequest| request.completed.unwrap_or(request.invoked).1 == hit.event;
     let (id, _) = clients.all().find(|(_, request)| is_hit(request))?;

@@ -213,7 +213,7 @@ impl PathBuilder {
         self.number(y);
     }
 
-    /// Appends a number using integer arithmetic, because float formatting is slow and bloats the binary.
+    /// Appends a number using integer arithmetic, because float formatting is slow.
     fn number(&mut self, number: f64) {
         let tenths = (number * 10.0 + if number < 0.0 { -0.5 } else { 0.5 }) as i64;
         self.0.push(if tenths < 0 { '-' } else { ' ' });

@@ -1,6 +1,6 @@
 //! Finds the marker, message or client request under the pointer.
 
-use super::client_lane_registry::client_lane_renderer;
+use super::client_lane;
 use super::draw::TimelineScene;
 use super::layout::Lane;
 use super::markers::{marker_label, visible_markers};
@@ -40,8 +40,8 @@ pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
         return hit_marker(scene, (x, y));
     }
     let row = ((y - layout.top()) / layout.lane_height()) as usize;
-    if let Some(renderer) = client_lane_renderer().filter(|_| layout.lanes.get(row) == Some(&Lane::Clients)) {
-        return (renderer.hit_test)(scene, x);
+    if layout.lanes.get(row) == Some(&Lane::Clients) {
+        return client_lane::hit_test(scene, x);
     }
     if x < layout.gutter() || !messages::shows_arrows(scene) {
         return None;
@@ -61,7 +61,7 @@ pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
 /// Describes the event or message under the pointer in one sentence.
 pub fn describe_hit(scene: &TimelineScene<'_>, hit: &Hit) -> String {
     if hit.message.is_none() {
-        if let Some(text) = client_lane_renderer().and_then(|renderer| (renderer.describe)(scene, hit)) {
+        if let Some(text) = client_lane::describe(scene, hit) {
             return with_names(scene.sim, text);
         }
         if let Some(text) = describe_marker(scene, hit) {

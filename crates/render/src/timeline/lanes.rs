@@ -1,7 +1,7 @@
 //! Draws each process's state along its lane: a thin line for a follower, colored dashes for a candidate, a colored bar
 //! for a leader, hatching while paused, and dots while down.
 
-use super::client_lane_registry::client_lane_renderer;
+use super::client_lane;
 use super::display_list::{Color, DisplayList, PathBuilder, Text};
 use super::draw::TimelineScene;
 use super::lane_source::LaneSource;
@@ -87,11 +87,7 @@ pub(super) fn draw_all_lanes(scene: &TimelineScene<'_>, list: &mut DisplayList) 
                 list.fill(Color::Paper, band);
                 add_server_line(scene, topology.slot(ProcessId::Store), y, &mut paths);
             }
-            Lane::Clients => {
-                if let Some(renderer) = client_lane_renderer() {
-                    (renderer.draw)(scene, y, list);
-                }
-            }
+            Lane::Clients => client_lane::draw(scene, y, list),
         }
     }
     paths.flush(list)

@@ -4,7 +4,6 @@
 
 mod auto_zoom;
 mod client_lane;
-mod client_lane_registry;
 mod display_list;
 mod draw;
 pub mod hit_test;
@@ -16,8 +15,6 @@ mod messages;
 
 pub use crate::anchor::Anchor;
 pub use auto_zoom::AutoZoom;
-pub use client_lane::CLIENT_LANE;
-pub use client_lane_registry::{client_lane_renderer, register_client_lane};
 pub(crate) use display_list::Path;
 pub use display_list::{Color, DisplayList, Paint, Shape, Text};
 pub use draw::{TimelineScene, draw_lanes_only, draw_overview, draw_timeline};

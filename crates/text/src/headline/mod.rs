@@ -4,14 +4,13 @@ mod elections;
 mod faults;
 pub mod notes;
 mod refusals;
-pub(crate) mod regions;
+mod regions;
 mod store;
 
 pub use regions::describe_region_failures;
 
 use crate::event_text::numbered_argument;
 use crate::formatting::{format_duration, format_nodes, spell_count};
-use crate::label_support::label_support;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
 use crate::narrators::win_reason;
@@ -62,10 +61,9 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         .or_else(|| cluster.conceded_election())
         .unwrap_or_else(|| cluster.no_leader());
     if result.severity < Severity::Corruption
-        && let Some(support) = label_support()
-        && let Some(mut failures) = (support.describe_failures)(sim, !reports_no_quorum)
+        && let Some(mut failures) = regions::describe_failures(sim, !reports_no_quorum)
     {
-        append_sentence(&mut failures, &(support.describe_write_latency)(sim));
+        append_sentence(&mut failures, &regions::describe_write_latency(sim));
         append_sentence(&mut failures, &result.details);
         result.details = failures;
     }

@@ -6,7 +6,6 @@ use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
 use crate::ui::browser::storage::{saved_work, storage_key};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::custom_code::{CodeError, MAX_CODE_BYTES};
-use conclave_formats::link::enable_code_compression;
 use conclave_text::t;
 use std::cell::RefCell;
 
@@ -50,7 +49,6 @@ pub async fn load_own(code: &str) -> Result<Algorithm, NotLoaded> {
     if let Some((_, error)) = LAST_FAILURE.with_borrow(Clone::clone).filter(|(failed, _)| *failed == algorithm) {
         return Err(error);
     }
-    enable_code_compression();
     remember(code);
     match sandbox::load_script(algorithm).await? {
         Ok(()) => Ok(algorithm),

@@ -1,18 +1,13 @@
-//! Suggestions and hints about the store, registered when the store chunk loads.
+//! The hints of the fencing demonstration.
 
 use super::switch::offered_replay;
 use crate::ui::session::Session;
-use crate::ui::session::suggestion::register_store_guide;
 use conclave_engine::sim::FencingMode;
 use conclave_learn::fencing_replay::FencingChange;
-use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, suggest_for_store};
+use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion};
 use conclave_text::t;
 
-pub fn register_store_hints(session: Session) {
-    register_store_guide(session, (suggest_for_store, hint_text));
-}
-
-fn hint_text(session: Session, suggestion: Suggestion) -> &'static str {
+pub fn store_hint(session: Session, suggestion: Suggestion) -> &'static str {
     match suggestion {
         Suggestion::Pause => session.words().find(PAUSE_ONLY_HINT).unwrap_or(t!("controls-try-pause")),
         Suggestion::Resume => t!("store-hint-resume"),

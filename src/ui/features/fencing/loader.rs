@@ -1,7 +1,6 @@
 //! The entry points to the store's code, which loads when a run first has a store or the Fencing tab opens.
 
 use super::fencing_tab::FencingTab;
-use super::hints::register_store_hints;
 use super::ledger::{Ledger, ReplayButton, use_ledger_model};
 use super::workload_picker::start_with_workload;
 use crate::ui::browser::loading::chunk_macro::chunk;
@@ -40,14 +39,11 @@ pub fn LazyFencingTab(
 
 chunk! { store:
     fn load_replay_button(session: Session) -> ViewFn {
-        ViewFn::from(move || {
-            register_store_hints(session);
-            view! { <ReplayButton session/> }
-        })
+        ViewFn::from(move || view! { <ReplayButton session/> })
     }
 }
 
-/// The hint's offer to replay the run with different fencing. Loading it also supplies the hints about the store.
+/// The hint's offer to replay the run with different fencing.
 #[component]
 pub fn LazyReplayButton(session: Session) -> impl IntoView {
     view! { <Lazy when=Signal::derive(move || has_workload(session)) load=move || load_replay_button(session)/> }
@@ -59,9 +55,9 @@ chunk! { store:
     }
 }
 
-/// A button that shows the ledger in place of the picture.
+/// A button that shows the ledger in place of the picture, for embeds, which have no side panel.
 #[component]
-fn LedgerToggle(session: Session) -> impl IntoView {
+pub fn LedgerToggle(session: Session) -> impl IntoView {
     let is_open = RwSignal::new(false);
     view! {
         <button class="linkish ledger-toggle" aria-expanded=move || is_open.get().to_string() on:click=move |_| is_open.set(!is_open.get())>
@@ -69,22 +65,6 @@ fn LedgerToggle(session: Session) -> impl IntoView {
         </button>
         {move || is_open.get().then(|| view! { <div class="ledger-room"><Lazy load=move || load_ledger(session)/></div> })}
     }
-}
-
-chunk! { store_hints:
-    fn load_ledger_toggle(session: Session, shows_store: bool) -> ViewFn {
-        ViewFn::from(move || {
-            register_store_hints(session);
-            view! { <Show when=move || shows_store && has_workload(session)><LedgerToggle session/></Show> }
-        })
-    }
-}
-
-/// The button that opens the ledger in an embed, which has no side panel. Loading it also supplies the suggestions
-/// about the store.
-#[component]
-pub fn LazyLedgerToggle(session: Session, shows_store: bool) -> impl IntoView {
-    view! { <Lazy when=Signal::derive(move || has_workload(session)) load=move || load_ledger_toggle(session, shows_store)/> }
 }
 
 chunk! { store:

@@ -1,11 +1,9 @@
 //! Collects the files in chosen or dropped folders, with their relative paths.
-//!
-//! The File and Directory Entries API is called dynamically, because its bindings would add JavaScript to the first load.
 
-use js_sys::{Array, Function, Promise, Reflect};
+use js_sys::{Array, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{DataTransfer, File};
+use web_sys::{DataTransfer, File, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 
 /// A file and the name to show for it, which includes its folders. Members' logs often differ only in their folder.
 pub struct NamedFile {
@@ -15,23 +13,19 @@ pub struct NamedFile {
 
 impl From<File> for NamedFile {
     fn from(file: File) -> NamedFile {
-        let path = property(&file, "webkitRelativePath").as_string().filter(|path| !path.is_empty());
+        // web-sys has no binding for this property.
+        let path = Reflect::get(&file, &"webkitRelativePath".into()).ok();
+        let path = path.and_then(|path| path.as_string()).filter(|path| !path.is_empty());
         NamedFile { name: path.unwrap_or_else(|| file.name()), file }
     }
 }
 
 /// The dropped files and folders, if at least one is a folder. Browsers provide them only during the `drop` event.
 pub fn dropped_folders(transfer: &DataTransfer) -> Option<Array> {
-    let items = Some(property(transfer, "items")).filter(JsValue::is_object)?;
-    let (entries, mut has_folder) = (Array::new(), false);
-    for item in Array::from(&items) {
-        let entry = property(&item, "webkitGetAsEntry").unchecked_into::<Function>().call0(&item).ok()?;
-        if entry.is_object() {
-            has_folder |= is_folder(&entry);
-            entries.push(&entry);
-        }
-    }
-    has_folder.then_some(entries)
+    let items = transfer.items();
+    let entries: Vec<FileSystemEntry> =
+        (0..items.length()).filter_map(|index| items.get(index)?.webkit_get_as_entry().ok()?).collect();
+    entries.iter().any(FileSystemEntry::is_directory).then(|| entries.iter().collect())
 }
 
 /// Lists every file in `entries` and their subfolders, sorted by path.
@@ -41,12 +35,15 @@ pub fn dropped_folders(transfer: &DataTransfer) -> Option<Array> {
 pub async fn list_files(entries: &Array) -> Result<Vec<NamedFile>, UnreadableFile> {
     let (mut entries, mut files) = (entries.to_vec(), Vec::new());
     while let Some(entry) = entries.pop() {
-        let name = property(&entry, "fullPath").as_string().unwrap_or_default().trim_start_matches('/').to_owned();
+        let entry: FileSystemEntry = entry.unchecked_into();
+        let name = entry.full_path().trim_start_matches('/').to_owned();
         let unreadable = |_| UnreadableFile(name.clone());
-        if is_folder(&entry) {
-            entries.extend(read_folder(&entry).await.map_err(unreadable)?);
+        if entry.is_directory() {
+            entries.extend(read_folder(entry.unchecked_ref()).await.map_err(unreadable)?);
         } else {
-            let file = call_with_callbacks(&entry, "file").await.map_err(unreadable)?;
+            let entry: FileSystemFileEntry = entry.unchecked_into();
+            let file = Promise::new(&mut |resolve, reject| entry.file_with_callback_and_callback(&resolve, &reject));
+            let file = JsFuture::from(file).await.map_err(unreadable)?;
             files.push(NamedFile { name, file: file.unchecked_into() });
         }
     }
@@ -57,37 +54,20 @@ pub async fn list_files(entries: &Array) -> Result<Vec<NamedFile>, UnreadableFil
 /// The name of a file or folder that the browser failed to read.
 pub struct UnreadableFile(pub String);
 
-async fn read_folder(folder: &JsValue) -> Result<Vec<JsValue>, JsValue> {
-    let reader = call(folder, "createReader", &[])?;
+async fn read_folder(folder: &FileSystemDirectoryEntry) -> Result<Vec<JsValue>, JsValue> {
+    let reader = folder.create_reader();
     let mut entries = Vec::new();
     // A reader returns a limited batch per call, and an empty one at the end.
     loop {
-        let batch: Array = call_with_callbacks(&reader, "readEntries").await?.unchecked_into();
+        let batch = Promise::new(&mut |resolve, reject| {
+            if let Err(error) = reader.read_entries_with_callback_and_callback(&resolve, &reject) {
+                let _ = reject.call1(&JsValue::NULL, &error);
+            }
+        });
+        let batch: Array = JsFuture::from(batch).await?.unchecked_into();
         if batch.length() == 0 {
             return Ok(entries);
         }
         entries.extend(batch);
     }
-}
-
-fn is_folder(entry: &JsValue) -> bool {
-    property(entry, "isDirectory").is_truthy()
-}
-
-fn property(object: &JsValue, name: &str) -> JsValue {
-    Reflect::get(object, &name.into()).unwrap_or(JsValue::UNDEFINED)
-}
-
-fn call(object: &JsValue, method: &str, arguments: &[&JsValue]) -> Result<JsValue, JsValue> {
-    property(object, method).dyn_into::<Function>()?.apply(object, &arguments.iter().collect())
-}
-
-/// Calls a method that takes a success callback and an error callback, and waits for either.
-async fn call_with_callbacks(object: &JsValue, method: &str) -> Result<JsValue, JsValue> {
-    let promise = Promise::new(&mut |resolve, reject| {
-        if let Err(error) = call(object, method, &[&resolve, &reject]) {
-            let _ = reject.call1(&JsValue::NULL, &error);
-        }
-    });
-    JsFuture::from(promise).await
 }

@@ -1,7 +1,6 @@
 //! The timeline: a canvas that acts as a seek slider, and a slim scrubber for narrow screens and small embeds.
 
 use super::canvas::{Palette, drawing_surface, paint};
-use super::client_lane::LazyClientLane;
 use super::viewport::{ActivePointer, PaintKey, Press, Viewport};
 use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::preferences::Preferences;
@@ -291,10 +290,6 @@ fn Diagram(session: Session, viewport: Viewport, contents: Contents) -> impl Int
         let class = if x > width / 2.0 { "diagram-tooltip left" } else { "diagram-tooltip" };
         view! { <div class=class style=format!("left:{}px", x.min(width - 40.0) as i32)>{text}</div> }
     };
-    let is_visible = Signal::derive(move || {
-        revision.track();
-        viewport.with_value(|viewport| viewport.size.0 > 40.0)
-    });
     view! {
         <div
             node_ref=slider
@@ -338,7 +333,6 @@ fn Diagram(session: Session, viewport: Viewport, contents: Contents) -> impl Int
                     "+"
                 </button>
             </div>
-            <LazyClientLane session is_visible/>
         })}
     }
 }

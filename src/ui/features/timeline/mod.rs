@@ -2,7 +2,6 @@
 //! playback slider, which the user can drag, zoom and click.
 
 mod canvas;
-mod client_lane;
 mod diagram;
 mod diagram_tools;
 pub mod timeline_bar;

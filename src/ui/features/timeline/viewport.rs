@@ -7,7 +7,7 @@ use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_render::story::SPEEDS;
 use conclave_render::timeline::hit_test::Hit;
 use conclave_render::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
-use conclave_render::timeline::{AutoZoom, TimelineScene, client_lane_renderer};
+use conclave_render::timeline::{AutoZoom, TimelineScene};
 use leptos::prelude::*;
 use web_sys::HtmlCanvasElement;
 
@@ -118,7 +118,7 @@ impl Viewport {
 
     pub fn layout(&self, session: Session) -> TimelineLayout {
         let mut lanes = session.with_sim(lanes_for);
-        if !self.slim && client_lane_renderer().is_some() && session.has_client_requests() {
+        if !self.slim && session.has_client_requests() {
             lanes.push(Lane::Clients);
         }
         let ((width, height), rem) = (self.size, self.palette.rem);

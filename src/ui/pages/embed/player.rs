@@ -8,7 +8,7 @@ use crate::ui::browser::host_messages::post_height;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
-use crate::ui::features::fencing::loader::LazyLedgerToggle;
+use crate::ui::features::fencing::loader::{LedgerToggle, has_workload};
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::playback::clock::Clock;
@@ -133,7 +133,7 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
                     </div>
                 })}
                 <SessionStage session signals mode=StageMode::from_locked(locked)>
-                    <LazyLedgerToggle session shows_store=show_store/>
+                    <Show when=move || show_store && has_workload(session)><LedgerToggle session/></Show>
                     {pace_indicator}
                 </SessionStage>
             </main>

@@ -4,7 +4,7 @@ use crate::ui::browser::downloads::svg_data_url;
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use conclave_raster::{Clip, GifEncoder, PixelSize};
 use conclave_render::export::ExportContext;
-use js_sys::{Array, Function, JSON, Promise, Reflect, Uint8Array};
+use js_sys::{Array, JSON, Promise, Uint8Array};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -71,13 +71,9 @@ fn readable_canvas(size: PixelSize) -> Result<CanvasRenderingContext2d, JsValue>
     if pixels.chunks(4).all(is_black) { Ok(context) } else { Err(JsValue::NULL) }
 }
 
-/// The pixels in the canvas's top left corner, four bytes each. The call is dynamic, because bindings for `ImageData`
-/// would add JavaScript to the first load.
+/// The pixels in the canvas's top left corner, four bytes each.
 fn read_pixels(canvas: &CanvasRenderingContext2d, size: PixelSize) -> Result<Vec<u8>, JsValue> {
-    let get_image_data: Function = Reflect::get(canvas, &"getImageData".into())?.unchecked_into();
-    let area: Array = [0, 0, size.width, size.height].into_iter().map(JsValue::from).collect();
-    let image_data = get_image_data.apply(canvas, &area)?;
-    Ok(Uint8Array::new(&Reflect::get(&image_data, &"data".into())?).to_vec())
+    Ok(canvas.get_image_data(0.0, 0.0, size.width.into(), size.height.into())?.data().0)
 }
 
 async fn load_image(svg: &str) -> Result<HtmlImageElement, JsValue> {
