@@ -64,6 +64,7 @@ error-expected-integer = muss eine ganze Zahl { $range } sein
 # These two are inserted as $range above.
 error-range-minimum = ab { $min }
 error-range-between = von { $min } bis { $max }
+error-nonzero-too-short = muss 0s oder mindestens { $min } betragen
 error-out-of-bounds = muss zwischen { $min } und { $max } liegen
 error-out-of-range = liegt außerhalb des gültigen Bereichs
 error-expected-pair = muss eine Liste mit zwei Werten sein

@@ -64,6 +64,7 @@ error-expected-integer = must be an integer { $range }
 # These two are inserted as $range above.
 error-range-minimum = greater than or equal to { $min }
 error-range-between = from { $min } to { $max }
+error-nonzero-too-short = must be 0s or at least { $min }
 error-out-of-bounds = must be between { $min } and { $max }
 error-out-of-range = is out of range
 error-expected-pair = must be a list of two values

@@ -3,6 +3,7 @@
 use conclave_engine::scenarios::{Scenario, normalize_name, parse_target};
 use conclave_engine::sim::{ClusterLabels, MAX_SERVICE_MEMBERS, NodeSet, ProcessId, Region, Target, Topology};
 use conclave_text::{printable_char, t};
+use unicode_normalization::UnicodeNormalization;
 
 /// The most characters in a name. It is the limit for a DNS label, so host names and pod names fit.
 pub const MAX_NAME_CHARS: usize = 63;
@@ -33,6 +34,16 @@ pub enum LabelError {
     TooManyMembers(u8),
 }
 
+/// The form in which the names of processes and regions are compared: `normalize_name` after Unicode normalization.
+pub(crate) fn name_key(name: &str) -> String {
+    normalize_name(&name.nfd().collect::<String>())
+}
+
+/// Whether two texts are canonically equivalent in Unicode, as a composed and a decomposed `ü` are.
+pub(crate) fn is_same_text(a: &str, b: &str) -> bool {
+    if a.is_ascii() && b.is_ascii() { a == b } else { a.nfd().eq(b.nfd()) }
+}
+
 /// The most members of the service that regions can contain.
 pub(crate) fn max_service_members(topology: Topology) -> u8 {
     if topology.servers == 1 { MAX_SERVICE_MEMBERS } else { topology.servers }
@@ -49,13 +60,15 @@ pub(crate) enum Owner {
 /// Checks a cluster's names one at a time.
 pub(crate) struct NameChecker {
     topology: Topology,
-    /// The names so far, normalized.
+    /// Names with the same key are duplicates.
+    key: fn(&str) -> String,
+    /// The keys of the names so far.
     taken: Vec<String>,
 }
 
 impl NameChecker {
     pub fn new(topology: Topology) -> NameChecker {
-        NameChecker { topology, taken: Vec::new() }
+        NameChecker { topology, key: name_key, taken: Vec::new() }
     }
 
     /// Checks that `owner` can have `name`, and keeps the name from being used again.
@@ -72,10 +85,11 @@ impl NameChecker {
         }
         let servers = if owner == Owner::Service && self.topology.servers > 1 { self.topology.servers } else { 0 };
         for name in (1..=servers).map(|number| format!("{name}-{number}")).chain([name.to_owned()]) {
-            if self.taken.contains(&normalize_name(&name)) {
+            let key = (self.key)(&name);
+            if self.taken.contains(&key) {
                 return Err(LabelError::Duplicate(name));
             }
-            self.taken.push(normalize_name(&name));
+            self.taken.push(key);
         }
         Ok(())
     }
@@ -97,7 +111,8 @@ impl NameChecker {
     }
 }
 
-/// Checks a scenario's names and regions.
+/// Checks the names and regions of an existing run. Unlike in a file or form, two names may differ only in their Unicode
+/// form, because released links may hold such names.
 ///
 /// # Errors
 /// Returns the first problem.
@@ -106,7 +121,7 @@ pub fn check_labels(scenario: &Scenario) -> Result<(), LabelError> {
     if nodes.len() > usize::from(scenario.nodes) {
         return Err(LabelError::NotANode);
     }
-    let mut checker = NameChecker::new(scenario.topology());
+    let mut checker = NameChecker { topology: scenario.topology(), key: normalize_name, taken: Vec::new() };
     let nodes = nodes.iter().zip(1..).map(|(name, number)| (name, Owner::Process(ProcessId::Node(number))));
     let others = store.iter().zip([Owner::Process(ProcessId::Store)]).chain(service.iter().zip([Owner::Service]));
     for (name, owner) in nodes.chain(others) {

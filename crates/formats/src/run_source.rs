@@ -5,6 +5,7 @@ use crate::document::{
     DocumentError, ScenarioFile, authoring_warnings, parse_document_with, scenario_file_from_json, unknown_name_message,
 };
 use crate::link::{LinkLimitError, ShareLink};
+use crate::name_rules::is_same_text;
 use crate::syntax::parser::Json;
 use crate::url::{AppRoute, LearnPage, Page, RouteError, RunSpec, Url, ViewOptions};
 use conclave_engine::playback::player::{Moment, Player};
@@ -154,8 +155,10 @@ impl RunSource {
         let Some(label) = label else { return Ok(self) };
         let Choices { mut options, .. } = self.choices().ok_or(ChoiceError::NoChoices)?;
         let labels = || options.iter().map(|(label, _)| label.as_str());
-        let exact = labels().position(|known| known == label);
-        let index = exact.or_else(|| labels().position(|known| known.to_lowercase() == label.to_lowercase()));
+        let exact =
+            labels().position(|known| known == label).or_else(|| labels().position(|known| is_same_text(known, label)));
+        let index =
+            exact.or_else(|| labels().position(|known| is_same_text(&known.to_lowercase(), &label.to_lowercase())));
         let index = index
             .ok_or_else(|| ChoiceError::Unknown { label: label.into(), known: labels().map(String::from).collect() })?;
         Ok(RunSource { warnings: self.warnings, ..options.swap_remove(index).1 })

@@ -4,7 +4,7 @@ use super::{ClusterForm, FormInput};
 use crate::Setup;
 use crate::name_rules::{LabelError, NameChecker, Owner};
 use conclave_engine::scenarios::Scenario;
-use conclave_engine::sim::{ClusterLabels, Fault, FieldKind, ProcessId, Region, SettingScope, Target};
+use conclave_engine::sim::{ClusterLabels, Fault, Field, FieldKind, ProcessId, Region, SettingScope, Target};
 use conclave_text::{format_duration, t};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,7 +45,7 @@ impl ClusterForm {
             _ => true,
         };
         let invalid = self.entries.iter().filter(|(_, entry)| entry.value.is_none() && !entry.text.trim().is_empty());
-        let problem = |input| Some(FormProblem { input, message: describe_valid_values(self.field(input)?.kind) });
+        let problem = |input| Some(FormProblem { input, message: describe_valid_values(self.field(input)?) });
         invalid.map(|(&input, _)| input).filter(|&input| is_shown(input)).filter_map(problem).collect()
     }
 
@@ -127,14 +127,14 @@ fn sentence(message: &str) -> String {
     format!("{}.", conclave_text::sentence_case(message))
 }
 
-/// Says which values a field of this kind takes.
-fn describe_valid_values(kind: FieldKind) -> String {
-    match kind {
+/// Says which values a field takes.
+fn describe_valid_values(field: &Field) -> String {
+    match field.kind {
         FieldKind::Range { low, high } => {
             t!("cluster-invalid-range", low = format_duration(low), high = format_duration(high))
         }
         FieldKind::Duration { low, high } => {
-            t!("cluster-invalid-time", low = format_duration(low), high = format_duration(high))
+            t!("cluster-invalid-time", low = format_duration(low.max(field.min_nonzero)), high = format_duration(high))
         }
         FieldKind::Count { low, high } => t!("cluster-invalid-count", low, high),
         _ => String::new(),

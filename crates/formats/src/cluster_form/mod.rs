@@ -107,7 +107,9 @@ impl ClusterForm {
 
     /// Records what the user has typed.
     pub fn set(&mut self, input: FormInput, text: &str) {
-        let value = self.field(input).and_then(|field| parse_setting_input(field.kind, text));
+        let value = self
+            .field(input)
+            .and_then(|field| parse_setting_input(field.kind, text).filter(|&value| field.accepts_input(value)));
         self.entries.insert(input, Entry { text: text.into(), value });
         match input {
             FormInput::RegionDelay(a, b) => self.set_value(FormInput::RoundTrip(a, b), value.map(delays::double)),

@@ -5,8 +5,12 @@ use crate::name_rules::max_service_members;
 use conclave_engine::sim::{Field, FieldKind, MAX_SERVICE_MEMBERS, NodeSet, Value};
 use conclave_text::t;
 
-pub(super) static MEMBER_COUNT: Field =
-    Field { key: 0, id: "members", kind: FieldKind::Count { low: 0, high: MAX_SERVICE_MEMBERS as u64 } };
+pub(super) static MEMBER_COUNT: Field = Field {
+    key: 0,
+    id: "members",
+    kind: FieldKind::Count { low: 0, high: MAX_SERVICE_MEMBERS as u64 },
+    min_nonzero: 0,
+};
 
 impl ClusterForm {
     pub(super) fn member_count(&self, region: usize) -> u8 {

@@ -4,6 +4,7 @@
 //! the `synonyms` module.
 
 use super::error::{ErrorList, Located};
+use crate::name_rules::is_same_text;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::normalize_name;
 use conclave_text::messages::file_errors;
@@ -82,10 +83,10 @@ pub fn original_path(path: &str) -> String {
     path.split('.').map(original).collect::<Vec<_>>().join(".")
 }
 
-/// The index of the object member that has this name or its alias. An exact match wins.
+/// The index of the object member that has this name, in any Unicode form, or its alias. An exact match wins.
 pub(crate) fn position(members: &[Member], name: &str) -> Option<usize> {
     let exact = members.iter().position(|member| member.name == name);
-    exact.or_else(|| members.iter().position(|member| are_same(&member.name, name)))
+    exact.or_else(|| members.iter().position(|member| are_same(&member.name, name) || is_same_text(&member.name, name)))
 }
 
 /// The field of the JSON object `json` that is called `name` or an alias of `name`.

@@ -66,7 +66,16 @@ pub fn expect_probability(input: &Located<'_>, errors: &mut ErrorList) -> Option
 }
 
 /// Parses a setting's value and checks its bounds.
-pub fn expect_setting_value(kind: FieldKind, input: &Located<'_>, errors: &mut ErrorList) -> Option<Value> {
+pub fn expect_setting_value(field: &Field, input: &Located<'_>, errors: &mut ErrorList) -> Option<Value> {
+    let value = expect_value_of_kind(field.kind, input, errors)?;
+    if !field.accepts_input(value) {
+        return errors.report(input, t!("error-nonzero-too-short", min = duration_to_string(field.min_nonzero)));
+    }
+    Some(value)
+}
+
+/// Parses a value of this type and checks its bounds.
+pub fn expect_value_of_kind(kind: FieldKind, input: &Located<'_>, errors: &mut ErrorList) -> Option<Value> {
     let value = match kind {
         FieldKind::Bool => Value::Bool(expect_bool(input, errors)?),
         FieldKind::Duration { .. } => Value::Duration(expect_duration(input, errors)?),
@@ -114,7 +123,7 @@ pub fn parse_setting_group<S: Settings>(
         return;
     }
     for field in S::FIELDS {
-        if let Some(value) = input.child(field.id).and_then(|input| expect_setting_value(field.kind, &input, errors)) {
+        if let Some(value) = input.child(field.id).and_then(|input| expect_setting_value(field, &input, errors)) {
             settings.set(field.key, value);
         }
     }

@@ -70,7 +70,7 @@ pub fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError
     let mut runs: Vec<Recording> = others.map(|option| Recording::new(option.scenario.clone())).collect();
     runs.insert(choices.default_index, recording.clone());
     let warnings = runs.iter().zip(&choices.options).map(|(run, (_, json))| warnings_for_run(run, json));
-    choices.join_problems(&warnings.collect::<Vec<_>>())
+    choices.join_problems(&warnings.collect::<Vec<_>>(), |_| true)
 }
 
 /// Further warnings for `check` and site builds about the scenario file `text`, from which `recording` was parsed. They

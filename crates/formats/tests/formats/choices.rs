@@ -5,7 +5,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::FigureOption;
 use conclave_engine::sim::SECOND;
 use conclave_formats::RunSource;
-use conclave_formats::document::format_scenario_json_until;
+use conclave_formats::document::{format_scenario_json_until, parse_scenario};
 use conclave_formats::link::ShareLink;
 
 const BASE: &str = "algorithm: raft, nodes: 3, network: { latency: 30ms, loss: 1% }, script: [{ at: 1s, crash: 1 }]";
@@ -94,4 +94,25 @@ fn a_link_is_invalid_if_any_option_is() {
     assert!(changed(&|option| option.scenario.nodes = 0).is_err());
     assert!(changed(&|option| option.label = "\u{1b}".into()).is_err());
     assert!(changed(&|option| option.scenario = valid.scenario.clone()).is_err());
+}
+
+#[test]
+fn an_error_names_each_option_that_causes_it() {
+    let captions = format!("script: [{}]", ["{ after: 1s, caption: c }"; 101].join(", "));
+    for (shared, a, b, expected) in [
+        ("first_leader: 5", "nodes: 5", "nodes: 3", &[Some("b")][..]),
+        ("first_leader: 5", "nodes: 3", "nodes: 3", &[Some("a"), Some("b")]),
+        ("first_leader: nobody", "nodes: 5", "nodes: 5", &[None]),
+        ("script: [{ at: 1s, crash: 5 }]", "nodes: 3", "nodes: 4", &[Some("a"), Some("b")]),
+        ("seed: 1", &captions, "nodes: 3", &[Some("a")]),
+        ("seed: 1", &captions, &captions, &[Some("a"), Some("b")]),
+        (&captions, "nodes: 3", "nodes: 4", &[None]),
+        ("seed: 1", "default: maybe", "caption: c", &[Some("a"), Some("b")]),
+    ] {
+        let options = format!("[{{ label: a, {a} }}, {{ label: b, {b} }}]");
+        let text = format!("{{ algorithm: raft, {shared}, figure: {{ choices: {{ options: {options} }} }} }}");
+        let errors = parse_scenario(&text).expect_err(&text);
+        let named = errors.iter().map(|error| error.message.strip_prefix("in the option \"")?.split('"').next());
+        assert_eq!(named.collect::<Vec<_>>(), expected, "{errors:?}");
+    }
 }

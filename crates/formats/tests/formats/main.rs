@@ -24,6 +24,8 @@ mod scenario_files;
 mod service_placement;
 mod share_links;
 mod shiviz;
+mod short_durations;
 mod story_warnings;
 mod system_hints;
+mod unicode_names;
 mod urls;

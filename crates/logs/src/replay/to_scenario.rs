@@ -102,7 +102,7 @@ fn initial_field(state: DurableState, previous_term: u64, is_next_leader: bool) 
 pub(super) fn update_setting(scenario: &mut Scenario, name: &str, change: impl Fn(Value) -> Value) {
     let Some(field) = field_by_id(scenario.algorithm.fields(), name) else { return };
     let value = scenario.setting(field.key).map(change);
-    let Some(value) = value.filter(|&value| field.kind.accepts(value)) else { return };
+    let Some(value) = value.filter(|&value| field.accepts_input(value)) else { return };
     scenario.settings.retain(|(key, _)| *key != field.key);
     scenario.settings.push((field.key, value));
 }

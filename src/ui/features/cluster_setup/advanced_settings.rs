@@ -175,7 +175,7 @@ fn SettingRow(session: Session, scope: SettingScope, field: &'static Field) -> i
     let is_per_node = scope == SettingScope::Protocol && PER_NODE_SETTINGS.contains(&field.id);
     let value = Memo::new(move |_| session.with_sim_tracked(|sim| current_value(sim, scope, field.key)));
     let is_play = can_restart();
-    let apply = move |value: Value| match field.kind.accepts(value) {
+    let apply = move |value: Value| match field.accepts_input(value) {
         true if RESTART_SETTINGS.contains(&field.id) => {
             restart_with_settings(session, vec![(SettingScope::Protocol, field.key, value)]);
         }
@@ -226,7 +226,7 @@ fn SettingRow(session: Session, scope: SettingScope, field: &'static Field) -> i
         kind => {
             let on_text_change = move |event: web_sys::Event| {
                 let input: HtmlInputElement = event_target(&event);
-                match parse_setting_input(kind, &input.value()) {
+                match parse_setting_input(kind, &input.value()).filter(|&value| field.accepts_input(value)) {
                     Some(value) => apply(value),
                     None => session.show_notice(t!("settings-invalid-value").into()),
                 }
@@ -265,11 +265,11 @@ fn Slider(
     role: SliderRole,
 ) -> impl IntoView {
     let number = move || slider_value(value.get(), role);
-    let position = move || to_step(field.kind, number()).to_string();
+    let position = move || to_step(field, number()).to_string();
     let text = move || format_value(field.kind, number());
     let on_change = move |event| {
         if let Ok(step) = event_target_value(&event).parse() {
-            set.run(from_step(field.kind, step));
+            set.run(from_step(field, step));
         }
     };
     view! {
@@ -342,9 +342,9 @@ fn resolution(kind: FieldKind) -> u64 {
     }
 }
 
-fn to_step(kind: FieldKind, number: u64) -> u32 {
-    let (low, high) = slider_bounds(kind);
-    let first = low.max(resolution(kind));
+fn to_step(field: &Field, number: u64) -> u32 {
+    let (low, high) = slider_bounds(field.kind);
+    let first = low.max(field.min_nonzero).max(resolution(field.kind));
     if number < first {
         return 0;
     }
@@ -352,15 +352,15 @@ fn to_step(kind: FieldKind, number: u64) -> u32 {
     1 + (fraction.clamp(0.0, 1.0) * f64::from(SLIDER_STEPS - 1)).round() as u32
 }
 
-fn from_step(kind: FieldKind, step: u32) -> u64 {
-    let (low, high) = slider_bounds(kind);
+fn from_step(field: &Field, step: u32) -> u64 {
+    let (low, high) = slider_bounds(field.kind);
     if step == 0 {
         return low;
     }
-    let first = low.max(resolution(kind));
+    let first = low.max(field.min_nonzero).max(resolution(field.kind));
     let fraction = f64::from(step - 1) / f64::from(SLIDER_STEPS - 1);
     let exact = first as f64 * (high as f64 / first as f64).powf(fraction);
-    round_to_two_digits(exact as u64, resolution(kind)).clamp(low, high)
+    round_to_two_digits(exact as u64, resolution(field.kind)).clamp(low, high)
 }
 
 /// Rounds to two significant digits, and to a multiple of `min_unit`.

@@ -255,12 +255,12 @@ impl Settings for LeaseSettings {
             &["next_poll", "client_go", "patroni", "session"],
             [RetryPolicy::NextPoll, RetryPolicy::ClientGo, RetryPolicy::Patroni, RetryPolicy::Session]
         );
-        [14, "ttl"] ttl: Duration(0..=HOUR);
+        [14, "ttl"] ttl: Duration(0..=HOUR), min_nonzero = 10 * MILLISECOND;
         [15, "loop_wait"] loop_wait: Duration(0..=HOUR);
         [16, "retry_timeout"] retry_timeout: Duration(0..=HOUR);
         [17, "maximum_lag_on_failover"] maximum_lag_on_failover: Count(BYTES);
-        [18, "session_ttl"] session_ttl: Duration(0..=HOUR);
-        [19, "lock_retry_time"] lock_retry_time: Duration(0..=HOUR);
+        [18, "session_ttl"] session_ttl: Duration(0..=HOUR), min_nonzero = 10 * MILLISECOND;
+        [19, "lock_retry_time"] lock_retry_time: Duration(0..=HOUR), min_nonzero = 10 * MILLISECOND;
         [20, "compare_wal"] compare_wal: Bool;
         [21, "synchronous_mode"] synchronous_mode: Bool;
         [22, "failsafe_mode"] failsafe_mode: Bool;

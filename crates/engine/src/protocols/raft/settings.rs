@@ -218,7 +218,7 @@ impl crate::sim::Settings for Settings {
         [23, "delay_votes_after_restart"] delay_votes_after_restart: Bool;
         [24, "after_timeout_now"] after_timeout_now: Choice(AfterTimeoutNow::IDS, AfterTimeoutNow::ALL);
         [28, "etcd_edge_cases"] etcd_edge_cases: Bool;
-        [29, "heartbeat_timeout"] heartbeat_timeout: Duration(0..=24 * HOUR);
+        [29, "heartbeat_timeout"] heartbeat_timeout: Duration(0..=24 * HOUR), min_nonzero = MILLISECOND;
         [30, "leader_lease_timeout"] leader_lease_timeout: Duration(0..=24 * HOUR);
         [31, "learner_first"] learner_first: Bool;
         [32, "max_entries"] max_entries: Count(1..=1_000);

@@ -116,7 +116,7 @@ impl Settings for RecipeSettings {
         [6, "requeue"] requeue: Bool;
         [CLIENT_SIDE_EXPIRY_KEY, "give_up_alone"] client_side_expiry: Bool;
         [8, "min_session_timeout"] min_session_timeout: Duration(0..=HOUR);
-        [9, "max_session_timeout"] max_session_timeout: Duration(0..=HOUR);
+        [9, "max_session_timeout"] max_session_timeout: Duration(0..=HOUR), min_nonzero = 10 * MILLISECOND;
     }
 }
 

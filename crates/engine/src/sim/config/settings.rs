@@ -54,9 +54,18 @@ pub struct Field {
     /// The setting's stable name, used in scenario files and in translation catalog keys.
     pub id: &'static str,
     pub kind: FieldKind,
+    /// For a duration that 0 turns off, the shortest other value that a file or form may give. Shorter ones flood the
+    /// run with events. Links are checked only against `kind`, because released ones may hold such a value.
+    pub min_nonzero: Micros,
 }
 
 impl Field {
+    /// Whether a file or form may give this value.
+    pub fn accepts_input(&self, value: Value) -> bool {
+        let is_too_short = matches!(value, Value::Duration(duration) if (1..self.min_nonzero).contains(&duration));
+        self.kind.accepts(value) && !is_too_short
+    }
+
     /// Returns `fields`. In a constant, it fails to compile if a key is used twice or is `DISABLED_RULES_KEY`.
     pub const fn with_unique_keys(fields: &'static [Field]) -> &'static [Field] {
         let mut is_used = [false; 256];

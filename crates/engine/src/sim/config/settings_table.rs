@@ -5,6 +5,7 @@
 /// - The key is part of the link format, so never change or reuse one. Rows are listed in display order.
 /// - The kind is `Bool`, `Probability`, `Duration(low..=high)`, `Range(low..=high)`, `Count(low..=high)` or
 ///   `Choice(ids, variants)`, with the IDs and the variants in the same order.
+/// - `, min_nonzero = duration` after the kind sets `Field::min_nonzero`.
 /// - A setting that is not a plain field names two methods instead: `getter / setter`.
 /// - A first line `switches: field;` exposes the disabled rules under `DISABLED_RULES_KEY`.
 #[macro_export]
@@ -12,12 +13,16 @@
 macro_rules! settings_table {
     (
         $(switches: $switches:ident;)?
-        $([$key:expr, $id:literal] $field:ident $(/ $setter:ident)?: $kind:ident $(($($argument:expr),+))?;)*
+        $(
+            [$key:expr, $id:literal] $field:ident $(/ $setter:ident)?: $kind:ident $(($($argument:expr),+))?
+            $(, min_nonzero = $min_nonzero:expr)?;
+        )*
     ) => {
         const FIELDS: &'static [$crate::sim::Field] = $crate::sim::Field::with_unique_keys(const { &[$($crate::sim::Field {
             key: $key,
             id: $id,
             kind: $crate::settings_table!(@kind $kind $($($argument),+)?),
+            min_nonzero: 0 $(+ $min_nonzero)?,
         }),*] });
 
         fn value(&self, key: u8) -> $crate::sim::Value {

@@ -21,7 +21,7 @@ impl Settings for PauseConfig {
     const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("none", PauseConfig::default)];
 
     settings_table! {
-        [0, "every"] interval: Duration(0..=HOUR);
+        [0, "every"] interval: Duration(0..=HOUR), min_nonzero = MILLISECOND;
         [1, "length"] duration: Range(1..=HOUR);
     }
 }

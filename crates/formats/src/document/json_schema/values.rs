@@ -131,6 +131,9 @@ pub fn setting(field: &Field, words: &Words) -> Value {
     if let FieldKind::Duration { low, high } | FieldKind::Range { low, high } = field.kind {
         description += &format!(" From {} to {}.", duration_to_string(low), duration_to_string(high));
     }
+    if field.min_nonzero > 0 {
+        description += &format!(" A nonzero value must be at least {}.", duration_to_string(field.min_nonzero));
+    }
     let schema = match field.kind {
         FieldKind::Bool => json!({ "type": "boolean" }),
         FieldKind::Duration { .. } => reference("duration"),

@@ -4,6 +4,7 @@ use super::figure::{parse_text, report_unquoted_comma};
 use crate::document::fields::expect_fields;
 use crate::document::{DocumentError, ErrorList, Located, aliases, expect_list};
 use crate::figure_rules::{FigureError, MAX_OPTIONS, MIN_OPTIONS, check_label, check_option_label};
+use crate::name_rules::is_same_text;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_text::t;
 
@@ -42,16 +43,21 @@ pub fn expand_choices(document: &Located<'_>, input: &Located<'_>, errors: &mut 
     let (mut options, mut default_index): (Vec<(String, Json)>, _) = (Vec::new(), None);
     for (index, item) in items.iter().enumerate() {
         let Some(label) = parse_option_label(item, errors) else { continue };
-        if options.iter().any(|(earlier, _)| *earlier == label) {
+        if options.iter().any(|(earlier, _)| is_same_text(earlier, &label)) {
             errors.report::<()>(&item.child_or_self("label"), FigureError::RepeatedOptionLabel(label.clone()));
         }
+        let mut own_errors = ErrorList::default();
         if let Some(flag) = item.non_null_child("default")
-            && errors.capture(&flag, flag.json.as_bool()) == Some(true)
+            && own_errors.capture(&flag, flag.json.as_bool()) == Some(true)
             && default_index.replace(index).is_some()
         {
-            errors.report::<()>(&flag, t!("error-option-two-defaults"));
+            own_errors.report::<()>(&flag, t!("error-option-two-defaults"));
         }
-        options.push((label, apply_option(document.json, item, errors)));
+        let json = apply_option(document.json, item, &mut own_errors);
+        for error in own_errors.into_sorted() {
+            errors.push::<()>(in_option(&label, error));
+        }
+        options.push((label, json));
     }
     let default_index = default_index.unwrap_or(0);
     // A user's actions belong to the run that the user saw.
@@ -75,10 +81,22 @@ fn parse_option_label(option: &Located<'_>, errors: &mut ErrorList) -> Option<St
     }
 }
 
+/// The part of a scenario file that all options start from.
+pub fn without_choices(document: &Json) -> Json {
+    let mut shared = document.clone();
+    if let Value::Map(fields) = &mut shared.value {
+        fields.iter_mut().filter(|field| field.name == "figure").for_each(|it| remove_member(&mut it.json, "choices"));
+    }
+    shared
+}
+
+fn in_option(label: &str, problem: DocumentError) -> DocumentError {
+    DocumentError { message: t!("error-in-option", label, message = problem.message), ..problem }
+}
+
 fn apply_option(base: &Json, option: &Located<'_>, errors: &mut ErrorList) -> Json {
-    let mut merged = base.clone();
+    let mut merged = without_choices(base);
     let (Value::Map(fields), Value::Map(overrides)) = (&mut merged.value, &option.json.value) else { return merged };
-    fields.iter_mut().filter(|field| field.name == "figure").for_each(|it| remove_member(&mut it.json, "choices"));
     aliases::report_conflicts(option, overrides, errors);
     for member in overrides.iter().filter(|member| !OPTION_FIELDS.contains(&member.name.as_str())) {
         let has_only_layers = matches!(&member.json.value, Value::Map(all) if all.iter().all(|it| it.name == "show"));
@@ -112,14 +130,18 @@ fn remove_member(json: &mut Json, name: &str) {
 }
 
 impl ChoiceDocuments {
-    /// Joins the errors or warnings of all options. One that they all have is listed once, and any other names its
-    /// option.
-    pub fn join_problems(&self, problems: &[Vec<DocumentError>]) -> Vec<DocumentError> {
+    /// Joins the errors or warnings of all options. One that they all have is listed once if it `is_shared`, and any
+    /// other names its option.
+    pub fn join_problems(
+        &self,
+        problems: &[Vec<DocumentError>],
+        is_shared: impl Fn(&DocumentError) -> bool,
+    ) -> Vec<DocumentError> {
         let mut joined = Vec::new();
         for ((label, _), own) in self.options.iter().zip(problems) {
             for mut problem in own.iter().cloned() {
-                if !problems.iter().all(|other| other.contains(&problem)) {
-                    problem.message = t!("error-in-option", label, message = problem.message);
+                if !problems.iter().all(|other| other.contains(&problem)) || !is_shared(&problem) {
+                    problem = in_option(label, problem);
                 }
                 if !joined.contains(&problem) {
                     joined.push(problem);

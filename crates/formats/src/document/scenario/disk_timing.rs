@@ -1,6 +1,6 @@
 //! Parses and writes the disk timing of one process: write time, stall probability and stall time.
 
-use crate::document::setting_values::{expect_probability, expect_setting_value, range_to_json};
+use crate::document::setting_values::{expect_probability, expect_value_of_kind, range_to_json};
 use crate::document::{ErrorList, Located, aliases, probability_to_string};
 use crate::syntax::parser::Member;
 use conclave_engine::sim::{DISK_LATENCY_RANGE, DiskConfig, Micros, Value};
@@ -27,7 +27,7 @@ pub fn parse_disk_timing(input: &Located<'_>, names: &[&str], errors: &mut Error
 }
 
 fn expect_write_time(input: &Located<'_>, errors: &mut ErrorList) -> Option<(Micros, Micros)> {
-    match expect_setting_value(DISK_LATENCY_RANGE, input, errors)? {
+    match expect_value_of_kind(DISK_LATENCY_RANGE, input, errors)? {
         Value::Range(low, high) => Some((low, high)),
         _ => None,
     }

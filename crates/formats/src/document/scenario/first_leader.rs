@@ -56,6 +56,15 @@ pub fn process_name(process: ProcessId, scenario: &Scenario) -> String {
     scenario.labels.name(process, scenario.topology()).unwrap_or_else(|| process.to_string())
 }
 
+/// Parses the value of `first_leader`, which must be one of the scenario's nodes.
+pub fn expect_first_leader(input: &Located<'_>, scenario: &Scenario, errors: &mut ErrorList) -> Option<ProcessId> {
+    let process = expect_process(input, ActionContext::of(scenario), errors)?;
+    if !process.is_node() {
+        return errors.report(input, t!("error-first-leader-not-a-node"));
+    }
+    Some(process)
+}
+
 /// Gives all `runs` that have no `seed` the lowest one with which the node in `first_leader` wins in each of them, and
 /// checks that it wins in the others. The runs must be valid.
 pub fn resolve_first_leader(runs: &mut [Run<'_>], errors: &mut ErrorList) -> Option<()> {
@@ -63,10 +72,7 @@ pub fn resolve_first_leader(runs: &mut [Run<'_>], errors: &mut ErrorList) -> Opt
     for run in runs {
         let Some(input) = run.document.non_null_child(FIRST_LEADER_FIELD) else { continue };
         let scenario = &run.recording.scenario;
-        let wanted = expect_process(&input, ActionContext::of(scenario), errors)?;
-        if !wanted.is_node() {
-            return errors.report(&input, t!("error-first-leader-not-a-node"));
-        }
+        let wanted = expect_first_leader(&input, scenario, errors)?;
         if !run.has_own_seed() {
             unseeded.push((run, wanted, Vec::new()));
             continue;

@@ -46,9 +46,9 @@ fn parse_state(
         let setting = context.algorithm.fields().iter().find(|setting| aliases::means(&field.name, setting.id));
         match setting {
             _ if field.name == "down" => initial.down = expect_bool(&input, errors).unwrap_or(false),
-            Some(setting) => initial
-                .settings
-                .extend(expect_setting_value(setting.kind, &input, errors).map(|value| (setting.key, value))),
+            Some(setting) => {
+                initial.settings.extend(expect_setting_value(setting, &input, errors).map(|value| (setting.key, value)))
+            }
             None => {
                 initial.disk.extend(parse_field(field, &input, context, errors).map(|data| (field.name.clone(), data)))
             }

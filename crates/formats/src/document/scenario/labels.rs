@@ -6,9 +6,9 @@ use crate::document::did_you_mean::synonyms::names_service;
 use crate::document::fields::expect_fields;
 use crate::document::schema::ScenarioDocument;
 use crate::document::{ErrorList, Located, expect_integer, expect_list, expect_str};
-use crate::name_rules::{LabelError, NameChecker, Owner, max_service_members};
+use crate::name_rules::{LabelError, NameChecker, Owner, max_service_members, name_key};
 use crate::syntax::parser::{Json, Member, Value};
-use conclave_engine::scenarios::{MAX_NODES, Scenario, normalize_name, parse_process};
+use conclave_engine::scenarios::{MAX_NODES, Scenario, parse_process};
 use conclave_engine::sim::{ClusterLabels, NodeSet, ProcessId, Region, Target};
 use conclave_text::t;
 
@@ -132,9 +132,9 @@ fn service_members(item: &Located<'_>, context: ActionContext<'_>, placed: NodeS
     if servers == 0 || matches!(find_target(text, context), Some(Target::Process(ProcessId::Node(_)))) {
         return None;
     }
-    let own_name = context.labels.service.as_deref().map(normalize_name);
+    let own_name = context.labels.service.as_deref().map(name_key);
     let is_service = |name: &str| own_name.as_deref() == Some(name) || names_service(name);
-    let name = normalize_name(text);
+    let name = name_key(text);
     if is_service(&name) {
         let next = (1..).map(ProcessId::Server).find(|&member| !placed.contains(member))?;
         return Some(if servers == 1 { vec![next] } else { (1..=servers).map(ProcessId::Server).collect() });
@@ -146,7 +146,7 @@ fn service_members(item: &Located<'_>, context: ActionContext<'_>, placed: NodeS
 
 /// The name of one of the service's members, in a form that isn't also the name of a node.
 fn member_name(member: ProcessId, labels: &ClusterLabels) -> String {
-    let is_free = |name: &String| labels.nodes.iter().all(|node| normalize_name(node) != normalize_name(name));
+    let is_free = |name: &String| labels.nodes.iter().all(|node| name_key(node) != name_key(name));
     let stems = labels.service.as_deref().into_iter().chain(["service"]);
     stems.map(|stem| format!("{stem}-{}", member.number())).find(is_free).unwrap_or_else(|| member.to_string())
 }

@@ -42,9 +42,10 @@ use conclave_engine::sim::{Micros, NetworkConfig, Settings};
 use conclave_text::messages::describe_validation_error;
 use conclave_text::t;
 use disabled_rules::{DISABLED_RULES_FIELD, parse_disabled_rules};
-use first_leader::{FIRST_LEADER_FIELD, Run, resolve_first_leader};
+use first_leader::{FIRST_LEADER_FIELD, Run, expect_first_leader, resolve_first_leader};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
+use std::cell::LazyCell;
 
 pub(super) const MAX_SCRIPT_ENTRIES: usize = 10_000;
 const STANDBY_NODES: u8 = 2;
@@ -123,16 +124,16 @@ fn parse_with_choices(document: &Located<'_>, input: &Located<'_>, errors: &mut 
     let choices = choices::expand_choices(document, input, errors)?;
     let (mut runs, mut problems) = (Vec::new(), Vec::new());
     for (label, json) in &choices.options {
-        let (document, mut own_errors) = (Located { json, path: document.path.clone() }, ErrorList::default());
-        if let Some(recording) = parse_single_run(&document, &mut own_errors) {
-            if let Err(error) = recording.scenario.open() {
-                report_scenario_errors(recording.scenario.clone(), error, &document, &mut own_errors);
-            }
-            runs.push(Run { document, recording, label: Some(label) });
-        }
-        problems.push(own_errors.into_sorted());
+        let document = Located { json, path: document.path.clone() };
+        let (recording, own_errors) = parse_option(&document);
+        runs.extend(recording.map(|recording| Run { document, recording, label: Some(label) }));
+        problems.push(own_errors);
     }
-    for problem in choices.join_problems(&problems) {
+    // Even if every option has an error, the options are its cause unless the file also has it without them.
+    let shared_errors = LazyCell::new(|| {
+        parse_option(&Located { json: &choices::without_choices(document.json), path: document.path.clone() }).1
+    });
+    for problem in choices.join_problems(&problems, |problem| shared_errors.contains(problem)) {
         errors.push::<()>(problem);
     }
     if !errors.is_empty() {
@@ -152,6 +153,21 @@ fn parse_with_choices(document: &Located<'_>, input: &Located<'_>, errors: &mut 
         others: runs.into_iter().map(option).collect(),
     });
     Some(recording)
+}
+
+/// Parses the complete scenario file of one option, and checks that it can start.
+fn parse_option(document: &Located<'_>) -> (Option<Recording>, Vec<DocumentError>) {
+    let mut errors = ErrorList::default();
+    let recording = parse_single_run(document, &mut errors);
+    if let Some(Recording { scenario, .. }) = &recording {
+        if let Err(error) = scenario.open() {
+            report_scenario_errors(scenario.clone(), error, document, &mut errors);
+        }
+        if let Some(input) = document.non_null_child(FIRST_LEADER_FIELD) {
+            expect_first_leader(&input, scenario, &mut errors);
+        }
+    }
+    (recording, errors.into_sorted())
 }
 
 pub(super) fn until_field(document: &Json) -> Option<Micros> {
@@ -290,7 +306,7 @@ fn parse_settings(input: &Located<'_>, scenario: &mut Scenario, errors: &mut Err
         }
     }
     for field in fields {
-        if let Some(value) = input.child(field.id).and_then(|input| expect_setting_value(field.kind, &input, errors)) {
+        if let Some(value) = input.child(field.id).and_then(|input| expect_setting_value(field, &input, errors)) {
             scenario.settings.push((field.key, value));
         }
     }
@@ -326,7 +342,7 @@ fn parse_tail_latency(input: &Located<'_>, network: &mut NetworkConfig, errors: 
     for (name, id) in TAIL_FIELDS {
         let field = NetworkConfig::FIELDS.iter().find(|field| field.id == id);
         if let (Some(field), Some(input)) = (field, input.child(name))
-            && let Some(value) = expect_setting_value(field.kind, &input, errors)
+            && let Some(value) = expect_setting_value(field, &input, errors)
         {
             network.set(field.key, value);
         }

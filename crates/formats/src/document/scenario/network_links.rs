@@ -92,7 +92,7 @@ pub fn parse_link_config(input: &Located<'_>, errors: &mut ErrorList) -> Option<
     let mut is_valid = true;
     for field in NetworkConfig::FIELDS {
         let Some(value) = input.child(field.id) else { continue };
-        match setting_values::expect_setting_value(field.kind, &value, errors) {
+        match setting_values::expect_setting_value(field, &value, errors) {
             Some(Value::Range(low, high)) if field.id == "latency" => config.latency = Some((low, high)),
             Some(Value::Probability(loss)) if field.kind == FieldKind::Probability => config.loss = Some(loss),
             _ => is_valid = false,

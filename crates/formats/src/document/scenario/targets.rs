@@ -5,8 +5,9 @@ use crate::document::did_you_mean::synonyms::{names_multiple_targets, names_serv
 use crate::document::did_you_mean::{closest_name, format_unknown_name};
 use crate::document::fields::strip_zero_fraction;
 use crate::document::{ErrorList, Located};
+use crate::name_rules::name_key;
 use crate::syntax::parser::{Json, Value};
-use conclave_engine::scenarios::{ROLES, normalize_name, parse_target, process_key};
+use conclave_engine::scenarios::{ROLES, parse_target, process_key};
 use conclave_engine::sim::{ClusterLabels, ProcessId, Target};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
@@ -23,10 +24,9 @@ pub enum ProcessError {
 /// The process, role or region that `text` stands for. The process may not exist.
 pub fn find_target(text: &str, context: ActionContext<'_>) -> Option<Target> {
     let ActionContext { topology, labels, .. } = context;
-    let wanted = normalize_name(text);
-    let is_named =
-        |&process: &ProcessId| labels.name(process, topology).is_some_and(|name| normalize_name(&name) == wanted);
-    let region = || labels.regions.iter().find(|region| normalize_name(&region.name) == wanted);
+    let wanted = name_key(text);
+    let is_named = |&process: &ProcessId| labels.name(process, topology).is_some_and(|name| name_key(&name) == wanted);
+    let region = || labels.regions.iter().find(|region| name_key(&region.name) == wanted);
     let named = topology.all().find(is_named).map(Target::Process);
     named.or_else(|| Some(Target::Region(region()?.nodes))).or_else(|| parse_target(text))
 }

@@ -68,7 +68,7 @@ pub fn parse_tune(
             errors.report::<()>(&input, t!("error-setting-not-per-node"));
             continue;
         }
-        if let Some(value) = expect_setting_value(field.kind, &input, errors) {
+        if let Some(value) = expect_setting_value(field, &input, errors) {
             changes.push((scope, field.key, value));
         }
     }
