@@ -23,6 +23,7 @@ addEventListener("message", async ({ data }) => {
     if (typeof done === "string") postMessage({ text: done });
     else postMessage({ job: data.job, readings: done, took: performance.now() - began }, [done.buffer]);
   } catch (error) {
-    postMessage({ job: data.job ?? -1, error: String(error?.message ?? error) });
+    if (data.script || error?.name === "ChunkLoadError") postMessage({ loadFailed: true });
+    else postMessage({ job: data.job ?? -1, error: String(error?.message ?? error) });
   }
 });

@@ -212,4 +212,5 @@ announce-paused = Angehalten bei { $ms } ms.
 announce-warning = Warnung: { $title }. { $detail }
 announce-held = Angehalten. { $title }. { $detail }
 notice-load-failed = Ein Teil der App konnte nicht geladen werden. Prüfe deine Verbindung. Wenn sie funktioniert, lade die Seite neu, um die neueste Version zu erhalten.
+notice-reload = Neu laden
 notice-retry = Erneut versuchen

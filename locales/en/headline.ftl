@@ -220,4 +220,5 @@ announce-paused = Paused at { $ms } ms.
 announce-warning = Warning: { $title }. { $detail }
 announce-held = Paused. { $title }. { $detail }
 notice-load-failed = Part of the app failed to load. Check your connection. If it's fine, reload the page to get the latest version.
+notice-reload = Reload
 notice-retry = Retry

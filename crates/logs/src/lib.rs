@@ -15,6 +15,7 @@
 
 pub mod analyze;
 mod decode;
+pub mod detection;
 mod diagnose;
 mod file_names;
 pub mod input_problems;

@@ -3,12 +3,13 @@
 
 use super::site_build::render_scenario;
 use crate::ui::browser::loading::catalogs;
+use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
 use crate::ui::browser::loading::protocols::load_all_protocols;
 use crate::ui::browser::workers::task::TaskKind;
+use crate::ui::features::code_editor::run_script_job;
 use crate::ui::features::counterexamples::worker::run_search_round;
 use crate::ui::features::log_import::worker_task::run_log_task;
 use crate::ui::pages::lab::worker::run_lab_job;
-use conclave_text::t;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
@@ -16,21 +17,29 @@ use wasm_bindgen::prelude::*;
 ///
 /// # Errors
 ///
-/// Returns a one-sentence explanation if the task is invalid.
+/// Returns a one-sentence explanation if the task is invalid, or an `Error` named `ChunkLoadError` if a download failed.
 #[wasm_bindgen]
 pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {
-    catalogs::load_startup().await.map_err(|_| "the text catalogs could not be loaded")?;
-    let kind = TaskKind::of(&task);
-    let result = if kind == Some(TaskKind::Logs) {
-        run_log_task(task, tell).await
-    } else {
+    dispatch(task, tell).await.unwrap_or_else(|ChunkLoadError| {
+        // The page words the notice, because the catalogs may be what failed to load.
+        let error = js_sys::Error::new("part of the app could not be loaded");
+        error.set_name("ChunkLoadError");
+        Err(error.into())
+    })
+}
+
+async fn dispatch(task: JsValue, tell: Function) -> Result<Result<JsValue, JsValue>, ChunkLoadError> {
+    catalogs::load_startup().await?;
+    let kind = TaskKind::of(&task).unwrap_or(TaskKind::Trials);
+    if kind != TaskKind::Logs {
         // An experiment or a scenario file may name any protocol.
-        match load_all_protocols().await.map(|()| kind) {
-            Ok(Some(TaskKind::Search | TaskKind::Script)) => run_search_round(task, tell).await,
-            Ok(Some(TaskKind::Site)) => render_scenario(task).await,
-            Ok(_) => run_lab_job(task).await,
-            Err(error) => Err(error),
-        }
-    };
-    result.unwrap_or_else(|_| Err(t!("notice-load-failed").into()))
+        load_all_protocols().await?;
+    }
+    match kind {
+        TaskKind::Trials => run_lab_job(task).await,
+        TaskKind::Search => run_search_round(task, tell).await,
+        TaskKind::Script => run_script_job(task).await?.await,
+        TaskKind::Logs => run_log_task(task, tell).await,
+        TaskKind::Site => render_scenario(task).await,
+    }
 }

@@ -1,5 +1,6 @@
 //! Fetches the app's own files on demand: experiments, their data files and Learn content.
 
+use super::loading::retry;
 use conclave_text::t;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -26,4 +27,14 @@ pub async fn fetch_text(url: &str) -> Result<String, FetchError> {
     }
     let text = JsFuture::from(response.text().map_err(|_| failed())?).await.map_err(|_| failed())?;
     text.as_string().ok_or_else(failed)
+}
+
+/// Like `fetch_text`, but if the download fails, the user can retry or give up.
+pub async fn fetch_text_with_retry(url: &str) -> Result<String, FetchError> {
+    loop {
+        let result = fetch_text(url).await;
+        if !matches!(result, Err(FetchError::Failed(_))) || !retry::ask().await {
+            return result;
+        }
+    }
 }

@@ -1,3 +1,6 @@
 //! Tests of the web app's state.
 
+mod job_queue;
+mod lab;
+mod search;
 mod selection;

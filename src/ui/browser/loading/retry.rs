@@ -1,4 +1,4 @@
-//! The error that every failed download shows, with a button to try again.
+//! The error that every failed download shows, with buttons to try again and to reload the page.
 
 use crate::ui::browser::dom;
 use crate::ui::browser::listeners::add_app_listener;
@@ -24,8 +24,28 @@ pub async fn ask() -> bool {
     if !is_main_thread() || show_error().is_none() {
         return false;
     }
-    let answer = Promise::new(&mut |resolve, _| WAITING.with_borrow_mut(|waiting| waiting.push(resolve)));
+    let mut waiter = None;
+    let answer = Promise::new(&mut |resolve, _| waiter = Some(Waiter::new(resolve)));
     JsFuture::from(answer).await.is_ok_and(|answer| answer.is_truthy())
+}
+
+/// An entry in `WAITING`. Once every waiting task is cancelled, there is nothing to retry and the error goes away.
+struct Waiter(Function);
+
+impl Waiter {
+    fn new(resolve: Function) -> Waiter {
+        WAITING.with_borrow_mut(|waiting| waiting.push(resolve.clone()));
+        Waiter(resolve)
+    }
+}
+
+impl Drop for Waiter {
+    fn drop(&mut self) {
+        WAITING.with_borrow_mut(|waiting| waiting.retain(|other| *other != self.0));
+        if WAITING.with_borrow(Vec::is_empty) {
+            remove_error();
+        }
+    }
 }
 
 /// Removes the error and gives up on the downloads that are waiting.
@@ -50,13 +70,18 @@ fn show_error() -> Option<()> {
     remove_error();
     let error: Element = document().create_element("div").ok()?;
     error.set_class_name(&SELECTOR[1..]);
-    let [text, retry, close] = [t!("notice-load-failed"), t!("notice-retry"), t!("stage-close")].map(escape_xml);
+    let [text, retry, reload, close] =
+        [t!("notice-load-failed"), t!("notice-retry"), t!("notice-reload"), t!("stage-close")].map(escape_xml);
     error.set_inner_html(&format!(
-        "<p role=alert>{text}</p><button class='btn primary'>{retry}</button><button class=btn>{close}</button>"
+        "<p role=alert>{text}</p><div><button class='btn primary' value=retry>{retry}</button>\
+         <button class=btn value=reload>{reload}</button><button class=btn value=close>{close}</button></div>"
     ));
     add_app_listener(&error, "click", |event: Event| {
-        if let Some(button) = dom::target_element(&event).filter(|target| target.tag_name() == "BUTTON") {
-            answer(button.class_name() != "btn");
+        match dom::target_element(&event).and_then(|button| button.get_attribute("value")).as_deref() {
+            Some("retry") => answer(true),
+            Some("reload") => drop(window().location().reload()),
+            Some("close") => dismiss(),
+            _ => {}
         }
     });
 

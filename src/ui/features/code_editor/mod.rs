@@ -20,7 +20,7 @@ mod sandbox;
 mod workspace;
 
 pub use course::progress::{ALL_TASKS_URL, is_solved, task_url};
-pub use find_bug::worker::start_job;
+pub use find_bug::worker::run_script_job;
 
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::Occasion;

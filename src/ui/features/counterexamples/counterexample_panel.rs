@@ -4,6 +4,7 @@ use super::dialog_state::{SearchDialogState, SearchResult};
 use super::harm_view::HarmTable;
 use super::saved_result::clear_result;
 use crate::ui::browser::dom;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::session::{Session, autosave};
@@ -29,11 +30,11 @@ pub fn CounterexamplePanel(session: Session, dialog: SearchDialogState) -> impl 
     Effect::new(move |previous: Option<()>| {
         session.generation().track();
         let is_open = |result: &SearchResult| session.setup().with_untracked(|setup| result.is_run_of(&setup.scenario));
-        if previous.is_some() && !dialog.counterexample.with_untracked(|result| result.as_ref().is_none_or(is_open)) {
-            dialog.counterexample.set(None);
+        if previous.is_some() && !untrack(|| dialog.result()).as_ref().is_none_or(is_open) {
+            dialog.close_result();
         }
     });
-    move || dialog.counterexample.get().map(|result| view! { <CounterexampleView session dialog result/> })
+    move || dialog.result().map(|result| view! { <CounterexampleView session dialog result/> })
 }
 
 /// Moves playback between the listed steps of a counterexample. The index one past the last of `report.steps` stands
@@ -120,7 +121,7 @@ impl Walkthrough {
 
 /// Scrolls the list of steps, and not the page, to the step that matches `selector` once it has been rendered.
 fn reveal(selector: &'static str) {
-    request_animation_frame(move || {
+    on_next_frame(move || {
         let (Some(list), Some(step)) = (dom::query(".tale .why-chain"), dom::query(selector)) else { return };
         let (outer, inner) = (list.get_bounding_client_rect(), step.get_bounding_client_rect());
         let offset = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
@@ -138,16 +139,16 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, result: Searc
         let Some(title) = title.get() else { return };
         panels.tab.set(Some(Tab::Result));
         // The panel is hidden until its tab has opened.
-        request_animation_frame(move || {
+        on_next_frame(move || {
             let _ = title.focus();
-            if dialog.auto_play.try_update(std::mem::take) == Some(true) {
+            if dialog.take_auto_play() {
                 walkthrough.replay();
             }
         });
     });
     let close = move |_| {
         clear_result();
-        dialog.counterexample.set(None);
+        dialog.close_result();
     };
     let current = Memo::new(move |_| walkthrough.current());
     Effect::new(move |_| {

@@ -30,10 +30,10 @@ impl RulesDialogState {
 pub struct SearchDialogState {
     pub open: RwSignal<bool>,
     /// Whether the counterexample search starts as soon as the dialog opens.
-    pub auto_start: RwSignal<bool>,
+    auto_start: StoredValue<bool>,
     /// Whether the next counterexample plays from its cause as soon as its panel opens.
-    pub auto_play: RwSignal<bool>,
-    pub counterexample: RwSignal<Option<SearchResult>>,
+    auto_play: StoredValue<bool>,
+    result: RwSignal<Option<SearchResult>>,
 }
 
 impl SearchDialogState {
@@ -45,6 +45,37 @@ impl SearchDialogState {
 
     pub fn from_context() -> Option<SearchDialogState> {
         use_context()
+    }
+
+    /// Opens the dialog with the search already running.
+    pub fn open_and_start(self) {
+        self.auto_start.set_value(true);
+        self.open.set(true);
+    }
+
+    pub(super) fn take_auto_start(self) -> bool {
+        std::mem::take(&mut self.auto_start.write_value())
+    }
+
+    pub fn has_result(self) -> bool {
+        self.result.with(Option::is_some)
+    }
+
+    pub(super) fn result(self) -> Option<SearchResult> {
+        self.result.get()
+    }
+
+    pub(super) fn show_result(self, result: SearchResult, auto_play: bool) {
+        self.auto_play.set_value(auto_play);
+        self.result.set(Some(result));
+    }
+
+    pub(super) fn take_auto_play(self) -> bool {
+        std::mem::take(&mut self.auto_play.write_value())
+    }
+
+    pub fn close_result(self) {
+        self.result.set(None);
     }
 }
 

@@ -17,9 +17,7 @@ pub fn HarmTable(session: Session, kind: HarmView) -> impl IntoView {
         let choice = Overlays::from_context().panels.board_choice;
         let before = choice.get_untracked();
         choice.set(Some(true));
-        on_cleanup(move || {
-            choice.try_set(before);
-        });
+        on_cleanup(move || choice.set(before));
     }
     let columns = Memo::new(move |_| session.with_sim_tracked(|sim| node_columns(&session.words(), sim, kind)));
     let heading = match kind {

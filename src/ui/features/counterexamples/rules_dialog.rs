@@ -43,8 +43,7 @@ fn RuleList(session: Session, dialog: RulesDialogState) -> impl IntoView {
         let start_search = move |_| {
             let rules = disabled.get_untracked();
             if rules.count_ones() > 1 {
-                search.auto_start.set(true);
-                search.open.set(true);
+                search.open_and_start();
             } else if let Err(error) = open_result(session, search, EXAMPLE_GOAL, &rules.to_string()) {
                 return problem.set(Some(error.to_string()));
             }

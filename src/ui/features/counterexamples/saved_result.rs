@@ -43,8 +43,7 @@ pub fn open_result(session: Session, dialog: SearchDialogState, goal: &str, repl
     autosave::with_history_entry(session, || session.open_recording(recording, position))
         .map_err(ReplyError::Scenario)?;
     save_result(goal, reply);
-    dialog.auto_play.set(!prefers_reduced_motion());
-    dialog.counterexample.set(Some(result));
+    dialog.show_result(result, !prefers_reduced_motion());
     Ok(())
 }
 
@@ -107,7 +106,7 @@ chunk! { search:
         if let Ok(result) = parse_result(scenario.algorithm, goal, reply, Some(&scenario))
             && result.is_run_of(&scenario)
         {
-            dialog.counterexample.set(Some(result));
+            dialog.show_result(result, false);
         }
     }
 }

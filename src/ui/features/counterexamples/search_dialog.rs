@@ -26,9 +26,8 @@ pub fn SearchDialog(session: Session, dialog: SearchDialogState) -> impl IntoVie
 
 #[component]
 fn SearchDialogBody(session: Session, dialog: SearchDialogState, search: SearchState) -> impl IntoView {
-    if dialog.auto_start.get_untracked() {
-        dialog.auto_start.set(false);
-        search.goal.set(search::goals()[0].0.into());
+    if dialog.take_auto_start() {
+        search.set_goal(search::goals()[0].0.into());
         search.start();
     }
     let cluster = session.setup().with_untracked(|setup| {
@@ -38,7 +37,7 @@ fn SearchDialogBody(session: Session, dialog: SearchDialogState, search: SearchS
     let intro = t!("search-intro", cluster, modified = session.disabled_rules_suffix());
     view! {
         <p class="hint">{intro}</p>
-        {move || match search.phase.get() {
+        {move || match search.phase() {
             SearchPhase::Searching | SearchPhase::Minimizing => view! { <SearchProgress search/> }.into_any(),
             phase => view! { <SearchForm search phase/> }.into_any(),
         }}
@@ -48,19 +47,19 @@ fn SearchDialogBody(session: Session, dialog: SearchDialogState, search: SearchS
 #[component]
 fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
     // The goal is custom if it matches none of the presets.
-    let is_custom = RwSignal::new(search::goals().iter().all(|(goal, _)| *goal != search.goal.get_untracked()));
+    let is_custom = RwSignal::new(search::goals().iter().all(|(goal, _)| *goal != search.goal_untracked()));
     let on_goal_change = move |event| {
         let goal = event_target_value(&event);
         is_custom.set(goal.is_empty());
         if !goal.is_empty() {
-            search.goal.set(goal);
+            search.set_goal(goal);
         }
     };
     let render_option = |&(goal, label): &(&'static str, &'static str)| {
-        view! { <option value=goal selected=search.goal.get_untracked() == goal>{label}</option> }
+        view! { <option value=goal selected=search.goal_untracked() == goal>{label}</option> }
     };
     let status = match &phase {
-        SearchPhase::NotFound => search::search_not_found(search.progress.get_untracked()),
+        SearchPhase::NotFound => search::search_not_found(untrack(|| search.progress())),
         SearchPhase::Failed(error) => error.clone(),
         _ => String::new(),
     };
@@ -77,7 +76,7 @@ fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
         {move || is_custom.get().then(|| view! {
             <label class="search-field">
                 <span>{t!("search-goal-custom-hint")}</span>
-                <input class="pick" data-act="OwnGoal" prop:value=search.goal.get_untracked() on:change=move |event| search.goal.set(event_target_value(&event))/>
+                <input class="pick" data-act="OwnGoal" prop:value=search.goal_untracked() on:change=move |event| search.set_goal(event_target_value(&event))/>
             </label>
         })}
         <FaultPicker search/>
@@ -91,25 +90,22 @@ fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
 /// A collapsed section for restricting the faults that the search may inject.
 #[component]
 fn FaultPicker(search: SearchState) -> impl IntoView {
-    let allows = move |actions: &str| search.faults.with(|faults| faults.is_empty() || faults.contains(actions));
-    let toggle = move |actions: &'static str| {
-        let groups = search::fault_groups().map(|(_, group)| group);
-        let allowed: Vec<&str> = groups.into_iter().filter(|&group| allows(group) != (group == actions)).collect();
-        // Client requests are always allowed.
-        let list = [&["request"], allowed.as_slice()].concat().join(", ");
-        search.faults.set(if allowed.len() == groups.len() { String::new() } else { list });
-    };
     let render_row = move |&(name, actions): &(&'static str, &'static str)| {
         view! {
             <label class="switch-row">
-                <input type="checkbox" role="switch" prop:checked=move || allows(actions) on:change=move |_| toggle(actions)/>
+                <input
+                    type="checkbox"
+                    role="switch"
+                    prop:checked=move || search.faults().allows(actions)
+                    on:change=move |_| search.toggle_faults(actions)
+                />
                 {name}
             </label>
         }
     };
     view! {
         <details class="search-faults">
-            <summary>{move || if search.faults.with(String::is_empty) { t!("search-faults-all") } else { t!("search-faults-some") }}</summary>
+            <summary>{move || if search.faults().allows_all() { t!("search-faults-all") } else { t!("search-faults-some") }}</summary>
             {search::fault_groups().iter().map(render_row).collect_view()}
         </details>
     }
@@ -117,9 +113,9 @@ fn FaultPicker(search: SearchState) -> impl IntoView {
 
 #[component]
 fn SearchProgress(search: SearchState) -> impl IntoView {
-    let is_minimizing = move || search.phase.get() == SearchPhase::Minimizing;
+    let is_minimizing = move || search.phase() == SearchPhase::Minimizing;
     let status = move || {
-        if is_minimizing() { t!("search-minimizing").into() } else { search::search_progress(search.progress.get()) }
+        if is_minimizing() { t!("search-minimizing").into() } else { search::search_progress(search.progress()) }
     };
     view! {
         <p class="search-status" role="status">{move || if is_minimizing() { t!("search-minimizing") } else { t!("search-searching") }}</p>

@@ -8,12 +8,10 @@ use crate::ui::browser::workers::task::TaskKind;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_formats::document::{format_scenario_json, parse_search_goal, why_unreachable};
+use conclave_state::search::{AllowedFaults, SearchProgress};
 use conclave_text::messages::search;
 use conclave_text::t;
 use leptos::prelude::*;
-
-/// Time limit for one search. The user can extend it by the same amount.
-const SEARCH_BUDGET_MS: f64 = 60_000.0;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SearchPhase {
@@ -39,19 +37,14 @@ struct SearchTask {
 pub struct SearchState {
     session: Session,
     dialog: SearchDialogState,
-    pub phase: RwSignal<SearchPhase>,
-    /// The number of runs tried and the elapsed milliseconds.
-    pub progress: RwSignal<(u64, f64)>,
+    phase: RwSignal<SearchPhase>,
+    progress: RwSignal<SearchProgress>,
     /// The condition to search for, in scenario file syntax.
-    pub goal: RwSignal<String>,
-    /// Comma-separated actions that the search may inject. Empty allows all.
-    pub faults: RwSignal<String>,
-    pool: StoredValue<Option<WorkerPool<()>>, LocalStorage>,
+    goal: RwSignal<String>,
+    faults: RwSignal<AllowedFaults>,
+    pool: WorkerPool<()>,
     task: StoredValue<SearchTask>,
     next_round: StoredValue<u64>,
-    started_ms: StoredValue<f64>,
-    /// The search's time limit, in wall-clock milliseconds since it started.
-    deadline_ms: StoredValue<f64>,
 }
 
 impl SearchState {
@@ -60,101 +53,114 @@ impl SearchState {
             session,
             dialog,
             phase: RwSignal::new(SearchPhase::Idle),
-            progress: RwSignal::new((0, 0.0)),
+            progress: RwSignal::default(),
             goal: RwSignal::new(search::goals()[0].0.to_owned()),
-            faults: RwSignal::new(String::new()),
-            pool: StoredValue::new_local(None),
+            faults: RwSignal::default(),
+            pool: WorkerPool::default(),
             task: StoredValue::new(SearchTask::default()),
             next_round: StoredValue::new(0),
-            started_ms: StoredValue::new(0.0),
-            deadline_ms: StoredValue::new(0.0),
         }
     }
 
+    pub fn phase(self) -> SearchPhase {
+        self.phase.get()
+    }
+
+    /// The number of runs tried and the elapsed milliseconds.
+    pub fn progress(self) -> (u64, f64) {
+        self.progress.get().totals()
+    }
+
+    pub fn goal_untracked(self) -> String {
+        self.goal.get_untracked()
+    }
+
+    pub fn faults(self) -> AllowedFaults {
+        self.faults.get()
+    }
+
+    pub fn set_goal(self, goal: String) {
+        self.goal.set(goal);
+    }
+
+    pub fn toggle_faults(self, group: &'static str) {
+        self.faults.update(|faults| faults.toggle(group));
+    }
+
     /// Starts searching for the selected goal, using the cluster's current settings.
-    pub fn start(&self) {
+    pub fn start(self) {
         let goal = self.goal.get_untracked();
         let unreachable = parse_search_goal(&goal).map(|goal| why_unreachable(goal, &self.session.words()));
         if let Some(error) = unreachable.unwrap_or_else(|error| Some(error.to_string())) {
             return self.phase.set(SearchPhase::Failed(error));
         }
         let document = format_scenario_json(&Recording::new(self.session.recording().tuned_scenario()));
-        self.task.set_value(SearchTask { document, goal, faults: self.faults.get_untracked() });
+        let faults = self.faults.read_untracked().to_list(&search::fault_groups().map(|(_, group)| group));
+        self.task.set_value(SearchTask { document, goal, faults });
         self.next_round.set_value(0);
-        self.progress.set((0, 0.0));
+        self.progress.set(SearchProgress::default());
         self.resume();
     }
 
     /// Restarts the workers and continues the search where it left off, with a fresh time limit.
-    pub fn resume(&self) {
-        self.terminate_workers();
-        let search = *self;
-        let elapsed_ms = self.progress.get_untracked().1;
-        self.started_ms.set_value(js_sys::Date::now() - elapsed_ms);
-        self.deadline_ms.set_value(elapsed_ms + SEARCH_BUDGET_MS);
+    pub fn resume(self) {
+        self.progress.update(|progress| progress.resume(js_sys::Date::now()));
         self.phase.set(SearchPhase::Searching);
-        match WorkerPool::start(pool::default_size(), move |index, event| search.on_event(index, event)) {
-            Ok(pool) => self.pool.set_value(Some(pool)),
-            Err(_) => self.fail_without_workers(),
+        if self.pool.start(pool::default_size(), move |index, event| self.on_event(index, event)).is_err() {
+            self.finish(SearchPhase::Failed(t!("search-no-workers").into()));
         }
     }
 
-    fn fail_without_workers(&self) {
-        self.finish(SearchPhase::Failed(t!("search-no-workers").into()));
-    }
-
-    pub fn stop(&self) {
+    pub fn stop(self) {
         self.finish(SearchPhase::Idle);
     }
 
-    fn finish(&self, phase: SearchPhase) {
-        self.terminate_workers();
-        let _ = self.phase.try_set(phase);
+    fn finish(self, phase: SearchPhase) {
+        self.pool.stop();
+        self.phase.set(phase);
     }
 
-    fn terminate_workers(&self) {
-        self.pool.try_set_value(None);
-    }
-
-    fn on_event(&self, index: usize, event: WorkerEvent<()>) {
+    fn on_event(self, index: usize, event: WorkerEvent<()>) {
         match event {
             WorkerEvent::Done((), output) if !output.text.is_empty() => self.open_counterexample(&output.text),
             WorkerEvent::Ready | WorkerEvent::Done(..) => self.send_round(index),
             WorkerEvent::Progress(tried) => self.on_progress(index, tried),
-            WorkerEvent::Failed(_, error) => self.finish(SearchPhase::Failed(error)),
-            WorkerEvent::Unavailable => self.fail_without_workers(),
+            WorkerEvent::Failed(error) => self.finish(SearchPhase::Failed(error)),
+            WorkerEvent::LoadFailed | WorkerEvent::Unavailable => {
+                self.stop();
+                self.pool.offer_retry(move || self.start());
+            }
         }
     }
 
-    fn on_progress(&self, index: usize, tried: f64) {
+    fn on_progress(self, index: usize, tried: f64) {
         if tried == FOUND_SENTINEL {
             self.phase.set(SearchPhase::Minimizing);
             // The worker that found the counterexample minimizes it alone.
-            self.pool.update_value(|pool| pool.iter_mut().for_each(|pool| pool.keep_only(index)));
+            self.pool.keep_only(index);
             return;
         }
-        let elapsed_ms = js_sys::Date::now() - self.started_ms.get_value();
-        self.progress.update(|(total, time)| (*total, *time) = (*total + tried as u64, elapsed_ms));
-        if elapsed_ms > self.deadline_ms.get_value() && self.phase.get_untracked() == SearchPhase::Searching {
+        self.progress.update(|progress| progress.add_runs(tried as u64, js_sys::Date::now()));
+        if self.progress.get_untracked().is_out_of_time() && self.phase.get_untracked() == SearchPhase::Searching {
             self.finish(SearchPhase::NotFound);
         }
     }
 
-    fn send_round(&self, index: usize) {
-        let round = self.next_round.try_update_value(|next| std::mem::replace(next, *next + 1));
-        let Some(task) = self.task.try_get_value() else { return };
+    fn send_round(self, index: usize) {
+        let (round, task) = (self.next_round.get_value(), self.task.get_value());
+        self.next_round.set_value(round + 1);
         let message = TaskKind::Search.with(&[
             ("search", task.goal.into()),
             ("document", task.document.into()),
             ("faults", task.faults.into()),
             ("seed", 1.into()),
-            ("round", (round.unwrap_or(0) as f64).into()),
+            ("round", (round as f64).into()),
         ]);
-        self.pool.with_value(|pool| pool.as_ref().map(|pool| pool.send(index, (), &message)));
+        self.pool.send(index, (), &message);
     }
 
     /// Replaces the current run with the counterexample and opens its panel.
-    fn open_counterexample(&self, reply: &str) {
+    fn open_counterexample(self, reply: &str) {
         self.finish(SearchPhase::Idle);
         let goal = self.task.with_value(|task| task.goal.clone());
         match open_result(self.session, self.dialog, &goal, reply) {

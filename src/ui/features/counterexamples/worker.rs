@@ -20,11 +20,7 @@ pub const FOUND_SENTINEL: f64 = -1.0;
 
 chunk! { search:
     pub fn run_search_round(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> {
-        // The worker's entry point awaits a promise in the result.
-        match crate::ui::features::code_editor::start_job(&task) {
-            Some(reply) => Ok(reply.into()),
-            None => run_round(&task, &on_progress).map_err(JsValue::from),
-        }
+        run_round(&task, &on_progress).map_err(JsValue::from)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Loads an experiment and its reference data.
 
 use super::measurements::fetch_measurements;
-use crate::ui::browser::fetch::{FetchError, fetch_text};
+use crate::ui::browser::fetch::{FetchError, fetch_text_with_retry};
 use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
 use crate::ui::browser::loading::protocols::load_all_protocols;
 use conclave_engine::lab::Experiment;
@@ -56,7 +56,7 @@ pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadE
     let text = if route.experiment == CUSTOM_EXPERIMENT_ID {
         route.custom.to_document()?
     } else {
-        fetch_text(&format!("lab/{}.json", route.experiment)).await?
+        fetch_text_with_retry(&format!("lab/{}.json", route.experiment)).await?
     };
     let mut json = content::parse_json(&text)?;
     for (path, value) in &route.overrides {

@@ -1,6 +1,6 @@
 //! Loads times measured on real clusters, to plot next to the simulated ones.
 
-use crate::ui::browser::fetch::{FetchError, fetch_text};
+use crate::ui::browser::fetch::{FetchError, fetch_text_with_retry};
 use conclave_engine::lab::{DisplayConfig, ReferencePoints};
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub async fn fetch_measurements(display: &DisplayConfig) -> Result<Vec<Vec<u64>>
             continue;
         };
         if !files.contains_key(file) {
-            files.insert(file, fetch_text(&format!("measured/{file}")).await?);
+            files.insert(file, fetch_text_with_retry(&format!("measured/{file}")).await?);
         }
         times.push(parse_times(&files[file], run, column));
     }

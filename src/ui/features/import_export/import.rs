@@ -16,6 +16,7 @@ use conclave_formats::link::ShareLink;
 use conclave_formats::syntax::encoding_and_file_type::{self, detect_text_format};
 use conclave_formats::url::{AppRoute, Page, RunSpec, Url};
 use conclave_learn::validate::{Document, validate};
+use conclave_logs::detection::looks_like_log;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -70,7 +71,7 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
     let from_dialog = overlays.files.get_untracked();
     let error_list = if from_dialog { alerts.file_dialog } else { alerts.page };
     let is_script = name.to_ascii_lowercase().ends_with(".js");
-    if !is_script && log_detection::looks_like_log(&bytes) {
+    if !is_script && looks_like_log(&bytes) {
         return log_detection::import_logs(session, alerts, log_detection::bytes_to_files(&name, &bytes), None);
     }
     spawn_local(async move {

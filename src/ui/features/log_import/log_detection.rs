@@ -4,20 +4,19 @@ use super::folders::dropped_folders;
 use super::handover::{open_logs_page, open_logs_page_if_logs};
 use crate::ui::browser::file_input::file_list_to_vec;
 use crate::ui::browser::listeners::add_listener;
+use crate::ui::browser::scope::spawn;
 use crate::ui::session::Session;
 use crate::ui::widgets::alert_bar::Alerts;
+use conclave_logs::detection::is_log_file_name;
 use js_sys::{Array, Uint8Array};
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use web_sys::{DataTransfer, DragEvent, File};
 
-/// How many lines `looks_like_log` examines, taken from the first `SAMPLE_BYTES` of a file.
-const SAMPLE_LINES: usize = 20;
-const SAMPLE_BYTES: usize = 16 << 10;
 /// A larger file can't be a scenario file, so it is treated as a log.
 const MAX_DOCUMENT_BYTES: f64 = 4.0 * 1_048_576.0;
 
-/// Starts importing the dropped files if they include a folder, or their number, size or names suggest logs. Returns whether it did.
+/// Starts importing the dropped files if they include a folder, or their number, size or names suggest logs.
+/// Returns whether it did.
 pub fn try_import_logs(session: Session, alerts: Alerts, transfer: &DataTransfer) -> bool {
     let files = transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
     let folders = dropped_folders(transfer);
@@ -32,18 +31,10 @@ pub fn try_import_logs(session: Session, alerts: Alerts, transfer: &DataTransfer
 
 /// Opens `files` on the Logs page, or `folders` (the result of `dropped_folders`) if there are any.
 pub fn import_logs(session: Session, alerts: Alerts, files: Vec<File>, folders: Option<Array>) {
-    spawn_local(async move {
+    session.spawn(async move {
         let on_error = Box::new(move |message: String| alerts.page.set(vec![message]));
         drop(open_logs_page(session, files, folders, on_error).await);
     });
-}
-
-pub fn is_log_file_name(name: &str) -> bool {
-    let name = name.to_ascii_lowercase();
-    name.contains(".log")
-        || [".gz", ".tar", ".tgz", ".zip", ".jsonl", ".ndjson", ".out", ".journal"]
-            .iter()
-            .any(|extension| name.ends_with(extension))
 }
 
 /// Handles drops on pages that don't import files. Logs open on the Logs page. Other files are ignored, which keeps the
@@ -57,23 +48,9 @@ pub fn listen_for_dropped_logs() {
             .and_then(|transfer| transfer.files())
             .map_or_else(Vec::new, |files| file_list_to_vec(&files));
         if !files.is_empty() {
-            spawn_local(async move { drop(open_logs_page_if_logs(files).await) });
+            spawn(async move { drop(open_logs_page_if_logs(files).await) });
         }
     });
-}
-
-/// Whether most of the first lines have timestamps, which distinguishes logs from scenario files.
-pub fn looks_like_log(bytes: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(&bytes[..bytes.len().min(SAMPLE_BYTES)]);
-    let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES).collect();
-    let is_timestamp = |candidate: &[u8]| {
-        candidate.iter().enumerate().all(|(index, byte)| match index {
-            2 | 5 => *byte == b':',
-            _ => byte.is_ascii_digit(),
-        })
-    };
-    let has_time = |line: &&&str| line.contains("\"at_us\":") || line.as_bytes().windows(8).take(200).any(is_timestamp);
-    lines.len() > 1 && 2 * lines.iter().filter(has_time).count() > lines.len()
 }
 
 /// Wraps bytes that were already read in a one-element file list, as the Logs page expects.

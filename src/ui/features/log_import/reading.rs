@@ -4,7 +4,6 @@ use super::folders::{NamedFile, UnreadableFile};
 use conclave_text::messages::log_page;
 use conclave_text::t;
 use js_sys::{Array, Promise, Uint8Array};
-use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;

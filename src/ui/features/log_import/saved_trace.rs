@@ -1,7 +1,6 @@
 //! Keeps the parsed logs in session storage, where the Logs page finds them.
 
 use crate::ui::browser::storage::{Area, storage_key};
-use leptos::prelude::*;
 
 /// Session storage key for the trace (the events parsed from the logs), which lets it survive a reload.
 pub const TRACE_KEY: &str = storage_key!("logs");

@@ -33,7 +33,7 @@ pub fn RunPanel(session: Session, pseudocode: PseudocodeAccess, locked: bool) ->
     let is_play = search.is_some();
     let tabs = Signal::derive(move || {
         let is_built_in = !session.has_code();
-        let has_counterexample = search.is_some_and(|search| search.counterexample.with(Option::is_some));
+        let has_counterexample = search.is_some_and(|search| search.has_result());
         let tabs = [
             (Tab::Fencing, is_play && session.elects_leader() || has_workload(session)),
             (Tab::Pseudocode, is_built_in),
@@ -78,7 +78,7 @@ pub fn LazyCounterexample(session: Session, search: SearchDialogState) -> impl I
     if has_saved_result() {
         spawn(async move { drop(restore_result(session, search).await) });
     }
-    let when = Signal::derive(move || search.counterexample.with(Option::is_some));
-    let on_error = Callback::new(move |()| search.counterexample.set(None));
+    let when = Signal::derive(move || search.has_result());
+    let on_error = Callback::new(move |()| search.close_result());
     view! { <Lazy when on_error load=move || load_counterexample(session, search)/> }
 }

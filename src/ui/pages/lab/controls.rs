@@ -15,7 +15,7 @@ const SIDEBAR_QUERY: &str = "(min-width:64em)";
 
 #[component]
 pub fn LabControls(lab: LabState) -> impl IntoView {
-    let is_custom = Memo::new(move |_| lab.route.with(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
+    let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
     // On a narrow screen the settings start collapsed, because they would push the results out of view.
     let is_wide = window().match_media(SIDEBAR_QUERY).ok().flatten().is_none_or(|query| query.matches());
     view! {
@@ -34,7 +34,7 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
             <RunButton lab/>
             <ProgressBar lab/>
             <ul class="lab-errors" role="alert">
-                {move || lab.errors.get().into_iter().map(|error| view! { <li>{error}</li> }).collect_view()}
+                {move || lab.errors().into_iter().map(|error| view! { <li>{error}</li> }).collect_view()}
             </ul>
         </section>
     }
@@ -50,10 +50,10 @@ fn ExperimentPicker(lab: LabState) -> impl IntoView {
             route.show_table = false;
         });
     };
-    let initial_id = lab.route.with_untracked(|route| route.experiment.clone());
+    let initial_id = untrack(|| lab.with_route(|route| route.experiment.clone()));
     let is_known =
         lab_page::experiment_groups().iter().any(|(_, entries)| entries.iter().any(|(id, _)| *id == initial_id));
-    let is_selected = move |id: &'static str| lab.route.with(|route| route.experiment == id);
+    let is_selected = move |id: &'static str| lab.with_route(|route| route.experiment == id);
     let render_group = move |(heading, entries): &lab_page::ExperimentGroup| {
         let render_option = move |&(id, name): &(&'static str, &'static str)| {
             view! { <option value=id selected=move || is_selected(id)>{name}</option> }
@@ -77,7 +77,7 @@ fn ExperimentPicker(lab: LabState) -> impl IntoView {
 fn SettingFields(lab: LabState) -> impl IntoView {
     // The memo keeps the fields, and their focus, from being recreated when only a value changes.
     let settings = Memo::new(move |_| lab.with_experiment(|experiment| experiment.display.adjustable.clone()));
-    let has_changes = move || lab.route.with(|route| !route.overrides.is_empty());
+    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
     view! {
         <div class="lab-settings">{move || settings.get().map(|settings| settings.into_iter().map(|setting| view! { <SettingField lab setting/> }).collect_view())}</div>
         {move || has_changes().then(|| view! {
@@ -90,20 +90,19 @@ fn SettingFields(lab: LabState) -> impl IntoView {
 #[component]
 fn TrialInputs(lab: LabState) -> impl IntoView {
     let parse = |event: web_sys::Event| event_target_value(&event).replace([' ', '\u{202f}'], "").parse::<u64>().ok();
-    let on_trials_change = move |event| lab.trials.set(parse(event).unwrap_or(1_000).clamp(1, MAX_WEB_TRIALS));
-    let on_seed_change = move |event| lab.first_seed.set(parse(event).unwrap_or(1).min(1 << 50));
-    let run_count = move || {
-        lab.with_experiment(|experiment| lab_page::run_count_sum(experiment.cases.len() as u64, lab.trials.get()))
-    };
+    let on_trials_change = move |event| lab.set_trials(parse(event).unwrap_or(1_000));
+    let on_seed_change = move |event| lab.set_first_seed(parse(event).unwrap_or(1));
+    let run_count =
+        move || lab.with_experiment(|experiment| lab_page::run_count_sum(experiment.cases.len() as u64, lab.trials()));
     view! {
         <div class="lab-field-pair">
             <label class="lab-field">
                 <span>{t!("lab-runs-per-case")}</span>
-                <input type="number" class="pick" data-act="Trials" min="1" max=MAX_WEB_TRIALS.to_string() prop:value=move || lab.trials.get().to_string() on:change=on_trials_change/>
+                <input type="number" class="pick" data-act="Trials" min="1" max=MAX_WEB_TRIALS.to_string() prop:value=move || lab.trials().to_string() on:change=on_trials_change/>
             </label>
             <label class="lab-field">
                 <span>{t!("lab-first-seed")}</span>
-                <input type="number" class="pick" data-act="FirstSeed" min="0" prop:value=move || lab.first_seed.get().to_string() on:change=on_seed_change/>
+                <input type="number" class="pick" data-act="FirstSeed" min="0" prop:value=move || lab.first_seed().to_string() on:change=on_seed_change/>
             </label>
             <p class="lab-hint">{run_count}</p>
         </div>
@@ -113,15 +112,13 @@ fn TrialInputs(lab: LabState) -> impl IntoView {
 #[component]
 fn RunButton(lab: LabState) -> impl IntoView {
     // After the user enters other seeds, the button starts them without stopping the experiment first.
-    let running = move || {
-        lab.progress.with(|progress| progress.phase == Phase::Running) && lab.entered_seeds() == lab.result_seeds()
-    };
+    let running = move || lab.progress().phase == Phase::Running && lab.entered_seeds() == lab.result_seeds();
     let cases = move || lab.with_experiment(|experiment| experiment.cases.len() as u64).unwrap_or(0);
     let label = move || match (running(), cases()) {
         (true, _) => t!("lab-stop").to_owned(),
-        (_, 0) if lab.errors.with(Vec::is_empty) => t!("lab-loading").to_owned(),
+        (_, 0) if lab.errors().is_empty() => t!("lab-loading").to_owned(),
         (_, 0) => t!("lab-nothing-to-run").to_owned(),
-        (_, cases) => lab_page::start_label(cases, lab.trials.get()),
+        (_, cases) => lab_page::start_label(cases, lab.trials()),
     };
     let on_click = move |_| if running() { lab.stop() } else { lab.run() };
     view! {
@@ -136,14 +133,14 @@ fn RunButton(lab: LabState) -> impl IntoView {
 fn ProgressBar(lab: LabState) -> impl IntoView {
     // Screen readers announce only the final status, not each update.
     let final_status = move || {
-        lab.progress
-            .with(|progress| matches!(progress.phase, Phase::Done | Phase::Stopped).then(|| format_progress(progress)))
+        let progress = lab.progress();
+        matches!(progress.phase, Phase::Done | Phase::Stopped).then(|| format_progress(&progress))
     };
-    let counts = move || lab.progress.with(|progress| (progress.done as f64, progress.total.max(1) as f64));
+    let counts = move || (lab.progress().done as f64, lab.progress().total.max(1) as f64);
     view! {
         <progress class="lab-progress-bar" aria-label=t!("lab-progress") max=move || counts().1.to_string() value=move || counts().0.to_string()></progress>
-        <p class="lab-progress" data-phase=move || lab.progress.with(|progress| format!("{:?}", progress.phase))>
-            {move || lab.progress.with(format_progress)}
+        <p class="lab-progress" data-phase=move || format!("{:?}", lab.progress().phase)>
+            {move || format_progress(&lab.progress())}
         </p>
         <p class="sr" role="status">{final_status}</p>
     }

@@ -11,7 +11,7 @@ use leptos::prelude::*;
 
 #[component]
 pub fn CustomExperimentForm(lab: LabState) -> impl IntoView {
-    let custom = Memo::new(move |_| lab.route.with(|route| route.custom.clone()));
+    let custom = Memo::new(move |_| lab.with_route(|route| route.custom.clone()));
     let on_change = move |key: &'static str| {
         move |event| lab.navigate(|route| route.custom.apply_parameter(key, &event_target_value(&event)))
     };

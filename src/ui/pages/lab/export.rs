@@ -7,7 +7,7 @@ use leptos::prelude::*;
 
 /// Downloads all results in the same CSV format that the CLI prints.
 pub fn download_csv(lab: LabState) {
-    let Some(loaded) = lab.loaded.get_untracked() else { return };
+    let Some(loaded) = lab.loaded() else { return };
     let samples = lab.samples(&loaded.experiment);
     let mut text = csv_header(&loaded.experiment) + "\n";
     for seed in samples.first_seed..samples.first_seed + samples.trials() {
@@ -18,7 +18,7 @@ pub fn download_csv(lab: LabState) {
 
 /// Downloads the experiment as a file for `conclave-cli lab`.
 pub fn download_experiment(lab: LabState) {
-    if let Some(loaded) = lab.loaded.get_untracked() {
+    if let Some(loaded) = lab.loaded() {
         let _ = download(&format!("{}.json", file_stem(lab)), &loaded.document, "");
     }
 }
@@ -30,12 +30,12 @@ pub fn download_png(lab: LabState, canvas: &web_sys::HtmlCanvasElement) {
 }
 
 fn file_stem(lab: LabState) -> String {
-    format!("conclave-{}", lab.route.with_untracked(|route| route.experiment.clone()))
+    format!("conclave-{}", lab.with_route(|route| route.experiment.clone()))
 }
 
 /// Copies a link that reproduces the results.
 pub fn copy_link(lab: LabState) {
-    let mut route = lab.route.get_untracked();
+    let mut route = lab.with_route(Clone::clone);
     let (first_seed, trials) = lab.result_seeds();
     route.seeds = Some((first_seed, first_seed + trials.max(1) - 1));
     let page_url = window().location().href().unwrap_or_default();

@@ -2,7 +2,6 @@
 //!
 //! The URL holds the experiment, its changed settings and the seeds, so a link reproduces the results exactly.
 
-mod case_results;
 mod controls;
 mod custom_form;
 mod export;
@@ -10,11 +9,8 @@ pub mod page;
 mod plot_view;
 mod plots;
 mod recommendation;
-mod result_cache;
 mod results;
 mod setting_field;
-mod setting_values;
-mod slider_value;
 mod state;
 mod table;
 pub mod worker;

@@ -1,4 +1,4 @@
-//! The Lab page, which runs experiments with thousands of trials. This is the entry point to `ui::lab`.
+//! The Lab page, which runs experiments with thousands of trials.
 
 use super::controls::LabControls;
 use super::results::ResultsPane;

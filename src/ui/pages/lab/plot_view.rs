@@ -4,13 +4,13 @@ use super::plots::canvas::PlotCanvas;
 use super::plots::{Hotspot, cdf, line_chart, trade_off};
 use super::recommendation::TradeOff;
 use super::state::LabState;
+use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::preferences::Preferences;
 use conclave_engine::lab::Plot;
 use conclave_formats::url::TrialId;
 use conclave_text::messages::lab_page;
 use leptos::html;
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
 
 const HIT_RADIUS_PX: f64 = 28.0;
 
@@ -28,13 +28,17 @@ pub fn PlotView(lab: LabState, canvas: NodeRef<html::Canvas>, #[prop(into)] summ
     let preferences = Preferences::from_context();
     let hotspots: StoredValue<Vec<Hotspot>, LocalStorage> = StoredValue::new_local(Vec::new());
     let hovered: RwSignal<Option<HoveredPoint>> = RwSignal::new(None);
-    let resized = RwSignal::new(0_u32);
-    watch_size(canvas, resized);
+    let resized = Trigger::new();
+    Effect::new(move |_| {
+        if let Some(canvas) = canvas.get() {
+            observe_size(&canvas, move |_| resized.notify());
+        }
+    });
     Effect::new(move |_| {
         preferences.track_colors();
         resized.track();
-        lab.revision.track();
-        let loaded = lab.loaded.get();
+        lab.track_results();
+        let loaded = lab.loaded();
         let (Some(canvas), Some(loaded)) = (canvas.get(), loaded) else { return };
         let Some(plot) = PlotCanvas::new(&canvas) else { return };
         let drawn = lab.with_visible_results(|results| match loaded.experiment.display.plot {
@@ -84,17 +88,4 @@ pub fn PlotView(lab: LabState, canvas: NodeRef<html::Canvas>, #[prop(into)] summ
             }}
         </p>
     }
-}
-
-fn watch_size(canvas: NodeRef<html::Canvas>, resized: RwSignal<u32>) {
-    Effect::new(move |_| {
-        let Some(canvas) = canvas.get() else { return };
-        let on_resize = Closure::<dyn FnMut()>::new(move || {
-            let _ = resized.try_update(|count| *count += 1);
-        });
-        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-            observer.observe(&canvas);
-        }
-        on_resize.forget();
-    });
 }

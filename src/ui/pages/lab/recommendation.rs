@@ -1,17 +1,16 @@
 //! The answer above the trade-off plot: the shortest timeout that meets the user's limit on spurious elections.
 
-use super::case_results::CaseResults;
 use super::state::LabState;
 use conclave_engine::lab::job_scheduler::{Phase, Progress};
 use conclave_engine::lab::trade_off::{self, TradeOffPoint};
 use conclave_engine::lab::{Experiment, Plot};
+use conclave_state::lab::case_results::CaseResults;
 use conclave_text::messages::format_metric;
 use conclave_text::{format_number, t};
 use leptos::prelude::*;
 
 /// The limits that the user can choose from, in spurious elections per hour.
 const LIMITS: [u32; 5] = [1, 5, 10, 50, 100];
-pub const DEFAULT_LIMIT: u32 = 5;
 
 /// The points of a trade-off experiment, and the one that the page recommends.
 pub struct TradeOff {
@@ -25,8 +24,8 @@ pub struct TradeOff {
 impl TradeOff {
     pub fn new(lab: LabState, experiment: &Experiment, results: &[CaseResults]) -> TradeOff {
         let values = |case: usize, metric| results.get(case).map_or(&[][..], |results| results.values(metric));
-        let (points, limit) = (trade_off::points(experiment, values), lab.spurious_limit.get());
-        let is_done = lab.progress.with(|progress| progress.phase == Phase::Done);
+        let (points, limit) = (trade_off::points(experiment, values), lab.spurious_limit());
+        let is_done = lab.progress().phase == Phase::Done;
         let recommended = trade_off::fastest_within(&points, limit.into()).filter(|_| is_done);
         TradeOff { points, limit, recommended }
     }
@@ -86,19 +85,23 @@ fn rough_headline(shortest: &TradeOffPoint, best: Option<&TradeOffPoint>) -> Str
 #[component]
 pub fn Recommendation(lab: LabState) -> impl IntoView {
     let answer = Memo::new(move |_| {
-        lab.revision.track();
-        let experiment = &lab.loaded.get()?.experiment;
+        lab.track_results();
+        let experiment = &lab.loaded()?.experiment;
         (experiment.display.plot == Plot::TradeOff).then(|| {
             let trade_off = lab.with_visible_results(|results| TradeOff::new(lab, experiment, results));
-            Answer::new(experiment, &trade_off, lab.progress.get())
+            Answer::new(experiment, &trade_off, lab.progress())
         })
     });
     let is_rough = move || answer.get().is_some_and(|answer| answer.is_rough);
     // Screen readers announce only the final answer, not each estimate.
     let final_answer = move || answer.get().filter(|answer| !answer.is_rough).map(|answer| answer.headline);
-    let on_change = move |event| lab.spurious_limit.set(event_target_value(&event).parse().unwrap_or(DEFAULT_LIMIT));
+    let on_change = move |event| {
+        if let Ok(limit) = event_target_value(&event).parse() {
+            lab.set_spurious_limit(limit);
+        }
+    };
     let option = move |limit: u32| {
-        view! { <option value=limit selected=move || lab.spurious_limit.get() == limit>{limit}</option> }
+        view! { <option value=limit selected=move || lab.spurious_limit() == limit>{limit}</option> }
     };
     view! {
         <Show when=move || answer.with(Option::is_some)>

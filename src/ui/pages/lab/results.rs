@@ -5,6 +5,7 @@ use super::plot_view::PlotView;
 use super::recommendation::Recommendation;
 use super::state::LabState;
 use super::table::ResultsTable;
+use crate::ui::browser::timers::Timer;
 use crate::ui::widgets::linked_text::render_segments;
 use conclave_engine::lab::job_scheduler::Phase;
 use conclave_engine::lab::{Experiment, Plot, ReferencePoints, Summary, sorted_values, statistics};
@@ -19,33 +20,30 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     let canvas: NodeRef<html::Canvas> = NodeRef::new();
     let title = move || lab.with_experiment(heading);
     Effect::new(move |_| title().inspect(|title| document().set_title(&t!("learn-tab-title", heading = title))));
-    let has_errors = move || lab.errors.with(|errors| !errors.is_empty());
+    let has_errors = move || !lab.errors().is_empty();
     let description = move || lab.with_experiment(|experiment| experiment.description.clone());
     let is_table = move || lab.with_experiment(|experiment| experiment.display.plot) == Some(Plot::Table);
-    let shows_table = Memo::new(move |_| is_table() || lab.route.with(|route| route.show_table));
+    let shows_table = Memo::new(move |_| is_table() || lab.with_route(|route| route.show_table));
     let summary = Signal::derive(move || {
-        lab.revision.track();
-        lab.loaded.get().map(|loaded| main_summary(lab, &loaded.experiment)).unwrap_or_default()
+        lab.track_results();
+        lab.loaded().map(|loaded| main_summary(lab, &loaded.experiment)).unwrap_or_default()
     });
-    let toggle_table = move |_| {
-        lab.route.update(|route| route.show_table = !route.show_table);
-        lab.update_url();
-    };
-    let copied = RwSignal::new(String::new());
+    let toggle_table = move |_| lab.toggle_table();
+    let (is_copied, copied_timer) = (RwSignal::new(false), Timer::default());
     let on_copy = move |_| {
         export::copy_link(lab);
-        copied.set(t!("lab-copied").to_owned());
-        set_timeout(move || drop(copied.try_set(String::new())), std::time::Duration::from_secs(2));
+        is_copied.set(true);
+        copied_timer.start(2_000, move || is_copied.set(false));
     };
     // A legend for plots that are too narrow to label their lines directly.
     let names = move || {
-        let loaded = lab.loaded.get()?;
+        let loaded = lab.loaded()?;
         let is_curve = loaded.experiment.display.plot == Plot::Curve && !shows_table.get();
         let names = loaded.experiment.series.iter().map(|series| series.name.clone());
         is_curve.then(|| names.collect::<Vec<_>>())
     };
     let is_empty = move || {
-        lab.revision.track();
+        lab.track_results();
         lab.with_results(|results| results.iter().all(|results| results.seeds.is_empty()))
     };
     let on_export_png = move |_| {
@@ -53,7 +51,7 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
             export::download_png(lab, &canvas);
         }
     };
-    let copy_label = move || if copied.with(String::is_empty) { t!("lab-copy-link").to_owned() } else { copied.get() };
+    let copy_label = move || if is_copied.get() { t!("lab-copied") } else { t!("lab-copy-link") };
     view! {
         <main class="lab-main" id="lab-main" tabindex="-1">
             <header class="lab-title">
@@ -96,7 +94,7 @@ fn heading(experiment: &Experiment) -> String {
 fn main_summary(lab: LabState, experiment: &Experiment) -> String {
     lab.with_visible_results(|results| {
         if results.iter().all(|results| results.seeds.is_empty()) {
-            return empty_plot_hint(lab.trials.get_untracked(), experiment.cases.len());
+            return empty_plot_hint(untrack(|| lab.trials()), experiment.cases.len());
         }
         // The recommendation has this plot's numbers.
         if experiment.display.plot == Plot::TradeOff {
@@ -117,9 +115,9 @@ fn main_summary(lab: LabState, experiment: &Experiment) -> String {
 #[component]
 fn Findings(lab: LabState) -> impl IntoView {
     let lines = move || {
-        lab.revision.track();
-        let loaded = lab.loaded.get()?;
-        let has_ended = matches!(lab.progress.get().phase, Phase::Done | Phase::Stopped);
+        lab.track_results();
+        let loaded = lab.loaded()?;
+        let has_ended = matches!(lab.progress().phase, Phase::Done | Phase::Stopped);
         let experiment = &loaded.experiment;
         if !has_ended || experiment.display.plot != Plot::Cdf {
             return None;

@@ -1,9 +1,9 @@
 //! The input for one adjustable setting: a switch, or a text field with sliders.
 
-use super::setting_values::{FieldValue, current_value, input_to_json};
-use super::slider_value::{MAX_POSITION, SliderValue};
 use super::state::LabState;
 use conclave_engine::lab::AdjustableSetting;
+use conclave_state::lab::setting_values::{FieldValue, current_value, input_to_json};
+use conclave_state::lab::slider_value::{MAX_POSITION, SliderValue};
 use conclave_text::messages::slider_name;
 use leptos::prelude::*;
 
@@ -11,7 +11,7 @@ use leptos::prelude::*;
 pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView {
     let path = StoredValue::new(setting.path);
     let value = move || {
-        let loaded = lab.loaded.get()?;
+        let loaded = lab.loaded()?;
         Some(path.with_value(|path| current_value(&loaded.json, &loaded.experiment, path)))
     };
     let change =

@@ -1,6 +1,5 @@
 //! Shows an experiment's results as a table. Each number links to a trial that produced it.
 
-use super::case_results::CaseResults;
 use super::plots::line_chart;
 use super::recommendation::{TradeOff, format_rate};
 use super::state::LabState;
@@ -9,6 +8,7 @@ use conclave_engine::lab::{
     CENSORED, Metric, Plot, Reference, ReferencePoints, Summary, Unit, formulas, sorted_values, statistics,
 };
 use conclave_formats::url::TrialId;
+use conclave_state::lab::case_results::CaseResults;
 use conclave_text::messages::{format_mean, format_metric, format_share, lab_page, metric_hint, metric_name};
 use conclave_text::{format_duration, format_number, t};
 use leptos::prelude::*;
@@ -49,8 +49,8 @@ struct TableData {
 #[component]
 pub fn ResultsTable(lab: LabState) -> impl IntoView {
     let table = move || {
-        lab.revision.track();
-        let loaded = lab.loaded.get()?;
+        lab.track_results();
+        let loaded = lab.loaded()?;
         Some(lab.with_visible_results(|results| build_table(lab, &loaded, results)))
     };
     let row = move |row: Row| {

@@ -29,8 +29,8 @@ pub fn connect(viewer: LogViewer, preferences: Preferences) {
     listen_for_commands(host, move |command, _| execute(command, viewer, preferences));
     // `ready` is posted twice: when the embed can accept a trace, and when it has loaded one.
     Effect::new(move |_| {
-        let ready = |title| Event::Ready { title, at: viewer.now.get_untracked(), is_figure: false };
-        let event = viewer.state.with(|state| match state {
+        let ready = |title| Event::Ready { title, at: viewer.position_untracked().now, is_figure: false };
+        let event = viewer.with_state(|state| match state {
             LoadState::Empty => Some(ready(document().title())),
             LoadState::Parsing(..) => None,
             LoadState::Failed(message) => Some(Event::Error { message: t!("embed-load-failed", reason = message) }),
@@ -39,12 +39,16 @@ pub fn connect(viewer: LogViewer, preferences: Preferences) {
         event.iter().for_each(post_event);
     });
     Effect::new(move |_| {
-        post_event(&Event::StateChange { playing: viewer.playing.get(), at: viewer.now.get_untracked(), speed: None });
+        post_event(&Event::StateChange {
+            playing: viewer.is_playing(),
+            at: viewer.position_untracked().now,
+            speed: None,
+        });
     });
     let last_posted = Cell::new(0.0);
     Effect::new(move |_| {
-        let (at, wall_ms) = (viewer.now.get(), wall_clock_ms());
-        if !viewer.playing.get() || wall_ms - last_posted.get() >= TIME_EVENT_INTERVAL_MS {
+        let (at, wall_ms) = (viewer.now(), wall_clock_ms());
+        if !viewer.is_playing() || wall_ms - last_posted.get() >= TIME_EVENT_INTERVAL_MS {
             last_posted.set(wall_ms);
             post_event(&Event::Time { at });
         }
@@ -53,7 +57,7 @@ pub fn connect(viewer: LogViewer, preferences: Preferences) {
     Effect::new(move |_| {
         let states = viewer.member_states();
         if let Some(incident) = viewer.incident() {
-            let moment = ObservedStatus { run: &incident.run, states: &states, now: viewer.now.get_untracked() };
+            let moment = ObservedStatus { run: &incident.run, states: &states, now: viewer.position_untracked().now };
             tracker.borrow_mut().poll(&moment).iter().for_each(post_event);
         }
     });
@@ -72,8 +76,8 @@ fn execute(command: Command, viewer: LogViewer, preferences: Preferences) -> Res
     match command {
         Command::LoadTrace(text) if ObservedRun::parse(&text).is_some() => viewer.load_trace(text),
         Command::LoadTrace(text) => load_text(viewer, &text),
-        Command::Play => viewer.playing.set(true),
-        Command::Pause => viewer.playing.set(false),
+        Command::Play => viewer.play(),
+        Command::Pause => viewer.pause(),
         Command::StepForward => viewer.step(true),
         Command::StepBackward => viewer.step(false),
         Command::Seek(to) => viewer.seek(to),

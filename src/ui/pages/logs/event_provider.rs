@@ -32,7 +32,7 @@ impl EventProvider for LogViewer {
         });
         // The position of the latest matching event that has already happened.
         let last = Memo::new(move |_| {
-            let events = self.event_count.get();
+            let events = self.past_event_count();
             matching.with(|matching| matching.partition_point(|&event| event < events).checked_sub(1))
         });
         let first = Memo::new(move |_| {
@@ -59,7 +59,7 @@ impl EventProvider for LogViewer {
     }
 
     fn event_count(self) -> EventId {
-        self.event_count.get() as u64
+        self.past_event_count() as u64
     }
 
     fn format_time(self, at: Option<Micros>) -> String {
@@ -72,16 +72,18 @@ impl EventProvider for LogViewer {
     }
 
     fn open_question(self) -> Option<Question> {
-        self.question.get()
+        self.question()
     }
 
     fn set_question(self, question: Option<Question>) {
-        self.question.set(question);
+        self.ask(question);
     }
 
     fn explain(self, question: Question) -> Explanation {
         let incident = self.incident_untracked();
-        incident.map(|incident| incident.run.explain(question, self.event_count.get_untracked())).unwrap_or_default()
+        incident
+            .map(|incident| incident.run.explain(question, self.position_untracked().event_count))
+            .unwrap_or_default()
     }
 }
 

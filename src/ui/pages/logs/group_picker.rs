@@ -1,6 +1,7 @@
 //! Lets the user choose among the independent elections in one input, such as several Sentinel masters or leases.
 
 use super::state::{Incident, LogViewer};
+use crate::ui::browser::timers::on_next_frame;
 use conclave_text::t;
 use leptos::prelude::*;
 use std::sync::Arc;
@@ -17,7 +18,7 @@ pub fn GroupPicker(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView 
         // The page is rebuilt for the new group, so the focus has to be restored.
         let picker: NodeRef<leptos::html::Select> = NodeRef::new();
         if viewer.has_chosen_group() {
-            picker.on_load(|picker| request_animation_frame(move || drop(picker.focus())));
+            picker.on_load(|picker| on_next_frame(move || drop(picker.focus())));
         }
         view! {
             <div class="logs-groups">

@@ -3,12 +3,12 @@
 use super::state::{Incident, LogViewer};
 use crate::ui::browser::clipboard::write_clipboard;
 use crate::ui::browser::downloads::{download_url, svg_data_url};
+use crate::ui::browser::scope::{spawn, spawn_for_app};
 use crate::ui::features::image_export::png_export::save_svg_as_png;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use conclave_render::Theme;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::sync::Arc;
 
 #[derive(Clone, Copy)]
@@ -24,10 +24,10 @@ pub fn ImageExport(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView 
         let incident = Arc::clone(&incident);
         move |kind: ImageKind, save: fn(&str)| {
             let incident = Arc::clone(&incident);
-            spawn_local(async move {
+            let (position, window) = (viewer.position_untracked(), viewer.window());
+            spawn_for_app(async move {
                 let sheets = AppStyles::load().await;
-                let (run, window) = (&incident.run, viewer.window.get_untracked());
-                let moment = (viewer.now.get_untracked(), viewer.event_count.get_untracked());
+                let (run, moment) = (&incident.run, (position.now, position.event_count));
                 save(&match kind {
                     ImageKind::Still => run.export_snapshot(moment, window, &sheets.sheets(), Theme::Light),
                     ImageKind::Animation => run.export_animation(window, &sheets.sheets(), Theme::Light),
@@ -39,8 +39,8 @@ pub fn ImageExport(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView 
     let (export_png, export_animation, export_sequence) = (export.clone(), export.clone(), export.clone());
     let copied = RwSignal::new(None::<bool>);
     let copy = move |_| {
-        let text = incident.run.export_mermaid(viewer.window.get_untracked());
-        spawn_local(async move { copied.set(Some(write_clipboard(&text).await.is_ok())) });
+        let text = incident.run.export_mermaid(viewer.window());
+        spawn(async move { copied.set(Some(write_clipboard(&text).await.is_ok())) });
     };
     let label = move || match copied.get() {
         None => t!("logs-copy-mermaid"),

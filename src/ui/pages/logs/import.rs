@@ -1,6 +1,7 @@
-//! Imports logs from chosen or dropped files and folders, and from pasted text.
+//! Imports logs from chosen or dropped files and folders, from pasted text and from the example.
 
-use super::state::LogViewer;
+use super::state::{LogViewer, RawLogs};
+use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::file_input::{file_list_to_vec, has_files};
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::features::log_import::folders::{NamedFile, dropped_folders, list_files};
@@ -11,36 +12,52 @@ use conclave_text::messages::log_page;
 use conclave_text::t;
 use js_sys::{Array, Uint8Array};
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{ClipboardEvent, DragEvent, File};
+
+const EXAMPLE_PATH: &str = "logs/example.log";
 
 pub fn load_files(viewer: LogViewer, files: Vec<File>) {
     if !files.is_empty() {
-        spawn_local(parse_files(viewer, with_names(files)));
+        viewer.import(read_files(with_names(files)));
     }
 }
 
 fn load_folders(viewer: LogViewer, entries: Array) {
-    spawn_local(async move {
-        match list_files(&entries).await {
-            Ok(files) if files.is_empty() => viewer.set_error(t!("logs-error-empty-folder")),
-            Ok(files) => parse_files(viewer, files).await,
-            Err(error) => viewer.set_error(&describe_unreadable(error)),
+    viewer.import(async move {
+        let files = list_files(&entries).await.map_err(describe_unreadable).map_err(ErrorMessage)?;
+        if files.is_empty() {
+            return Err(t!("logs-error-empty-folder").into());
         }
+        read_files(files).await
     });
 }
 
-async fn parse_files(viewer: LogViewer, files: Vec<NamedFile>) {
-    match read_entries(&files).await {
-        Ok(entries) => viewer.parse(entries, describe_size(&files)),
-        Err(error) => viewer.set_error(&describe_unreadable(error)),
-    }
+async fn read_files(files: Vec<NamedFile>) -> Result<RawLogs, ErrorMessage> {
+    let entries = read_entries(&files).await.map_err(describe_unreadable).map_err(ErrorMessage)?;
+    Ok(RawLogs { entries, description: describe_size(&files) })
 }
 
 pub fn load_text(viewer: LogViewer, text: &str) {
     let entries = Array::of2(&PASTED_FILE_NAME.into(), &Uint8Array::from(text.as_bytes()));
-    viewer.parse(entries, log_page::file_size(1, text.len() as u64));
+    let description = log_page::file_size(1, text.len() as u64);
+    viewer.import(async { Ok(RawLogs { entries, description }) });
+}
+
+pub fn load_example(viewer: LogViewer) {
+    viewer.import(async {
+        let bytes = fetch_bytes(EXAMPLE_PATH).await.map_err(|_| t!("logs-example-failed"))?;
+        Ok(RawLogs { entries: Array::of2(&EXAMPLE_PATH.into(), &bytes), description: EXAMPLE_PATH.into() })
+    });
+}
+
+async fn fetch_bytes(path: &str) -> Result<Uint8Array, JsValue> {
+    let response: web_sys::Response = JsFuture::from(window().fetch_with_str(path)).await?.dyn_into()?;
+    if !response.ok() {
+        return Err(JsValue::NULL);
+    }
+    Ok(Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?))
 }
 
 /// Treats anything dropped or pasted on the Logs page as a log.

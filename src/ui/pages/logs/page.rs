@@ -28,13 +28,14 @@ fn LogsPage() -> impl IntoView {
     history::mark_active();
     let viewer = LogViewer::new(is_embedded, Overlays::provide());
     let is_dragging = RwSignal::new(false);
-    match is_embedded {
-        true => embed::connect(viewer, preferences),
-        false => listen_for_drop_and_paste(viewer, is_dragging),
+    if is_embedded {
+        embed::connect(viewer, preferences);
+    } else {
+        listen_for_drop_and_paste(viewer, is_dragging);
     }
     // Memoized, so that progress updates don't rebuild the screen.
     let screen = Memo::new(move |_| {
-        viewer.state.with(|state| match state {
+        viewer.with_state(|state| match state {
             LoadState::Empty | LoadState::Failed(_) => (None, None),
             LoadState::Parsing(description, _) => (Some(description.clone()), None),
             LoadState::Loaded(incident) => (None, Some(Arc::clone(incident))),
@@ -54,11 +55,7 @@ fn LogsPage() -> impl IntoView {
         .into_any(),
         (Some(description), None) => view! { <ParseProgress description viewer/> }.into_any(),
         (None, None) if is_embedded => {
-            let error = move || {
-                viewer
-                    .state
-                    .with(|state| if let LoadState::Failed(message) = state { message.clone() } else { String::new() })
-            };
+            let error = move || viewer.error();
             view! { <main class="logs-reading"><p role="alert">{error}</p></main> }.into_any()
         }
         (None, None) => view! { <StartScreen viewer/> }.into_any(),

@@ -8,6 +8,7 @@ use super::state::{Incident, LogViewer};
 use super::what_if::WhatIfPanel;
 use crate::ui::browser::clipboard::write_clipboard;
 use crate::ui::browser::loading::protocols;
+use crate::ui::browser::scope::spawn;
 use crate::ui::features::inspector::safety_properties::{PropertyRow, SafetyProperties};
 use crate::ui::widgets::icon::Glyph;
 use conclave_formats::link::ShareLink;
@@ -16,7 +17,6 @@ use conclave_logs::report::{Citation, append_citations, format_duration};
 use conclave_text::messages::panels;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::sync::Arc;
 
 #[component]
@@ -25,7 +25,7 @@ pub fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     let report = plain_text(&incident.run);
     let copy = move |_| {
         let report = report.clone();
-        spawn_local(async move { copied.set(Some(write_clipboard(&report).await.is_ok())) });
+        spawn(async move { copied.set(Some(write_clipboard(&report).await.is_ok())) });
     };
     let label = move || match copied.get() {
         None => t!("logs-copy-report"),
@@ -56,7 +56,7 @@ pub fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
         let shared = Arc::clone(&incident);
         let simulate = move |_| {
             let incident = Arc::clone(&shared);
-            spawn_local(async move {
+            spawn(async move {
                 if protocols::load_protocol(algorithm).await.is_ok()
                     && let Some((recording, at)) = incident.run.to_recording()
                 {

@@ -4,6 +4,7 @@ use super::report_tab::ReportTab;
 use super::state::{Incident, LogViewer};
 use crate::ui::browser::dom;
 use crate::ui::browser::downloads::download;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::event_log::list::EventLog;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::features::side_panel::tabs::SidePanel;
@@ -18,7 +19,7 @@ pub fn Sidebar(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     let content = Callback::new(move |tab| {
         let incident = Arc::clone(&incident);
         let content = match tab {
-            Tab::Events => view! { <EventLog run=viewer filter=viewer.filter/> }.into_any(),
+            Tab::Events => view! { <EventLog run=viewer filter=viewer.filter_form()/> }.into_any(),
             Tab::Input => view! { <InputTab incident/> }.into_any(),
             _ => view! { <ReportTab viewer incident/> }.into_any(),
         };
@@ -26,7 +27,7 @@ pub fn Sidebar(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     });
     // The control that opened the logs is gone, so focus moves to the report. On a narrow screen, that also scrolls to it.
     if !viewer.has_chosen_group() && !super::embed::is_embedded() {
-        request_animation_frame(|| {
+        on_next_frame(|| {
             let Some(page) = dom::query(".panel-page") else { return };
             dom::focus(dom::query(".panel-content"));
             // Browsers center an element that is taller than the window, which hides the diagnosis.

@@ -2,6 +2,7 @@
 
 use super::state::{Incident, LogViewer};
 use crate::ui::browser::dom;
+use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::media::root_font_size;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::features::headline::{HeadlineView, is_alarming};
@@ -12,10 +13,10 @@ use leptos::html;
 use leptos::prelude::*;
 use std::sync::Arc;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, ResizeObserver};
+use web_sys::Element;
 
 /// A signal that tracks an element's width and height, in sixteenths of a rem.
-pub fn observe_size<E: html::ElementType>(element: NodeRef<E>, initial: (f64, f64)) -> RwSignal<(f64, f64)>
+pub fn track_size<E: html::ElementType>(element: NodeRef<E>, initial: (f64, f64)) -> RwSignal<(f64, f64)>
 where
     E::Output: JsCast + Clone + 'static + AsRef<Element>,
 {
@@ -23,17 +24,13 @@ where
     Effect::new(move |_| {
         let Some(element) = element.get() else { return };
         let target: Element = AsRef::<Element>::as_ref(&element).clone();
-        let on_resize = Closure::<dyn FnMut()>::new(move || {
+        observe_size(&target.clone(), move |_| {
             let unit = root_font_size() / 16.0;
             let new_size = (f64::from(target.client_width()) / unit, f64::from(target.client_height()) / unit);
-            if new_size.0 > 1.0 && size.try_get_untracked().is_some_and(|old| old != new_size) {
-                size.set(new_size);
+            if new_size.0 > 1.0 {
+                size.set_if_changed(new_size);
             }
         });
-        if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-            observer.observe(AsRef::<Element>::as_ref(&element));
-        }
-        on_resize.forget();
     });
     size
 }
@@ -41,7 +38,7 @@ where
 #[component]
 pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     let element: NodeRef<html::Section> = NodeRef::new();
-    let size = observe_size(element, (864.0, 470.0));
+    let size = track_size(element, (864.0, 470.0));
     let states = Memo::new(move |_| viewer.member_states());
     let shared = Arc::clone(&incident);
     let markup = move || states.with(|states| shared.run.render_stage(states, size.get())).concat();
@@ -51,13 +48,13 @@ pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoVie
     };
     let shared = Arc::clone(&incident);
     let headline = RwSignal::new(Headline::default());
-    render_effect(move || headline.set_if_changed(states.with(|states| shared.run.headline(states, viewer.now.get()))));
-    let explain = move |_| viewer.question.set(Some(Question::Headline));
+    render_effect(move || headline.set_if_changed(states.with(|states| shared.run.headline(states, viewer.now()))));
+    let explain = move |_| viewer.ask(Some(Question::Headline));
     let why_button =
         view! { <button class="linkish why-ask" data-act="Why" on:click=explain>{t!("logs-why")}</button> }.into_any();
     // On a page that scrolls, keep the stage in view while the user steps through an explanation.
     Effect::new(move |_| {
-        if let Some(main) = dom::query(".simulation").filter(|_| viewer.question.with(Option::is_some)) {
+        if let Some(main) = dom::query(".simulation").filter(|_| viewer.question().is_some()) {
             main.scroll_into_view();
         }
     });

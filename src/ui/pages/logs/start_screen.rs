@@ -1,20 +1,13 @@
 //! The screens shown before logs are loaded: the import form with the supported systems, and the progress bar.
 
-use super::import::{load_files, load_text};
+use super::import::{load_example, load_files, load_text};
 use super::state::{LoadState, LogViewer};
 use crate::ui::browser::file_input::file_list_to_vec;
-use crate::ui::features::log_import::worker_client::{stop_warm_worker, warm_up_worker};
+use crate::ui::browser::timers::on_next_frame;
 use conclave_text::messages::log_page;
 use conclave_text::t;
-use js_sys::{Array, Uint8Array};
 use leptos::html;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
-
-const EXAMPLE_PATH: &str = "logs/example.log";
 
 #[component]
 pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
@@ -25,10 +18,9 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
     let is_adding = viewer.is_adding();
     // The button that had the focus is gone.
     if is_adding {
-        lines.on_load(|lines| request_animation_frame(move || drop(lines.focus())));
+        lines.on_load(|lines| on_next_frame(move || drop(lines.focus())));
     }
-    warm_up_worker();
-    on_cleanup(stop_warm_worker);
+    viewer.prepare_import();
     let open_picker = move |input: NodeRef<html::Input>| {
         if let Some(input) = input.get_untracked() {
             input.click();
@@ -41,14 +33,7 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
         // Reset the input, so that the same files can be chosen again.
         input.set_value("");
     };
-    let load_example = move |_| {
-        spawn_local(async move {
-            match fetch_bytes(EXAMPLE_PATH).await {
-                Ok(bytes) => viewer.parse(Array::of2(&EXAMPLE_PATH.into(), &bytes), EXAMPLE_PATH.into()),
-                Err(_) => viewer.set_error(t!("logs-example-failed")),
-            }
-        });
-    };
+    let show_example = move |_| load_example(viewer);
     let analyze_text = move |_| {
         if let Some(text) =
             lines.get_untracked().map(|textarea| textarea.value()).filter(|text| !text.trim().is_empty())
@@ -56,12 +41,7 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
             load_text(viewer, &text);
         }
     };
-    let error = move || {
-        viewer.state.with(|state| match state {
-            LoadState::Failed(message) => message.clone(),
-            _ => String::new(),
-        })
-    };
+    let error = move || viewer.error();
     let system_item =
         |&(name, description): &(&'static str, &'static str)| view! { <li><b>{name}</b>{description}</li> };
     view! {
@@ -73,7 +53,7 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
                 <div class="logs-acts">
                     <button class="btn primary" data-act="OpenLogs" on:click=move |_| open_picker(input)>{t!("logs-open-files")}</button>
                     <button class="btn" data-act="OpenFolder" on:click=move |_| open_picker(folder_input)>{t!("logs-open-folder")}</button>
-                    {(!is_adding).then(|| view! { <button class="btn" data-act="Example" on:click=load_example>{t!("logs-show-example")}</button> })}
+                    {(!is_adding).then(|| view! { <button class="btn" data-act="Example" on:click=show_example>{t!("logs-show-example")}</button> })}
                     {is_adding.then(|| view! { <button class="btn" data-act="CancelAdding" on:click=move |_| viewer.cancel_adding()>{t!("logs-add-cancel")}</button> })}
                     <input node_ref=input type="file" multiple class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(input)/>
                     <input node_ref=folder_input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(folder_input)/>
@@ -94,18 +74,10 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
     }
 }
 
-async fn fetch_bytes(path: &str) -> Result<Uint8Array, JsValue> {
-    let response: web_sys::Response = JsFuture::from(window().fetch_with_str(path)).await?.dyn_into()?;
-    if !response.ok() {
-        return Err(JsValue::NULL);
-    }
-    Ok(Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?))
-}
-
 #[component]
 pub fn ParseProgress(description: String, viewer: LogViewer) -> impl IntoView {
     let part = move || {
-        viewer.state.with(|state| match state {
+        viewer.with_state(|state| match state {
             LoadState::Parsing(_, progress) => *progress,
             _ => 1.0,
         })

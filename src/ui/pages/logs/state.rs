@@ -1,21 +1,25 @@
 //! The state of the Logs page: the loaded incident and the playback position.
 
+use crate::ui::browser::error_message::ErrorMessage;
+use crate::ui::browser::reactive::SetIfChanged;
+use crate::ui::browser::scope::{LatestTask, spawn_for_app};
 use crate::ui::browser::storage::Area;
+use crate::ui::browser::timers::{next_frame, sleep};
 use crate::ui::features::event_log::event_provider::EventFilter;
 use crate::ui::features::log_import::reading::append_entries;
 use crate::ui::features::log_import::saved_trace::{TRACE_KEY, save_trace};
-use crate::ui::features::log_import::worker_client::{ParseUpdate, parse_logs};
+use crate::ui::features::log_import::worker_client::LogParser;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use conclave_engine::playback::timeline::Lanes;
 use conclave_engine::sim::Micros;
-use conclave_logs::replay::{MemberState, ObservedRun, TimeRange};
+use conclave_logs::replay::{MemberState, ObservedRun, Position, TimeRange};
 use conclave_text::t;
 use conclave_text::why::Question;
 use js_sys::Array;
 use leptos::prelude::*;
+use std::rc::Rc;
 use std::sync::Arc;
-use std::time::Duration;
 
 #[derive(Clone, PartialEq, Default)]
 pub enum LoadState {
@@ -38,19 +42,28 @@ pub struct Incident {
 
 #[derive(Clone, Copy)]
 pub struct LogViewer {
-    pub state: RwSignal<LoadState>,
-    pub now: RwSignal<Micros>,
-    /// Number of events up to the playback position. Several can share a timestamp, so `now` alone doesn't determine
-    /// it.
-    pub event_count: RwSignal<usize>,
-    pub playing: RwSignal<bool>,
-    pub window: RwSignal<TimeRange>,
-    pub tab: RwSignal<Option<Tab>>,
-    pub filter: RwSignal<EventFilter>,
+    state: RwSignal<LoadState>,
+    now: RwSignal<Micros>,
+    event_count: RwSignal<usize>,
+    playing: RwSignal<bool>,
+    window: RwSignal<TimeRange>,
+    tab: RwSignal<Option<Tab>>,
+    filter: RwSignal<EventFilter>,
     /// The "Why?" question whose explanation is open, if any.
-    pub question: RwSignal<Option<Question>>,
+    question: RwSignal<Option<Question>>,
     /// The files behind the current report, for switching to another group or adding more logs.
     input: StoredValue<Option<LogInput>, LocalStorage>,
+    parser: LogParser,
+    /// Reads and parses the latest input.
+    import: LatestTask,
+}
+
+/// Logs that have been read and are ready to parse.
+pub struct RawLogs {
+    /// File names and byte arrays, alternating.
+    pub entries: Array,
+    /// Names the input while it is being parsed.
+    pub description: String,
 }
 
 #[derive(Clone)]
@@ -77,28 +90,44 @@ impl LogViewer {
             filter: RwSignal::new(EventFilter::default()),
             question: overlays.question,
             input: StoredValue::new_local(None),
+            parser: LogParser::default(),
+            import: LatestTask::default(),
         };
         if !is_embedded && let Some(text) = Area::Session.get(TRACE_KEY) {
-            match text.starts_with('{') {
-                true => viewer.load_trace(text),
+            if text.starts_with('{') {
+                viewer.load_trace(text);
+            } else {
                 // Another page failed to parse dropped logs and left its error message here.
-                false => {
-                    viewer.clear();
-                    viewer.set_error(&text);
-                }
+                viewer.clear();
+                viewer.set_error(&text);
             }
         }
         viewer
     }
 
-    /// Starts parsing logs. `entries` alternates file names and byte arrays, and `description` names the input while it
-    /// is being parsed.
-    pub fn parse(self, entries: Array, description: String) {
-        let (entries, group) = match self.input.get_value().filter(|input| input.suspended.is_some()) {
-            Some(earlier) => (append_entries(&earlier.entries, &entries), earlier.group),
-            None => (entries, None),
-        };
-        self.parse_input(LogInput { entries, description, group, suspended: None });
+    /// Loads the parser ahead of the next import.
+    pub fn prepare_import(self) {
+        self.parser.warm_up();
+    }
+
+    /// Waits for `logs` to be read and parses them, in place of any import that is still running.
+    pub fn import(self, logs: impl Future<Output = Result<RawLogs, ErrorMessage>> + 'static) {
+        self.import.start(async move {
+            let RawLogs { entries, description } = match logs.await {
+                Ok(logs) => logs,
+                Err(message) => return self.set_error(&message.0),
+            };
+            let (entries, group) = match self.input.get_value().filter(|input| input.suspended.is_some()) {
+                Some(earlier) => (append_entries(&earlier.entries, &entries), earlier.group),
+                None => (entries, None),
+            };
+            self.parse(LogInput { entries, description, group, suspended: None }).await;
+        });
+    }
+
+    fn cancel_import(self) {
+        self.import.cancel();
+        self.parser.stop();
     }
 
     /// Shows the import form. The next logs are analyzed together with the current ones.
@@ -116,6 +145,7 @@ impl LogViewer {
     pub fn cancel_adding(self) {
         let mut input = self.input.get_value();
         if let Some(incident) = input.as_mut().and_then(|input| input.suspended.take()) {
+            self.cancel_import();
             self.input.set_value(input);
             self.state.set(LoadState::Loaded(incident));
         }
@@ -124,7 +154,7 @@ impl LogViewer {
     /// Parses the current files again to report on another group in them.
     pub fn select_group(self, group: String) {
         if let Some(input) = self.input.get_value() {
-            self.parse_input(LogInput { group: Some(group), ..input });
+            self.import.start(self.parse(LogInput { group: Some(group), ..input }));
         }
     }
 
@@ -137,37 +167,32 @@ impl LogViewer {
         self.input.with_value(|input| input.as_ref().is_some_and(|input| input.group.is_some()))
     }
 
-    fn parse_input(self, input: LogInput) {
+    async fn parse(self, input: LogInput) {
         self.playing.set(false);
         self.state.set(LoadState::Parsing(input.description.clone(), 0.0));
-        parse_logs(input.entries.clone(), input.group.clone(), move |update| match update {
-            ParseUpdate::Progress(progress) => self.state.update(|state| {
-                if let LoadState::Parsing(_, current) = state {
-                    *current = progress;
-                }
-            }),
-            ParseUpdate::Done(Ok(text)) => {
-                self.load_trace(text);
-                self.input.set_value(Some(input.clone()));
-                // Render first, and save to storage afterward.
-                request_animation_frame(move || {
-                    let save = move || {
-                        if let Some(incident) = self.incident_untracked() {
-                            save_trace(&incident.trace);
-                        }
-                    };
-                    set_timeout(save, Duration::ZERO);
-                });
-            }
-            ParseUpdate::Done(Err(message)) => self.state.set(LoadState::Failed(message.0)),
+        let description = input.description.clone();
+        let on_progress = Rc::new(move |fraction| self.state.set(LoadState::Parsing(description.clone(), fraction)));
+        match self.parser.parse(input.entries.clone(), input.group.clone(), on_progress).await {
+            Ok(trace) => self.load_trace(trace),
+            Err(message) => return self.set_error(&message.0),
+        }
+        self.input.set_value(Some(input));
+        let Some(incident) = self.incident_untracked() else { return };
+        // Render first, and save to storage afterward.
+        spawn_for_app(async move {
+            next_frame().await;
+            sleep(0).await;
+            save_trace(&incident.trace);
         });
     }
 
-    pub fn set_error(self, message: &str) {
+    fn set_error(self, message: &str) {
+        self.cancel_import();
         self.state.set(LoadState::Failed(message.into()));
     }
 
     pub fn clear(self) {
+        self.cancel_import();
         self.playing.set(false);
         Area::Session.remove(TRACE_KEY);
         self.input.set_value(None);
@@ -175,6 +200,7 @@ impl LogViewer {
     }
 
     pub fn load_trace(self, text: String) {
+        self.cancel_import();
         let Some(run) = ObservedRun::parse(&text) else { return self.set_error(t!("logs-error-parser-stopped")) };
         self.window.set(run.initial_range());
         let lanes = run.lanes();
@@ -185,6 +211,15 @@ impl LogViewer {
         self.filter.set(EventFilter::default());
         self.question.set(None);
         self.state.set(LoadState::Loaded(Arc::new(Incident { run, lanes, trace: text })));
+    }
+
+    pub fn with_state<R>(self, read: impl FnOnce(&LoadState) -> R) -> R {
+        self.state.with(read)
+    }
+
+    /// Why the last import failed, or an empty string.
+    pub fn error(self) -> String {
+        self.state.with(|state| if let LoadState::Failed(message) = state { message.clone() } else { String::new() })
     }
 
     pub fn incident(self) -> Option<Arc<Incident>> {
@@ -202,52 +237,89 @@ impl LogViewer {
         self.incident().map_or_else(Vec::new, |incident| incident.run.member_states(self.event_count.get()))
     }
 
-    pub fn seek(self, at: Micros) {
-        let Some(incident) = self.incident_untracked() else { return };
-        let at = at.min(incident.run.length);
-        self.now.set(at);
-        let events = incident.run.events_until(at);
-        if self.event_count.get_untracked() != events {
-            self.event_count.set(events);
+    /// The values of the event list's filter form, which outlast a change of tab.
+    pub fn filter_form(self) -> RwSignal<EventFilter> {
+        self.filter
+    }
+
+    pub fn question(self) -> Option<Question> {
+        self.question.get()
+    }
+
+    pub fn ask(self, question: Option<Question>) {
+        self.question.set(question);
+    }
+
+    pub fn now(self) -> Micros {
+        self.now.get()
+    }
+
+    pub fn past_event_count(self) -> usize {
+        self.event_count.get()
+    }
+
+    pub fn position_untracked(self) -> Position {
+        Position { now: self.now.get_untracked(), event_count: self.event_count.get_untracked() }
+    }
+
+    /// The period that the timeline shows.
+    pub fn window(self) -> TimeRange {
+        self.window.get()
+    }
+
+    pub fn is_playing(self) -> bool {
+        self.playing.get()
+    }
+
+    pub fn play(self) {
+        self.playing.set(true);
+    }
+
+    pub fn pause(self) {
+        self.playing.set(false);
+    }
+
+    pub fn toggle_playback(self) {
+        self.playing.update(|is_playing| *is_playing = !*is_playing);
+    }
+
+    pub fn is_at_end(self) -> bool {
+        self.incident_untracked().is_none_or(|incident| self.now.get_untracked() >= incident.run.length)
+    }
+
+    /// Plays one frame, and pauses at the end of the incident.
+    pub fn advance(self, frame_ms: f64) {
+        self.move_to(|run| Some(self.position_untracked().advance(run, frame_ms)));
+        if self.is_at_end() {
+            self.pause();
         }
-        self.scroll_to(at);
+    }
+
+    pub fn seek(self, at: Micros) {
+        self.move_to(|run| Some(Position::at(run, at)));
     }
 
     /// Seeks to just after the log event with this index and pauses playback.
     pub fn go_to_event(self, event: usize) {
-        let Some(incident) = self.incident_untracked() else { return };
-        let Some(log_event) = incident.run.events.get(event) else { return };
-        self.playing.set(false);
-        self.now.set(log_event.at);
-        self.event_count.set(event + 1);
-        self.scroll_to(log_event.at);
+        self.pause();
+        self.move_to(|run| Position::after_event(run, event));
     }
 
     /// Moves to the next or previous log event, skipping routine ones.
-    pub fn step(self, forward: bool) {
-        let Some(incident) = self.incident_untracked() else { return };
-        let run = &incident.run;
-        let current = self.event_count.get_untracked();
-        let is_notable = |&event: &usize| run.events.get(event).is_some_and(|event| !event.is_routine());
-        let to = match forward {
-            true => (current..run.events.len()).find(is_notable),
-            false => (0..current.saturating_sub(1)).rev().find(is_notable),
-        };
-        match to {
-            Some(event) => self.go_to_event(event),
-            None => {
-                self.playing.set(false);
-                self.seek(if forward { run.length } else { 0 });
-            }
-        }
+    pub fn step(self, is_forward: bool) {
+        self.pause();
+        self.move_to(|run| Some(self.position_untracked().step(run, is_forward)));
     }
 
-    /// Scrolls the timeline if `at` is out of view.
-    fn scroll_to(self, at: Micros) {
+    /// Moves the playback position, and scrolls the timeline if that puts it out of view.
+    fn move_to(self, target: impl FnOnce(&ObservedRun) -> Option<Position>) {
         let Some(incident) = self.incident_untracked() else { return };
+        let Some(Position { now, event_count }) = target(&incident.run) else { return };
+        self.now.set(now);
+        self.event_count.set_if_changed(event_count);
         let window = self.window.get_untracked();
-        if at < window.from || at > window.until() {
-            self.window.set(TimeRange::around(at, window.length, incident.run.length));
+        if now < window.from || now > window.until() {
+            self.window.set(TimeRange::around(now, window.length, incident.run.length));
         }
     }
 

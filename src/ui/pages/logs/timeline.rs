@@ -1,9 +1,11 @@
 //! A timeline with one lane per member that shows who led when. It also serves as the seek bar.
 
-use super::stage::observe_size;
+use super::stage::track_size;
 use super::state::{Incident, LogViewer};
 use crate::ui::browser::media::root_font_size;
 use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::scope::Scope;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::timeline::{Palette, paint};
 use conclave_engine::sim::Micros;
 use conclave_logs::replay::TimeRange;
@@ -18,42 +20,41 @@ use web_sys::{KeyboardEvent, PointerEvent};
 #[component]
 pub fn LeadershipTimeline(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     let element: NodeRef<html::Div> = NodeRef::new();
-    let size = observe_size(element, (1200.0, 120.0));
+    let size = track_size(element, (1200.0, 120.0));
     let canvas: NodeRef<html::Canvas> = NodeRef::new();
     let shared = Arc::clone(&incident);
     let frame = Memo::new(move |_| {
         let rem = root_font_size();
-        shared.run.timeline_layout((size.get().0 * rem / 16.0).round(), rem, viewer.window.get())
+        shared.run.timeline_layout((size.get().0 * rem / 16.0).round(), rem, viewer.window())
     });
     let (shared, preferences) = (Arc::clone(&incident), Preferences::from_context());
+    // Playback can scroll on every frame, so a rerun of the effect must not cancel the pending paint.
+    let scope = Scope::current();
     Effect::new(move |_| {
         preferences.track_colors();
         let (Some(canvas), frame, shared) = (canvas.get(), frame.get(), Arc::clone(&shared)) else { return };
+        let draw = move || {
+            let shapes = shared.run.render_timeline(&shared.lanes, &frame);
+            paint(&canvas, &Palette::from_document(), (frame.width, frame.height), &shapes);
+        };
         // Wait until the new theme has been applied to the document.
-        request_animation_frame(move || {
-            paint(
-                &canvas,
-                &Palette::from_document(),
-                (frame.width, frame.height),
-                &shared.run.render_timeline(&shared.lanes, &frame),
-            );
-        });
+        scope.run(|| on_next_frame(draw));
     });
-    let playhead_style = move || frame.with(|frame| format!("left:{}px", frame.x(viewer.now.get() as f64)));
+    let playhead_style = move || frame.with(|frame| format!("left:{}px", frame.x(viewer.now() as f64)));
     // Heights in rem. The row of fault markers above the lanes is cropped, because logs have none.
     let (canvas_height, height) = {
         let frame = incident.run.timeline_layout(1200.0, 16.0, TimeRange::default());
         (frame.height / 16.0, (frame.height - frame.top()).floor() / 16.0)
     };
     let is_playhead_visible = move || {
-        let (now, window) = (viewer.now.get(), viewer.window.get());
+        let (now, window) = (viewer.now(), viewer.window());
         now >= window.from && now <= window.until()
     };
     let is_scrubbing = StoredValue::new(false);
     let seek = move |event: &PointerEvent| {
         let Some(timeline) = element.get_untracked() else { return };
         let x = f64::from(event.client_x()) - timeline.get_bounding_client_rect().left();
-        viewer.playing.set(false);
+        viewer.pause();
         let at = frame.with_untracked(|frame| frame.time_at(x.max(frame.gutter()).min(frame.width)));
         viewer.seek(at as Micros);
     };
@@ -80,7 +81,7 @@ pub fn LeadershipTimeline(viewer: LogViewer, incident: Arc<Incident>) -> impl In
     };
     let time_label = {
         let shared = Arc::clone(&incident);
-        move || shared.run.format_time(viewer.now.get())
+        move || shared.run.format_time(viewer.now())
     };
     let duration = incident.run.length / 1000;
     let leader = vocabulary(&incident.run.system).leader;
@@ -94,7 +95,7 @@ pub fn LeadershipTimeline(viewer: LogViewer, incident: Arc<Incident>) -> impl In
             aria-label=t!("logs-selected-time")
             aria-valuemin="0"
             aria-valuemax=duration
-            aria-valuenow=move || viewer.now.get() / 1000
+            aria-valuenow=move || viewer.now() / 1000
             aria-valuetext=time_label
             style=format!("height:{height}rem")
             on:pointerdown=on_pointerdown

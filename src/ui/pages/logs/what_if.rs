@@ -2,14 +2,14 @@
 
 use super::state::Incident;
 use crate::ui::browser::loading::protocols;
-use crate::ui::browser::timers::wall_clock_ms;
+use crate::ui::browser::scope::{LatestTask, spawn};
+use crate::ui::browser::timers::{next_frame, wall_clock_ms};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::Micros;
 use conclave_logs::replay::{LeaderlessStats, RUNS, WhatIf, WhatIfRunner};
 use conclave_logs::report::format_duration;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::sync::Arc;
 
 /// Wall-clock time spent simulating in each frame, which keeps the page responsive.
@@ -25,20 +25,24 @@ pub fn WhatIfPanel(incident: Arc<Incident>, algorithm: Algorithm) -> impl IntoVi
     let results = RwSignal::new(Vec::<VariantResult>::new());
     let is_done = RwSignal::new(false);
     let shared = Arc::clone(&incident);
-    spawn_local(async move {
+    spawn(async move {
         if protocols::load_protocol(algorithm).await.is_ok() {
-            let _ = variants.try_set(shared.run.what_if_options());
-            let _ = leaderless.try_set(shared.run.observed_leaderless());
+            variants.set(shared.run.what_if_options());
+            leaderless.set(shared.run.observed_leaderless());
         }
     });
     let has_actual_settings = incident.run.timeout.is_some();
     let caveat = incident.run.has_unresponsive_member().then_some(t!("what-if-pause-assumed"));
+    let simulation = LatestTask::default();
     let start = move |_| {
         let batches = variants.with_untracked(|variants| {
             let changes = variants.iter().map(|(what_if, _)| *what_if);
             [WhatIf::Baseline].into_iter().chain(changes).filter_map(|item| incident.run.what_if_runner(item)).collect()
         });
-        run_batches(StoredValue::new_local(batches), results, is_done, 0.0);
+        simulation.start(async move {
+            run_batches(batches, results).await;
+            is_done.set(true);
+        });
     };
     let rows = move || {
         let observed = leaderless.get().unwrap_or(0);
@@ -143,34 +147,20 @@ fn left_style(duration: Micros, max: Micros) -> String {
 
 /// Runs the what-if simulations, which replay a logged incident under alternative settings, for one time slice per
 /// frame until all are complete. Always picks the alternative with the fewest runs so far.
-fn run_batches(
-    batches: StoredValue<Vec<WhatIfRunner>, LocalStorage>,
-    results: RwSignal<Vec<VariantResult>>,
-    is_done: RwSignal<bool>,
-    last_redraw: f64,
-) {
-    request_animation_frame(move || {
+async fn run_batches(mut batches: Vec<WhatIfRunner>, results: RwSignal<Vec<VariantResult>>) {
+    let (mut is_finished, mut last_redraw_ms) = (false, 0.0);
+    while !is_finished {
+        next_frame().await;
         let start_ms = wall_clock_ms();
-        let work = |batches: &mut Vec<WhatIfRunner>| {
-            while wall_clock_ms() - start_ms < TIME_SLICE_MS {
-                let next = batches.iter_mut().filter(|batch| batch.runs() < RUNS).min_by_key(|batch| batch.runs());
-                let Some(next) = next else { return true };
-                next.run_once();
+        while !is_finished && wall_clock_ms() - start_ms < TIME_SLICE_MS {
+            match batches.iter_mut().filter(|batch| batch.runs() < RUNS).min_by_key(|batch| batch.runs()) {
+                Some(batch) => batch.run_once(),
+                None => is_finished = true,
             }
-            false
-        };
-        // The component may have been unmounted.
-        let Some(finished) = batches.try_update_value(work) else { return };
-        let is_due = finished || start_ms - last_redraw > REDRAW_INTERVAL_MS;
-        if is_due {
-            let outcomes = |batches: &Vec<WhatIfRunner>| {
-                batches.iter().filter_map(|item| Some((item.what_if, item.stats()?))).collect()
-            };
-            let _ = results.try_set(batches.with_value(outcomes));
         }
-        match finished {
-            true => drop(is_done.try_set(true)),
-            false => run_batches(batches, results, is_done, if is_due { start_ms } else { last_redraw }),
+        if is_finished || start_ms - last_redraw_ms > REDRAW_INTERVAL_MS {
+            last_redraw_ms = start_ms;
+            results.set(batches.iter().filter_map(|batch| Some((batch.what_if, batch.stats()?))).collect());
         }
-    });
+    }
 }

@@ -11,10 +11,10 @@ use progress::{ALL_TASKS_URL, is_solved, mark_solved, task_url};
 #[component]
 pub fn CourseTask() -> impl IntoView {
     let finder = Finder::from_context();
-    let id = Memo::new(move |_| finder.workspace.task.get());
+    let id = Memo::new(move |_| finder.workspace().task.get());
     Effect::new(move |_| {
         if let Some(task) = id.get().as_deref().and_then(Task::by_id) {
-            untrack(|| finder.workspace.open_draft(&task.draft_key(), task.starter()));
+            untrack(|| finder.workspace().open_draft(&task.draft_key(), task.starter()));
         }
     });
     move || {
@@ -31,7 +31,7 @@ pub fn CourseTask() -> impl IntoView {
 fn TaskView(finder: Finder, task: Task) -> impl IntoView {
     let (number, total) = (task.number(), Task::ALL.iter().filter(|it| it.is_exercise() == task.is_exercise()).count());
     let position = if task.is_exercise() { t!("path-exercise", number, total) } else { t!("path-step", number, total) };
-    let has_passed = Memo::new(move |_| *finder.phase.read() == Phase::Passed(task));
+    let has_passed = Memo::new(move |_| finder.phase() == Phase::Passed(task));
     let solved = RwSignal::new(is_solved(task));
     Effect::new(move |_| {
         if has_passed.get() {
@@ -83,7 +83,7 @@ fn TaskView(finder: Finder, task: Task) -> impl IntoView {
 
 #[component]
 fn Explanation(finder: Finder, task: Task) -> impl IntoView {
-    let (runs, source) = (finder.progress.get_untracked().runs, task.source());
+    let (runs, source) = (untrack(|| finder.progress()).runs, task.source());
     let search = (runs > 0).then(|| format!(" {}.", t!("find-nothing", runs = format_number(runs))));
     view! {
         <div class="task-passed">

@@ -1,16 +1,29 @@
 //! The state of "Find my bug" and of a task's check. Only one of them runs at a time, and they share their result.
 
-use super::job::Job;
-use super::job_queue::{JobError, JobQueue};
+use super::job::{Job, parse_reply};
 use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::scope::LatestTask;
+use crate::ui::browser::workers::pool::{self, WorkerEvent, WorkerPool};
 use crate::ui::features::code_editor::workspace::CodeWorkspace;
 use conclave_custom::bug_search::DEFAULT_ROUNDS;
 use conclave_custom::course::{CheckOutcome, Finding, Task, part_count};
 use conclave_engine::scenarios::Scenario;
+use conclave_state::job_queue::JobQueue;
+use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::ops::Range;
-use std::rc::Rc;
+
+/// Each worker fills its own cache of handler calls, so more of them gain little.
+const MAX_WORKERS: usize = 4;
+
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum JobError {
+    #[error("{}", t!("find-no-workers"))]
+    NoWorkers,
+    /// A worker's own description of its failure.
+    #[error("{0}")]
+    Worker(String),
+}
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Phase {
@@ -37,11 +50,15 @@ pub struct Progress {
 
 #[derive(Clone, Copy)]
 pub struct Finder {
-    pub workspace: CodeWorkspace,
-    pub phase: RwSignal<Phase>,
-    pub progress: RwSignal<Progress>,
+    workspace: CodeWorkspace,
+    phase: RwSignal<Phase>,
+    progress: RwSignal<Progress>,
     last_counterexample: StoredValue<Option<Scenario>>,
-    queue: StoredValue<Option<JobQueue>, LocalStorage>,
+    /// Runs the editor's code on the page before the workers start.
+    preparation: LatestTask,
+    queue: StoredValue<JobQueue<Job, CheckOutcome>>,
+    /// Identifies each job by its index in the queue.
+    pool: WorkerPool<usize>,
 }
 
 impl Finder {
@@ -52,7 +69,9 @@ impl Finder {
             phase: RwSignal::new(Phase::Idle),
             progress: RwSignal::default(),
             last_counterexample: StoredValue::new(None),
-            queue: StoredValue::new_local(None),
+            preparation: LatestTask::default(),
+            queue: StoredValue::new(JobQueue::new(Vec::new())),
+            pool: WorkerPool::default(),
         };
         // A result doesn't apply to edited code, but a finding stays in view while the user fixes it.
         Effect::new(move |_| {
@@ -71,6 +90,18 @@ impl Finder {
 
     pub fn from_context() -> Finder {
         use_context().expect("the code panel provides the finder")
+    }
+
+    pub fn workspace(self) -> CodeWorkspace {
+        self.workspace
+    }
+
+    pub fn phase(self) -> Phase {
+        self.phase.get()
+    }
+
+    pub fn progress(self) -> Progress {
+        self.progress.get()
     }
 
     pub fn is_searching(self) -> bool {
@@ -95,9 +126,18 @@ impl Finder {
         self.start(rerun.into_iter().chain(parts).collect(), Progress::default());
     }
 
+    pub fn stop(self) {
+        self.end(Phase::Stopped);
+    }
+
+    pub fn close_result(self) {
+        self.end(Phase::Idle);
+    }
+
     /// Stops the workers, if any are running.
-    pub fn end(self, phase: Phase) {
-        self.queue.set_value(None);
+    fn end(self, phase: Phase) {
+        self.preparation.cancel();
+        self.pool.stop();
         self.phase.set(phase);
     }
 
@@ -108,23 +148,59 @@ impl Finder {
     fn start(self, jobs: Vec<Job>, progress: Progress) {
         self.progress.set(Progress { finished_jobs: 0, total_jobs: jobs.len(), ..progress });
         self.end(Phase::Searching);
-        spawn_local(async move {
+        self.queue.set_value(JobQueue::new(jobs));
+        self.preparation.start(async move {
             let code = self.workspace.run().await.and_then(|algorithm| algorithm.code());
-            // The user may have stopped the search, edited the code or closed the panel while it loaded.
-            if self.phase.try_get_untracked() != Some(Phase::Searching) {
-                return;
-            }
             let Some(code) = code else { return self.end(Phase::Idle) };
             self.workspace.session.pause();
-            let listener = move |report: Result<(Job, CheckOutcome), JobError>| match report {
-                Ok((job, outcome)) => self.record(&job, outcome),
-                Err(error) => self.end(Phase::Failed(error)),
-            };
-            match JobQueue::start(code, jobs, Rc::new(listener)) {
-                Ok(queue) => self.queue.set_value(Some(queue)),
-                Err(error) => self.end(Phase::Failed(error)),
-            }
+            self.start_workers(code);
         });
+    }
+
+    fn start_workers(self, code: &'static str) {
+        let size = pool::default_size().min(MAX_WORKERS).min(self.progress.get_untracked().total_jobs);
+        let listener = move |worker, event| {
+            if let Err(error) = self.on_event(code, worker, event) {
+                self.end(Phase::Failed(error));
+            }
+        };
+        if self.pool.start(size, listener).is_err() {
+            self.end(Phase::Failed(JobError::NoWorkers));
+        }
+    }
+
+    fn on_event(self, code: &'static str, worker: usize, event: WorkerEvent<usize>) -> Result<(), JobError> {
+        match event {
+            WorkerEvent::Ready => self.send_job(code, worker)?,
+            WorkerEvent::Progress(_) => {}
+            WorkerEvent::Done(index, output) => {
+                self.finish_job(index, parse_reply(&output.text).ok_or(JobError::NoWorkers)?);
+                self.send_job(code, worker)?;
+            }
+            WorkerEvent::Failed(error) => return Err(JobError::Worker(error)),
+            WorkerEvent::LoadFailed | WorkerEvent::Unavailable => {
+                self.end(Phase::Failed(JobError::NoWorkers));
+                self.pool.offer_retry(move || {
+                    self.queue.update_value(JobQueue::requeue);
+                    self.phase.set(Phase::Searching);
+                    self.start_workers(code);
+                });
+            }
+        }
+        Ok(())
+    }
+
+    fn send_job(self, code: &str, worker: usize) -> Result<(), JobError> {
+        let Some((index, job)) = self.queue.write_value().next_job() else { return Ok(()) };
+        if self.pool.send(worker, index, &job.to_message(code)) { Ok(()) } else { Err(JobError::NoWorkers) }
+    }
+
+    fn finish_job(self, index: usize, outcome: CheckOutcome) {
+        let (mut queue, has_finding) = (self.queue.write_value(), outcome.finding.is_some());
+        queue.finish(index, outcome, has_finding);
+        while let Some((job, outcome)) = queue.next_report() {
+            self.record(&job, outcome);
+        }
     }
 
     fn record(self, job: &Job, CheckOutcome { runs, finding }: CheckOutcome) {

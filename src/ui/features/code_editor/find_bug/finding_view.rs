@@ -1,6 +1,6 @@
 //! Explains a finding, plays its run on the stage and lists the faults that lead to it.
 
-use super::{Finder, Phase, RerunNote};
+use super::{Finder, RerunNote};
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -78,9 +78,9 @@ impl Playback {
 
 #[component]
 pub fn FindingView(finder: Finder, finding: Finding) -> impl IntoView {
-    let (workspace, title) = (finder.workspace, finding.title());
+    let (workspace, title) = (finder.workspace(), finding.title());
     let Finding { kind, description, scenario, at, line } = finding;
-    let progress = finder.progress.get_untracked();
+    let progress = untrack(|| finder.progress());
     let is_new_bug = kind.is_some() && progress.runs > 0 && progress.still_fails != Some(true);
     let found_in = is_new_bug.then(|| t!("find-found-in", runs = format_number(progress.runs)));
     let setup = t!("find-setup", nodes = scenario.nodes, faults = scenario.script.len());
@@ -120,7 +120,7 @@ pub fn FindingView(finder: Finder, finding: Finding) -> impl IntoView {
             <div class="find-head">
                 <h2 id="find-title">{title}</h2>
                 <button class="btn" data-act="ReplayBug" disabled=is_outdated on:click=on_replay>{t!("find-replay")}</button>
-                <button class="btn icon quiet" data-act="CloseBug" aria-label=t!("find-close") on:click=move |_| finder.end(Phase::Idle)><Icon glyph=Glyph::Close/></button>
+                <button class="btn icon quiet" data-act="CloseBug" aria-label=t!("find-close") on:click=move |_| finder.close_result()><Icon glyph=Glyph::Close/></button>
             </div>
             <RerunNote finder/>
             <p>{description}</p>

@@ -3,26 +3,27 @@
 mod finder;
 mod finding_view;
 mod job;
-mod job_queue;
 pub mod worker;
 
 pub use finder::{Finder, Phase};
 
 use crate::ui::browser::media::fits_three_columns;
+use crate::ui::browser::scope::Scope;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use conclave_text::{format_number, t};
 use finding_view::FindingView;
 use leptos::prelude::*;
+use leptos::tachys::reactive_graph::OwnedView;
 
 /// Its elements are children of the wrapping flex row `.code-actions`.
 #[component]
 pub fn FindBug() -> impl IntoView {
     let finder = Finder::from_context();
     // One button starts and stops, so that it keeps the focus.
-    let on_click = move |_| if finder.is_searching() { finder.end(Phase::Stopped) } else { finder.find_bug() };
-    let summary = move || finder.phase.with(|phase| summarize(finder, phase));
-    let result = move || match finder.phase.get() {
+    let on_click = move |_| if finder.is_searching() { finder.stop() } else { finder.find_bug() };
+    let summary = move || summarize(finder, &finder.phase());
+    let result = move || match finder.phase() {
         Phase::Idle | Phase::Passed(_) => None,
         Phase::Searching => Some(view! { <SearchProgress finder/> }.into_any()),
         Phase::Found(finding) => Some(view! { <FindingView finder finding=*finding/> }.into_any()),
@@ -30,7 +31,7 @@ pub fn FindBug() -> impl IntoView {
     };
     let has_side_panel = fits_three_columns();
     if has_side_panel {
-        show_in_side_panel(finder, ViewFn::from(move || result));
+        show_in_side_panel(finder, pause_with_owner(ViewFn::from(move || result)));
     }
     view! {
         <button class="btn" data-act="FindBug" title=t!("find-button-hint") on:click=on_click>
@@ -41,11 +42,23 @@ pub fn FindBug() -> impl IntoView {
     }
 }
 
+/// Stops `view` from updating when the current owner ends. The side panel removes the view a moment later, and until
+/// then it would read disposed signals.
+fn pause_with_owner(view: ViewFn) -> ViewFn {
+    let scope = Scope::current();
+    ViewFn::from(move || {
+        let owner = Owner::new();
+        let weak = owner.downgrade();
+        scope.run(|| on_cleanup(move || weak.upgrade().iter().for_each(Owner::pause)));
+        OwnedView::new_with_owner(view.run(), owner)
+    })
+}
+
 /// Opens the Result tab whenever the search has something new to show, so that the editor keeps its height.
 fn show_in_side_panel(finder: Finder, result: ViewFn) {
     let overlays = Overlays::from_context();
     Effect::new(move |_| {
-        let has_result = finder.phase.with(|phase| !matches!(phase, Phase::Idle | Phase::Passed(_)));
+        let has_result = !matches!(finder.phase(), Phase::Idle | Phase::Passed(_));
         if has_result != overlays.code_result.with_untracked(Option::is_some) {
             overlays.code_result.set(has_result.then(|| result.clone()));
         }
@@ -59,7 +72,7 @@ fn show_in_side_panel(finder: Finder, result: ViewFn) {
 
 /// The result in one line.
 fn summarize(finder: Finder, phase: &Phase) -> String {
-    let runs = format_number(finder.progress.get_untracked().runs);
+    let runs = format_number(untrack(|| finder.progress()).runs);
     match phase {
         Phase::Idle => String::new(),
         Phase::Searching => t!("find-starting").into(),
@@ -75,20 +88,19 @@ fn summarize(finder: Finder, phase: &Phase) -> String {
 #[component]
 pub fn RerunNote(finder: Finder) -> impl IntoView {
     move || {
-        let text = if finder.progress.get().still_fails? { t!("find-still-fails") } else { t!("find-now-passes") };
+        let text = if finder.progress().still_fails? { t!("find-still-fails") } else { t!("find-now-passes") };
         Some(view! { <p class="find-rerun">{text}</p> })
     }
 }
 
 #[component]
 fn SearchProgress(finder: Finder) -> impl IntoView {
-    let progress = finder.progress;
-    let text = move || match progress.get().runs {
+    let text = move || match finder.progress().runs {
         0 => t!("find-starting").into(),
         runs => t!("find-progress", runs = format_number(runs)),
     };
-    let value = move || progress.get().finished_jobs.to_string();
-    let max = progress.get_untracked().total_jobs.to_string();
+    let value = move || finder.progress().finished_jobs.to_string();
+    let max = untrack(|| finder.progress()).total_jobs.to_string();
     view! {
         <div class="code-wide find-result" data-result="searching">
             <RerunNote finder/>

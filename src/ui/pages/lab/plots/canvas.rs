@@ -1,6 +1,7 @@
 //! Drawing primitives for plots. Callers use CSS pixels, which are converted to device pixels for plotters.
 
 use crate::ui::browser::media::root_font_size;
+use conclave_state::lab::label_placement::LabelPlacer;
 use leptos::prelude::{document, window};
 use plotters::coord::Shift;
 use plotters::drawing::{DrawingArea, IntoDrawingArea};
@@ -105,6 +106,23 @@ impl PlotCanvas {
         let rgb = self.rgb(color);
         let style = TextStyle::from(font).color(&rgb).pos(Pos::new(align, VPos::Center));
         let _ = self.area.draw_text(text, &style, self.to_device(at));
+    }
+
+    /// Draws a label with the text lines `rows` next to whichever of `anchors` (candidate points, in pixels) gives the
+    /// least overlap. `bold` applies only to the first line.
+    pub fn label(&self, placer: &mut LabelPlacer, rows: &[&str], anchors: &[(f64, f64)], color: PlotColor, bold: bool) {
+        let line_height = self.rem * 1.05;
+        let widths = rows.iter().enumerate().map(|(index, text)| self.text_width(text, bold && index == 0));
+        let width = widths.fold(0.0, f64::max);
+        let height = line_height * rows.len() as f64;
+        let gap = 0.6 * self.rem;
+        let Some((rect, on_right)) = placer.place((width, height), gap, anchors) else { return };
+        self.fill((rect.left - 2.0, rect.top), (rect.right + 2.0, rect.bottom), PlotColor::Background);
+        for (index, text) in rows.iter().enumerate() {
+            let y = rect.top + line_height * (index as f64 + 0.5);
+            let (x, align) = if on_right { (rect.left, HPos::Left) } else { (rect.right, HPos::Right) };
+            self.text(text, (x, y), bold && index == 0, color, align);
+        }
     }
 
     /// Estimates the width of `text`. Measuring it would cost a page layout for every label.

@@ -3,12 +3,12 @@
 use super::Hotspot;
 use super::axes::Axes;
 use super::canvas::{DASHES, PlotCanvas, PlotColor, SOLID};
-use super::label_placement::LabelPlacer;
 use crate::ui::features::experiments::loader::LoadedExperiment;
-use crate::ui::pages::lab::case_results::CaseResults;
 use conclave_engine::lab::statistics::quantile;
 use conclave_engine::lab::{CENSORED, ReferencePoints, sorted_values};
 use conclave_render::plot_scale::{AxisUnit, Scale, TIGHT};
+use conclave_state::lab::case_results::CaseResults;
+use conclave_state::lab::label_placement::LabelPlacer;
 use conclave_text::messages::{format_metric, format_share, lab_page};
 use conclave_text::t;
 use plotters::style::text_anchor::HPos;
@@ -217,5 +217,5 @@ fn draw_label(canvas: &PlotCanvas, axes: &Axes, curve: &Curve, loaded: &LoadedEx
         canvas.line(&[(x - 7.0, y - 4.0), (x, y), (x - 7.0, y + 4.0)], color, 1.5, SOLID);
         anchors = vec![(x - 26.0, y), (x - 26.0, y - 2.0 * canvas.rem)];
     }
-    labels.place(canvas, &rows, &anchors, color, curve.is_highlighted);
+    canvas.label(labels, &rows, &anchors, color, curve.is_highlighted);
 }

@@ -5,7 +5,6 @@
 mod axes;
 pub mod canvas;
 pub mod cdf;
-mod label_placement;
 pub mod line_chart;
 pub mod trade_off;
 

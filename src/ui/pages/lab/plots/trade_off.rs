@@ -3,12 +3,12 @@
 use super::Hotspot;
 use super::axes::Axes;
 use super::canvas::{DASHES, PlotCanvas, PlotColor, SOLID};
-use super::label_placement::LabelPlacer;
 use crate::ui::pages::lab::recommendation::TradeOff;
 use conclave_engine::lab::Experiment;
 use conclave_engine::lab::trade_off::TradeOffPoint;
 use conclave_engine::sim::SECOND;
 use conclave_render::plot_scale::{AxisUnit, PREFER_ZERO, Scale};
+use conclave_state::lab::label_placement::LabelPlacer;
 use conclave_text::messages::{format_metric, lab_page};
 use conclave_text::t;
 
@@ -41,7 +41,7 @@ pub fn draw(canvas: &PlotCanvas, experiment: &Experiment, trade_off: &TradeOff) 
     let limit_line = [(axes.x.from, axes.y.to_px(limit)), (axes.x.to, axes.y.to_px(limit))];
     canvas.line(&limit_line, PlotColor::Soft, 1.0, DASHES[1]);
     labels.avoid(&limit_line);
-    labels.place(canvas, &[t!("lab-plot-limit")], &limit_line[..1], PlotColor::Soft, false);
+    canvas.label(&mut labels, &[t!("lab-plot-limit")], &limit_line[..1], PlotColor::Soft, false);
     let mut hotspots = Vec::new();
     for (index, point) in points.iter().enumerate() {
         let (x, y) = to_px(point);
@@ -59,7 +59,7 @@ pub fn draw(canvas: &PlotCanvas, experiment: &Experiment, trade_off: &TradeOff) 
             if point.spurious_per_hour == 0.0 { t!("lab-plot-none", name = point.name) } else { point.name.clone() };
         let mut rows = vec![name.as_str()];
         rows.extend(is_recommended.then_some(t!("lab-plot-recommended")));
-        labels.place(canvas, &rows, &[(x, y)], PlotColor::for_series(is_recommended), is_recommended);
+        canvas.label(&mut labels, &rows, &[(x, y)], PlotColor::for_series(is_recommended), is_recommended);
         let failover = format_metric(experiment.metrics[0], point.failover);
         let description = lab_page::trade_off_label(&point.name, &failover, point.spurious_per_hour.round() as u64);
         hotspots.push(Hotspot { x, y, case: point.case, metric: 0, value: point.failover, description });

@@ -1,12 +1,12 @@
 //! Starts and stops an experiment, sends its jobs to the worker pool and collects the results.
 
 use super::LabState;
-use crate::ui::browser::workers::pool::{self, SpawnError, WorkerEvent, WorkerPool};
+use crate::ui::browser::workers::pool::{self, SpawnError, WorkerEvent};
 use crate::ui::browser::workers::task::TaskKind;
-use crate::ui::pages::lab::case_results::CaseResults;
 use crate::ui::pages::lab::worker::decode_value;
 use conclave_engine::lab::job_scheduler::{Job, JobScheduler, Phase, Progress};
 use conclave_formats::url::MAX_WEB_TRIALS;
+use conclave_state::lab::case_results::CaseResults;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -16,8 +16,8 @@ const PREVIEW_TRIALS: u64 = 500;
 impl LabState {
     pub(super) fn start_pool(&self) {
         let lab = *self;
-        let error = match WorkerPool::start(pool::default_size(), move |worker, event| lab.on_event(worker, event)) {
-            Ok(pool) => return self.pool.set_value(Some(pool)),
+        let error = match self.pool.start(pool::default_size(), move |worker, event| lab.on_event(worker, event)) {
+            Ok(()) => return,
             Err(SpawnError::Unsupported) => t!("lab-error-no-workers"),
             Err(SpawnError::NoModule) => t!("lab-error-no-module"),
         };
@@ -62,13 +62,12 @@ impl LabState {
         });
         let total = trials * cases as u64;
         self.progress.set(Progress { phase: Phase::Running, total, ..Progress::default() });
-        let worker_count = self.pool.with_value(|pool| pool.as_ref().map_or(0, WorkerPool::size));
-        (0..worker_count).for_each(|worker| self.dispatch_next(worker));
+        (0..self.pool.size()).for_each(|worker| self.dispatch_next(worker));
     }
 
     /// Stops the experiment and keeps the results so far.
     pub fn stop(&self) {
-        if self.scheduler.try_update_value(|scheduler| std::mem::take(&mut scheduler.running)) == Some(true) {
+        if std::mem::take(&mut self.scheduler.write_value().running) {
             self.progress.update(|progress| {
                 progress.phase = Phase::Stopped;
                 progress.done = self.scheduler.with_value(|scheduler| scheduler.done);
@@ -79,36 +78,43 @@ impl LabState {
     }
 
     fn is_pool_idle(&self) -> bool {
-        self.pool
-            .with_value(|pool| pool.as_ref().is_some_and(|pool| (0..pool.size()).all(|worker| pool.is_idle(worker))))
+        self.pool.size() > 0 && (0..self.pool.size()).all(|worker| self.pool.is_idle(worker))
     }
 
     fn dispatch_next(&self, worker: usize) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
-        let is_idle = self.pool.with_value(|pool| pool.as_ref().is_some_and(|pool| pool.is_idle(worker)));
-        if is_idle && let Some(job) = self.scheduler.try_update_value(JobScheduler::next_job).flatten() {
+        if self.pool.is_idle(worker)
+            && let Some(job) = self.scheduler.write_value().next_job()
+        {
             let task = TaskKind::Trials.with(&[
                 ("document", loaded.document.as_str().into()),
                 ("case", (job.case as u32).into()),
                 ("first", (job.first_seed as f64).into()),
                 ("count", job.count.into()),
             ]);
-            self.pool.with_value(|pool| pool.as_ref().map(|pool| pool.send(worker, job, &task)));
+            self.pool.send(worker, job, &task);
         }
     }
 
     fn on_event(&self, worker: usize, event: WorkerEvent<Job>) {
-        // The page may have been closed by now.
-        if self.scheduler.try_with_value(|scheduler| scheduler.running) != Some(true) {
+        if !self.scheduler.with_value(|scheduler| scheduler.running) {
             return;
         }
         match event {
             WorkerEvent::Ready | WorkerEvent::Progress(_) => {}
             WorkerEvent::Done(job, output) => self.record_results(job, &output.numbers, output.elapsed_ms),
-            WorkerEvent::Failed(_, error) => return self.fail(t!("lab-error-run-failed", error)),
-            WorkerEvent::Unavailable => return self.fail(t!("lab-error-worker-failed").into()),
+            WorkerEvent::Failed(error) => return self.fail(t!("lab-error-run-failed", error)),
+            WorkerEvent::LoadFailed | WorkerEvent::Unavailable => return self.offer_retry(),
         }
         self.dispatch_next(worker);
+    }
+
+    fn offer_retry(self) {
+        self.fail(t!("lab-error-worker-failed").into());
+        self.pool.offer_retry(move || {
+            self.errors.set(Vec::new());
+            if self.route.with_untracked(|route| route.seeds.is_some()) { self.run() } else { self.run_preview() }
+        });
     }
 
     fn fail(&self, message: String) {
@@ -118,22 +124,12 @@ impl LabState {
 
     fn record_results(&self, job: Job, values: &[f64], elapsed_ms: f64) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
-        let columns = loaded.experiment.metrics.len().max(1);
-        self.results.update_value(|results| {
-            let Some(results) = results.get_mut(job.case) else { return };
-            results.metrics.resize(columns, Vec::new());
-            for (row, seed) in values.chunks(columns).zip(job.first_seed..) {
-                results.seeds.push(seed);
-                for (metric, &number) in results.metrics.iter_mut().zip(row) {
-                    metric.push(decode_value(number));
-                }
-            }
-        });
-        let now = js_sys::Date::now();
-        let worker_count = self.pool.with_value(|pool| pool.as_ref().map_or(1, WorkerPool::size)).max(1);
-        let update =
-            self.scheduler.try_update_value(|scheduler| scheduler.complete(job, elapsed_ms, now, worker_count));
-        let Some((progress, should_redraw)) = update else { return };
+        let values: Vec<u64> = values.iter().copied().map(decode_value).collect();
+        if let Some(results) = self.results.write_value().get_mut(job.case) {
+            results.append(job.first_seed, loaded.experiment.metrics.len().max(1), &values);
+        }
+        let (progress, should_redraw) =
+            self.scheduler.write_value().complete(job, elapsed_ms, js_sys::Date::now(), self.pool.size());
         if should_redraw || progress.phase == Phase::Done {
             self.progress.set(progress);
             self.redraw();

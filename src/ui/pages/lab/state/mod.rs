@@ -2,45 +2,46 @@
 
 mod dispatch;
 
-use super::case_results::CaseResults;
-use super::recommendation::DEFAULT_LIMIT;
-use super::result_cache::{CachedResults, ResultCache};
 use crate::ui::browser::history;
+use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::workers::pool::WorkerPool;
 use crate::ui::features::experiments::loader::{LoadedExperiment, load_experiment};
 use conclave_engine::lab::job_scheduler::{Job, JobScheduler, Phase, Progress};
 use conclave_engine::lab::{Experiment, Samples};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::url::{AppRoute, LabRoute, Page, RouteError, TrialId, ViewOptions};
+use conclave_formats::url::{AppRoute, LabRoute, MAX_WEB_TRIALS, Page, RouteError, TrialId, ViewOptions};
+use conclave_state::lab::case_results::CaseResults;
+use conclave_state::lab::result_cache::{CachedResults, ResultCache};
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::rc::Rc;
 
 /// Maximum results shown per configuration while an experiment runs. Sorting all of them on every redraw would make the
 /// page stutter.
 const MAX_LIVE_RESULTS: usize = 2_000;
+const DEFAULT_SPURIOUS_LIMIT: u32 = 5;
+/// Seeds reach the workers as JavaScript numbers, which must hold them exactly.
+const MAX_FIRST_SEED: u64 = 1 << 50;
 
 /// A copyable handle to the Lab page's state.
 #[derive(Clone, Copy)]
 pub struct LabState {
-    pub route: RwSignal<LabRoute>,
+    route: RwSignal<LabRoute>,
     /// The URL's view options, such as the theme.
     view: StoredValue<ViewOptions>,
-    pub loaded: RwSignal<Option<Rc<LoadedExperiment>>, LocalStorage>,
-    pub errors: RwSignal<Vec<String>>,
-    pub progress: RwSignal<Progress>,
+    loaded: RwSignal<Option<Rc<LoadedExperiment>>, LocalStorage>,
+    errors: RwSignal<Vec<String>>,
+    progress: RwSignal<Progress>,
     /// Incremented whenever there is something new to draw.
-    pub revision: RwSignal<u32>,
-    pub trials: RwSignal<u64>,
-    pub first_seed: RwSignal<u64>,
+    revision: RwSignal<u32>,
+    trials: RwSignal<u64>,
+    first_seed: RwSignal<u64>,
     /// The acceptable number of spurious elections per hour, which the trade-off plot recommends a timeout for.
-    pub spurious_limit: RwSignal<u32>,
+    spurious_limit: RwSignal<u32>,
     results: StoredValue<Vec<CaseResults>, LocalStorage>,
     cache: StoredValue<ResultCache, LocalStorage>,
     scheduler: StoredValue<JobScheduler, LocalStorage>,
-    pool: StoredValue<Option<WorkerPool<Job>>, LocalStorage>,
-    /// Counts experiment loads, so that a load that finishes after a newer one has started can be ignored.
-    load_id: StoredValue<u32>,
+    pool: WorkerPool<Job>,
+    loading: LatestTask,
 }
 
 impl LabState {
@@ -54,12 +55,12 @@ impl LabState {
             revision: RwSignal::new(0),
             trials: RwSignal::new(0),
             first_seed: RwSignal::new(1),
-            spurious_limit: RwSignal::new(DEFAULT_LIMIT),
+            spurious_limit: RwSignal::new(DEFAULT_SPURIOUS_LIMIT),
             results: StoredValue::new_local(Vec::new()),
             cache: StoredValue::new_local(ResultCache::default()),
             scheduler: StoredValue::new_local(JobScheduler::default()),
-            pool: StoredValue::new_local(None),
-            load_id: StoredValue::new(0),
+            pool: WorkerPool::default(),
+            loading: LatestTask::default(),
         };
         lab.start_pool();
         lab.load();
@@ -82,17 +83,9 @@ impl LabState {
 
     fn load(&self) {
         let lab = *self;
-        let load_id = self.load_id.try_update_value(|load_id| {
-            *load_id += 1;
-            *load_id
-        });
-        let is_stale = move || lab.load_id.try_get_value() != load_id;
-        spawn_local(async move {
+        self.loading.start(async move {
             let route = lab.route.get_untracked();
             let outcome = load_experiment(&route).await;
-            if is_stale() {
-                return;
-            }
             lab.results.set_value(Vec::new());
             lab.progress.set(Progress::default());
             match outcome {
@@ -140,7 +133,7 @@ impl LabState {
     /// Restores cached results for the loaded experiment. Returns false if there are none.
     fn restore_cached(&self) -> bool {
         let Some(loaded) = self.loaded.get_untracked() else { return false };
-        let cached = self.cache.try_update_value(|cache| cache.take(&loaded.document)).flatten();
+        let cached = self.cache.write_value().take(&loaded.document);
         let Some(cached) = cached else { return false };
         self.results.set_value(cached.results);
         let CachedResults { first_seed, trials, .. } = cached;
@@ -151,6 +144,56 @@ impl LabState {
         self.update_url();
         self.progress.set(cached.progress);
         true
+    }
+
+    pub fn toggle_table(&self) {
+        self.route.update(|route| route.show_table = !route.show_table);
+        self.update_url();
+    }
+
+    pub fn set_trials(&self, trials: u64) {
+        self.trials.set(trials.clamp(1, MAX_WEB_TRIALS));
+    }
+
+    pub fn set_first_seed(&self, seed: u64) {
+        self.first_seed.set(seed.min(MAX_FIRST_SEED));
+    }
+
+    pub fn set_spurious_limit(&self, per_hour: u32) {
+        self.spurious_limit.set(per_hour);
+    }
+
+    pub fn with_route<R>(&self, read: impl FnOnce(&LabRoute) -> R) -> R {
+        self.route.with(read)
+    }
+
+    pub fn loaded(&self) -> Option<Rc<LoadedExperiment>> {
+        self.loaded.get()
+    }
+
+    pub fn errors(&self) -> Vec<String> {
+        self.errors.get()
+    }
+
+    pub fn progress(&self) -> Progress {
+        self.progress.get()
+    }
+
+    pub fn trials(&self) -> u64 {
+        self.trials.get()
+    }
+
+    pub fn first_seed(&self) -> u64 {
+        self.first_seed.get()
+    }
+
+    pub fn spurious_limit(&self) -> u32 {
+        self.spurious_limit.get()
+    }
+
+    /// Subscribes the caller to new results.
+    pub fn track_results(&self) {
+        self.revision.track();
     }
 
     /// Calls `read` with the loaded experiment, if there is one, and subscribes the caller to changes of experiment.
@@ -189,14 +232,7 @@ impl LabState {
         let mut samples = Samples::empty(experiment, first_seed);
         self.with_results(|results| {
             for (case, results) in results.iter().enumerate() {
-                let mut order: Vec<usize> = (0..results.seeds.len()).collect();
-                order.sort_by_key(|&index| results.seeds[index]);
-                for (expected_seed, index) in (first_seed..).zip(order) {
-                    // A stopped experiment can have gaps. Ignore everything after the first one.
-                    if results.seeds[index] != expected_seed {
-                        break;
-                    }
-                    let row: Vec<u64> = results.metrics.iter().map(|metric| metric[index]).collect();
+                for row in results.consecutive_rows(first_seed) {
                     samples.push(case, &row);
                 }
             }
@@ -210,7 +246,7 @@ impl LabState {
     }
 
     /// Updates the URL without adding a history entry.
-    pub fn update_url(&self) {
+    fn update_url(&self) {
         history::replace(&self.fragment(self.route.get_untracked()));
     }
 

@@ -1,17 +1,14 @@
 //! Places labels directly next to plot lines, avoiding the lines and other labels.
 
-use super::canvas::{PlotCanvas, PlotColor};
-use plotters::style::text_anchor::HPos;
-
 /// Where a label may go: whether it is to the right of its anchor, and its vertical offset in label heights.
 const POSITIONS: [(bool, f64); 6] = [(true, 0.0), (false, 0.0), (true, -0.9), (false, -0.9), (true, 0.9), (false, 0.9)];
 
 #[derive(Clone, Copy, Debug)]
-struct Rect {
-    left: f64,
-    top: f64,
-    right: f64,
-    bottom: f64,
+pub struct Rect {
+    pub left: f64,
+    pub top: f64,
+    pub right: f64,
+    pub bottom: f64,
 }
 
 impl Rect {
@@ -50,14 +47,9 @@ impl LabelPlacer {
         self.line_points.extend(points.last());
     }
 
-    /// Draws a label with the text lines `rows` next to whichever of `anchors` (candidate points, in pixels) gives the
-    /// least overlap. `bold` applies only to the first line.
-    pub fn place(&mut self, canvas: &PlotCanvas, rows: &[&str], anchors: &[(f64, f64)], color: PlotColor, bold: bool) {
-        let line_height = canvas.rem * 1.05;
-        let widths = rows.iter().enumerate().map(|(index, text)| canvas.text_width(text, bold && index == 0));
-        let width = widths.fold(0.0, f64::max);
-        let height = line_height * rows.len() as f64;
-        let gap = 0.6 * canvas.rem;
+    /// Reserves room for a label at the distance `gap` from whichever of `anchors` gives the least overlap. Returns
+    /// that room, and whether it is to the right of its anchor.
+    pub fn place(&mut self, (width, height): (f64, f64), gap: f64, anchors: &[(f64, f64)]) -> Option<(Rect, bool)> {
         let mut best: Option<(f64, Rect, bool)> = None;
         for (rank, &(x, y)) in anchors.iter().enumerate() {
             for (on_right, offset) in POSITIONS {
@@ -70,14 +62,9 @@ impl LabelPlacer {
                 }
             }
         }
-        let Some((_, rect, on_right)) = best else { return };
-        canvas.fill((rect.left - 2.0, rect.top), (rect.right + 2.0, rect.bottom), PlotColor::Background);
-        for (index, text) in rows.iter().enumerate() {
-            let y = rect.top + line_height * (index as f64 + 0.5);
-            let (x, align) = if on_right { (rect.left, HPos::Left) } else { (rect.right, HPos::Right) };
-            canvas.text(text, (x, y), bold && index == 0, color, align);
-        }
+        let (_, rect, on_right) = best?;
         self.placed.push(rect);
+        Some((rect, on_right))
     }
 
     fn cost(&self, rect: &Rect) -> f64 {

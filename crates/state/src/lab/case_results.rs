@@ -9,6 +9,25 @@ pub struct CaseResults {
 }
 
 impl CaseResults {
+    /// Adds trials with consecutive seeds. `values` holds one row of `metric_count` values per trial.
+    pub fn append(&mut self, first_seed: u64, metric_count: usize, values: &[u64]) {
+        self.metrics.resize(metric_count, Vec::new());
+        for (row, seed) in values.chunks(metric_count).zip(first_seed..) {
+            self.seeds.push(seed);
+            for (metric, &value) in self.metrics.iter_mut().zip(row) {
+                metric.push(value);
+            }
+        }
+    }
+
+    /// Each trial's values in seed order, up to the first gap, which a stopped experiment can leave.
+    pub fn consecutive_rows(&self, first_seed: u64) -> impl Iterator<Item = Vec<u64>> {
+        let mut order: Vec<usize> = (0..self.seeds.len()).collect();
+        order.sort_by_key(|&index| self.seeds[index]);
+        let trials = (first_seed..).zip(order).take_while(|&(seed, index)| self.seeds[index] == seed);
+        trials.map(|(_, index)| self.metrics.iter().map(|metric| metric[index]).collect())
+    }
+
     pub fn values(&self, metric: usize) -> &[u64] {
         self.metrics.get(metric).map_or(&[], Vec::as_slice)
     }

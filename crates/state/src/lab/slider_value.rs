@@ -51,9 +51,12 @@ impl SliderValue {
 
     /// Formats the value as the user would type it, such as `1.5ms to 3ms` or `0.5%`.
     pub fn to_text(&self) -> String {
-        let format_value = |&value: &u64| match self.is_probability {
-            true => probability_to_string(u32::try_from(value).unwrap_or(1_000_000)),
-            false => duration_to_string(value),
+        let format_value = |&value: &u64| {
+            if self.is_probability {
+                probability_to_string(u32::try_from(value).unwrap_or(1_000_000))
+            } else {
+                duration_to_string(value)
+            }
         };
         self.values.iter().map(format_value).collect::<Vec<_>>().join(" to ")
     }

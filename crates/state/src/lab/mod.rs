@@ -1,0 +1,7 @@
+//! The Lab page's results, form values and plot labels.
+
+pub mod case_results;
+pub mod label_placement;
+pub mod result_cache;
+pub mod setting_values;
+pub mod slider_value;
