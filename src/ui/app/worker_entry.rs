@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::*;
 ///
 /// # Errors
 ///
-/// Returns a one-sentence explanation if the task is invalid, or an `Error` named `ChunkLoadError` if a download failed.
+/// Returns an explanation if the task is invalid, or an `Error` named `ChunkLoadError` if a download failed.
 #[wasm_bindgen]
 pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {
     dispatch(task, tell).await.unwrap_or_else(|ChunkLoadError| {

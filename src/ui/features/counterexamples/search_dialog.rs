@@ -76,7 +76,8 @@ fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
         {move || is_custom.get().then(|| view! {
             <label class="search-field">
                 <span>{t!("search-goal-custom-hint")}</span>
-                <input class="pick" data-act="OwnGoal" prop:value=search.goal_untracked() on:change=move |event| search.set_goal(event_target_value(&event))/>
+                <input class="pick" data-act="OwnGoal" prop:value=search.goal_untracked()
+                    on:change=move |event| search.set_goal(event_target_value(&event))/>
             </label>
         })}
         <FaultPicker search/>
@@ -105,7 +106,9 @@ fn FaultPicker(search: SearchState) -> impl IntoView {
     };
     view! {
         <details class="search-faults">
-            <summary>{move || if search.faults().allows_all() { t!("search-faults-all") } else { t!("search-faults-some") }}</summary>
+            <summary>
+                {move || if search.faults().allows_all() { t!("search-faults-all") } else { t!("search-faults-some") }}
+            </summary>
             {search::fault_groups().iter().map(render_row).collect_view()}
         </details>
     }

@@ -98,11 +98,13 @@ fn TrialInputs(lab: LabState) -> impl IntoView {
         <div class="lab-field-pair">
             <label class="lab-field">
                 <span>{t!("lab-runs-per-case")}</span>
-                <input type="number" class="pick" data-act="Trials" min="1" max=MAX_WEB_TRIALS.to_string() prop:value=move || lab.trials().to_string() on:change=on_trials_change/>
+                <input type="number" class="pick" data-act="Trials" min="1" max=MAX_WEB_TRIALS.to_string()
+                    prop:value=move || lab.trials().to_string() on:change=on_trials_change/>
             </label>
             <label class="lab-field">
                 <span>{t!("lab-first-seed")}</span>
-                <input type="number" class="pick" data-act="FirstSeed" min="0" prop:value=move || lab.first_seed().to_string() on:change=on_seed_change/>
+                <input type="number" class="pick" data-act="FirstSeed" min="0"
+                    prop:value=move || lab.first_seed().to_string() on:change=on_seed_change/>
             </label>
             <p class="lab-hint">{run_count}</p>
         </div>

@@ -53,7 +53,9 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
                 <div class="logs-acts">
                     <button class="btn primary" data-act="OpenLogs" on:click=move |_| open_picker(input)>{t!("logs-open-files")}</button>
                     <button class="btn" data-act="OpenFolder" on:click=move |_| open_picker(folder_input)>{t!("logs-open-folder")}</button>
-                    {(!is_adding).then(|| view! { <button class="btn" data-act="Example" on:click=show_example>{t!("logs-show-example")}</button> })}
+                    {(!is_adding).then(|| view! {
+                        <button class="btn" data-act="Example" on:click=show_example>{t!("logs-show-example")}</button>
+                    })}
                     {is_adding.then(|| view! { <button class="btn" data-act="CancelAdding" on:click=move |_| viewer.cancel_adding()>{t!("logs-add-cancel")}</button> })}
                     <input node_ref=input type="file" multiple class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(input)/>
                     <input node_ref=folder_input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(folder_input)/>

@@ -120,7 +120,8 @@ pub fn FindingView(finder: Finder, finding: Finding) -> impl IntoView {
             <div class="find-head">
                 <h2 id="find-title">{title}</h2>
                 <button class="btn" data-act="ReplayBug" disabled=is_outdated on:click=on_replay>{t!("find-replay")}</button>
-                <button class="btn icon quiet" data-act="CloseBug" aria-label=t!("find-close") on:click=move |_| finder.close_result()><Icon glyph=Glyph::Close/></button>
+                <button class="btn icon quiet" data-act="CloseBug" aria-label=t!("find-close")
+                    on:click=move |_| finder.close_result()><Icon glyph=Glyph::Close/></button>
             </div>
             <RerunNote finder/>
             <p>{description}</p>
