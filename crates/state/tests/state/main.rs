@@ -1,5 +1,6 @@
 //! Tests of the web app's state.
 
+mod grading;
 mod job_queue;
 mod lab;
 mod search;

@@ -99,7 +99,10 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     let scrubber_row = move |side: usize| {
         let label = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
         view! {
-            <div class="overview-row"><b>{move || pair.side_name(side)}</b><Scrubber session=pair.sides()[side] label/></div>
+            <div class="overview-row">
+                <b>{move || pair.side_name(side)}</b>
+                <Scrubber session=pair.sides()[side] label/>
+            </div>
         }
     };
     view! {

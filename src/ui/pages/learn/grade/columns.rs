@@ -5,6 +5,7 @@ use super::exercise_picker::{OwnExercise, exercise_choices, render_goal};
 use super::select::{Choice, Select};
 use super::state::GradeState;
 use conclave_learn::gradebook::{Assignment, Basis, Library, NameColumns, Origin, Target, sheets_with_answers};
+use conclave_state::grading::GradingSetup;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -14,19 +15,10 @@ const MAX_NAMED_CANDIDATES: usize = 6;
 
 #[component]
 pub fn ColumnSettings(state: GradeState) -> impl IntoView {
-    let has_sheet = Memo::new(move |_| state.sheet.with(Option::is_some));
-    let has_several_sheets = Memo::new(move |_| state.source.get().is_some_and(|source| source.sheets.len() > 1));
-    let count = Memo::new(move |_| state.assignments.with(Vec::len));
-    let add_column = move |_| {
-        let Some(sheet) = untrack(|| state.current_sheet()) else { return };
-        let is_used =
-            |column: &usize| state.assignments.with_untracked(|all| all.iter().any(|it| it.column == *column));
-        let columns = sheet.columns();
-        if let Some(&column) = columns.iter().rev().find(|column| !is_used(column)).or(columns.last()) {
-            let assignment = Assignment::detect(&sheet, &state.library.get_untracked(), column);
-            state.assignments.update(|all| all.push(assignment));
-        }
-    };
+    let has_sheet = Memo::new(move |_| state.setup().sheet().is_some());
+    let has_several_sheets = Memo::new(move |_| state.setup().source().is_some_and(|source| source.sheets.len() > 1));
+    let count = Memo::new(move |_| state.setup().assignments().len());
+    let add_column = move |_| state.change(GradingSetup::add_assignment);
     view! {
         <section class="grade-card" aria-label=t!("gradebook-columns")>
             <div class="grade-row">
@@ -47,18 +39,18 @@ pub fn ColumnSettings(state: GradeState) -> impl IntoView {
 
 /// The question about the sheet as a whole that the teacher has to answer next, if any.
 fn sheet_question(state: GradeState) -> Option<String> {
-    let Some(sheet) = state.current_sheet() else {
-        let source = state.source.get()?;
+    let Some(sheet) = state.setup().sheet() else {
+        let source = state.setup().source()?;
         let names = sheets_with_answers(&source.sheets).into_iter().map(|index| quoted(&source.sheets[index].name));
         return Some(t!("gradebook-ask-sheet", sheets = names.collect::<Vec<_>>().join(", ")));
     };
-    match state.names.get() {
+    match state.setup().names() {
         _ if !sheet.has_runs() => Some(t!("gradebook-no-runs").into()),
         NameColumns::Ambiguous(columns) => {
             let columns: Vec<String> = columns.into_iter().map(|column| sheet.describe_column(column)).collect();
             Some(t!("gradebook-ask-names", columns = columns.join(", ")))
         }
-        NameColumns::Chosen(_) => state.assignments.with(Vec::is_empty).then(|| t!("gradebook-ask-column").into()),
+        NameColumns::Chosen(_) => state.setup().assignments().is_empty().then(|| t!("gradebook-ask-column").into()),
     }
 }
 
@@ -67,7 +59,7 @@ fn quoted(title: &str) -> String {
 }
 
 fn column_choices(state: GradeState) -> Vec<Choice> {
-    let Some(sheet) = state.current_sheet() else { return Vec::new() };
+    let Some(sheet) = state.setup().sheet() else { return Vec::new() };
     sheet.columns().into_iter().map(|column| Choice::new(Some(column), sheet.describe_column(column))).collect()
 }
 
@@ -78,45 +70,35 @@ fn with_none(choices: Vec<Choice>) -> Vec<Choice> {
 #[component]
 fn SheetSelect(state: GradeState) -> impl IntoView {
     let choices = Signal::derive(move || {
-        let Some(source) = state.source.get() else { return Vec::new() };
+        let Some(source) = state.setup().source() else { return Vec::new() };
         source.sheets.iter().enumerate().map(|(index, sheet)| Choice::new(Some(index), sheet.name.clone())).collect()
     });
-    let selected = Signal::derive(move || state.sheet.get().map(|(index, _)| Some(index)));
-    let on_change = Callback::new(move |index: Option<usize>| state.choose_sheet(index.unwrap_or(0)));
+    let selected = Signal::derive(move || state.setup().sheet_index().map(Some));
+    let on_change =
+        Callback::new(move |index: Option<usize>| state.change(|setup| setup.choose_sheet(index.unwrap_or(0))));
     view! { <Select label=t!("gradebook-sheet") act="Sheet" choices selected on_change/> }
 }
 
 #[component]
 fn HeaderSelect(state: GradeState) -> impl IntoView {
     let choices = Signal::derive(move || {
-        let rows = state.current_sheet().map(|sheet| sheet.leading_rows()).unwrap_or_default().into_iter();
+        let rows = state.setup().sheet().map(|sheet| sheet.leading_rows()).unwrap_or_default().into_iter();
         with_none(
             rows.map(|(number, preview)| Choice::new(Some(number), t!("gradebook-row-option", number, preview)))
                 .collect(),
         )
     });
-    let selected = Signal::derive(move || state.current_sheet().map(|sheet| sheet.header_row()));
-    let on_change = Callback::new(move |number| state.choose_header_row(number));
+    let selected = Signal::derive(move || state.setup().sheet().map(|sheet| sheet.header_row()));
+    let on_change = Callback::new(move |number| state.change(|setup| setup.choose_header_row(number)));
     view! { <Select label=t!("gradebook-header-row") act="HeaderRow" choices selected on_change/> }
 }
 
 #[component]
 fn NameSelects(state: GradeState) -> impl IntoView {
     let choices = Signal::derive(move || with_none(column_choices(state)));
-    let chosen = move || match state.names.get() {
-        NameColumns::Chosen(columns) => Some(columns),
-        NameColumns::Ambiguous(_) => None,
-    };
-    let change = move |position: usize| {
-        Callback::new(move |column: Option<usize>| {
-            let current = untrack(chosen).unwrap_or_default();
-            let mut columns = [current.first().copied(), current.get(1).copied()];
-            columns[position] = column;
-            let mut columns: Vec<usize> = columns.into_iter().flatten().collect();
-            columns.dedup();
-            state.names.set(NameColumns::Chosen(columns));
-        })
-    };
+    let chosen = move || state.setup().name_columns();
+    let change =
+        move |position| Callback::new(move |column| state.change(|setup| setup.choose_name_column(position, column)));
     let first = Signal::derive(move || chosen().map(|columns| columns.first().copied()));
     let second = Signal::derive(move || Some(chosen().and_then(|columns| columns.get(1).copied())));
     view! {
@@ -127,20 +109,17 @@ fn NameSelects(state: GradeState) -> impl IntoView {
 
 #[component]
 fn AssignmentRow(state: GradeState, index: usize) -> impl IntoView {
-    let assignment = Memo::new(move |_| state.assignments.with(|all| all.get(index).cloned()));
+    let assignment = Memo::new(move |_| state.setup().assignments().get(index).cloned());
     let columns = Signal::derive(move || column_choices(state));
     let column = Signal::derive(move || assignment.get().map(|it| Some(it.column)));
     let change_column = Callback::new(move |column: Option<usize>| {
-        let (Some(column), Some(sheet)) = (column, untrack(|| state.current_sheet())) else { return };
-        let detected = Assignment::detect(&sheet, &state.library.get_untracked(), column);
-        state.assignments.update(|all| match all[index].basis {
-            Basis::Teacher => all[index].column = column,
-            _ => all[index] = detected,
-        });
+        if let Some(column) = column {
+            state.change(|setup| setup.choose_answer_column(index, column));
+        }
     });
     let exercises = Signal::derive(move || {
         let candidates = assignment.get().map(|it| it.candidates).unwrap_or_default();
-        [exercise_choices(&state.library.get(), &candidates), vec![Choice::new(None, t!("gradebook-per-link"))]]
+        [exercise_choices(&state.setup().library(), &candidates), vec![Choice::new(None, t!("gradebook-per-link"))]]
             .concat()
     });
     let exercise = Signal::derive(move || match assignment.get()?.target? {
@@ -148,20 +127,19 @@ fn AssignmentRow(state: GradeState, index: usize) -> impl IntoView {
         Target::PerLink => Some(None),
     });
     let change_exercise = Callback::new(move |exercise: Option<usize>| {
-        let target = Some(exercise.map_or(Target::PerLink, Target::Exercise));
-        state.assignments.update(|all| (all[index].target, all[index].basis) = (target, Basis::Teacher));
+        state.change(|setup| setup.choose_target(index, exercise.map_or(Target::PerLink, Target::Exercise)));
     });
     let remove_label = move || {
-        let column = state.current_sheet()?.describe_column(assignment.get()?.column);
+        let column = state.setup().sheet()?.describe_column(assignment.get()?.column);
         Some(t!("gradebook-remove-column-label", column))
     };
-    let remove = move |_| state.assignments.update(|all| drop(all.remove(index)));
+    let remove = move |_| state.change(|setup| setup.remove_assignment(index));
     view! {
         <div class="grade-row grade-assignment">
             <Select label=t!("gradebook-answers") act="AnswerColumn" choices=columns selected=column on_change=change_column/>
             <Select label=t!("gradebook-exercise") act="ColumnExercise" choices=exercises selected=exercise on_change=change_exercise/>
             <button type="button" class="btn quiet" data-act="RemoveColumn" aria-label=remove_label on:click=remove>{t!("gradebook-remove-column")}</button>
-            {move || assignment.get().map(|assignment| explain(&assignment, &state.library.get()))}
+            {move || assignment.get().map(|assignment| explain(&assignment, &state.setup().library()))}
         </div>
     }
 }

@@ -1,6 +1,5 @@
 //! Opens files that are dropped anywhere on the grading page, and text that is pasted outside its fields.
 
-use super::exercise_picker::open_exercise_file;
 use super::state::GradeState;
 use crate::ui::browser::dom::target_element;
 use crate::ui::browser::file_input::has_files;
@@ -64,9 +63,13 @@ fn open_transfer(state: GradeState, transfer: &DataTransfer) {
     match files.as_ref().and_then(|files| files.get(0)) {
         // Excel copies cells both as text and as a picture.
         Some(file) if file.type_().starts_with("image/") && !text.trim().is_empty() => open_pasted(state, text),
-        Some(_) if files.is_some_and(|files| files.length() > 1) => state.error.set(t!("gradebook-one-file").into()),
+        Some(_) if files.is_some_and(|files| files.length() > 1) => state.show_error(t!("gradebook-one-file").into()),
         Some(file) if [".json", ".yaml", ".yml"].iter().any(|end| file.name().to_lowercase().ends_with(end)) => {
-            open_exercise_file(state, file, state.error, |_| ());
+            state.open_exercise_file(file, move |added| {
+                if let Err(error) = added {
+                    state.show_error(error.to_string());
+                }
+            });
         }
         Some(file) => state.open_file(file),
         None => open_pasted(state, text),
@@ -79,7 +82,7 @@ pub fn open_pasted(state: GradeState, text: String) {
     match find_exercise_link(&text).filter(|_| is_lone_link) {
         Some(link) => {
             if let Err(error) = state.use_exercise(|library| library.add_link(&link)) {
-                state.error.set(error.to_string());
+                state.show_error(error.to_string());
             }
         }
         None => state.open_text(text),

@@ -1,13 +1,10 @@
 //! Lets the teacher pick a built-in exercise, or add a custom one from its link or file.
 
 use super::select::{Choice, FileButton, Select};
-use super::state::{GradeState, read_file};
-use conclave_formats::syntax::encoding_and_file_type::decode_text;
+use super::state::GradeState;
 use conclave_learn::gradebook::{Library, LibraryEntry, Origin};
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
-use web_sys::File;
 
 /// The options for the exercise drop-down list, starting with `candidates`, the library indexes of the exercises that
 /// match the answers. Exercises from students' links are offered only if they are candidates.
@@ -37,11 +34,12 @@ pub fn render_goal(entry: &LibraryEntry) -> AnyView {
 #[component]
 pub fn TeacherExercise(state: GradeState) -> impl IntoView {
     let choices = Signal::derive(move || {
-        [vec![Choice::new(None, t!("gradebook-detect"))], exercise_choices(&state.library.get(), &[])].concat()
+        [vec![Choice::new(None, t!("gradebook-detect"))], exercise_choices(&state.setup().library(), &[])].concat()
     });
-    let selected = Signal::derive(move || Some(state.teacher_exercise.get()));
-    let on_change = Callback::new(move |exercise| state.teacher_exercise.set(exercise));
-    let goal = move || state.teacher_exercise.get().map(|index| render_goal(&state.library.get().entries()[index]));
+    let selected = Signal::derive(move || Some(state.setup().teacher_exercise()));
+    let on_change = Callback::new(move |exercise| state.change(|setup| setup.choose_teacher_exercise(exercise)));
+    let goal =
+        move || state.setup().teacher_exercise().map(|index| render_goal(&state.setup().library().entries()[index]));
     view! {
         <div class="grade-row">
             <Select label=t!("gradebook-exercise") act="Exercise" choices selected on_change/>
@@ -55,8 +53,8 @@ pub fn OwnExercise(state: GradeState) -> impl IntoView {
     let (text, error, status) =
         (RwSignal::new(String::new()), RwSignal::new(String::new()), RwSignal::new(String::new()));
     let on_added = move |index: usize| {
-        text.try_set(String::new());
-        status.try_set(t!("gradebook-own-added", title = state.library.get_untracked().entries()[index].title()));
+        text.set(String::new());
+        status.set(t!("gradebook-own-added", title = state.setup().library().entries()[index].title()));
     };
     let on_submit = move |event: web_sys::SubmitEvent| {
         event.prevent_default();
@@ -69,7 +67,11 @@ pub fn OwnExercise(state: GradeState) -> impl IntoView {
     };
     let on_pick = Callback::new(move |file| {
         status.set(String::new());
-        open_exercise_file(state, file, error, on_added);
+        error.set(String::new());
+        state.open_exercise_file(file, move |added| match added {
+            Ok(index) => on_added(index),
+            Err(reason) => error.set(reason.to_string()),
+        });
     });
     view! {
         <details class="grade-own">
@@ -87,21 +89,4 @@ pub fn OwnExercise(state: GradeState) -> impl IntoView {
             </form>
         </details>
     }
-}
-
-/// Adds the exercise in a file and passes its index to `on_added`, or sets `error`.
-pub fn open_exercise_file(state: GradeState, file: File, error: RwSignal<String>, on_added: impl Fn(usize) + 'static) {
-    error.set(String::new());
-    spawn_local(async move {
-        let text = read_file(&file).await.ok().and_then(|bytes| decode_text(bytes).ok());
-        if state.library.is_disposed() {
-            return;
-        }
-        let reason = match text.map(|text| state.use_exercise(|library| library.add_text(&text))) {
-            Some(Ok(index)) => return on_added(index),
-            Some(Err(reason)) => reason.to_string(),
-            None => t!("gradebook-unreadable-file").into(),
-        };
-        error.try_set(t!("gradebook-file-error", name = file.name(), reason));
-    });
 }

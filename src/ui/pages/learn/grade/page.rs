@@ -6,6 +6,7 @@ use super::results::Results;
 use super::source::{SourceBar, SourcePicker};
 use super::state::{GradeState, Progress};
 use crate::ui::browser::error_message::ErrorMessage;
+use crate::ui::browser::removable::Removable;
 use crate::ui::pages::learn::content_loader::{LoadState, fetch, render_loaded};
 use conclave_learn::exercise::{Exercise, parse_exercise, parse_index};
 use conclave_learn::gradebook::{ExerciseLink, Library};
@@ -53,28 +54,31 @@ fn Workspace(library: Library, preselected: Option<ExerciseLink>) -> impl IntoVi
     let state = GradeState::new(library);
     if let Some(Err(error)) = preselected.map(|link| untrack(|| state.use_exercise(|library| library.add_link(&link))))
     {
-        state.error.set(error.to_string());
+        state.show_error(error.to_string());
     }
     let is_dragging = drop_and_paste::listen(state);
-    let has_source = Memo::new(move |_| state.source.with(Option::is_some));
-    let content = move || match has_source.get() {
-        false => view! { <SourcePicker state/> }.into_any(),
-        true => view! { <SourceBar state/><ColumnSettings state/><Results state/> }.into_any(),
+    let has_source = Memo::new(move |_| state.setup().source().is_some());
+    let content = move || {
+        if has_source.get() {
+            view! { <Removable><SourceBar state/><ColumnSettings state/><Results state/></Removable> }.into_any()
+        } else {
+            view! { <Removable><SourcePicker state/></Removable> }.into_any()
+        }
     };
     view! {
         <div class="learn-wide grade" class:dragging=is_dragging>
             <p class="crumb"><a href="#/learn/teachers">{t!("gradebook-back")}</a></p>
             <h1>{t!("gradebook-title")}</h1>
             <p class="lead" hidden=has_source>{t!("gradebook-intro")}</p>
-            <p class="grade-error" role="alert">{state.error}</p>
-            <ProgressBar progress=state.reading label=|it| t!("gradebook-reading", done = it.done, total = it.total)/>
+            <p class="grade-error" role="alert">{move || state.error()}</p>
+            <ProgressBar progress=state.reading() label=|it| t!("gradebook-reading", done = it.done, total = it.total)/>
             {content}
         </div>
     }
 }
 
 #[component]
-pub fn ProgressBar(progress: RwSignal<Option<Progress>>, label: fn(Progress) -> String) -> impl IntoView {
+pub fn ProgressBar(progress: Signal<Option<Progress>>, label: fn(Progress) -> String) -> impl IntoView {
     let current = move || progress.get().unwrap_or_default();
     view! {
         <label class="grade-progress" hidden=move || progress.with(Option::is_none)>

@@ -7,8 +7,8 @@ use crate::ui::browser::downloads::download;
 use crate::ui::browser::history::app_base_url;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_learn::gradebook::{
-    Counting, GradedAnswer, Library, NameColumns, Outcome, Sheet, Submissions, Summary, detailed_csv,
-    flag_first_of_identical, list_students, summarize,
+    Counting, GradedAnswer, Library, Outcome, Sheet, Submissions, Summary, detailed_csv, flag_first_of_identical,
+    list_students, summarize,
 };
 use conclave_text::t;
 use leptos::prelude::*;
@@ -31,23 +31,23 @@ fn filters() -> [Filter; 3] {
 
 #[component]
 pub fn Results(state: GradeState) -> impl IntoView {
-    let status = move || match state.results.get() {
+    let status = move || match state.results() {
         Some(answers) => t!("gradebook-done", count = answers.len()),
-        None if state.grading.with(Option::is_some) => String::new(),
+        None if state.grading().with(Option::is_some) => String::new(),
         None => t!("gradebook-waiting").into(),
     };
     let report = move || {
-        let answers = state.results.get()?;
-        let (_, sheet) = state.sheet.get_untracked()?;
-        let NameColumns::Chosen(names) = state.names.get_untracked() else { return None };
+        let answers = state.results()?;
+        let setup = untrack(|| state.setup());
+        let (sheet, names) = setup.gradable()?;
         let submissions = Submissions::new(&sheet, &names);
         let order = match submissions.order_column() {
             Some(column) => t!("gradebook-order", column = sheet.describe_column(column)),
             None => t!("gradebook-row-order").into(),
         };
-        let library = state.library.get_untracked();
+        let library = setup.library();
         let report = move || {
-            let counting = if state.is_latest_only.get() { Counting::LatestOnly } else { Counting::All };
+            let counting = if state.is_latest_only() { Counting::LatestOnly } else { Counting::All };
             let mut answers = submissions.collate(answers.to_vec(), counting);
             flag_first_of_identical(&mut answers);
             view! { <Report answers=Arc::new(answers) sheet=Arc::clone(&sheet) library=Arc::clone(&library)/> }
@@ -55,18 +55,23 @@ pub fn Results(state: GradeState) -> impl IntoView {
         };
         Some(view! {
             <label class="point">
-                <input type="checkbox" data-act="Latest" prop:checked=state.is_latest_only on:change=move |event| state.is_latest_only.set(event_target_checked(&event))/>
+                <input
+                    type="checkbox"
+                    data-act="Latest"
+                    prop:checked=move || state.is_latest_only()
+                    on:change=move |event| state.set_latest_only(event_target_checked(&event))
+                />
                 <span>{t!("gradebook-latest-only")}</span>
             </label>
-            <p class="grade-hint" hidden=move || !state.is_latest_only.get()>{order}</p>
+            <p class="grade-hint" hidden=move || !state.is_latest_only()>{order}</p>
             {report}
         })
     };
     view! {
         <section class="grade-results">
             <h2>{t!("gradebook-results")}</h2>
-            <p role="status" class:sr=move || state.results.with(Option::is_some)>{status}</p>
-            <ProgressBar progress=state.grading label=|it| t!("gradebook-grading", done = it.done, total = it.total)/>
+            <p role="status" class:sr=move || state.results().is_some()>{status}</p>
+            <ProgressBar progress=state.grading() label=|it| t!("gradebook-grading", done = it.done, total = it.total)/>
             {report}
         </section>
     }

@@ -44,9 +44,9 @@ pub fn SourcePicker(state: GradeState) -> impl IntoView {
 
 #[component]
 pub fn SourceBar(state: GradeState) -> impl IntoView {
-    let name = move || state.source.get().map(|source| source.name.clone());
-    let count = move || state.current_sheet().map(|sheet| t!("gradebook-row-count", count = sheet.student_count()));
-    let is_legacy = move || state.source.get().is_some_and(|source| source.is_legacy_encoding);
+    let name = move || state.setup().source().map(|source| source.name.clone());
+    let count = move || state.setup().sheet().map(|sheet| t!("gradebook-row-count", count = sheet.student_count()));
+    let is_legacy = move || state.setup().source().is_some_and(|source| source.is_legacy_encoding);
     // The control that opened the file is gone, so keyboard users continue from here.
     let summary = NodeRef::<html::P>::new();
     Effect::new(move |_| summary.get().map(|summary| summary.focus()));

@@ -1,50 +1,31 @@
-//! The state of the grading page. The results are recomputed whenever the sheet or one of the teacher's choices changes.
+//! The state of the grading page. The results are recomputed whenever its `GradingSetup` changes.
 
-use super::time_slice::{Job, JobSlot};
+use super::time_slice::TimeSlice;
+use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
+use crate::ui::browser::scope::{LatestTask, Scope, spawn};
+use conclave_formats::syntax::encoding_and_file_type::decode_text;
 use conclave_learn::gradebook::{
-    Assignment, ExerciseError, GradedAnswer, Library, MAX_FILE_BYTES, NameColumns, Sheet, SheetReader, Table,
-    TableError, assign_exercise, detect_assignments, detect_name_columns, grade_rows, read_tables, sample_csv,
-    sheets_with_answers,
+    ExerciseError, GradedAnswer, Library, MAX_FILE_BYTES, Sheet, SheetReader, Table, TableError, grade_rows,
+    read_tables, sample_csv,
 };
+use conclave_state::grading::{GradingSetup, Source};
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::sync::Arc;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
 #[derive(Clone, Copy)]
 pub struct GradeState {
-    pub library: RwSignal<Arc<Library>>,
-    /// The exercise that the teacher named before opening a file, or added last.
-    pub teacher_exercise: RwSignal<Option<usize>>,
-    pub source: RwSignal<Option<Arc<Source>>>,
-    /// The index of the sheet that is graded, and the sheet itself with the teacher's choice of header row.
-    pub sheet: RwSignal<Option<(usize, Arc<Sheet>)>>,
-    pub names: RwSignal<NameColumns>,
-    pub assignments: RwSignal<Vec<Assignment>>,
-    /// The graded answers. `None` while grading is in progress or the teacher has yet to make a choice, such as a
-    /// column's exercise.
-    pub results: RwSignal<Option<Arc<Vec<GradedAnswer>>>>,
-    /// Whether only each student's latest submission counts.
-    pub is_latest_only: RwSignal<bool>,
-    pub reading: RwSignal<Option<Progress>>,
-    pub grading: RwSignal<Option<Progress>>,
-    /// Why the last file or link couldn't be opened. Empty if it could.
-    pub error: RwSignal<String>,
-    reader: JobSlot,
-    grader: JobSlot,
-}
-
-/// A file or pasted text that has been read.
-pub struct Source {
-    pub name: String,
-    pub sheets: Vec<Sheet>,
-    pub is_legacy_encoding: bool,
-    /// Whether these are the built-in sample answers. They have exercises of their own, so the teacher's exercise isn't
-    /// applied to them.
-    is_sample: bool,
+    setup: RwSignal<GradingSetup>,
+    results: RwSignal<Option<Arc<Vec<GradedAnswer>>>>,
+    is_latest_only: RwSignal<bool>,
+    reading: RwSignal<Option<Progress>>,
+    grading: RwSignal<Option<Progress>>,
+    error: RwSignal<String>,
+    reader: LatestTask,
+    scope: Scope,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -54,7 +35,7 @@ pub struct Progress {
 }
 
 #[derive(Debug, thiserror::Error)]
-pub enum OpenError {
+enum OpenError {
     #[error("{}", t!("gradebook-unreadable-file"))]
     Unreadable,
     #[error("{}", t!("gradebook-empty"))]
@@ -66,26 +47,57 @@ pub enum OpenError {
 impl GradeState {
     pub fn new(library: Library) -> GradeState {
         let state = GradeState {
-            library: RwSignal::new(Arc::new(library)),
-            teacher_exercise: RwSignal::new(None),
-            source: RwSignal::new(None),
-            sheet: RwSignal::new(None),
-            names: RwSignal::new(NameColumns::Chosen(Vec::new())),
-            assignments: RwSignal::new(Vec::new()),
+            setup: RwSignal::new(GradingSetup::new(library)),
             results: RwSignal::new(None),
             is_latest_only: RwSignal::new(false),
             reading: RwSignal::new(None),
             grading: RwSignal::new(None),
             error: RwSignal::new(String::new()),
-            reader: JobSlot::new(),
-            grader: JobSlot::new(),
+            reader: LatestTask::default(),
+            scope: Scope::current(),
         };
         Effect::new(move |_| state.regrade());
         state
     }
 
-    pub fn current_sheet(self) -> Option<Arc<Sheet>> {
-        self.sheet.get().map(|(_, sheet)| sheet)
+    pub fn setup(self) -> GradingSetup {
+        self.setup.get()
+    }
+
+    /// The graded answers. `None` while grading is in progress or the teacher has yet to make a choice.
+    pub fn results(self) -> Option<Arc<Vec<GradedAnswer>>> {
+        self.results.get()
+    }
+
+    /// Whether only each student's latest submission counts.
+    pub fn is_latest_only(self) -> bool {
+        self.is_latest_only.get()
+    }
+
+    pub fn reading(self) -> Signal<Option<Progress>> {
+        self.reading.into()
+    }
+
+    pub fn grading(self) -> Signal<Option<Progress>> {
+        self.grading.into()
+    }
+
+    /// Why the last file or link couldn't be opened. Empty if it could.
+    pub fn error(self) -> String {
+        self.error.get()
+    }
+
+    /// Applies one of the setup's commands, and grades again.
+    pub fn change(self, command: impl FnOnce(&mut GradingSetup)) {
+        self.setup.update(command);
+    }
+
+    pub fn set_latest_only(self, is_on: bool) {
+        self.is_latest_only.set(is_on);
+    }
+
+    pub fn show_error(self, message: String) {
+        self.error.set(message);
     }
 
     pub fn open_file(self, file: File) {
@@ -97,18 +109,17 @@ impl GradeState {
     }
 
     pub fn open_sample(self) {
-        let text = sample_csv(&self.library.get_untracked(), &app_base_url());
+        let text = sample_csv(&self.setup.get_untracked().library(), &app_base_url());
         self.open(t!("gradebook-source-sample").into(), true, async move { Ok(text.into_bytes()) });
     }
 
     fn open(self, name: String, is_sample: bool, bytes: impl Future<Output = Result<Vec<u8>, OpenError>> + 'static) {
-        let mut job = self.reader.start();
         self.error.set(String::new());
-        spawn_local(async move {
+        self.reader.start(async move {
             let file = bytes.await.and_then(|bytes| Ok(read_tables(&bytes)?));
             let source = match file {
                 Ok(file) => {
-                    let Some(sheets) = self.read_sheets(file.tables, &mut job).await else { return };
+                    let sheets = self.read_sheets(file.tables).await;
                     let is_empty = sheets.iter().all(|sheet| sheet.student_count() == 0);
                     let source =
                         Source { name: name.clone(), sheets, is_legacy_encoding: file.is_legacy_encoding, is_sample };
@@ -116,123 +127,85 @@ impl GradeState {
                 }
                 Err(error) => Err(error),
             };
-            if job.is_cancelled() {
-                return;
-            }
             self.reading.set(None);
             match source {
-                Ok(source) => self.show_source(source),
+                Ok(source) => self.change(|setup| setup.open(source)),
                 Err(reason) => self.error.set(t!("gradebook-file-error", name, reason)),
             }
         });
     }
 
-    /// Decodes the answers in `tables`, pausing regularly so that the page stays responsive. Returns `None` if `job` is
-    /// canceled.
-    async fn read_sheets(self, tables: Vec<Table>, job: &mut Job) -> Option<Vec<Sheet>> {
+    /// Decodes the answers in `tables`, pausing regularly so that the page stays responsive.
+    async fn read_sheets(self, tables: Vec<Table>) -> Vec<Sheet> {
+        let mut slice = TimeSlice::start();
         let mut progress = Progress { done: 0, total: tables.iter().map(Table::row_count).sum() };
         let mut sheets = Vec::new();
         for table in tables {
             let mut reader = SheetReader::new(table);
             while reader.read_row() {
                 progress.done += 1;
-                if job.is_slice_over() {
-                    job.pause().await?;
+                if slice.is_over() {
+                    slice.pause().await;
                     self.reading.set(Some(progress));
                 }
             }
             sheets.push(reader.finish());
         }
-        Some(sheets)
-    }
-
-    fn show_source(self, source: Source) {
-        let candidates = sheets_with_answers(&source.sheets);
-        self.source.set(Some(Arc::new(source)));
-        match candidates[..] {
-            [index] => self.choose_sheet(index),
-            _ => self.sheet.set(None),
-        }
+        sheets
     }
 
     pub fn close(self) {
         self.reader.cancel();
         self.reading.set(None);
         self.error.set(String::new());
-        self.source.set(None);
-        self.sheet.set(None);
-        self.assignments.set(Vec::new());
+        self.change(GradingSetup::close);
     }
 
-    pub fn choose_sheet(self, index: usize) {
-        if let Some(source) = self.source.get_untracked() {
-            self.detect_columns(index, source.sheets[index].clone());
-        }
-    }
-
-    pub fn choose_header_row(self, number: Option<usize>) {
-        if let Some((index, sheet)) = self.sheet.get_untracked() {
-            let mut sheet = Sheet::clone(&sheet);
-            sheet.set_header_row(number);
-            self.detect_columns(index, sheet);
-        }
-    }
-
-    fn detect_columns(self, index: usize, sheet: Sheet) {
-        self.library.update(|library| Arc::make_mut(library).add_linked_exercises(&sheet));
-        let library = self.library.get_untracked();
-        let mut assignments = detect_assignments(&sheet, &library);
-        let is_sample = self.source.get_untracked().is_some_and(|source| source.is_sample);
-        if let Some(exercise) = self.teacher_exercise.get_untracked().filter(|_| !is_sample) {
-            assign_exercise(&mut assignments, &sheet, &library, exercise);
-        }
-        self.names.set(detect_name_columns(&sheet));
-        self.assignments.set(assignments);
-        self.sheet.set(Some((index, Arc::new(sheet))));
-    }
-
-    /// Calls `add` to put the teacher's exercise into the library, and assigns it to the column that fits it.
-    ///
-    /// # Errors
-    /// `add` fails.
+    /// Like `GradingSetup::use_exercise`. A failure leaves the results on screen.
     pub fn use_exercise(
         self,
         add: impl FnOnce(&mut Library) -> Result<usize, ExerciseError>,
     ) -> Result<usize, ExerciseError> {
-        let mut library = Library::clone(&self.library.get_untracked());
-        let exercise = add(&mut library)?;
-        if let Some((_, sheet)) = self.sheet.get_untracked() {
-            self.assignments.update(|assignments| assign_exercise(assignments, &sheet, &library, exercise));
-        }
-        self.library.set(Arc::new(library));
-        self.teacher_exercise.set(Some(exercise));
+        let mut setup = self.setup.get_untracked();
+        let exercise = setup.use_exercise(add)?;
+        self.setup.set(setup);
         self.error.set(String::new());
         Ok(exercise)
     }
 
+    /// Adds the exercise in `file`. Passes its index to `on_done`, unless the calling component is gone by then.
+    pub fn open_exercise_file(self, file: File, on_done: impl FnOnce(Result<usize, ErrorMessage>) + 'static) {
+        let caller = Scope::current();
+        self.scope.spawn(async move {
+            let added = match read_file(&file).await.ok().and_then(|bytes| decode_text(bytes).ok()) {
+                Some(text) => self.use_exercise(|library| library.add_text(&text)).map_err(|error| error.to_string()),
+                None => Err(t!("gradebook-unreadable-file").into()),
+            };
+            let added = added.map_err(|reason| ErrorMessage(t!("gradebook-file-error", name = file.name(), reason)));
+            caller.run(|| on_done(added));
+        });
+    }
+
+    /// Runs in an effect, whose next run cancels the grading in progress.
     fn regrade(self) {
-        let mut job = self.grader.start();
         self.results.set(None);
         self.grading.set(None);
-        let (sheet, names, assignments) = (self.current_sheet(), self.names.get(), self.assignments.get());
-        let is_decided = !assignments.is_empty() && assignments.iter().all(|it| it.target.is_some());
-        let (Some(sheet), NameColumns::Chosen(names), true) = (sheet, names, is_decided) else { return };
-        let library = self.library.get();
+        let setup = self.setup();
+        let Some((sheet, names)) = setup.gradable() else { return };
         let total = sheet.student_count();
         self.grading.set(Some(Progress { done: 0, total }));
-        spawn_local(async move {
+        spawn(async move {
+            let mut slice = TimeSlice::start();
             let mut results = Vec::new();
-            for (answers, done) in grade_rows(&sheet, &library, &names, &assignments).zip(1..) {
+            for (answers, done) in grade_rows(&sheet, &setup.library(), &names, setup.assignments()).zip(1..) {
                 results.extend(answers);
-                if job.is_slice_over() {
-                    let Some(()) = job.pause().await else { return };
+                if slice.is_over() {
+                    slice.pause().await;
                     self.grading.set(Some(Progress { done, total }));
                 }
             }
-            if !job.is_cancelled() {
-                self.grading.set(None);
-                self.results.set(Some(Arc::new(results)));
-            }
+            self.grading.set(None);
+            self.results.set(Some(Arc::new(results)));
         });
     }
 }
@@ -241,7 +214,7 @@ impl GradeState {
 ///
 /// # Errors
 /// The file is too large, which is checked before reading it, or the browser can't read it.
-pub async fn read_file(file: &File) -> Result<Vec<u8>, OpenError> {
+async fn read_file(file: &File) -> Result<Vec<u8>, OpenError> {
     if file.size() > MAX_FILE_BYTES as f64 {
         return Err(TableError::TooLarge.into());
     }

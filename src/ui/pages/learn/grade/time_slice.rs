@@ -1,52 +1,26 @@
 //! Lets a long computation on the main thread pause regularly, so that the page can repaint and handle input.
 
-use js_sys::{Date, Promise};
-use leptos::prelude::*;
-use wasm_bindgen_futures::JsFuture;
+use crate::ui::browser::timers::{sleep, wall_clock_ms};
 
 /// How long a long-running job computes before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 40.0;
 
-/// Runs one job at a time. Starting a job cancels the previous one, and so does leaving the page.
-#[derive(Clone, Copy)]
-pub struct JobSlot(StoredValue<u32>);
-
-pub struct Job {
-    slot: JobSlot,
-    id: u32,
-    slice_start: f64,
+pub struct TimeSlice {
+    start_ms: f64,
 }
 
-impl JobSlot {
-    pub fn new() -> JobSlot {
-        JobSlot(StoredValue::new(0))
+impl TimeSlice {
+    pub fn start() -> TimeSlice {
+        TimeSlice { start_ms: wall_clock_ms() }
     }
 
-    pub fn cancel(self) {
-        self.0.update_value(|id| *id += 1);
+    pub fn is_over(&self) -> bool {
+        wall_clock_ms() - self.start_ms >= SLICE_MS
     }
 
-    pub fn start(self) -> Job {
-        self.cancel();
-        Job { slot: self, id: self.0.get_value(), slice_start: Date::now() }
-    }
-}
-
-impl Job {
-    pub fn is_cancelled(&self) -> bool {
-        self.slot.0.try_get_value() != Some(self.id)
-    }
-
-    /// Whether the job has used up its time slice and should yield to the browser.
-    pub fn is_slice_over(&self) -> bool {
-        Date::now() - self.slice_start >= SLICE_MS
-    }
-
-    /// Hands control to the browser. Returns `None` if the job has been cancelled.
-    pub async fn pause(&mut self) -> Option<()> {
-        let timeout = Promise::new(&mut |resolve, _| drop(window().set_timeout_with_callback(&resolve)));
-        let _ = JsFuture::from(timeout).await;
-        self.slice_start = Date::now();
-        (!self.is_cancelled()).then_some(())
+    /// Hands control to the browser, and then starts the next slice.
+    pub async fn pause(&mut self) {
+        sleep(0).await;
+        *self = TimeSlice::start();
     }
 }

@@ -108,6 +108,8 @@ fn InterviewCardView(id: String, question: InterviewCard, player: LessonPlayer) 
                 </p>
             })}
         </article>
-        {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager player><span class="pager-count">{step_count}</span><span class="grow"></span></Pager> })}
+        {move || (phase.get() == Phase::Reveal).then(|| view! {
+            <Pager player><span class="pager-count">{step_count}</span><span class="grow"></span></Pager>
+        })}
     }
 }

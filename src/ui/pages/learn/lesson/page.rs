@@ -51,7 +51,9 @@ fn LessonView(
             {move || at_end().then(|| view! { <p class="src">{t!("learn-sources-label")}{sources.with_value(|sources| render_linked(sources))}</p> })}
         </article>
         <Pager player show_questions>
-            {(!prefers_reduced_motion()).then(|| view! { <button class="btn" data-act="Again" on:click=move |_| player.replay()>{t!("learn-replay")}</button> })}
+            {(!prefers_reduced_motion()).then(|| view! {
+                <button class="btn" data-act="Again" on:click=move |_| player.replay()>{t!("learn-replay")}</button>
+            })}
             <StepDots player/>
             <a class="btn quiet" href=notes_url>{t!("learn-teacher-notes")}</a>
             <FreePlayButton player locked/>

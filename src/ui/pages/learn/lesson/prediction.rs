@@ -74,7 +74,11 @@ pub fn Prediction(
             let rule = question.rule;
             let causes = question.causes.clone();
             let render_cause = move |(event, text): (Option<EventId>, String)| match event {
-                Some(event) => view! { <li><button class="linkish" on:click=move |_| player.session().go_to_event(event)>{text}</button></li> }.into_any(),
+                Some(event) => view! {
+                    <li>
+                        <button class="linkish" on:click=move |_| player.session().go_to_event(event)>{text}</button>
+                    </li>
+                }.into_any(),
                 None => view! { <li>{text}</li> }.into_any(),
             };
             player.session().announcer().announce(&format!("{title} {}", feedback_for(question.correct)));

@@ -32,7 +32,17 @@ pub fn StepDots(player: LessonPlayer) -> impl IntoView {
             false => t!("learn-step-name", number = index + 1, title = stop.title),
         };
         view! {
-            <li><button class=class aria-label=label aria-current=current title=stop.title.clone() on:click=move |_| player.jump(index)>{index + 1}</button></li>
+            <li>
+                <button
+                    class=class
+                    aria-label=label
+                    aria-current=current
+                    title=stop.title.clone()
+                    on:click=move |_| player.jump(index)
+                >
+                    {index + 1}
+                </button>
+            </li>
         }
     };
     let dots = move || player.with_stops(<[Stop]>::to_vec).into_iter().enumerate().map(render_dot).collect_view();
@@ -93,11 +103,24 @@ pub fn Pager(player: LessonPlayer, #[prop(default = false)] show_questions: bool
     };
     view! {
         <nav class="pager" aria-label=t!("learn-lesson-steps")>
-            <button class="btn" data-act="Back" aria-disabled=move || at_start().to_string() aria-keyshortcuts="PageUp" on:click=move |_| player.previous()>
+            <button
+                class="btn"
+                data-act="Back"
+                aria-disabled=move || at_start().to_string()
+                aria-keyshortcuts="PageUp"
+                on:click=move |_| player.previous()
+            >
                 {t!("learn-back")} <kbd aria-hidden="true" data-key="PgUp"></kbd>
             </button>
             {children()}
-            <button class="btn" class:primary=move || !is_question_open() data-act="Next" aria-disabled=move || at_end().to_string() aria-keyshortcuts="PageDown" on:click=move |_| player.next()>
+            <button
+                class="btn"
+                class:primary=move || !is_question_open()
+                data-act="Next"
+                aria-disabled=move || at_end().to_string()
+                aria-keyshortcuts="PageDown"
+                on:click=move |_| player.next()
+            >
                 {next_label} <kbd aria-hidden="true" data-key="PgDn"></kbd>
             </button>
         </nav>
@@ -125,7 +148,13 @@ pub fn FreePlayButton(player: LessonPlayer, locked: bool) -> impl IntoView {
         }
     };
     view! {
-        <button class="btn" data-act="Take" class:away=move || !is_guided() || locked aria-keyshortcuts="Escape" on:click=move |_| player.toggle_free_play()>
+        <button
+            class="btn"
+            data-act="Take"
+            class:away=move || !is_guided() || locked
+            aria-keyshortcuts="Escape"
+            on:click=move |_| player.toggle_free_play()
+        >
             {label} <KeyCap key="Esc"/>
         </button>
     }
