@@ -143,7 +143,7 @@ test("the client lane explains a stale read and jumps to it", async ({ page }) =
   const play = new PlayPage(page);
   await play.open(STALE_READ);
   await play.timeline.slider.press("0");
-  // The client lane is the lowest one, and it loads lazily.
+  // The client lane is the lowest one.
   const explanation = /returned x=1 at .*, but the write of x=2 had already been acknowledged/;
   await expect.poll(() => play.timeline.hoverTooltip(-34, explanation)).toBe(true);
   await page.mouse.down();

@@ -20,13 +20,20 @@ fn references_match_in_either_form() {
         "regions: { NAME: [1, 2] }, links: [{ from: REF, to: 3, latency: 5ms }], script: [{ at: 1s, isolate: REF }]",
         "names: { store: NAME }, links: [{ from: 1, to: REF, latency: 5ms }]",
         "names: { service: NAME }, regions: { east: [1, REF-1] }",
-        "regions: { NAME: [1] }, figure: { choices: { options: [{ label: a }, { label: b, regions: { REF: [2] } }] } }",
     ] {
         let text = format!("{{ algorithm: lease, {fields} }}");
         for (name, reference) in [(COMPOSED, DECOMPOSED), (DECOMPOSED, COMPOSED)] {
             assert_eq!(parse(&fill(&text, name, reference)), parse(&fill(&text, name, name)), "{fields}");
         }
     }
+}
+
+#[test]
+fn an_option_overrides_a_region_in_either_form() {
+    let text = "{ algorithm: raft, regions: { NAME: [1] }, figure: { choices: { \
+                options: [{ label: a }, { label: b, default: true, regions: { REF: [2, 3] } }] } } }";
+    let regions = parse(&fill(text, COMPOSED, DECOMPOSED)).scenario.labels.regions;
+    assert_eq!(regions.iter().map(|region| region.nodes.len()).collect::<Vec<_>>(), [2]);
 }
 
 #[test]
