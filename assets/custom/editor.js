@@ -84,14 +84,18 @@ export function createEditor(host, options, onEdit) {
   ];
   const view = new EditorView({ root, parent: root, state: EditorState.create({ extensions }) });
 
-  for (const type of ATTENTION_EVENTS) host.addEventListener(type, () => (mayScroll = false), { capture: true, passive: true });
+  const lifetime = new AbortController();
+  const { signal } = lifetime;
+  for (const type of ATTENTION_EVENTS) host.addEventListener(type, () => (mayScroll = false), { capture: true, passive: true, signal });
 
   // Outside the shadow root, these events seem to come from `host`, so the page would take them for shortcuts and imports.
-  host.addEventListener("paste", (event) => event.stopPropagation());
-  host.addEventListener("keydown", (event) => {
+  host.addEventListener("paste", (event) => event.stopPropagation(), { signal });
+  /** @param {KeyboardEvent} event */
+  const onKeydown = (event) => {
     const isRun = event.key === "Enter" && (event.ctrlKey || event.metaKey);
     if (!isRun) event.stopPropagation();
-  });
+  };
+  host.addEventListener("keydown", onKeydown, { signal });
 
   return {
     /**
@@ -132,7 +136,7 @@ export function createEditor(host, options, onEdit) {
     reveal(line) {
       // `EditorView.scrollIntoView` would also scroll the page, away from the stage on a phone.
       const scroll = () => {
-        if (!mayScroll) return;
+        if (!mayScroll || signal.aborted) return;
         const { top, bottom } = view.lineBlockAt(lineStart(view.state.doc, line));
         const { scrollTop, clientHeight } = view.scrollDOM;
         if (top < scrollTop || bottom > scrollTop + clientHeight * 0.75) view.scrollDOM.scrollTop = top - clientHeight / 4;
@@ -150,6 +154,14 @@ export function createEditor(host, options, onEdit) {
       const anchor = lineStart(view.state.doc, line);
       view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
       view.focus();
+    },
+
+    /** Removes the editor with its listeners and observers. */
+    destroy() {
+      lifetime.abort();
+      view.destroy();
+      // CodeMirror reuses one DOM range for measuring, which would keep the whole page in memory through `host`.
+      host.remove();
     },
   };
 }

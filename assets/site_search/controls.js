@@ -77,14 +77,23 @@ function highlight(control) {
 
 /**
  * @param {string} selector
- * @returns {Promise<HTMLElement | null>} The element, a frame after it has appeared, or null if it never does.
+ * @returns {Promise<HTMLElement | null>} The element, a frame after it has appeared, or null if it never does
+ *   or the user leaves Play.
  */
 async function waitFor(selector) {
   const deadline = performance.now() + MAX_WAIT_MS;
-  while (performance.now() < deadline) {
-    const element = document.querySelector(selector);
-    await new Promise(requestAnimationFrame);
-    if (element instanceof HTMLElement && element.isConnected) return element;
+  let hasLeft = false;
+  const onUrlChange = () => (hasLeft ||= !location.hash.startsWith("#/play"));
+  addEventListener("hashchange", onUrlChange);
+  try {
+    while (performance.now() < deadline) {
+      const element = document.querySelector(selector);
+      await new Promise(requestAnimationFrame);
+      if (hasLeft) break;
+      if (element instanceof HTMLElement && element.isConnected) return element;
+    }
+    return null;
+  } finally {
+    removeEventListener("hashchange", onUrlChange);
   }
-  return null;
 }

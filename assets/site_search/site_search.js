@@ -45,7 +45,7 @@ export async function load() {
  */
 export async function suggest(field, root = "") {
   const { search, labels } = await download(root);
-  showSuggestions(field, search, labels, root);
+  if (field.isConnected) showSuggestions(field, search, labels, root);
 }
 
 /** @param {string} root */

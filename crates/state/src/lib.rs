@@ -1,7 +1,11 @@
 //! The web app's state and the rules for changing it. Nothing here uses Leptos or a browser, so it is tested natively.
 
+pub mod base_url;
+pub mod code_drafts;
+pub mod export_range;
 pub mod grading;
 pub mod job_queue;
 pub mod lab;
+pub mod scenario_texts;
 pub mod search;
 pub mod selection;

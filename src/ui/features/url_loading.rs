@@ -3,10 +3,10 @@
 use crate::ui::browser::history::{self, Occasion, apply_deferred_state, current_route, set_stand_in};
 use crate::ui::browser::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::browser::loading::protocols;
+use crate::ui::browser::scope::BoxedFuture;
 use crate::ui::features::code_editor;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::url::{AppRoute, Page, PageKind, RouteError};
-use std::pin::Pin;
 
 /// Lazily loaded protocol code that is still needed before a URL can be fully parsed.
 pub enum MissingEngine {
@@ -45,13 +45,12 @@ pub async fn load_engines(occasion: Occasion) -> Result<bool, ChunkLoadError> {
 }
 
 chunk! { address:
-    fn start_loading_engines(occasion: Occasion) -> Pin<Box<dyn Future<Output = Result<bool, ChunkLoadError>>>> {
+    fn start_loading_engines(occasion: Occasion) -> BoxedFuture<Result<bool, ChunkLoadError>> {
         Box::pin(async move {
             // The router opens other pages.
             if occasion == Occasion::Navigation && history::requested_page() != history::current_page() {
                 return Ok(false);
             }
-            code_editor::dismiss_consent();
             apply_deferred_state();
             set_stand_in(None);
             let route = current_route();

@@ -1,7 +1,11 @@
 //! Tests of the web app's state.
 
+mod base_url;
+mod code_drafts;
+mod export_range;
 mod grading;
 mod job_queue;
 mod lab;
+mod scenario_texts;
 mod search;
 mod selection;

@@ -1,11 +1,12 @@
 //! Decides whether a script may run, and loads it. On the page, no script is evaluated except through this module.
 
-use super::draft::Draft;
+use super::draft_storage::DraftStorage;
 use super::{NotLoaded, consent_dialog, sandbox};
 use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
 use crate::ui::browser::storage::{saved_work, storage_key};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::custom_code::{CodeError, MAX_CODE_BYTES};
+use conclave_state::code_drafts::Draft;
 use conclave_text::t;
 use std::cell::RefCell;
 
@@ -35,7 +36,7 @@ fn remember(code: &str) {
 /// Loads code from a link, a file or a host page. Asks first, unless the user has run exactly this code before.
 pub async fn load_foreign(algorithm: Algorithm) -> Result<(), NotLoaded> {
     let code = algorithm.code().unwrap_or_default();
-    let is_own_draft = Draft::saved("").is_some_and(|draft| draft.text == code);
+    let is_own_draft = Draft::saved(&DraftStorage, "").is_some_and(|draft| draft.text() == code);
     let is_approved = algorithm.is_loaded() || is_own_draft || approved_scripts().iter().any(|script| script == code);
     if !is_approved && !consent_dialog::ask(code).await {
         return Err(NotLoaded::Declined);

@@ -3,6 +3,7 @@
 use super::reference::node_members;
 use super::workspace::CodeWorkspace;
 use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::scope::{js_callback, on_cleanup_local};
 use conclave_text::t;
 use js_sys::{Array, Function, JSON, Reflect};
 use leptos::prelude::*;
@@ -36,24 +37,24 @@ pub struct LineError {
 pub struct CodeMirror(StoredValue<JsValue, LocalStorage>);
 
 impl CodeMirror {
-    /// Creates the editor in `host`. `module` holds the exports of `editor.js`.
+    /// Creates the editor in `host`, until the current owner ends. `module` holds the exports of `editor.js`.
     pub fn mount(module: &JsValue, host: &HtmlElement, workspace: CodeWorkspace, marks: Memo<Marks>) -> CodeMirror {
-        let on_edit = Closure::<dyn FnMut(JsValue)>::new(move |text: JsValue| {
+        let on_edit = js_callback(move |text: JsValue| {
             workspace.set_text(text.as_string().unwrap_or_default());
         });
-        let editor = call(module, "createEditor", &[host.into(), options(), on_edit.as_ref().clone()]);
-        StoredValue::new_local(on_edit);
+        let editor = call(module, "createEditor", &[host.into(), options(), on_edit.into()]);
         let editor = CodeMirror(StoredValue::new_local(editor));
+        on_cleanup_local(move || editor.call("destroy", JsValue::UNDEFINED));
         let (mut shown_key, mut shown_marks) = (None, Marks::default());
         render_effect(move || {
-            workspace.run_requested.track();
+            workspace.track_run_requests();
             editor.call("allowScrolling", JsValue::UNDEFINED);
         });
         // One effect, because the marks refer to the lines of the new text.
         render_effect(move || {
-            let key = Some((workspace.draft.with(|draft| draft.key.clone()), workspace.version_switches.get()));
+            let key = Some(workspace.document_id());
             let (is_other_draft, next_marks) = (key != shown_key, marks.get());
-            editor.call(if is_other_draft { "open" } else { "setText" }, workspace.text.get().into());
+            editor.call(if is_other_draft { "open" } else { "setText" }, workspace.text().get().into());
             if is_other_draft || next_marks != shown_marks {
                 editor.call("mark", to_js(&next_marks));
                 if next_marks.is_step {

@@ -1,9 +1,10 @@
 //! Opens, downloads and resets the draft, and shows its origin, its other versions and whether it is saved.
 
-use super::draft::Draft;
+use super::draft_storage::DraftStorage;
 use super::leave_guard;
 use super::workspace::CodeWorkspace;
 use crate::ui::session::file_saving::save_file;
+use conclave_state::code_drafts::Draft;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
@@ -14,7 +15,7 @@ const FILE_NAME: &str = "election.js";
 #[component]
 pub fn DraftButtons(on_open_file: Callback<File>) -> impl IntoView {
     let workspace = CodeWorkspace::from_context();
-    let session = workspace.session;
+    let session = workspace.session();
     let input = NodeRef::<html::Input>::new();
     let choose_file = move |_| input.get_untracked().into_iter().for_each(|input| input.click());
     let on_file_chosen = move |_| {
@@ -25,11 +26,11 @@ pub fn DraftButtons(on_open_file: Callback<File>) -> impl IntoView {
         input.set_value("");
     };
     let download = move |_| {
-        let text = workspace.text.get_untracked();
+        let text = workspace.text().get_untracked();
         save_file(session, FILE_NAME, &text, "text/javascript");
         leave_guard::mark_exported(&text);
     };
-    let is_unchanged = move || workspace.draft.with(|draft| draft.text == draft.starter);
+    let is_unchanged = move || !workspace.with_draft(Draft::is_edited);
     let reset = move |_| {
         if !untrack(is_unchanged) {
             workspace.reset_to_starter();
@@ -49,27 +50,15 @@ pub fn DraftButtons(on_open_file: Callback<File>) -> impl IntoView {
 #[component]
 pub fn DraftNotes() -> impl IntoView {
     let workspace = CodeWorkspace::from_context();
-    let open_own = move |_| {
-        workspace.show_draft(Draft::free());
-        workspace.run_in_background();
-    };
-    let replace_own = move |_| {
-        let text = workspace.text.get_untracked();
-        workspace.show_draft(Draft::free());
-        // Let the editor show the old draft first, so that the replacement can be undone.
-        request_animation_frame(move || {
-            workspace.set_text(text);
-            workspace.run_in_background();
-            workspace.session.show_notice(t!("code-replaced").into());
-        });
-    };
-    let version_count = Memo::new(move |_| workspace.with_stored_draft(|draft| draft.other_versions().len()));
+    let open_own = move |_| workspace.run_free_draft();
+    let replace_own = move |_| workspace.replace_free_draft();
+    let version_count = Memo::new(move |_| workspace.with_draft(|draft| draft.other_versions(&DraftStorage).len()));
     let discard = move |_| {
         workspace.discard_version();
-        workspace.session.show_notice(t!("code-replaced").into());
+        workspace.session().show_notice(t!("code-replaced").into());
     };
     view! {
-        <p class="code-note" hidden=move || !workspace.draft.with(Draft::is_opened)>
+        <p class="code-note" hidden=move || !workspace.with_draft(Draft::is_opened)>
             <span>{t!("code-opened")}</span>
             <button class="linkish" data-act="OpenOwnDraft" on:click=open_own>{t!("code-open-own")}</button>
             <button class="linkish" data-act="ReplaceOwnDraft" on:click=replace_own>{t!("code-replace-own")}</button>
@@ -81,7 +70,7 @@ pub fn DraftNotes() -> impl IntoView {
                 <button class="linkish" data-act="DiscardVersion" on:click=discard>{t!("code-discard-version")}</button>
             </p>
         </Show>
-        <Show when=move || workspace.with_stored_draft(Draft::is_unsaved)>
+        <Show when=move || workspace.with_draft(|draft| draft.is_unsaved(&DraftStorage))>
             <p class="code-note" role="alert">{t!("code-not-saved")}</p>
         </Show>
     }

@@ -33,7 +33,7 @@ pub struct CallTracer {
 
 impl CallTracer {
     pub fn new(workspace: CodeWorkspace) -> CallTracer {
-        let session = workspace.session;
+        let session = workspace.session();
         // Tracing repeats the call, so do it only when the position changes.
         let position = Memo::new(move |_| {
             (!session.playing().get() && workspace.is_running()).then(|| {
@@ -98,7 +98,7 @@ fn describe(call: &CallTrace) -> (String, String) {
 #[component]
 pub fn HandlerCall(tracer: CallTracer) -> impl IntoView {
     let workspace = CodeWorkspace::from_context();
-    let session = workspace.session;
+    let session = workspace.session();
     let caption = Memo::new(move |_| {
         let hint = match (workspace.is_running(), session.playing().get()) {
             (false, _) => t!("code-call-edited"),

@@ -1,7 +1,8 @@
 //! Has the browser ask before the tab closes on code that is neither saved nor exported.
 
-use super::draft::Draft;
+use super::draft_storage::DraftStorage;
 use crate::ui::browser::listeners::add_app_listener;
+use conclave_state::code_drafts::Draft;
 use leptos::prelude::window;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -20,7 +21,7 @@ pub fn install() {
     }
     add_app_listener(&window(), "beforeunload", |event: Event| {
         let is_at_risk = |text: String| EXPORTED.with_borrow(|exported| !exported.contains(&text));
-        if Draft::keys().iter().flat_map(|key| Draft::unsaved_texts(key)).any(is_at_risk) {
+        if Draft::unsaved_texts(&DraftStorage).into_iter().any(is_at_risk) {
             event.prevent_default();
         }
     });

@@ -7,9 +7,8 @@ pub mod backup;
 mod code_mirror;
 mod consent_dialog;
 mod course;
-mod draft;
 mod draft_controls;
-mod draft_versions;
+mod draft_storage;
 mod find_bug;
 mod handler_calls;
 pub mod leave_guard;
@@ -22,18 +21,18 @@ mod workspace;
 pub use course::progress::{ALL_TASKS_URL, is_solved, task_url};
 pub use find_bug::worker::run_script_job;
 
+use crate::ui::browser::dom;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::Occasion;
 use crate::ui::browser::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::scope::BoxedFuture;
 use crate::ui::session::Session;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_text::t;
 use leptos::prelude::*;
 use panel::CodePanel;
-use std::cell::Cell;
-use std::pin::Pin;
-use web_sys::File;
+use web_sys::{Element, File};
 use workspace::CodeWorkspace;
 
 /// Why a script isn't runnable.
@@ -69,12 +68,11 @@ chunk! { custom:
     }
 }
 
-/// Work that a chunk hands to its caller, because a chunk's entry point can't be `async` itself.
-type Task<T> = Pin<Box<dyn Future<Output = T>>>;
-
 chunk! { custom:
     /// Loads the code that the current URL needs. The task returns whether there is a run to open.
-    pub fn open_url(occasion: Occasion) -> Task<Result<bool, ChunkLoadError>> { Box::pin(opening::open_url(occasion)) }
+    pub fn open_url(occasion: Occasion) -> BoxedFuture<Result<bool, ChunkLoadError>> {
+        Box::pin(opening::open_url(occasion))
+    }
 }
 
 /// Code that arrived from outside the editor.
@@ -97,7 +95,7 @@ pub async fn receive(session: Session, arrival: Arrival) -> Result<bool, ErrorMe
 }
 
 chunk! { custom:
-    fn start_receiving(session: Session, arrival: Arrival) -> Task<Result<bool, ErrorMessage>> {
+    fn start_receiving(session: Session, arrival: Arrival) -> BoxedFuture<Result<bool, ErrorMessage>> {
         Box::pin(async move {
             let outcome = match arrival {
                 Arrival::Script(code) => opening::open_script(session, code).await.map(|()| false),
@@ -115,14 +113,7 @@ chunk! { custom:
     }
 }
 
-thread_local! {
-    /// Removes the consent dialog.
-    static OPEN_CONSENT_DIALOG: Cell<Option<Box<dyn FnOnce()>>> = const { Cell::new(None) };
-}
-
-/// Removes the consent dialog, if there is one, without running its code.
+/// Withdraws the open request for consent, if there is one, because a newer run takes its place.
 pub fn dismiss_consent() {
-    if let Some(remove) = OPEN_CONSENT_DIALOG.take() {
-        remove();
-    }
+    dom::query("dialog.consent").iter().for_each(Element::remove);
 }

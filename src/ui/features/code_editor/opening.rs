@@ -1,6 +1,6 @@
 //! Opens the code that a URL or an imported file brings to the page.
 
-use super::draft::Draft;
+use super::draft_storage::DraftStorage;
 use super::{NotLoaded, approval, consent_dialog};
 use crate::ui::browser::history::{self, Occasion};
 use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
@@ -10,8 +10,8 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
 use conclave_formats::url::{AppRoute, Page, PageKind, RunSpec, Url};
+use conclave_state::code_drafts::Draft;
 use leptos::prelude::*;
-use std::cell::RefCell;
 
 /// Stands in until the editor's code loads, because the page always shows a run.
 pub const IDLE_SCRIPT: &str = r#"// These nodes do nothing.
@@ -23,13 +23,12 @@ function onTimer(node, name) {}
 function status(node) { return { role: "follower" }; }
 "#;
 
-thread_local! {
-    /// The course task, or the lack of one, that applies from the next run on.
-    static NEXT_TASK: RefCell<Option<Option<String>>> = const { RefCell::new(None) };
-}
+/// The course task, or the lack of one, that applies from the next run on. It waits in the page's context, because a
+/// URL is opened before the workspace exists.
+struct NextTask(Option<String>);
 
 pub fn take_next_task() -> Option<Option<String>> {
-    NEXT_TASK.take()
+    take_context().map(|NextTask(task)| task)
 }
 
 /// A cluster that runs `algorithm`. `Setup::default_for` would try many seeds, which is slow if no leader is elected.
@@ -65,7 +64,7 @@ pub async fn open_url(occasion: Occasion) -> Result<bool, ChunkLoadError> {
             }
             (Err(_), code) => {
                 task = None;
-                Draft::with_text(code).attach_to_run(IDLE_SCRIPT);
+                Draft::with_text(&DraftStorage, code).attach_to_run(&DraftStorage, IDLE_SCRIPT);
                 Some(IDLE_SCRIPT.to_owned())
             }
         },
@@ -74,19 +73,19 @@ pub async fn open_url(occasion: Occasion) -> Result<bool, ChunkLoadError> {
         let algorithm = approval::load_own(&code).await.map_err(|_| ChunkLoadError)?;
         history::set_stand_in(Some(with_url_parameters(fresh_setup(algorithm), &url)));
     }
-    NEXT_TASK.set(Some(task));
+    provide_context(NextTask(task));
     Ok(true)
 }
 
 /// The free draft's code, or the idle script if that code doesn't load.
 async fn own_code() -> Result<String, ChunkLoadError> {
-    let mut draft = Draft::free();
-    let code = match approval::load_own(&draft.text).await {
-        Ok(_) => draft.text.clone(),
+    let mut draft = Draft::free(&DraftStorage);
+    let code = match approval::load_own(draft.text()).await {
+        Ok(_) => draft.text().to_owned(),
         Err(NotLoaded::Download) => return Err(ChunkLoadError),
         Err(_) => IDLE_SCRIPT.to_owned(),
     };
-    draft.attach_to_run(&code);
+    draft.attach_to_run(&DraftStorage, &code);
     Ok(code)
 }
 
@@ -117,10 +116,10 @@ pub async fn load_imported(session: Session, algorithm: Algorithm) -> Result<boo
     };
     if !is_loaded {
         let idle = approval::load_own(IDLE_SCRIPT).await?;
-        Draft::with_text(algorithm.code().unwrap_or_default()).attach_to_run(IDLE_SCRIPT);
+        Draft::with_text(&DraftStorage, algorithm.code().unwrap_or_default()).attach_to_run(&DraftStorage, IDLE_SCRIPT);
         start_fresh_run(session, idle);
     }
-    NEXT_TASK.set(Some(None));
+    provide_context(NextTask(None));
     Ok(is_loaded)
 }
 
@@ -128,7 +127,7 @@ pub async fn load_imported(session: Session, algorithm: Algorithm) -> Result<boo
 pub async fn open_script(session: Session, code: String) -> Result<(), NotLoaded> {
     let algorithm = approval::intern(&code)?;
     if load_imported(session, algorithm).await? {
-        Draft::with_text(&code).attach_to_run(&code);
+        Draft::with_text(&DraftStorage, &code).attach_to_run(&DraftStorage, &code);
         start_fresh_run(session, algorithm);
     }
     Ok(())

@@ -9,12 +9,12 @@ use super::handler_calls::{CallTracer, HandlerCall};
 use super::reference::ApiReference;
 use super::workspace::CodeWorkspace;
 use crate::ui::browser::loading::js_modules;
+use crate::ui::browser::scope::LatestTask;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_custom::first_failure;
 use conclave_text::{format_instant, t};
 use leptos::html;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use web_sys::File;
 use web_sys::KeyboardEvent;
 
@@ -26,15 +26,15 @@ struct Problem {
 }
 
 fn current_problem(workspace: CodeWorkspace) -> Option<Problem> {
-    if let Some(error) = workspace.load_error.get() {
+    if let Some(error) = workspace.load_error() {
         let at_line = match error.clone() {
             NotLoaded::Invalid { line: Some(line), message } => Some(LineError { line, message }),
             _ => None,
         };
         return Some(Problem { text: error.to_string(), at_line });
     }
-    let failure = workspace.session.with_sim_tracked(first_failure).filter(|_| workspace.is_running())?;
-    let node = workspace.session.with_names(failure.node.to_string());
+    let failure = workspace.session().with_sim_tracked(first_failure).filter(|_| workspace.is_running())?;
+    let node = workspace.session().with_names(failure.node.to_string());
     let text = t!("code-runtime-error", node, time = format_instant(failure.at), text = failure.text);
     Some(Problem { text, at_line: failure.line.map(|line| LineError { line, message: failure.text }) })
 }
@@ -50,7 +50,7 @@ pub fn CodePanel(workspace: CodeWorkspace, on_open_file: Callback<File>) -> impl
             tracer.call.get().map(|call| (Vec::from_iter(call.acting_lines), Vec::from_iter(call.calling_lines)));
         let (acting, calling) = lines.unwrap_or_default();
         let error = problem.get().and_then(|problem| problem.at_line);
-        Marks { acting, calling, shown: workspace.shown_lines.get(), error, is_step: tracer.is_step.get_value() }
+        Marks { acting, calling, shown: workspace.shown_lines(), error, is_step: tracer.is_step.get_value() }
     });
     let editor = RwSignal::new(None::<CodeMirror>);
     let on_keydown = move |event: KeyboardEvent| {
@@ -81,7 +81,7 @@ pub fn CodePanel(workspace: CodeWorkspace, on_open_file: Callback<File>) -> impl
                 <button
                     class="btn"
                     // In a task, Check is the main button.
-                    class:primary=move || workspace.task.with(Option::is_none)
+                    class:primary=move || workspace.task().is_none()
                     data-act="RunCode"
                     title=t!("code-run-tooltip")
                     aria-keyshortcuts="Control+Enter Meta+Enter"
@@ -102,16 +102,15 @@ pub fn CodePanel(workspace: CodeWorkspace, on_open_file: Callback<File>) -> impl
 /// Downloads CodeMirror, mounts it and stores it in `editor`.
 #[component]
 fn Editor(editor: RwSignal<Option<CodeMirror>>, marks: Memo<Marks>) -> impl IntoView {
-    let (workspace, owner) = (CodeWorkspace::from_context(), StoredValue::new(Owner::current().unwrap_or_default()));
+    let (workspace, loading) = (CodeWorkspace::from_context(), LatestTask::default());
     let host = NodeRef::<html::Div>::new();
     let has_failed = RwSignal::new(false);
     let load = move || {
-        spawn_local(async move {
+        loading.start(async move {
             let module = js_modules::import_module("editor").await;
-            let (Some(Some(host)), Some(owner)) = (host.try_get_untracked(), owner.try_get_value()) else { return };
             has_failed.set(module.is_err());
-            if let (Ok(module), None) = (module, editor.get_untracked()) {
-                editor.set(Some(owner.with(|| CodeMirror::mount(&module, &host, workspace, marks))));
+            if let (Ok(module), Some(host), None) = (module, host.get_untracked(), editor.get_untracked()) {
+                editor.set(Some(CodeMirror::mount(&module, &host, workspace, marks)));
             }
         });
     };

@@ -1,9 +1,12 @@
 //! The editor that shows the current run as a scenario file and applies changes to it.
 
 use super::code_area::{CodeArea, Diagnostic, select_line};
+use super::editor_texts::EditorTexts;
 use super::editor_undo;
 use super::import::{ImportSource, import, pending_code};
 use crate::ui::browser::loading::protocols;
+use crate::ui::browser::scope::LatestTask;
+use crate::ui::browser::timers::{Timer, on_next_frame};
 use crate::ui::features::code_editor::{self, Arrival};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::{Session, autosave};
@@ -12,106 +15,57 @@ use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::ScenarioError;
-use conclave_formats::document::{DocumentError, format_scenario_yaml, validate_scenario};
+use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_text::messages::{describe_scenario_error, scenario_editor};
 use conclave_text::t;
-use gloo_timers::callback::Timeout;
 use leptos::html;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
-use std::cell::RefCell;
 use web_sys::KeyboardEvent;
 
 const VALIDATION_DEBOUNCE_MS: u32 = 300;
 
-/// How many applied scenario texts the editor remembers, so that it can show them again with the user's comments.
-const MAX_APPLIED_TEXTS: usize = 50;
-
 /// Minimum window width for showing the editor beside the cluster view. In a narrower window, it covers that view.
 const SIDE_BY_SIDE_MIN_WIDTH_PX: f64 = 1_000.0;
 
-thread_local! {
-    /// The text of the last scenario file that failed to import.
-    static FAILED_IMPORT: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// Text to show instead of the current run when the editor next opens.
-    static INITIAL_TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
-}
-
-pub fn remember_failed_import(text: String) {
-    FAILED_IMPORT.set(Some(text));
-}
-
 /// Opens the editor with `initial_text`, or else with the current run.
 pub fn show(overlays: Overlays, initial_text: Option<String>) {
-    INITIAL_TEXT.set(initial_text);
+    overlays.editor_text.set_value(initial_text);
     overlays.editor.set(true);
 }
 
 /// Opens the editor with the last scenario file that failed to import.
 pub fn show_failed_import(overlays: Overlays) {
-    show(overlays, FAILED_IMPORT.take());
-}
-
-/// The scenario editor's draft and previously applied texts, which persist while the dialog is closed.
-#[derive(Default)]
-struct EditorState {
-    /// Scenario texts that the user applied, oldest first, each paired with the run that it produced.
-    applied: Vec<(Recording, String)>,
-    /// Unapplied text, and the run that was current when it was typed.
-    draft: Option<(Recording, String)>,
-}
-
-impl EditorState {
-    fn record_applied(&mut self, run: Recording, text: String) {
-        self.draft = None;
-        self.applied.retain(|(source_run, _)| *source_run != run);
-        self.applied.push((run, text));
-        let excess = self.applied.len().saturating_sub(MAX_APPLIED_TEXTS);
-        self.applied.drain(..excess);
-    }
-
-    fn text_for(&self, run: &Recording) -> String {
-        let applied = self.applied.iter().rev().find(|(source_run, _)| source_run == run);
-        applied.map_or_else(|| format_scenario_yaml(run), |(_, text)| text.clone())
-    }
+    show(overlays, overlays.failed_import.write_value().take());
 }
 
 #[component]
 pub fn EditorDialog(session: Session) -> impl IntoView {
-    let state = StoredValue::new_local(EditorState::default());
+    let texts = EditorTexts::load(session);
     editor_undo::install(session);
     view! {
         <Dialog open=Overlays::from_context().editor title=t!("menu-edit-as-text") class="as-text">
-            <Editor session state/>
+            <Editor session texts/>
         </Dialog>
     }
 }
 
 #[component]
-fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> impl IntoView {
+fn Editor(session: Session, texts: EditorTexts) -> impl IntoView {
     session.pause();
     let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
-    let initial_text = INITIAL_TEXT.take().unwrap_or_else(|| {
-        let run = session.recording();
-        state.with_value(|state| match &state.draft {
-            Some((source_run, draft)) if *source_run == run => draft.clone(),
-            _ => state.text_for(&run),
-        })
-    });
-    let text = RwSignal::new(initial_text);
+    let initial_text = overlays.editor_text.write_value().take();
+    let text = RwSignal::new(initial_text.unwrap_or_else(|| texts.latest_text(&session.recording())));
     let diagnostics = RwSignal::new(Vec::<Diagnostic>::new());
     let status = RwSignal::new(String::new());
     let textarea: NodeRef<html::Textarea> = NodeRef::new();
-    let debounce = StoredValue::new_local(None::<Timeout>);
+    let (debounce, validating, applying) = (Timer::default(), LatestTask::default(), LatestTask::default());
 
     let revalidate = move || {
-        spawn_local(async move {
-            let loaded = protocols::load_all_protocols().await;
-            let Some(text) = text.try_get_untracked() else { return };
-            if loaded.is_err() {
+        validating.start(async move {
+            if protocols::load_all_protocols().await.is_err() {
                 return status.set(t!("notice-load-failed").into());
             }
-            let (run, results) = parse_with_diagnostics(&text);
+            let (run, results) = parse_with_diagnostics(&text.get_untracked());
             status.set(if run.is_some() && results.is_empty() { t!("editor-no-errors").into() } else { String::new() });
             diagnostics.set(results);
         });
@@ -121,29 +75,30 @@ fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> im
         if before.is_none() {
             return revalidate();
         }
-        state.update_value(|state| state.draft = Some((session.recording(), text.get_untracked())));
-        debounce.set_value(Some(Timeout::new(VALIDATION_DEBOUNCE_MS, revalidate)));
+        texts.record_typed(&session.recording(), text.get_untracked());
+        debounce.start(VALIDATION_DEBOUNCE_MS, revalidate);
     });
 
     // Don't take focus on a small screen, where that opens the on-screen keyboard.
     Effect::new(move |_| {
         if let Some(textarea) = textarea.get().filter(|_| is_side_by_side()) {
-            request_animation_frame(move || drop(textarea.focus()));
+            on_next_frame(move || drop(textarea.focus()));
         }
     });
 
     let apply = move || {
-        debounce.set_value(None);
-        spawn_local(async move {
+        debounce.cancel();
+        validating.cancel();
+        applying.start(async move {
             if protocols::load_all_protocols().await.is_err() {
                 return status.set(t!("notice-load-failed").into());
             }
             let typed = text.get_untracked();
             if let Some(algorithm) = pending_code(&typed) {
                 match code_editor::receive(session, Arrival::Inline(algorithm)).await {
-                    Ok(true) if !status.is_disposed() => {}
-                    Ok(_) => return,
-                    Err(error) => return drop(status.try_set(error.to_string())),
+                    Ok(true) => {}
+                    Ok(false) => return,
+                    Err(error) => return status.set(error.to_string()),
                 }
             }
             let (run, results) = parse_with_diagnostics(&typed);
@@ -157,7 +112,7 @@ fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> im
             };
             match editor_undo::record_edit(session, || apply_run(session, &run)) {
                 Ok(message) => {
-                    state.update_value(|state| state.record_applied(run, typed));
+                    texts.record_applied(run, typed);
                     if is_side_by_side() {
                         status.set(message);
                     } else {
@@ -180,7 +135,7 @@ fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> im
         let run = session.recording();
         if run != before {
             status.set(if is_redo { t!("editor-redone") } else { t!("editor-undone") }.into());
-            text.set(state.with_value(|state| state.text_for(&run)));
+            text.set(texts.applied_text(&run));
         }
     };
     let aria_disabled = move |is_redo: bool| {

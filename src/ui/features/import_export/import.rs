@@ -20,8 +20,7 @@ use conclave_logs::detection::looks_like_log;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
-use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
 const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
@@ -42,7 +41,7 @@ chunk! { text:
 
 /// Imports a file or pasted text. Errors appear in the dialog if it is open, and otherwise in the alert bar.
 pub fn import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) {
-    spawn_local(async move {
+    session.spawn(async move {
         drop(start_import(session, overlays, alerts, source).await);
     });
 }
@@ -54,16 +53,13 @@ fn read_file(session: Session, overlays: Overlays, alerts: Alerts, file: &File) 
         error_list.set(vec![t!("files-too-large", name)]);
         return;
     }
-    let name_for_error = name.clone();
-    let on_loaded = Closure::once_into_js(move |bytes: JsValue| {
-        import_bytes(session, overlays, alerts, name, js_sys::Uint8Array::new(&bytes).to_vec());
+    let reading = JsFuture::from(file.array_buffer());
+    session.spawn(async move {
+        match reading.await {
+            Ok(bytes) => import_bytes(session, overlays, alerts, name, js_sys::Uint8Array::new(&bytes).to_vec()),
+            Err(_) => error_list.set(vec![t!("files-unreadable", name)]),
+        }
     });
-    let on_error =
-        Closure::once_into_js(move |_: JsValue| error_list.set(vec![t!("files-unreadable", name = name_for_error)]));
-    let bytes = file.array_buffer();
-    if let Ok(then) = js_sys::Reflect::get(&bytes, &"then".into()) {
-        let _ = then.unchecked_into::<js_sys::Function>().call2(&bytes, &on_loaded, &on_error);
-    }
 }
 
 /// Detects the type of the content and opens it. Every import goes through this function.
@@ -74,7 +70,7 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
     if !is_script && looks_like_log(&bytes) {
         return log_detection::import_logs(session, alerts, log_detection::bytes_to_files(&name, &bytes), None);
     }
-    spawn_local(async move {
+    session.spawn(async move {
         let text = encoding_and_file_type::decode_text(bytes);
         let loaded = protocols::load_all_protocols().await;
         let code = text.as_ref().ok().and_then(|text| match is_script {
@@ -110,7 +106,7 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
             && detect_text_format(&text).is_none()
             && text.contains([':', '{'])
         {
-            editor::remember_failed_import(text);
+            overlays.failed_import.set_value(Some(text));
             if !from_dialog {
                 editor::show_failed_import(overlays);
             }

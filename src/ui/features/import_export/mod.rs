@@ -4,6 +4,7 @@ mod code_area;
 mod dialog;
 mod drag_and_drop;
 mod editor;
+mod editor_texts;
 mod editor_undo;
 mod export;
 pub mod import;

@@ -32,6 +32,10 @@ pub struct Overlays {
     pub files: RwSignal<bool>,
     /// Whether the scenario text editor is open.
     pub editor: RwSignal<bool>,
+    /// Text to show instead of the current run when the scenario text editor next opens.
+    pub editor_text: StoredValue<Option<String>>,
+    /// The text of the last scenario file that failed to import.
+    pub failed_import: StoredValue<Option<String>>,
     pub menu: RwSignal<Option<Menu>>,
     pub context_menu: RwSignal<Option<ContextMenuState>>,
     pub panels: OpenPanels,
@@ -59,6 +63,8 @@ impl Overlays {
             share: closed(),
             files: closed(),
             editor: closed(),
+            editor_text: StoredValue::new(None),
+            failed_import: StoredValue::new(None),
             menu: RwSignal::new(None),
             context_menu: RwSignal::new(None),
             panels: OpenPanels::load(),

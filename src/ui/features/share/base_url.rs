@@ -18,21 +18,11 @@ impl BaseUrl {
         BaseUrl { url: RwSignal::new(app_base_url()), is_invalid: RwSignal::new(false) }
     }
 
-    /// Normalizes and validates user input. Adds a missing `https://` and strips `index.html`, the query and the
-    /// fragment.
     fn set_from_input(&self, input: &str) {
-        let folder = input.trim().split(['#', '?']).next().unwrap_or("").trim_end_matches("index.html");
-        let has_scheme = ["https://", "http://", "/"].iter().any(|prefix| folder.starts_with(prefix));
-        let folder = match folder {
-            "" => app_base_url(),
-            _ if has_scheme => folder.to_owned(),
-            _ => format!("https://{folder}"),
-        };
-        let is_valid =
-            folder.chars().all(|c| c.is_ascii_graphic() && !"\"<>'`".contains(c)) && !folder.contains(":///");
-        self.is_invalid.set(!is_valid);
-        if is_valid {
-            self.url.set(if folder.ends_with('/') { folder } else { folder + "/" });
+        let url = conclave_state::base_url::parse(input, &app_base_url());
+        self.is_invalid.set(url.is_none());
+        if let Some(url) = url {
+            self.url.set(url);
         }
     }
 }

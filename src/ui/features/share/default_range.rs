@@ -2,10 +2,8 @@
 
 use super::range_fields::TimeRange;
 use conclave_render::export::ExportError;
+use conclave_state::export_range;
 use leptos::prelude::*;
-
-/// The length of the default range if the run hasn't started yet, in milliseconds.
-const INITIAL_LENGTH_MS: u64 = 1_000;
 
 /// Changes `range` whenever `output` fails because of it, until the user edits it. Returns a function that sets a new
 /// default range.
@@ -25,11 +23,7 @@ pub fn keep_default_exportable(
         if default.get_value() != (start, end) {
             return;
         }
-        let adjusted = output.with(|output| match output {
-            Some(Err(ExportError::EmptySpan)) => Some((start, start + INITIAL_LENGTH_MS)),
-            Some(Err(ExportError::SpanTooLong { .. })) if end - start > 1 => Some((end - (end - start) * 2 / 3, end)),
-            _ => None,
-        });
+        let adjusted = output.with(|output| export_range::after_error((start, end), output.as_ref()?.as_ref().err()?));
         if let Some(adjusted) = adjusted {
             set_default(adjusted);
         }

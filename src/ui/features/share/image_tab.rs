@@ -8,6 +8,7 @@ use super::run_links::export_context;
 use super::run_links::{file_stem, now_ms};
 use crate::ui::browser::downloads::{download_url, svg_data_url};
 use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::scope::{spawn, spawn_for_app};
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::png_export::save_svg_as_png;
 use crate::ui::features::image_export::style_sheets::AppStyles;
@@ -21,9 +22,9 @@ use conclave_render::export::{
     export_spacetime, export_transcript, replay_until,
 };
 use conclave_render::story::{key_moment, key_span};
+use conclave_state::export_range;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 
 /// The exports that are text, and are therefore ready at once.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -47,18 +48,9 @@ fn image_kinds() -> [(Option<ImageKind>, &'static str); 6] {
     ]
 }
 
-const MIN_SPAN_MS: u64 = 300;
-const MAX_ACTION_AGE_MS: u64 = 3_000;
-const LEAD_IN_MS: u64 = 50;
-
-/// The simulated time, in milliseconds, at which an exported time span starts by default: just before the last action
-/// if that was recent, and at least `MIN_SPAN_MS` before the current time.
-fn default_start_ms(session: Session) -> u64 {
-    let now = now_ms(session);
-    let last = session.with_sim(|sim| sim.history().actions.last().map(|action| action.at / MILLISECOND));
-    let since =
-        last.filter(|&at| now.saturating_sub(at) <= MAX_ACTION_AGE_MS).map_or(now, |at| at.saturating_sub(LEAD_IN_MS));
-    since.min(now.saturating_sub(MIN_SPAN_MS))
+fn range_until_now(session: Session) -> (u64, u64) {
+    let last_action_ms = session.with_sim(|sim| sim.history().actions.last().map(|action| action.at / MILLISECOND));
+    export_range::ending_at(now_ms(session), last_action_ms)
 }
 
 #[component]
@@ -84,10 +76,7 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
 #[component]
 fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl IntoView {
     let sheets = RwSignal::new(None::<AppStyles>);
-    spawn_local(async move {
-        let styles = AppStyles::load().await;
-        let _ = sheets.try_set(Some(styles));
-    });
+    spawn(async move { sheets.set(Some(AppStyles::load().await)) });
     let theme = RwSignal::new(Theme::Auto);
     let format = RwSignal::new(ImageSize::Desktop);
     let recording = StoredValue::new(session.recording());
@@ -97,7 +86,7 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
     let default_range = move || {
         let key = shows_key.get_untracked().then(|| recording.with_value(key_span).ok()).flatten();
         let in_ms = key.map(|span| (span.from / MILLISECOND, span.to.div_ceil(MILLISECOND)));
-        in_ms.unwrap_or_else(|| (default_start_ms(session), now_ms(session)))
+        in_ms.unwrap_or_else(|| range_until_now(session))
     };
     let (from, to) = default_range();
     let range = TimeRange::new(from, to);
@@ -149,7 +138,7 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
     let save_png = move |_| {
         let tokens = sheets.with(|sheets| sheets.as_ref().map(|styles| styles.sheets().tokens.to_owned()));
         let (Some((svg, tokens)), name) = (svg().zip(tokens), file_stem(session) + ".png") else { return };
-        spawn_local(async move { save_svg_as_png(&EmbeddedFont::load(&tokens).await.add_to(&svg), name) });
+        spawn_for_app(async move { save_svg_as_png(&EmbeddedFont::load(&tokens).await.add_to(&svg), name) });
     };
     view! {
         <div class="share-options">

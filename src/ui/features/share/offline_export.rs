@@ -1,8 +1,9 @@
 //! Saves the whole app as one HTML file. The on-demand script `offline.js` assembles it.
 
+use crate::ui::browser::listeners::add_listener;
 use conclave_text::t;
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
+use web_sys::Event;
 
 /// A button that saves the app as a single file that works offline and opens at the URL fragment `fragment`.
 #[component]
@@ -13,14 +14,10 @@ pub fn OfflineExport(#[prop(into)] fragment: Signal<String>, hint: &'static str)
         let _ = root.set_attribute("data-offline", &fragment.get_untracked());
         label.set(t!("share-offline-preparing"));
         let Ok(script) = document().create_element("script") else { return };
-        let set_label = |text: &'static str| Closure::<dyn FnMut()>::new(move || label.set(text)).into_js_value();
-        let _ = root
-            .add_event_listener_with_callback("conclave-saved", set_label(t!("share-offline-saved")).unchecked_ref());
-        let _ = root.add_event_listener_with_callback(
-            "conclave-not-saved",
-            set_label(t!("share-offline-failed")).unchecked_ref(),
-        );
-        let _ = script.add_event_listener_with_callback("error", set_label(t!("share-offline-failed")).unchecked_ref());
+        let set_label = |text: &'static str| move |_: Event| label.set(text);
+        add_listener(&root, "conclave-saved", set_label(t!("share-offline-saved")));
+        add_listener(&root, "conclave-not-saved", set_label(t!("share-offline-failed")));
+        add_listener(&script, "error", set_label(t!("share-offline-failed")));
         let _ = script.set_attribute("type", "module");
         // A unique URL makes the module run again on each click.
         let _ = script.set_attribute("src", &format!("offline.js?{}", js_sys::Date::now()));

@@ -11,7 +11,7 @@ use progress::{ALL_TASKS_URL, is_solved, mark_solved, task_url};
 #[component]
 pub fn CourseTask() -> impl IntoView {
     let finder = Finder::from_context();
-    let id = Memo::new(move |_| finder.workspace().task.get());
+    let id = Memo::new(move |_| finder.workspace().task());
     Effect::new(move |_| {
         if let Some(task) = id.get().as_deref().and_then(Task::by_id) {
             untrack(|| finder.workspace().open_draft(&task.draft_key(), task.starter()));

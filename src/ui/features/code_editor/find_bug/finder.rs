@@ -75,13 +75,13 @@ impl Finder {
         };
         // A result doesn't apply to edited code, but a finding stays in view while the user fixes it.
         Effect::new(move |_| {
-            finder.workspace.text.with(|_| ());
+            finder.workspace.text().with(|_| ());
             if !matches!(*finder.phase.read_untracked(), Phase::Found(_) | Phase::Idle) {
                 finder.end(Phase::Idle);
             }
         });
         Effect::new(move |_| {
-            finder.workspace.task.with(|_| ());
+            finder.workspace.task();
             finder.last_counterexample.set_value(None);
             finder.end(Phase::Idle);
         });
@@ -152,7 +152,7 @@ impl Finder {
         self.preparation.start(async move {
             let code = self.workspace.run().await.and_then(|algorithm| algorithm.code());
             let Some(code) = code else { return self.end(Phase::Idle) };
-            self.workspace.session.pause();
+            self.workspace.session().pause();
             self.start_workers(code);
         });
     }
@@ -223,7 +223,7 @@ impl Finder {
             _ if progress.finished_jobs < progress.total_jobs => {}
             (None, Job::Check(task, _)) => {
                 self.end(Phase::Passed(*task));
-                self.workspace.session.playing().set(!prefers_reduced_motion());
+                self.workspace.session().playing().set(!prefers_reduced_motion());
             }
             (None, _) => self.end(Phase::NothingFound),
         }

@@ -85,10 +85,10 @@ pub fn FindingView(finder: Finder, finding: Finding) -> impl IntoView {
     let found_in = is_new_bug.then(|| t!("find-found-in", runs = format_number(progress.runs)));
     let setup = t!("find-setup", nodes = scenario.nodes, faults = scenario.script.len());
     let code = scenario.algorithm.code();
-    let is_outdated = Memo::new(move |_| workspace.text.with(|text| Some(text.as_str()) != code));
+    let is_outdated = Memo::new(move |_| workspace.text().with(|text| Some(text.as_str()) != code));
     let recording = Recording::new(scenario);
     let steps = list_steps(&recording, at);
-    let playback = Playback::new(workspace.session, recording, at);
+    let playback = Playback::new(workspace.session(), recording, at);
     Effect::new(move |_| {
         untrack(|| {
             if prefers_reduced_motion() {

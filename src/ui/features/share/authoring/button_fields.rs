@@ -66,7 +66,7 @@ struct ButtonForm {
 impl ButtonForm {
     fn new(draft: Draft) -> ButtonForm {
         let original = untrack(|| draft.with_scenario(|scenario| scenario.button().cloned()));
-        let targets = targets(draft.session);
+        let targets = targets(draft.session());
         let choice = original.as_ref().map_or(Choice::NoButton, |button| find_choice(&button.actions, &targets));
         let mut captions = original.as_ref().map(|button| button.captions.clone()).unwrap_or_default();
         if captions.is_empty() {

@@ -20,25 +20,25 @@ pub fn CaptionList(draft: Draft, preview: Preview, typed: RwSignal<String>) -> i
         if text.is_empty() {
             return error.set(t!("authoring-caption-empty").into());
         }
-        if draft.times.with_untracked(|times| times.iter().any(|&time| rounded(time) == Some(at))) {
+        if draft.times().with_untracked(|times| times.iter().any(|&time| rounded(time) == Some(at))) {
             return error.set(t!("authoring-caption-exists", time = format_time(at)));
         }
         if draft.edit(error, |scenario| scenario.add_caption_at(at, text)) {
             typed.set(String::new());
-            draft.session.announcer().announce(&t!("authoring-caption-added", time = format_time(at)));
+            draft.session().announcer().announce(&t!("authoring-caption-added", time = format_time(at)));
         }
     };
     let remove = move |index: usize| {
-        let times = draft.times.get_untracked();
+        let times = draft.times().get_untracked();
         if let Some(button) = add_button.get_untracked() {
             let _ = button.focus();
         }
         draft.edit(error, |scenario| remove_caption(scenario, index, &times));
-        draft.session.announcer().announce(t!("authoring-caption-deleted"));
+        draft.session().announcer().announce(t!("authoring-caption-deleted"));
     };
     // Editing a text leaves `times` unchanged, so the rows stay and keep the focus.
     let rows = move || {
-        let mut rows: Vec<_> = draft.times.get().into_iter().map(rounded).enumerate().collect();
+        let mut rows: Vec<_> = draft.times().get().into_iter().map(rounded).enumerate().collect();
         rows.sort_by_key(|&(_, at)| at.unwrap_or(Micros::MAX));
         let row = |(index, at)| view! { <CaptionRow draft preview index at on_delete=Callback::new(remove)/> };
         rows.into_iter().map(row).collect_view()
@@ -70,7 +70,9 @@ pub fn CaptionList(draft: Draft, preview: Preview, typed: RwSignal<String>) -> i
                 <button class="btn primary" node_ref=add_button on:click=move |_| add()>{t!("authoring-caption-add")}</button>
             </div>
             <p class="hint wrong" role="alert">{error}</p>
-            <p class="hint">{move || if draft.times.with(Vec::is_empty) { t!("authoring-captions-hint") } else { "" }}</p>
+            <p class="hint">
+                {move || if draft.times().with(Vec::is_empty) { t!("authoring-captions-hint") } else { "" }}
+            </p>
             <ol class="author-captions">{rows}</ol>
         </section>
     }

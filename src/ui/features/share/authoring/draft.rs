@@ -1,6 +1,7 @@
 //! The figure that is being written. It is stored in the run's scenario, so autosave, links and files all keep it.
 
 use crate::ui::browser::reactive::SetIfChanged;
+use crate::ui::browser::timers::Timer;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::{Figure, Scenario};
@@ -8,7 +9,6 @@ use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::check_figure;
 use conclave_formats::figure_draft::{actions_as_script, as_figure, caption_times};
 use conclave_text::{format_instant, printable, t};
-use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 
 /// The preview and the output follow an edit once the author has stopped typing for this long.
@@ -16,13 +16,11 @@ const SETTLE_MS: u32 = 350;
 
 #[derive(Clone, Copy)]
 pub struct Draft {
-    pub session: Session,
-    /// The finished figure, with the user's actions in its script.
-    pub figure: Memo<Recording>,
-    /// When each of the scenario's captions appears.
-    pub times: Memo<Vec<Option<Micros>>>,
+    session: Session,
+    figure: Memo<Recording>,
+    times: Memo<Vec<Option<Micros>>>,
     settled: Trigger,
-    timer: StoredValue<Option<Timeout>, LocalStorage>,
+    timer: Timer,
 }
 
 impl Draft {
@@ -41,7 +39,21 @@ impl Draft {
             session.setup().track();
             caption_times(&session.recording())
         });
-        Draft { session, figure, times, settled, timer: StoredValue::new_local(None) }
+        Draft { session, figure, times, settled, timer: Timer::default() }
+    }
+
+    pub fn session(self) -> Session {
+        self.session
+    }
+
+    /// The finished figure, with the user's actions in its script.
+    pub fn figure(self) -> Memo<Recording> {
+        self.figure
+    }
+
+    /// When each of the scenario's captions appears.
+    pub fn times(self) -> Memo<Vec<Option<Micros>>> {
+        self.times
     }
 
     /// Reads the scenario, and subscribes the caller to edits.
@@ -74,7 +86,7 @@ impl Draft {
 
     fn save(self, scenario: Scenario) {
         self.session.set_figure(scenario.captions, scenario.figure);
-        self.timer.set_value(Some(Timeout::new(SETTLE_MS, move || self.settled.notify())));
+        self.timer.start(SETTLE_MS, move || self.settled.notify());
     }
 }
 

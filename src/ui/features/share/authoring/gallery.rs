@@ -5,13 +5,13 @@ use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::fetch::fetch_text;
 use crate::ui::browser::loading::protocols::load_protocol;
 use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::scope::{LatestTask, spawn};
 use crate::ui::session::{Session, autosave};
 use conclave_engine::playback::{CaptionTrack, SeekTarget};
 use conclave_formats::document::{named_algorithm, validate_scenario};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 
 /// Written by scripts/build/gallery.mjs: the title, description and file text of each figure.
 const INDEX_URL: &str = "figures/index.json";
@@ -27,21 +27,25 @@ pub fn Gallery(session: Session, preview: Preview) -> impl IntoView {
         is_open.update(|is_open| *is_open = !*is_open);
         error.set(String::new());
         if is_open.get_untracked() && entries.with_untracked(Vec::is_empty) {
-            spawn_local(async move {
+            spawn(async move {
                 match fetch_text(INDEX_URL).await.ok().and_then(|text| serde_json::from_str(&text).ok()) {
-                    Some(loaded) => drop(entries.try_set(loaded)),
-                    None => drop((is_open.try_set(false), error.try_set(t!("authoring-gallery-failed").into()))),
+                    Some(loaded) => entries.set(loaded),
+                    None => {
+                        is_open.set(false);
+                        error.set(t!("authoring-gallery-failed").into());
+                    }
                 }
             });
         }
     };
+    let opening = LatestTask::default();
     let choose = move |text: String| {
-        spawn_local(async move {
+        opening.start(async move {
             let Some(algorithm) = named_algorithm(&text) else { return };
-            // The dialog may have closed during the download.
-            if load_protocol(algorithm).await.is_err() || is_open.try_set(false).is_some() {
+            if load_protocol(algorithm).await.is_err() {
                 return;
             }
+            is_open.set(false);
             if let Some(button) = toggle_button.get_untracked() {
                 let _ = button.focus();
             }

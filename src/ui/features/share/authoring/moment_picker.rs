@@ -12,9 +12,9 @@ use leptos::prelude::*;
 
 #[component]
 pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
-    let session = draft.session;
+    let session = draft.session();
     let story_end = Memo::new(move |_| {
-        draft.figure.with(|figure| match Story::plan(figure, None, None) {
+        draft.figure().with(|figure| match Story::plan(figure, None, None) {
             Ok(story) => story.span().to,
             Err(_) => last_action_time(figure) + SECOND,
         })

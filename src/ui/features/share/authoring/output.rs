@@ -21,7 +21,7 @@ enum Format {
 #[component]
 pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
     let format = RwSignal::new(Format::CodeBlock);
-    let text = Memo::new(move |_| draft.figure.with(figure_text));
+    let text = Memo::new(move |_| draft.figure().with(figure_text));
     let formats = [
         (Format::CodeBlock, t!("authoring-format-code-block")),
         (Format::Html, t!("authoring-format-html")),
@@ -48,8 +48,8 @@ pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
             Err(ErrorMessage(message)) => view! { <p class="hint wrong" role="alert">{message}</p> }.into_any(),
         },
         Format::Gif => {
-            let figure = draft.figure.get();
-            view! { <Lazy load=move || load_gif_panel(draft.session, base_url, figure.clone())/> }.into_any()
+            let figure = draft.figure().get();
+            view! { <Lazy load=move || load_gif_panel(draft.session(), base_url, figure.clone())/> }.into_any()
         }
     }
     };

@@ -6,6 +6,8 @@ use super::draft::Draft;
 use crate::ui::browser::dom;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
+use crate::ui::browser::listeners::add_listener;
+use crate::ui::browser::scope::Scope;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::embed::Block;
@@ -50,7 +52,7 @@ impl Preview {
         Preview {
             draft,
             container: NodeRef::new(),
-            text: Memo::new(move |_| draft.figure.with(figure_text)),
+            text: Memo::new(move |_| draft.figure().with(figure_text)),
             state: StoredValue::new(ElementState::default()),
             problem: RwSignal::new(String::new()),
         }
@@ -63,7 +65,7 @@ impl Preview {
 
     /// Moves the session and the preview to this time.
     pub fn go_to(self, at: Micros) {
-        self.draft.session.seek_bounded(SeekTarget::At(at));
+        self.draft.session().seek_bounded(SeekTarget::At(at));
         self.show_moment();
     }
 
@@ -111,7 +113,7 @@ impl Preview {
     }
 
     fn span(self, start: Option<Micros>) -> Range<Micros> {
-        let story = self.draft.figure.with_untracked(|figure| Story::plan(figure, start, None));
+        let story = self.draft.figure().with_untracked(|figure| Story::plan(figure, start, None));
         story.map_or(0..0, |story| story.span().from..story.span().to)
     }
 
@@ -133,11 +135,9 @@ impl Preview {
     fn receive(self, event: &Event) {
         let detail = Reflect::get(event, &"detail".into()).unwrap_or_default();
         let field = |name: &str| Reflect::get(&detail, &name.into()).unwrap_or_default();
-        let Some(was_playing) = self.state.try_with_value(|state| state.is_playing && !state.is_loading) else {
-            return;
-        };
+        let was_playing = self.state.with_value(|state| state.is_playing && !state.is_loading);
         if let Some(ms) = field("ms").as_f64().filter(|_| was_playing) {
-            self.draft.session.seek_bounded(SeekTarget::At(ms as Micros * MILLISECOND));
+            self.draft.session().seek_bounded(SeekTarget::At(ms as Micros * MILLISECOND));
         }
         match event.type_().as_str() {
             "ready" => {
@@ -163,10 +163,8 @@ impl Preview {
         let element = document().create_element("leader-election")?;
         element.set_attribute("autoplay", "false")?;
         element.set_attribute("theme", "page")?;
-        // A listener may call a method that dispatches another event, so this can't be a `FnMut`.
-        let listener = Closure::<dyn Fn(Event)>::new(move |event| self.receive(&event)).into_js_value();
         for event in ["ready", "error", "statechange", "time"] {
-            element.add_event_listener_with_callback(event, listener.unchecked_ref())?;
+            add_listener(&element, event, move |event: Event| self.receive(&event));
         }
         container.append_child(&element)?;
         if let (None, Some(head)) = (dom::query("script[src='embed.js']"), dom::query("head")) {
@@ -180,6 +178,7 @@ impl Preview {
 
 #[component]
 pub fn PreviewFrame(preview: Preview) -> impl IntoView {
+    let scope = Scope::current();
     Effect::new(move |_| {
         preview.text.track();
         let Some(container) = preview.container.get() else { return };
@@ -187,7 +186,7 @@ pub fn PreviewFrame(preview: Preview) -> impl IntoView {
             return preview.problem.set(t!("share-no-preview").into());
         }
         if preview.element().is_none() {
-            let _ = preview.mount(&container);
+            scope.run(|| preview.mount(&container));
         }
         untrack(|| preview.update());
     });

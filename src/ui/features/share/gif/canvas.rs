@@ -1,14 +1,13 @@
 //! Creates a GIF in the browser. A canvas converts the frames to pixels, which saves downloading an SVG renderer.
 
-use crate::ui::browser::downloads::svg_data_url;
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
+use crate::ui::features::image_export::png_export::load_image;
 use conclave_raster::{Clip, GifEncoder, PixelSize};
 use conclave_render::export::ExportContext;
-use js_sys::{Array, JSON, Promise, Uint8Array};
+use js_sys::{Array, JSON, Uint8Array};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
+use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, Url};
 
 /// A finished GIF. Its URL stops working when this value is dropped.
 pub struct GifFile {
@@ -31,8 +30,7 @@ impl Drop for GifFile {
     }
 }
 
-/// Draws and encodes `clip`, yielding to the browser for each frame. `report` receives the number of finished frames,
-/// and returns false to cancel the export, in which case the result is `None`.
+/// Draws and encodes `clip`, yielding to the browser for each frame. `report` receives the number of finished frames.
 ///
 /// # Errors
 /// Fails if the browser can't draw a frame or denies access to its pixels.
@@ -41,8 +39,8 @@ pub async fn create_gif(
     context: &ExportContext<'_>,
     font: &EmbeddedFont,
     width: u16,
-    report: impl Fn(usize) -> bool,
-) -> Result<Option<GifFile>, JsValue> {
+    report: impl Fn(usize),
+) -> Result<GifFile, JsValue> {
     let size = PixelSize::of_frames(context, width);
     let (width, height) = (f64::from(size.width), f64::from(size.height));
     let canvas = readable_canvas(size)?;
@@ -51,11 +49,9 @@ pub async fn create_gif(
         let image = load_image(&font.add_to(&frame.svg)).await?;
         canvas.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
         encoder.add_frame(&read_pixels(&canvas, size)?, frame.duration);
-        if !report(index + 1) {
-            return Ok(None);
-        }
+        report(index + 1);
     }
-    GifFile::new(&encoder.finish()).map(Some)
+    GifFile::new(&encoder.finish())
 }
 
 fn readable_canvas(size: PixelSize) -> Result<CanvasRenderingContext2d, JsValue> {
@@ -74,16 +70,4 @@ fn readable_canvas(size: PixelSize) -> Result<CanvasRenderingContext2d, JsValue>
 /// The pixels in the canvas's top left corner, four bytes each.
 fn read_pixels(canvas: &CanvasRenderingContext2d, size: PixelSize) -> Result<Vec<u8>, JsValue> {
     Ok(canvas.get_image_data(0.0, 0.0, size.width.into(), size.height.into())?.data().0)
-}
-
-async fn load_image(svg: &str) -> Result<HtmlImageElement, JsValue> {
-    let image = HtmlImageElement::new()?;
-    // `decode()` would stall while the tab is in the background.
-    let loaded = Promise::new(&mut |resolve, reject| {
-        let _ = image.add_event_listener_with_callback("load", &resolve);
-        let _ = image.add_event_listener_with_callback("error", &reject);
-    });
-    image.set_src(&svg_data_url(svg));
-    JsFuture::from(loaded).await?;
-    Ok(image)
 }

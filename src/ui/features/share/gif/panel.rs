@@ -3,6 +3,7 @@
 use super::canvas::{GifFile, create_gif};
 use crate::ui::browser::dom;
 use crate::ui::browser::downloads::{download_url, svg_data_url};
+use crate::ui::browser::scope::{LatestTask, spawn};
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use crate::ui::features::share::base_url::BaseUrl;
@@ -18,7 +19,6 @@ use conclave_render::export::{ExportContext, ImageSize};
 use conclave_text::{format_number, t};
 use leptos::html;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::sync::Arc;
 
 const WIDTHS: [u16; 4] = [480, DEFAULT_GIF_WIDTH, 1_200, 1_600];
@@ -36,10 +36,10 @@ enum Export {
 #[component]
 pub fn GifPanel(session: Session, base_url: BaseUrl, recording: Recording) -> impl IntoView {
     let assets = RwSignal::new(None::<Arc<(AppStyles, EmbeddedFont)>>);
-    spawn_local(async move {
+    spawn(async move {
         let styles = AppStyles::load().await;
         let font = EmbeddedFont::load(styles.sheets().tokens).await;
-        assets.try_set(Some(Arc::new((styles, font))));
+        assets.set(Some(Arc::new((styles, font))));
     });
     let run = StoredValue::new(recording.clone());
     let suggested = choose_span(&recording, None, None).ok();
@@ -58,21 +58,21 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, recording: Recording) -> im
     let clip = Memo::new_with_compare(move |_| Clip::plan(&recording, range.span()).map(Arc::new), |_, _| true);
     let first_frame = move |clip: &Clip| {
         let (styles, font) = &*assets.get()?;
-        let context = export_context(&styles, session, &run.read_value(), theme.get(), base_url.url.get());
+        let context = export_context(styles, session, &run.read_value(), theme.get(), base_url.url.get());
         let frame = clip.frames(&ExportContext { image_size: image_size.get(), ..context }).next()?;
         Some(svg_data_url(&font.add_to(&frame.svg)))
     };
 
     let export = RwSignal::new(Export::NotStarted);
-    // Counts exports. One that is running stops as soon as the count changes or the panel closes.
-    let export_id = StoredValue::new(0_u32);
+    // Closing the panel cancels the export, whose progress and Cancel button would be gone.
+    let encoding = LatestTask::default();
     let save_button: NodeRef<html::Button> = NodeRef::new();
     let end_export = move |outcome: Export| {
         // The Cancel button is about to disappear.
         if let Some(button) = dom::query("[data-act=CancelGif]:focus").and(save_button.get_untracked()) {
             let _ = button.focus();
         }
-        export_id.update_value(|id| *id += 1);
+        encoding.cancel();
         export.set(outcome);
     };
     Effect::new(move |_| {
@@ -94,21 +94,18 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, recording: Recording) -> im
         else {
             return;
         };
-        let id = export_id.get_value();
-        let is_current = move || export_id.try_get_value() == Some(id);
         let (theme, image_size, width) = (theme.get_untracked(), image_size.get_untracked(), width.get_untracked());
         export.set(Export::Running(0));
-        spawn_local(async move {
+        encoding.start(async move {
             let (styles, font) = &*assets;
-            let context = untrack(|| export_context(&styles, session, &run.read_value(), theme, base_url.url.get()));
-            let report = |done| is_current() && export.try_set(Export::Running(done)).is_none();
+            let context = export_context(styles, session, &run.read_value(), theme, base_url.url.get());
+            let report = |done| export.set(Export::Running(done));
             match create_gif(&clip, &ExportContext { image_size, ..context }, font, width, report).await {
-                Ok(Some(file)) => {
+                Ok(file) => {
                     download(&file.url);
                     end_export(Export::Saved(file));
                 }
-                Err(_) if is_current() => end_export(Export::Failed),
-                _ => {}
+                Err(_) => end_export(Export::Failed),
             }
         });
     };
