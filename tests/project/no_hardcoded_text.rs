@@ -100,7 +100,7 @@ fn is_english(before: &str, literal: &str) -> bool {
 #[test]
 fn components_contain_no_hardcoded_english() {
     let mut problems = Vec::new();
-    for path in rust_files("src/ui") {
+    for path in rust_files("src/ui").into_iter().chain(rust_files("crates/state/src")) {
         let name = path.to_string_lossy().replace('\\', "/");
         let text = fs::read_to_string(&path).expect("readable source");
         let english = string_literals(&text).into_iter().filter(|(_, before, literal)| is_english(before, literal));

@@ -6,6 +6,7 @@ pub mod export_range;
 pub mod grading;
 pub mod job_queue;
 pub mod lab;
+pub mod open_run;
 pub mod scenario_texts;
 pub mod search;
 pub mod selection;

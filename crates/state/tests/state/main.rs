@@ -6,6 +6,6 @@ mod export_range;
 mod grading;
 mod job_queue;
 mod lab;
+mod open_run;
 mod scenario_texts;
 mod search;
-mod selection;
