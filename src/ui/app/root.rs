@@ -3,11 +3,13 @@
 use super::router;
 use crate::ui::browser::loading::catalogs;
 use crate::ui::browser::scope::spawn;
+use crate::ui::session::undo::provide_edit_history;
 use leptos::html;
 use leptos::prelude::*;
 
 #[component]
 pub fn App() -> impl IntoView {
+    provide_edit_history();
     let container = NodeRef::<html::Div>::new();
     spawn(async move {
         if catalogs::load_startup().await.is_err() {

@@ -7,14 +7,14 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 /// Whether the headline warns of split brain, corruption or a violation.
-pub fn is_alarming(headline: RwSignal<Headline>) -> bool {
+pub fn is_alarming(headline: ReadSignal<Headline>) -> bool {
     headline.with(|headline| headline.severity > Severity::Normal)
 }
 
 /// The page's main heading and its explanation, with `why_button` after it.
 #[component]
 pub fn HeadlineView(
-    headline: RwSignal<Headline>,
+    headline: ReadSignal<Headline>,
     why_button: AnyView,
     /// Whether the glossary terms in the text offer their definitions.
     defines_terms: impl Fn() -> bool + Copy + Send + 'static,

@@ -57,7 +57,9 @@ chunk! { cluster:
     fn load_cluster_setup(session: Session) -> ViewFn { ViewFn::from(move || view! { <ClusterDialog session/> }) }
 }
 chunk! { proposal:
-    fn load_proposal(session: Session) -> ViewFn { ViewFn::from(move || view! { <ProposalDialog session/> }) }
+    fn load_proposal(session: Session, open: RwSignal<bool>) -> ViewFn {
+        ViewFn::from(move || view! { <ProposalDialog session open/> })
+    }
 }
 chunk! { proposal:
     fn load_duel(session: Session, open: RwSignal<bool>) -> ViewFn { ViewFn::from(move || view! { <DuelDialog session open/> }) }
@@ -124,12 +126,12 @@ pub fn LazyShortcuts() -> impl IntoView {
 /// The context menu of a node or link, and the dialog that its Propose item opens.
 #[component]
 pub fn LazyContextMenu(session: Session) -> impl IntoView {
-    let menu = Overlays::from_context().context_menu;
+    let Overlays { context_menu: menu, proposal, .. } = Overlays::from_context();
     let when = Signal::derive(move || menu.with(Option::is_some));
     let on_error = Callback::new(move |()| menu.set(None));
     view! {
         <Lazy when on_error load=move || load_context_menu(session)/>
-        <LazyOverlay open=session.is_proposing() load=move || load_proposal(session)/>
+        <LazyOverlay open=proposal load=move || load_proposal(session, proposal)/>
     }
 }
 

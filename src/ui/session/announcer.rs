@@ -1,9 +1,7 @@
 //! Screen reader announcements through ARIA live regions. Updates are queued, and alerts interrupt.
 
 use crate::ui::browser::timers::Timer;
-use conclave_engine::playback::{Milestone, MilestoneKind};
-use conclave_engine::sim::Simulation;
-use conclave_text::{Words, merge_announcements, t, to_speech, with_names};
+use conclave_text::{merge_announcements, to_speech};
 use leptos::prelude::*;
 
 /// Minimum time that a screen reader is given per announcement. `MS_PER_CHAR` estimates the speaking time from the
@@ -52,24 +50,6 @@ impl Announcer {
     /// Announces `sentence` to screen readers immediately.
     pub fn alert(&self, sentence: &str) {
         self.assertive.set(to_speech(sentence));
-    }
-
-    /// Announces each election and new leader in `milestones` to screen readers.
-    pub fn announce_milestones(&self, words: &Words, sim: &dyn Simulation, milestones: &[Milestone]) {
-        for milestone in milestones {
-            // A candidate does not hold a lease or token yet.
-            let shows_term = milestone.kind == MilestoneKind::Leader || words.find("term.held").is_none();
-            let in_term = words.in_term(milestone.term.filter(|_| shows_term));
-            let sentence = match milestone.kind {
-                MilestoneKind::Leader => t!("announce-leader", node = milestone.process, in_term),
-                MilestoneKind::Election if !sim.elects_leader() => {
-                    t!("announce-ballot", node = milestone.process, in_term)
-                }
-                MilestoneKind::Election => t!("announce-election", node = milestone.process, in_term),
-                _ => continue,
-            };
-            self.announce(&with_names(sim, sentence));
-        }
     }
 
     fn flush(self) {

@@ -8,10 +8,10 @@ pub mod file_saving;
 pub mod frame_clock;
 pub mod frame_loop;
 pub mod open_run;
-pub mod selection;
 pub mod setup_changes;
 pub mod suggestion;
-mod timed_pause;
+pub mod undo;
 pub mod url_options;
 
+pub use conclave_state::selection;
 pub use open_run::Session;

@@ -5,6 +5,7 @@ use crate::ui::browser::reactive::render_effect;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::Micros;
 use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec, ViewOptions};
+use conclave_state::open_run::OpenRun;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -18,7 +19,7 @@ pub fn apply_route(session: Session, route: &AppRoute) -> Vec<String> {
         // The Compare page positions both of its sides.
         return errors;
     };
-    session.is_own_run().set_value(false);
+    session.change(OpenRun::treat_as_shared);
     match (run, view.start) {
         (RunSpec::Shared(link), at) => match session.open_link(link, at) {
             Ok(warnings) => errors.extend(warnings),

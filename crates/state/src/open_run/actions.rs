@@ -2,7 +2,7 @@
 
 use super::OpenRun;
 use conclave_engine::sim::{Changes, Fault, ProcessId, Target};
-use conclave_formats::{ClusterGrowth, Setup, grow_cluster};
+use conclave_formats::{ClusterGrowth, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_text::messages::run_status::run_name;
 use conclave_text::{describe_fault, t, with_names};
@@ -47,22 +47,21 @@ impl OpenRun {
         }
     }
 
-    /// Adds a node with a membership change, or starts a larger run if the algorithm has none. A notice says which.
-    pub fn add_node(&mut self) {
-        match grow_cluster(&self.player) {
-            Ok(ClusterGrowth::Join(action)) => self.apply_action(action),
-            Ok(ClusterGrowth::Extend(player)) => {
+    /// Adds a node as planned by `grow_cluster`, and tells the user how.
+    pub fn add_node(&mut self, growth: ClusterGrowth) {
+        match growth {
+            ClusterGrowth::Join(action) => self.apply_action(action),
+            ClusterGrowth::Extend(player) => {
                 let setup = Setup { scenario: player.recording().scenario.clone(), builtin: None };
                 let node = ProcessId::Node(setup.scenario.nodes);
                 self.replace_run(*player, setup);
                 self.show_notice(t!("add-node-joining", node));
             }
-            Ok(ClusterGrowth::Restart(setup)) => {
+            ClusterGrowth::Restart(setup) => {
                 let count = setup.scenario.nodes;
                 self.start_run(*setup);
                 self.show_notice(t!("add-node-restarted", count));
             }
-            Err(error) => self.show_notice(error.to_string()),
         }
     }
 

@@ -53,11 +53,7 @@ impl OpenRun {
         self.stop_at_event();
     }
 
-    /// Which milestones `seek_milestone` stops at. `None` means all of them.
-    pub fn milestone_filter(&self) -> Option<MilestoneFilter> {
-        self.milestone_filter
-    }
-
+    /// Chooses which milestones `seek_milestone` stops at. `None` means all of them.
     pub fn set_milestone_filter(&mut self, filter: Option<MilestoneFilter>) {
         self.milestone_filter = filter;
     }

@@ -4,6 +4,7 @@ use super::OpenRun;
 use super::saving::Snapshot;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::sim::Changes;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use std::cell::RefCell;
@@ -32,6 +33,7 @@ impl OpenRun {
     /// Continues `history` in place of this run's own.
     pub fn use_edit_history(&mut self, history: EditHistory) {
         self.edits = history;
+        self.refresh(Changes::default());
     }
 
     /// Replaces the run with an edited one, paused at the same position. Returns whether it got there.

@@ -255,9 +255,9 @@ pub fn start_run(session: Session, setup: Setup) {
                 timeout * u64::from(denominator) / u64::from(numerator) >= MIN_TIMEOUT_WALL_TIME
             };
             let fastest = SPEEDS.iter().rposition(is_watchable).unwrap_or(0);
-            session.speed().update(|speed| *speed = fastest.min(*speed));
+            session.limit_speed(fastest);
         }
     }
     let has_failed = session.with_sim(|sim| conclave_custom::first_failure(sim).is_some());
-    session.playing().set(!has_failed && !prefers_reduced_motion());
+    session.set_playing(!has_failed && !prefers_reduced_motion());
 }

@@ -71,7 +71,7 @@ fn node_button_state(session: Session, action: ButtonAction) -> ButtonState {
 
 /// Describes what Undo would take back. `None` if there is nothing to undo.
 pub fn describe_undo(session: Session) -> Option<String> {
-    if session.undo_hooks().get()[0].is_some() {
+    if session.can_undo_edit().get() {
         return Some(t!("faults-undo-text-edit").into());
     }
     let fault = session.undoable_action().get()?;

@@ -138,7 +138,7 @@ fn cluster_items(session: Session, target: Option<ProcessId>) -> Vec<AnyView> {
 
 fn run_items(session: Session) -> Vec<AnyView> {
     let overlays = Overlays::from_context();
-    let can_redo = session.can_redo().get() || session.undo_hooks().get()[1].is_some();
+    let can_redo = session.can_redo().get();
     let mut items = vec![match describe_undo(session) {
         Some(label) => item(label, None, move || session.undo()),
         None => disabled_item(t!("faults-nothing-to-undo")),

@@ -1,5 +1,6 @@
 //! Maps each action button to its fault and label, based on the target node's state.
 
+use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::suggestion::next_suggestion;
@@ -130,7 +131,7 @@ impl ButtonAction {
             return session.show_notice(t!("notice-no-effect", reason));
         }
         if self == ButtonAction::Write && !session.with_sim(|sim| sim.elects_leader()) {
-            return session.is_proposing().set(true);
+            return Overlays::from_context().proposal.set(true);
         }
         if target.is_none() && self != ButtonAction::Heal {
             return session.show_notice(t!("faults-select-node-first").into());

@@ -29,7 +29,7 @@ impl Draft {
 }
 
 #[component]
-pub fn ProposalDialog(session: Session) -> impl IntoView {
+pub fn ProposalDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
     let form = move || {
         let node = ButtonAction::Write.target(session).unwrap_or(ProcessId::Node(1));
         let is_first = session.with_sim(|sim| sim.kernel().clients.count() == 0);
@@ -40,7 +40,7 @@ pub fn ProposalDialog(session: Session) -> impl IntoView {
         let submit = move |event: SubmitEvent| {
             event.prevent_default();
             if let Some((node, value)) = draft.proposal() {
-                session.is_proposing().set(false);
+                open.set(false);
                 session.apply_action(Fault::Write(value, Target::Process(node)));
             }
         };
@@ -53,7 +53,7 @@ pub fn ProposalDialog(session: Session) -> impl IntoView {
             </form>
         }
     };
-    view! { <Dialog open=session.is_proposing() title=t!("propose-title") class="narrow">{untrack(form)}</Dialog> }
+    view! { <Dialog open title=t!("propose-title") class="narrow">{untrack(form)}</Dialog> }
 }
 
 #[component]
@@ -70,7 +70,7 @@ pub fn DuelDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
             let simultaneous = is_simultaneous.get_untracked();
             open.set(false);
             start_run(session, move |setup| {
-                session.playing().set(!prefers_reduced_motion());
+                session.set_playing(!prefers_reduced_motion());
                 setup.with_duel(proposals.into(), simultaneous)
             });
         };

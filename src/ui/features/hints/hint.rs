@@ -17,8 +17,8 @@ use leptos::prelude::*;
 #[component]
 pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
     let is_dismissed = RwSignal::new(false);
-    Effect::new(move |_| set_guiding(!is_dismissed.get()));
-    on_cleanup(|| set_guiding(false));
+    Effect::new(move |_| set_guiding(session, !is_dismissed.get()));
+    on_cleanup(move || set_guiding(session, false));
     let is_untouched = move || session.undoable_action().with(Option::is_none);
     let is_introduction = Memo::new(move |_| introduces && session.generation().get() == 0 && is_untouched());
     let description = move || session.setup().with(|setup| setup.scenario.description.clone());

@@ -37,7 +37,7 @@ pub fn NextStep(
         Some(suggestion) => {
             follow(session, suggestion);
             if !prefers_reduced_motion() {
-                session.playing().set(true);
+                session.set_playing(true);
             }
         }
     };

@@ -2,18 +2,17 @@
 
 use super::code_area::{CodeArea, Diagnostic, select_line};
 use super::editor_texts::EditorTexts;
-use super::editor_undo;
 use super::import::{ImportSource, import, pending_code};
 use crate::ui::browser::loading::protocols;
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::timers::{Timer, on_next_frame};
 use crate::ui::features::code_editor::{self, Arrival};
 use crate::ui::features::overlays::Overlays;
-use crate::ui::session::{Session, autosave};
+use crate::ui::session::Session;
 use crate::ui::widgets::alert_bar::Alerts;
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::dialog::Dialog;
-use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_text::messages::{describe_scenario_error, scenario_editor};
@@ -41,7 +40,7 @@ pub fn show_failed_import(overlays: Overlays) {
 #[component]
 pub fn EditorDialog(session: Session) -> impl IntoView {
     let texts = EditorTexts::load(session);
-    editor_undo::install(session);
+    session.resume_edit_history();
     view! {
         <Dialog open=Overlays::from_context().editor title=t!("menu-edit-as-text") class="as-text">
             <Editor session texts/>
@@ -110,7 +109,7 @@ fn Editor(session: Session, texts: EditorTexts) -> impl IntoView {
                 }
                 return;
             };
-            match editor_undo::record_edit(session, || apply_run(session, &run)) {
+            match apply_run(session, &run) {
                 Ok(message) => {
                     texts.record_applied(run, typed);
                     if is_side_by_side() {
@@ -127,11 +126,7 @@ fn Editor(session: Session, texts: EditorTexts) -> impl IntoView {
     // The editor shares one undo history with the rest of the app.
     let undo_or_redo = move |is_redo: bool| {
         let before = session.recording();
-        if is_redo {
-            session.redo()
-        } else {
-            session.undo()
-        }
+        session.undo_or_redo_now(is_redo);
         let run = session.recording();
         if run != before {
             status.set(if is_redo { t!("editor-redone") } else { t!("editor-undone") }.into());
@@ -139,9 +134,9 @@ fn Editor(session: Session, texts: EditorTexts) -> impl IntoView {
         }
     };
     let aria_disabled = move |is_redo: bool| {
-        let is_exhausted =
-            if is_redo { !session.can_redo().get() } else { session.undoable_action().with(Option::is_none) };
-        (is_exhausted && session.undo_hooks().get()[usize::from(is_redo)].is_none()).to_string()
+        let can_undo = || session.can_undo_edit().get() || session.undoable_action().with(Option::is_some);
+        let is_enabled = if is_redo { session.can_redo().get() } else { can_undo() };
+        (!is_enabled).to_string()
     };
     let on_keydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
@@ -202,18 +197,7 @@ fn parse_with_diagnostics(text: &str) -> (Option<Recording>, Vec<Diagnostic>) {
 
 /// Replaces the current run and keeps the playback position. Returns a status message.
 fn apply_run(session: Session, run: &Recording) -> Result<String, ScenarioError> {
-    let (before, moment) = (session.recording(), session.moment());
-    let mut renamed = run.clone();
-    renamed.scenario.title.clone_from(&before.scenario.title);
-    renamed.scenario.description.clone_from(&before.scenario.description);
-    // A step count identifies the same moment only in the same run. Otherwise, seek by time.
-    let at = if renamed == before { SeekTarget::Moment(moment) } else { SeekTarget::At(moment.at) };
-    let speed = session.fixed_speed();
-    let arrived = autosave::with_history_entry(session, || session.open_recording(run.clone(), at))?;
-    if let Some(speed) = speed {
-        session.set_speed(speed);
-    }
-    Ok(if arrived {
+    Ok(if session.apply_edit(run)? {
         scenario_editor::changes_applied(session.now().get_untracked())
     } else {
         t!("url-seek-too-far").into()

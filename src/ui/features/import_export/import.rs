@@ -168,7 +168,7 @@ fn import_text(session: Session, text: &str) -> Vec<String> {
     let at = if has_actions { SeekTarget::End } else { SeekTarget::START };
     match session.open_recording(recording, at) {
         Ok(true) => {
-            session.playing().set(!has_actions && !prefers_reduced_motion());
+            session.set_playing(!has_actions && !prefers_reduced_motion());
             // The run opens despite any warnings.
             warnings.into_iter().map(|warning| warning.message).collect()
         }

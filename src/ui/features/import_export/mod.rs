@@ -5,7 +5,6 @@ mod dialog;
 mod drag_and_drop;
 mod editor;
 mod editor_texts;
-mod editor_undo;
 mod export;
 pub mod import;
 mod run_list;

@@ -1,7 +1,7 @@
 //! Lists the session's runs: the current one and the branches that were left behind by acting in the past.
 
 use crate::ui::session::Session;
-use crate::ui::session::open_run::RunSummary;
+use conclave_state::open_run::RunSummary;
 use conclave_text::messages::import_export;
 use conclave_text::t;
 use leptos::prelude::*;

@@ -27,6 +27,8 @@ pub struct Overlays {
     pub cluster: RwSignal<bool>,
     /// Whether the dialog that stages a Paxos duel is open.
     pub duel: RwSignal<bool>,
+    /// Whether the user is being asked for a value to propose, in single-decree Paxos.
+    pub proposal: RwSignal<bool>,
     pub share: RwSignal<bool>,
     /// Whether the import and export dialog is open.
     pub files: RwSignal<bool>,
@@ -60,6 +62,7 @@ impl Overlays {
             rules: closed(),
             cluster: closed(),
             duel: closed(),
+            proposal: closed(),
             share: closed(),
             files: closed(),
             editor: closed(),

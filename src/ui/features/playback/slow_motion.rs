@@ -16,10 +16,9 @@ pub fn SlowMotionIndicator(
     #[prop(optional)]
     holds: bool,
 ) -> impl IntoView {
-    let is_slowed = RwSignal::new(false);
     render_effect(move || {
-        session.pace_elections(is_slowed, session.generation().get() == 0 && introduces, holds);
+        session.pace_elections(session.generation().get() == 0 && introduces, holds);
     });
-    let is_shown = move || is_slowed.get() && session.playing().get() && !session.is_speed_fixed().get();
+    let is_shown = move || session.is_slowed().get() && session.playing().get() && !session.is_speed_fixed().get();
     view! { <p class="slow-motion" class:on=is_shown><Icon glyph=Glyph::Slow/>{t!("playback-slowed")}</p> }
 }

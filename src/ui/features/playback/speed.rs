@@ -18,7 +18,7 @@ pub fn SpeedSelect(session: Session) -> impl IntoView {
     };
     let on_change = move |event| match event_target_value(&event).parse() {
         Ok(index) => session.set_speed(index),
-        Err(_) => session.use_default_speed(&session.setup().get_untracked()),
+        Err(_) => session.use_default_speed(),
     };
     // Only the Play page has both this control and slow motion.
     let has_auto = history::current_page() == PageKind::Play;

@@ -47,7 +47,7 @@ pub fn SessionStage(
         <div class="stage-room" id=id>
             <Stage ctx/>
             <StageLegend signals/>
-            <Toast notice=session.notice() on_expire=move || session.notice().set(None)/>
+            <Toast notice=session.notice() on_expire=move || session.dismiss_notice()/>
             {children.map(|children| children())}
         </div>
     }

@@ -153,7 +153,7 @@ fn Diagram(session: Session, viewport: Viewport, contents: Contents) -> impl Int
         tooltip.set(None);
         let was_playing = session.playing().get_untracked();
         let target = hit_at(x, y);
-        session.playing().set(false);
+        session.set_playing(false);
         let pointer_count = viewport.try_update_value(|viewport| {
             viewport.pointers.push(ActivePointer { id: event.pointer_id(), x });
             viewport.press =
@@ -205,7 +205,7 @@ fn Diagram(session: Session, viewport: Viewport, contents: Contents) -> impl Int
                 }
             }
             // Releasing at the live edge resumes playback if it was running before.
-            None => session.playing().set(press.was_playing && session.is_live()),
+            None => session.set_playing(press.was_playing && session.is_live()),
         }
         invalidate();
     };

@@ -23,7 +23,7 @@ fn filter_label(filter: MilestoneFilter) -> &'static str {
 fn MilestoneFilterSelect(session: Session) -> impl IntoView {
     let on_change = move |event| {
         let index = event_target_value(&event).parse::<usize>().unwrap_or(0);
-        session.milestone_filter().set(index.checked_sub(1).and_then(|index| MilestoneFilter::ALL.get(index)).copied());
+        session.set_milestone_filter(index.checked_sub(1).and_then(|index| MilestoneFilter::ALL.get(index)).copied());
     };
     let option = move |(index, &filter): (usize, &MilestoneFilter)| {
         let label = match filter {

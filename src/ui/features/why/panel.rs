@@ -110,7 +110,7 @@ fn follow_ups(session: Session, question: &str) -> impl IntoView {
             overlays.question.set(None);
             let recording = session.recording().with_all_rules();
             let opened = autosave::with_history_entry(session, || session.open_recording(recording, SeekTarget::START));
-            session.playing().set(opened.is_ok());
+            session.set_playing(opened.is_ok());
         };
         view! { <p class="why-foot"><button class="btn" data-act="WithEveryRule" on:click=play>{t!("panel-why-replay-all-rules")}</button></p> }
     };

@@ -29,7 +29,7 @@ pub fn Conclusion(pair: SessionPair) -> impl IntoView {
         pair.set_fencing([!is_fenced.get_untracked(); 2]);
         left.seek(first_fault.saturating_sub(LEAD_IN));
         restarted.set_value(Some(left.generation().get_untracked()));
-        left.playing().set(!prefers_reduced_motion());
+        left.set_playing(!prefers_reduced_motion());
     };
     // The faults of a shared link can't be played with other settings.
     let can_switch = move || !text.with(String::is_empty) && pair.comparison().schedule.is_some();

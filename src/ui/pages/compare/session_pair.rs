@@ -3,7 +3,6 @@
 use super::rule_effect::play_past_earlier_violations;
 use crate::ui::browser::history;
 use crate::ui::browser::media::prefers_reduced_motion;
-use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::session::{Session, url_options};
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::FaultSchedule;
@@ -81,7 +80,12 @@ impl SessionPair {
         left.subscribe(move |sim, _| right.sync_to(sim.now()));
         right.subscribe(move |sim, _| left.sync_to(sim.now()));
         // A session throttles its updates only while playing, so mirror the playing state.
-        Effect::new(move |_| right.playing().set_if_changed(left.playing().get()));
+        Effect::new(move |_| {
+            let is_playing = left.playing().get();
+            if right.playing().get_untracked() != is_playing {
+                right.set_playing(is_playing);
+            }
+        });
         Effect::new(move |_| right.set_speed(left.speed().get()));
         (pair, notices)
     }

@@ -67,7 +67,7 @@ fn Figure(embed: Embed, range: FigureRange) -> impl IntoView {
                 </p>
                 {has_button.then(|| view! { <FigureButton playback/> })}
             </div>
-            <Toast notice=session.notice() on_expire=move || session.notice().set(None)/>
+            <Toast notice=session.notice() on_expire=move || session.dismiss_notice()/>
             <p class="sr" role="alert">{move || session.notice().get()}</p>
         </div>
     }

@@ -79,7 +79,7 @@ impl FigurePlayback {
         let is_poster = !self.autoplays && self.range.start.is_none();
         let poster = self.recording.with_value(|recording| is_poster.then(|| key_moment(recording).ok()).flatten());
         self.rewind();
-        self.session.playing().set(self.autoplays);
+        self.session.set_playing(self.autoplays);
         if let Some(at) = poster.map(|at| self.range.end.map_or(at, |end| at.min(end))) {
             self.session.restart_recording(self.recording.get_value(), at);
             self.rest.set(Some((Rest::Poster, at)));
@@ -120,7 +120,7 @@ impl FigurePlayback {
         if loops {
             return self.rewind();
         }
-        session.playing().set(false);
+        session.set_playing(false);
         if is_fixed {
             session.seek(end);
         }
@@ -143,7 +143,7 @@ impl FigurePlayback {
             ButtonState::Action(_) => self.perform_action(),
             ButtonState::Busy(_) => {}
             ButtonState::Replay if self.button.with_value(Option::is_some) => self.begin(),
-            ButtonState::Play | ButtonState::Replay => self.session.playing().set(true),
+            ButtonState::Play | ButtonState::Replay => self.session.set_playing(true),
             ButtonState::Pause => self.session.pause(),
         }
     }
@@ -155,13 +155,13 @@ impl FigurePlayback {
         actions.into_iter().for_each(|fault| session.apply_action(fault));
         // An action may have no effect yet, for example before there is a leader. The session's notice says why.
         if session.with_recording(|recording, _| recording.actions != before) {
-            session.notice().set(None);
+            session.dismiss_notice();
             // The reader chose the moment, so the author's end time no longer applies.
             let span = self.pacing.plan(Some(session.now().get_untracked()), None);
             self.end.set_value(span.map(|(_, to)| to));
             self.is_pressed.set(true);
             self.rest.set(None);
         }
-        session.playing().set(true);
+        session.set_playing(true);
     }
 }

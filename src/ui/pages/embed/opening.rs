@@ -178,7 +178,7 @@ async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), Err
     if is_figure {
         embed.show_figure(figure::load_view(embed, FigureRange { start, end }).await?);
     } else {
-        session.playing().set(plays);
+        session.set_playing(plays);
         // Show only the first warning. Space is tight, and a reader can't fix it anyway.
         if let Some(warning) = warnings.first() {
             session.show_notice(warning.clone());

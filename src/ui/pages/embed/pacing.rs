@@ -6,6 +6,7 @@ use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::playback::{CaptionTrack, UserAction, to_sim_time};
 use conclave_engine::sim::Micros;
 use conclave_render::story::{Pace, Story};
+use conclave_state::open_run::Frame;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -23,7 +24,7 @@ impl Pacing {
     /// Takes over the session's pace.
     pub fn start(session: Session, pace: RwSignal<Pace>) -> Pacing {
         let (story, is_over) = (StoredValue::new_local(None::<Story>), RwSignal::new(false));
-        session.set_pacer(Box::new(move |player, wall_time, speed| {
+        session.set_pacer(Box::new(move |player, Frame { wall_time, speed, .. }| {
             let now = player.now();
             let planned = story.try_update_value(|story| {
                 let story = story.as_mut()?;
@@ -32,7 +33,7 @@ impl Pacing {
                 is_over.set_if_changed(story.is_over());
                 Some(to.saturating_sub(now))
             });
-            player.advance(planned.flatten().unwrap_or_else(|| to_sim_time(wall_time, speed)))
+            player.advance(planned.flatten().unwrap_or_else(|| to_sim_time(wall_time, speed))).into()
         }));
         Pacing { session, story, pace, is_over }
     }

@@ -34,7 +34,7 @@ fn build_page(route: AppRoute) -> AnyView {
     let has = |key: &str, value: &str| url.parameter(key).is_some_and(|parameter| parameter.trimmed_value() == value);
     // A session that starts paused would simulate its run up to the preview.
     let session = Session::new(run.setup(), true);
-    session.playing().set(false);
+    session.set_playing(false);
     let embed = Embed::new(session, &route, has("host", "element"));
     // An embed ignores the user's saved theme.
     let preferences = Preferences::load(route.view.theme.or(Some(Theme::Auto)), route.view.presentation, false);

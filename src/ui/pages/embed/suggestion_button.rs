@@ -21,7 +21,7 @@ fn suggested(session: Session) -> Option<Suggestion> {
 /// A button that applies the suggested fault and resumes playback to show its effect.
 #[component]
 pub fn SuggestionButton(session: Session) -> impl IntoView {
-    set_guiding(true);
+    set_guiding(session, true);
     let label = move || {
         let Some(suggestion) = suggested(session) else { return String::new() };
         let words = session.words();
@@ -35,7 +35,7 @@ pub fn SuggestionButton(session: Session) -> impl IntoView {
             Some((action, target)) => action.perform(session, target),
             None => force_split_vote(session),
         }
-        session.playing().set(true);
+        session.set_playing(true);
     };
     let is_hidden = move || suggested(session).is_none();
     view! { <button class="btn primary embed-try" data-act="Try" hidden=is_hidden on:click=on_click>{label}</button> }

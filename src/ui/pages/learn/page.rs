@@ -56,7 +56,7 @@ fn LearnApp() -> impl IntoView {
     let setup = Setup { scenario: conclave_engine::scenarios::Scenario::new(algorithm), builtin: None };
     // Start paused at time zero, so that nothing is announced. Each lesson loads its own run.
     let session = Session::new(setup, true);
-    session.playing().set(false);
+    session.set_playing(false);
     let preferences = Preferences::load(theme, presentation, true);
     let overlays = Overlays::provide();
     // The other tabs could give away the answer to a question, so only the pseudocode reopens by itself.

@@ -59,6 +59,7 @@ pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoVie
         }
     });
     let has_diagnosis = incident.run.diagnosis.is_some();
+    let headline = headline.read_only();
     let aria_label = move || headline.with(|headline| headline.title.clone());
     view! {
         <section class="simulation" aria-label=t!("logs-stage") class:secondary=has_diagnosis class:alarmed=move || is_alarming(headline)>

@@ -28,7 +28,7 @@ fn build_page(route: AppRoute, reopen: Callback<()>) -> AnyView {
     if !is_restored {
         alerts.page.set(url_options::apply_route(session, &route));
         if view.autoplay && autoplay {
-            session.playing().set(true);
+            session.set_playing(true);
         }
     }
     match run.clone() {

@@ -169,7 +169,7 @@ chunk! { controls:
             // The URL changed while this chunk was loading.
             reopen.run(());
         }
-        autosave::set_appearance_query(appearance_query);
+        autosave::set_appearance_query(session, appearance_query);
         // The untouched default run needs no autosave, so load it at the first sign of interaction.
         let needs_autosave = RwSignal::new(!is_default_route || early_actions::save_on_unload(session));
         for event in ["pointerover", "keydown", "click"] {

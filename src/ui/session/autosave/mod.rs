@@ -7,7 +7,6 @@ pub mod early_actions;
 pub mod last_run;
 
 use super::Session;
-use super::open_run::{SavedRun, SavedSession};
 use super::selection::Selection;
 use crate::ui::browser::dom::set_root_attribute;
 use crate::ui::browser::history;
@@ -24,7 +23,6 @@ use conclave_formats::url::playback_parameters::format_url_time;
 use conclave_formats::url::{PageKind, fits_short_url, short_url};
 use conclave_text::messages::import_export;
 use leptos::prelude::*;
-use std::cell::RefCell;
 
 const URL_UPDATE_INTERVAL_MS: u32 = 1_000;
 
@@ -46,11 +44,6 @@ struct SaveKey {
     selected: Option<Selection>,
 }
 
-thread_local! {
-    /// The appearance parameters, such as `&theme=dark`, that are appended to every saved URL fragment.
-    static APPEARANCE_QUERY: RefCell<String> = const { RefCell::new(String::new()) };
-}
-
 /// Calls `change`. If it replaces the run, adds a history entry so that Back returns to the previous run.
 pub fn with_history_entry<R>(session: Session, change: impl FnOnce() -> R) -> R {
     // Only the Play page keeps its run in the URL.
@@ -63,7 +56,7 @@ pub fn with_history_entry<R>(session: Session, change: impl FnOnce() -> R) -> R 
     if session.generation().get_untracked() != generation {
         let short_form = session.setup().with_untracked(|setup| fits_short_url(setup).then(|| short_url(setup)));
         let fragment = short_form.filter(|_| session.action_count() == 0).unwrap_or_else(|| url_fragment(session));
-        let next = fragment + &APPEARANCE_QUERY.with_borrow(String::clone);
+        let next = with_kept_query(session, &fragment);
         // Restarting the same run doesn't need a new entry.
         if window().location().hash().is_ok_and(|current| current != next) {
             history::push(&next);
@@ -76,23 +69,27 @@ fn write_url(session: Session, fragment: &str) {
     if history::is_navigation_pending() {
         return;
     }
-    let fragment = fragment.to_owned() + &APPEARANCE_QUERY.with_borrow(String::clone);
-    let state = serialize(session, &fragment);
+    let fragment = with_kept_query(session, fragment);
+    let state = session.with_run(|run| run.serialize(&fragment));
     history::replace_with_state(&fragment, &state);
 }
 
+fn with_kept_query(session: Session, fragment: &str) -> String {
+    fragment.to_owned() + &session.state().kept_query.borrow()
+}
+
 /// Sets the appearance parameters, such as `&theme=dark`, that every saved URL keeps.
-pub fn set_appearance_query(query: String) {
-    APPEARANCE_QUERY.set(query);
+pub fn set_appearance_query(session: Session, query: String) {
+    session.state().kept_query.replace(query);
 }
 
 /// Sets the task of the coding course that every saved URL keeps, and updates the URL.
 pub fn set_task(session: Session, task: Option<&str>) {
     const PARAMETER: &str = "&task=";
-    APPEARANCE_QUERY.with_borrow_mut(|query| {
-        query.truncate(query.find(PARAMETER).unwrap_or(query.len()));
-        query.extend(task.into_iter().flat_map(|task| [PARAMETER, task]));
-    });
+    let mut query = session.state().kept_query.take();
+    query.truncate(query.find(PARAMETER).unwrap_or(query.len()));
+    query.extend(task.into_iter().flat_map(|task| [PARAMETER, task]));
+    session.state().kept_query.replace(query);
     save_now(session);
 }
 
@@ -234,19 +231,14 @@ fn update_crash_links(session: Session) {
     set_root_attribute("data-start", &encoded_fragment(session, &without_actions.encode()));
 }
 
-/// Prefix of the line in an autosaved session that holds the redo stack (the undone actions).
-const UNDONE_PREFIX: &str = "undone\t";
-
-/// The saved speed of a run that plays at Auto and stops at its key moments.
-const AUTO_WITH_HOLDS: &str = "own";
-
 /// Saves the session to session storage, including changes that have not reached the URL.
 pub fn save_to_storage(session: Session) {
     // After a crash, the user chooses where to resume.
     if document().document_element().is_some_and(|root| root.has_attribute("data-failure")) {
         return;
     }
-    let state = serialize(session, &(url_fragment(session) + &APPEARANCE_QUERY.with_borrow(String::clone)));
+    let fragment = with_kept_query(session, &url_fragment(session));
+    let state = session.with_run(|run| run.serialize(&fragment));
     // The code editor has its own link in the header.
     if history::current_page() == PageKind::Play && !untrack(|| session.has_code()) {
         last_run::save(&state);
@@ -258,23 +250,6 @@ pub fn save_to_storage(session: Session) {
     }
     let (_, runs) = state.split_once('\n').unwrap_or_default();
     history::store_with_eviction(STORAGE_KEY, &format!("{}\n{runs}", history::hash()));
-}
-
-/// Serializes the session as lines: the fragment, the speed and play state, one line per run (number, link and name),
-/// and the redo stack.
-fn serialize(session: Session, fragment: &str) -> String {
-    let playing = if session.playing().get_untracked() { " playing" } else { "" };
-    let auto = if session.is_own_run().get_value() { AUTO_WITH_HOLDS } else { "auto" };
-    let speed = session.fixed_speed().map_or_else(|| auto.into(), |index| index.to_string());
-    let mut text = format!("{fragment}\n{speed}{playing}");
-    let saved = session.save();
-    for run in saved.runs {
-        text += &format!("\n{}\t{}\t{}", run.number, run.link.encode(), run.name);
-    }
-    if let Some(link) = saved.undone {
-        text += &format!("\n{UNDONE_PREFIX}{}", link.encode());
-    }
-    text
 }
 
 /// Restores the saved session if the page was reloaded, or opened again, at the same URL. Returns whether it did.
@@ -295,31 +270,5 @@ pub fn restore_from_history(session: Session) -> bool {
 
 /// Restores the session from the serialized `state` if it was saved at the current URL. Returns whether it did.
 fn restore(session: Session, state: &str) -> bool {
-    let mut lines = state.lines();
-    let hash = history::hash();
-    if lines.next() != Some(hash.as_str()) {
-        return false;
-    }
-    let playback = lines.next().unwrap_or_default();
-    let (speed, playing) = playback.strip_suffix(" playing").map_or((playback, false), |speed| (speed, true));
-    let undone = lines.clone().find_map(|line| ShareLink::parse(line.strip_prefix(UNDONE_PREFIX)?).ok());
-    let saved = SavedSession { runs: lines.filter_map(parse_run).collect(), undone };
-    let Some(first) = saved.runs.first() else { return false };
-    if session.open_link(&first.link, None).is_err() {
-        return false;
-    }
-    if let Ok(speed) = speed.parse() {
-        session.set_speed(speed);
-    }
-    session.restore(saved);
-    session.is_own_run().set_value(speed == AUTO_WITH_HOLDS);
-    session.playing().set(playing && !prefers_reduced_motion());
-    true
-}
-
-fn parse_run(line: &str) -> Option<SavedRun> {
-    let mut fields = line.splitn(3, '\t');
-    let number = fields.next()?.parse().ok()?;
-    let link = ShareLink::parse(fields.next()?).ok()?;
-    Some(SavedRun { number, link, name: fields.next().unwrap_or("").into() })
+    session.change(|run| run.restore(state, &history::hash(), !prefers_reduced_motion()))
 }

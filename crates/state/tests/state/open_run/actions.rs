@@ -1,6 +1,7 @@
 //! Actions, their undo history, and the branches that they start.
 
 use super::*;
+use conclave_formats::grow_cluster;
 use conclave_state::open_run::Update;
 
 #[test]
@@ -67,14 +68,12 @@ fn a_timed_pause_waits_for_the_leaders_next_write() {
 
 #[test]
 fn a_node_joins_the_run_if_the_algorithm_has_membership_changes() {
-    for (path, at, nodes, now, notice) in [
-        ("raft", SECOND, 6, SECOND, "The leader is adding N6"),
-        ("raft", 0, 5, 0, "Only the leader can add a node"),
-        ("bully", SECOND, 6, 0, "a new run started with 6 nodes"),
-    ] {
-        let mut run = paused_at(path, at);
-        run.add_node();
-        assert_eq!((run.setup().scenario.nodes, run.now()), (nodes, now));
+    for (path, now, notice) in
+        [("raft", SECOND, "The leader is adding N6"), ("bully", 0, "a new run started with 6 nodes")]
+    {
+        let mut run = paused_at(path, SECOND);
+        run.add_node(grow_cluster(run.player()).unwrap());
+        assert_eq!((run.setup().scenario.nodes, run.now()), (6, now));
         assert_told(&mut run, notice);
     }
 }

@@ -1,14 +1,14 @@
 //! The moments at which playback stops by itself.
 
 use super::*;
-use conclave_formats::link::ShareLink;
+use conclave_formats::counterexample::builtin_example;
 use conclave_render::story::Hold;
 use conclave_text::headline::{Headline, Severity};
 
 /// A run in which the user has just cut off a leader that writes to a store without fencing.
 fn before_damage() -> OpenRun {
-    let mut run = paused_at("bully?job=database&fencing=off", 2 * SECOND);
-    run.apply_action(Fault::Isolate(Target::Leader));
+    let mut run = paused_at("raft?job=database&fencing=off", 2 * SECOND);
+    run.apply_action(Fault::Partition(vec![vec![], vec![Target::Leader]]));
     run
 }
 
@@ -86,10 +86,10 @@ fn a_paper_figure_stops_after_its_first_panel() {
 
 #[test]
 fn a_violation_pauses_playback_unless_captions_tell_the_story() {
-    let link = ShareLink::parse(LOST_ENTRY).unwrap();
+    let counterexample = builtin_example(setup("raft").algorithm(), 1).unwrap();
     let [mut plain, mut captioned] = [false, true].map(|is_captioned| {
         let mut run = raft();
-        run.open_link(&link, 0, None).unwrap();
+        run.start_run(Setup::from_scenario(counterexample.scenario.clone()));
         run.set_captioned(is_captioned);
         run.set_speed(REAL_TIME);
         run.set_playing(true);

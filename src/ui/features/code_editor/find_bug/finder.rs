@@ -223,7 +223,7 @@ impl Finder {
             _ if progress.finished_jobs < progress.total_jobs => {}
             (None, Job::Check(task, _)) => {
                 self.end(Phase::Passed(*task));
-                self.workspace.session().playing().set(!prefers_reduced_motion());
+                self.workspace.session().set_playing(!prefers_reduced_motion());
             }
             (None, _) => self.end(Phase::NothingFound),
         }

@@ -61,7 +61,7 @@ pub fn start_free_play(player: LessonPlayer, run: Recording, end: Micros) {
     let session = player.session();
     if player.open_for_free_play(run) {
         session.set_nearest_speed((end, TARGET_PLAYBACK_TIME));
-        session.playing().set(!prefers_reduced_motion());
+        session.set_playing(!prefers_reduced_motion());
     }
 }
 
@@ -96,7 +96,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
         own_run.set(None);
         play(exercise.with_value(|exercise| exercise.baseline_run(seed)));
         if starts_paused {
-            session.playing().set(false);
+            session.set_playing(false);
         }
     };
     // Start in an effect, because navigating to a page resets the player.
@@ -114,7 +114,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
     let toggle_solution = move |_| {
         if let Some((run, played_until)) = own_run.get_untracked() {
             if session.open_recording(run, SeekTarget::At(played_until)).is_ok() {
-                session.playing().set(false);
+                session.set_playing(false);
                 own_run.set(None);
             }
         } else if let Some(solution) = exercise.with_value(Exercise::solution_run) {

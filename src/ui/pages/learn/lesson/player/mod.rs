@@ -382,7 +382,7 @@ impl LessonPlayer {
         self.session.set_speed(SPEEDS.iter().position(fits).unwrap_or(SPEEDS.len() - 1));
         self.destination.set_value(Some(destination));
         self.mode.set(LessonMode::Running);
-        self.session.playing().set(true);
+        self.session.set_playing(true);
     }
 
     fn check_arrival(&self, now: Micros) {
