@@ -262,8 +262,8 @@ pub fn restore_after_reload(session: Session) -> bool {
     state.is_some_and(|state| restore(session, &state)) || restore_from_history(session)
 }
 
-/// Restores the session saved in the current history entry, after Back or Forward, or else the one that the header's Play
-/// link leads to. Returns whether it did.
+/// Restores the session saved in the current history entry, after Back or Forward, or else the one that the header's
+/// Play link leads to. Returns whether it did.
 pub fn restore_from_history(session: Session) -> bool {
     [history::history_state(), last_run::load()].into_iter().flatten().any(|state| restore(session, &state))
 }
