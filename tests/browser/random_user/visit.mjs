@@ -33,8 +33,11 @@ export class Visit {
 
   /** Opens one of `routes` and takes `steps` steps. Stops at the first problem. */
   async run(browser, routes, steps) {
-    const context = await browser.newContext({ permissions: ["clipboard-write"] });
-    await this.#attempt(() => this.#open(context, this.home + this.random.pick(routes)));
+    const url = this.home + this.random.pick(routes);
+    // With reduced motion, runs open paused, which makes a step cheaper.
+    const reducedMotion = this.random.pick(["reduce", "no-preference"]);
+    const context = await browser.newContext({ reducedMotion, permissions: ["clipboard-write"] });
+    await this.#attempt(() => this.#open(context, url));
     for (let step = 0; step < steps; step += 1) await this.#attempt(() => this.#step(step));
     this.downloads?.stop();
     for (let frame = 0; frame < FINAL_FRAMES; frame += 1) await this.#attempt(() => this.#check());
