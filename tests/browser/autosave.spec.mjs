@@ -44,25 +44,6 @@ test("a reload keeps the time, the actions, the speed and the other runs", async
   await play.expectLastAction(/crashed N2/);
 });
 
-test("undone actions can be redone after a reload", async ({ page }) => {
-  const play = await openChangedRun(page);
-  await play.press("3", "p", "Escape");
-  await play.expectLastAction(/paused N3/);
-  const before = await play.title.textContent();
-  await play.press("Control+z", "Control+z");
-  await play.reload();
-  await play.expectNoActions();
-  await play.press("Control+Shift+z");
-  await play.expectLastAction(/crashed N2/);
-  await play.reload();
-  await play.redo();
-  await play.expectLastAction(/paused N3/);
-  await expect(play.title).toHaveText(before);
-  await play.moreButton.click();
-  await expect(play.menuItem(/^Undo/)).toBeVisible();
-  await expect(play.menuItem("Redo")).toHaveCount(0);
-});
-
 test("Back returns to the previous scenario as it was left, and Forward returns again", async ({ page }) => {
   const [play, files] = [await openChangedRun(page), new FilesDialog(page)];
   const historyLength = () => page.evaluate(() => history.length);

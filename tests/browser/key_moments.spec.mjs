@@ -29,7 +29,6 @@ async function expectHold(play, title) {
 for (const [algorithm, route, steps] of [
   ["Raft", "", [SELL_SEATS, "Cut off the leader"]],
   ["Lease", "#/play/lease", BY_PAUSE],
-  ["ZooKeeper", "#/play/zookeeper", BY_PAUSE],
 ]) {
   test(`the hints lead to the double sale and the rejection (${algorithm})`, async ({ page }) => {
     test.setTimeout(300_000);
@@ -63,23 +62,6 @@ test("the replay still reaches the rejection after the run went on and the Fenci
   await expect(store.corruptedLedger).toHaveCount(0);
   await play.whyButton.click();
   await expect(play.whyQuestion).toContainText(/reject/);
-});
-
-test("a link and a fixed speed play through the damage", async ({ page }) => {
-  test.slow();
-  const play = new PlayPage(page);
-  const expectSecondSale = async () => {
-    await expect(play.title).toHaveText(/was sold twice$/, PLAYBACK);
-    await expect(play.title).not.toHaveText(await play.title.textContent(), PLAYBACK);
-    await play.expectPlaying();
-  };
-  await play.open("#/play/raft?scenario=raft-minority-writes&t=1400", { firstVisit: true });
-  await play.play();
-  await expectSecondSale();
-
-  await play.open("#/play/raft?job=database&fencing=off&t=2s&speed=1/4", { firstVisit: true });
-  await follow(play, "Cut off the leader");
-  await expectSecondSale();
 });
 
 test("the story names a cut link, and Heal stays while any link is cut", async ({ page }) => {

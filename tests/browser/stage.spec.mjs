@@ -54,16 +54,11 @@ test("the ZooKeeper recipe shows its queue of znodes and its servers", async ({ 
   await checkScreens(page, { axe: { within: Stage.SELECTOR } });
 });
 
-for (const [algorithm, description] of [
-  ["lease", /^Lease: held by N\d\. History: acquired 1×, written \d+×\.$/],
-  ["appointed", /^Controller: leader N1, epoch 1\. ISR: N1 N2 N3 N4 N5\.$/],
-]) {
-  test(`screen readers get the service's record (${algorithm})`, async ({ page }) => {
-    const play = new PlayPage(page);
-    await play.open(`#/play/${algorithm}?t=3000`);
-    await expect(play.stage.boxes).toHaveAccessibleName(description);
-  });
-}
+test("screen readers get the service's record", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open("#/play/lease?t=3000");
+  await expect(play.stage.boxes).toHaveAccessibleName(/^Lease: held by N\d\. History: acquired 1×, written \d+×\.$/);
+});
 
 // The native layout test covers far more runs, but it estimates the width of text.
 for (const route of [

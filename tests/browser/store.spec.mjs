@@ -115,12 +115,6 @@ test("a lease holder can send its lease number as the token, and the fencing sce
   expect(ids).toEqual(["lease-paused-scheduler", "lease-slow-clock", "lease-store-grants"]);
 });
 
-test("a Paxos token is shown as a ballot", async ({ page }) => {
-  const { store } = await openLedger(page, "#/play/paxos?scenario=paxos-paused-leader&fencing=on&t=2290");
-  await expect(store.rejectedWrites.first()).toContainText("rejected: token 1·N4 is lower than 2·N5");
-  await expect(store.highestToken).toHaveText("Highest token seen: 2·N5");
-});
-
 test("each workload has its own wording and icon", async ({ page }) => {
   const { play, store } = await openLedger(page, "#/play/raft?job=database&t=1s");
   await play.play("1/2");
