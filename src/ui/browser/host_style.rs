@@ -26,7 +26,7 @@ pub fn apply_style(style: &HostStyle, preferences: Preferences) {
         let _ = declarations.set_property("--stage-font-aspect", &aspect.to_string());
     }
     // Canvases read the tokens when they paint.
-    preferences.theme.notify();
+    preferences.notify_colors();
 }
 
 /// The stage is laid out for the app's own font. Returns the `font-size-adjust` value that shrinks a wider font to fit.

@@ -9,10 +9,13 @@ use leptos::prelude::*;
 
 #[derive(Clone, Copy)]
 pub struct Preferences {
-    pub theme: RwSignal<Theme>,
-    pub single_key_shortcuts: RwSignal<bool>,
+    pub theme: ReadSignal<Theme>,
+    pub single_key_shortcuts: ReadSignal<bool>,
     /// Whether presentation mode is on. It shows only the cluster view, enlarged.
-    pub presentation: RwSignal<bool>,
+    pub presentation: ReadSignal<bool>,
+    set_theme: WriteSignal<Theme>,
+    set_shortcuts: WriteSignal<bool>,
+    set_presentation: WriteSignal<bool>,
     /// Whether the operating system prefers a dark color scheme. This can change during a visit.
     system_is_dark: RwSignal<bool>,
 }
@@ -25,10 +28,16 @@ impl Preferences {
     /// `single_key_shortcuts` enables those shortcuts now, unless the user has turned them off.
     pub fn load(theme: Option<Theme>, presentation: bool, single_key_shortcuts: bool) -> Preferences {
         let stored = Area::Local.get(THEME_KEY).and_then(|name| Theme::from_name(&name));
+        let (theme, set_theme) = signal(theme.or(stored).unwrap_or(Theme::Auto));
+        let (shortcuts, set_shortcuts) = signal(false);
+        let (presentation, set_presentation) = signal(presentation);
         let preferences = Preferences {
-            theme: RwSignal::new(theme.or(stored).unwrap_or(Theme::Auto)),
-            single_key_shortcuts: RwSignal::new(false),
-            presentation: RwSignal::new(presentation),
+            theme,
+            single_key_shortcuts: shortcuts,
+            presentation,
+            set_theme,
+            set_shortcuts,
+            set_presentation,
             system_is_dark: RwSignal::new(prefers_dark()),
         };
         if single_key_shortcuts {
@@ -44,16 +53,26 @@ impl Preferences {
 
     /// Enables single-key shortcuts, unless the user has turned them off.
     pub fn enable_shortcuts(&self) {
-        self.single_key_shortcuts.set(Area::Local.get(SHORTCUTS_KEY).as_deref() != Some("off"));
+        self.set_shortcuts.set(Area::Local.get(SHORTCUTS_KEY).as_deref() != Some("off"));
     }
 
     pub fn cycle_theme(&self) {
-        self.theme.update(|theme| *theme = theme.next());
+        self.set_theme.update(|theme| *theme = theme.next());
         Area::Local.set(THEME_KEY, self.theme.get_untracked().name());
     }
 
+    /// Shows `theme` without saving it, for an embed that follows its host page.
+    pub fn override_theme(&self, theme: Theme) {
+        self.set_theme.set(theme);
+    }
+
+    /// Enters or leaves presentation mode.
+    pub fn present(&self, is_on: bool) {
+        self.set_presentation.set(is_on);
+    }
+
     pub fn set_single_key_shortcuts(&self, enabled: bool) {
-        self.single_key_shortcuts.set(enabled);
+        self.set_shortcuts.set(enabled);
         Area::Local.set(SHORTCUTS_KEY, if enabled { "on" } else { "off" });
     }
 
@@ -61,6 +80,11 @@ impl Preferences {
     pub fn track_colors(&self) {
         self.theme.track();
         self.system_is_dark.track();
+    }
+
+    /// Reruns the effects that track the colors, after a change to the style sheet's tokens.
+    pub fn notify_colors(&self) {
+        self.set_theme.notify();
     }
 
     /// Keeps the document's `data-theme` in sync with the preference and the system color scheme.

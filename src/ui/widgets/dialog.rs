@@ -3,6 +3,7 @@
 use super::icon::{Glyph, Icon};
 use crate::ui::browser::listeners::add_window_listener;
 use crate::ui::browser::reactive::SetIfChanged;
+use crate::ui::browser::removable::Removable;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
@@ -48,6 +49,10 @@ pub fn Dialog(
             open.set(false);
         }
     };
+    let content = move || {
+        let children = children.clone();
+        open.get().then(|| view! { <Removable>{children()}</Removable> })
+    };
     view! {
         // Handle Escape on `cancel`, because the browser may fire `close` only after the next key press.
         <dialog node_ref=dialog class=format!("dialog {class}") aria-label=title on:cancel=close_if_target on:close=on_close on:click=on_backdrop_click>
@@ -58,7 +63,7 @@ pub fn Dialog(
                         <Icon glyph=Glyph::Close/>
                     </button>
                 </div>
-                <div class="dialog-content">{move || open.get().then(|| children())}</div>
+                <div class="dialog-content">{content}</div>
             </div>
         </dialog>
     }

@@ -137,7 +137,7 @@ fn CounterexampleView(session: Session, dialog: SearchDialogState, result: Searc
     let panels = Overlays::from_context().panels;
     Effect::new(move |_| {
         let Some(title) = title.get() else { return };
-        panels.tab.set(Some(Tab::Result));
+        panels.open_tab(Tab::Result);
         // The panel is hidden until its tab has opened.
         on_next_frame(move || {
             let _ = title.focus();

@@ -14,10 +14,10 @@ type Column = (String, Vec<String>);
 pub fn HarmTable(session: Session, kind: HarmView) -> impl IntoView {
     if kind == HarmView::Logs {
         // The board shows the logs, and the table adds the votes.
-        let choice = Overlays::from_context().panels.board_choice;
-        let before = choice.get_untracked();
-        choice.set(Some(true));
-        on_cleanup(move || choice.set(before));
+        let panels = Overlays::from_context().panels;
+        let before = panels.board_choice.get_untracked();
+        panels.choose_board(Some(true));
+        on_cleanup(move || panels.choose_board(before));
     }
     let columns = Memo::new(move |_| session.with_sim_tracked(|sim| node_columns(&session.words(), sim, kind)));
     let heading = match kind {

@@ -163,9 +163,10 @@ fn run_items(session: Session) -> Vec<AnyView> {
 
 /// The item that expands and collapses the timeline.
 pub fn diagram_item(overlays: Overlays) -> AnyView {
-    let diagram = overlays.panels.diagram;
-    let is_open = diagram.get_untracked();
-    item(if is_open { t!("menu-hide-diagram") } else { t!("menu-show-diagram") }, None, move || diagram.set(!is_open))
+    let is_open = overlays.panels.diagram.get_untracked();
+    item(if is_open { t!("menu-hide-diagram") } else { t!("menu-show-diagram") }, None, move || {
+        overlays.panels.show_diagram(!is_open)
+    })
 }
 
 /// The menu of the node, link or region that the user opened on the stage.

@@ -63,7 +63,7 @@ fn main_items(session: Option<Session>) -> Vec<AnyView> {
     if matches!(page, PageKind::Play | PageKind::Learn) {
         let is_on = preferences.presentation.get_untracked();
         let label = if is_on { t!("menu-leave-presentation-mode") } else { t!("menu-presentation-mode") };
-        items.push(item(label, Some("J"), move || preferences.presentation.set(!is_on)));
+        items.push(item(label, Some("J"), move || preferences.present(!is_on)));
     }
     let theme = view! {
         <button class="menu-item" data-keeps-open="" on:click=move |_| preferences.cycle_theme()>

@@ -117,11 +117,11 @@ fn handle_escape(session: Session, overlays: Overlays, preferences: Preferences)
     } else if session.selected().get_untracked().is_some() {
         session.select(None);
     } else if overlays.panels.tab.get_untracked().is_some() {
-        overlays.panels.tab.set(None);
+        overlays.panels.close_tab();
     } else if preferences.presentation.get_untracked() {
-        preferences.presentation.set(false);
+        preferences.present(false);
     } else {
-        overlays.panels.board_choice.set(None);
+        overlays.panels.choose_board(None);
     }
     true
 }
@@ -147,7 +147,7 @@ fn handle_character(key: &str, session: Session, overlays: Overlays, preferences
         "g" => overlays.toggle_tab(Tab::Log),
         "b" if !locked => force_split_vote(session),
         "d" => preferences.cycle_theme(),
-        "j" => preferences.presentation.update(|on| *on = !*on),
+        "j" => preferences.present(!preferences.presentation.get_untracked()),
         "?" => overlays.shortcuts.set(true),
         "o" => overlays.files.set(true),
         "y" => overlays.editor.set(true),

@@ -90,13 +90,13 @@ impl Overlays {
             // The board needs the room that the panel takes, so Log first closes an open panel.
             let had_panel = self.panels.tab.get_untracked().is_some_and(|tab| tab != Tab::Result);
             if had_panel {
-                self.panels.tab.set(None);
+                self.panels.close_tab();
             }
-            return self.panels.board_choice.set(Some(had_panel || !self.panels.has_board.get_untracked()));
+            return self.panels.choose_board(Some(had_panel || !self.panels.has_board.get_untracked()));
         }
         let is_in_view = self.question.get_untracked().is_none() && self.panels.tab.get_untracked() == Some(tab);
         self.question.set(None);
-        self.panels.tab.set((!is_in_view).then_some(tab));
+        if is_in_view { self.panels.close_tab() } else { self.panels.open_tab(tab) }
     }
 
     /// Whether a dialog is open, which suspends the global shortcuts.

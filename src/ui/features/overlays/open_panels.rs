@@ -3,6 +3,7 @@
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::browser::storage::{Area, storage_key};
 use leptos::prelude::*;
+use std::mem::replace;
 
 /// A tab of the side panel. Each page offers some of them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,13 +37,17 @@ const STORED_TABS: [(&str, Tab); 5] = [
 #[derive(Clone, Copy)]
 pub struct OpenPanels {
     /// `None` while the side panel is closed.
-    pub tab: RwSignal<Option<Tab>>,
+    pub tab: ReadSignal<Option<Tab>>,
     /// Whether the timeline is expanded to a diagram with one lane per node.
-    pub diagram: RwSignal<bool>,
+    pub diagram: ReadSignal<bool>,
     /// Whether the user wants to see the board. `None` leaves it to the scenario.
-    pub board_choice: RwSignal<Option<bool>>,
+    pub board_choice: ReadSignal<Option<bool>>,
     /// Whether the stage shows the board.
-    pub has_board: RwSignal<bool>,
+    pub has_board: ReadSignal<bool>,
+    set_tab: WriteSignal<Option<Tab>>,
+    set_diagram: WriteSignal<bool>,
+    set_board_choice: WriteSignal<Option<bool>>,
+    set_has_board: WriteSignal<bool>,
 }
 
 impl OpenPanels {
@@ -51,12 +56,32 @@ impl OpenPanels {
         let stored = Area::Local.get(STORAGE_KEY).unwrap_or_default();
         let is_stored = |id: &str| stored.split(' ').any(|other| other == id);
         let tab = STORED_TABS.iter().find(|(id, _)| is_stored(id)).map(|&(_, tab)| tab);
-        OpenPanels {
-            tab: RwSignal::new(tab),
-            diagram: RwSignal::new(is_stored(DIAGRAM_ID)),
-            board_choice: RwSignal::new(is_stored(BOARD_ID).then_some(true)),
-            has_board: RwSignal::new(false),
-        }
+        let (tab, set_tab) = signal(tab);
+        let (diagram, set_diagram) = signal(is_stored(DIAGRAM_ID));
+        let (board_choice, set_board_choice) = signal(is_stored(BOARD_ID).then_some(true));
+        let (has_board, set_has_board) = signal(false);
+        OpenPanels { tab, diagram, board_choice, has_board, set_tab, set_diagram, set_board_choice, set_has_board }
+    }
+
+    pub fn open_tab(self, tab: Tab) {
+        self.set_tab.set(Some(tab));
+    }
+
+    pub fn close_tab(self) {
+        self.set_tab.set(None);
+    }
+
+    pub fn show_diagram(self, is_shown: bool) {
+        self.set_diagram.set(is_shown);
+    }
+
+    pub fn choose_board(self, choice: Option<bool>) {
+        self.set_board_choice.maybe_update(|old| replace(old, choice) != choice);
+    }
+
+    /// Records whether the stage shows the board.
+    pub fn report_board(self, is_shown: bool) {
+        self.set_has_board.maybe_update(|old| replace(old, is_shown) != is_shown);
     }
 
     /// Saves every change from now on.
@@ -66,7 +91,7 @@ impl OpenPanels {
             let tab = STORED_TABS.iter().find(|&&(_, tab)| self.tab.get() == Some(tab)).map(|&(id, _)| id);
             let board = (self.board_choice.get() == Some(true)).then_some(BOARD_ID);
             let ids: Vec<_> = tab.into_iter().chain(board).chain(self.diagram.get().then_some(DIAGRAM_ID)).collect();
-            if std::mem::replace(&mut has_changed, true) {
+            if replace(&mut has_changed, true) {
                 Area::Local.set(STORAGE_KEY, &ids.join(" "));
             }
         });

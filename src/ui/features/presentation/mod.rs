@@ -34,9 +34,9 @@ pub fn Subtitle(session: Session) -> impl IntoView {
 /// What presentation mode adds to every page.
 #[component]
 pub fn PresentationOverlay() -> impl IntoView {
-    let presentation = Preferences::from_context().presentation;
+    let preferences = Preferences::from_context();
     view! {
-        <button class="btn quiet leave-presentation" aria-keyshortcuts="J" on:click=move |_| presentation.set(false)>
+        <button class="btn quiet leave-presentation" aria-keyshortcuts="J" on:click=move |_| preferences.present(false)>
             <Icon glyph=Glyph::Close/>
             {t!("menu-leave-presentation-mode")}
             <KeyCap key="J"/>

@@ -1,6 +1,7 @@
 //! The side panel and its tabs. On an upright screen, it is a sheet below the stage.
 
 use crate::ui::browser::dom;
+use crate::ui::browser::removable::Removable;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -35,7 +36,7 @@ pub fn SidePanel(
     let is_covered = move || overlays.question.with(Option::is_some);
     let close = move |_| {
         dom::focus(dom::query(".panel-tabs [aria-controls=side-panel][aria-expanded=true]"));
-        overlays.panels.tab.set(None);
+        overlays.panels.close_tab();
     };
     let page = move || {
         let tab = open_tab.get()?;
@@ -53,6 +54,7 @@ pub fn SidePanel(
         };
         Some(page.into_any())
     };
+    let removable_page = move |_| view! { <Removable>{untrack(page)}</Removable> };
     let button = move |tab: Tab| {
         let (label, glyph) = appearance(tab);
         let is_open = move || match tab {
@@ -74,7 +76,7 @@ pub fn SidePanel(
         </div>
         <div id="side-panel" class="side-panel" class:open=move || open_tab.get().is_some() || is_covered() class:covered=is_covered>
             // Rebuilding a page in place would keep the scroll position of the previous tab.
-            <For each=move || open_tab.get() key=|tab| *tab as usize children=move |_| untrack(page).into_any()/>
+            <For each=move || open_tab.get() key=|tab| *tab as usize children=removable_page/>
             {children.map(|children| children())}
         </div>
     }

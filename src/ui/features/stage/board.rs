@@ -5,7 +5,7 @@ use super::signals::StageSignals;
 use super::view::PartGroup;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
-use crate::ui::browser::reactive::{SetIfChanged, render_effect};
+use crate::ui::browser::reactive::render_effect;
 use conclave_engine::sim::ProcessId;
 use conclave_render::picture::{Boxes, Layers, PartKey, StageLayer};
 use leptos::prelude::*;
@@ -51,13 +51,13 @@ pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
     });
     // Only Play remembers the choice from the last visit.
     if !ctx.is_play_page {
-        panels.board_choice.set_if_changed(None);
+        panels.choose_board(None);
     }
     render_effect(move || {
         if is_default.get() && panels.board_choice.get_untracked() == Some(false) {
-            panels.board_choice.set(None);
+            panels.choose_board(None);
         }
     });
-    render_effect(move || panels.has_board.set_if_changed(signals.needs_board.get()));
+    render_effect(move || panels.report_board(signals.needs_board.get()));
     Memo::new(move |_| panels.board_choice.get().unwrap_or_else(|| is_default.get()))
 }

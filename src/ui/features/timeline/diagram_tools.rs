@@ -48,7 +48,7 @@ fn MilestoneFilterSelect(session: Session) -> impl IntoView {
 
 #[component]
 pub fn DiagramTools(session: Session) -> impl IntoView {
-    let is_open = Overlays::from_context().panels.diagram;
+    let panels = Overlays::from_context().panels;
     let button = move |label: &'static str, glyph: Glyph, shortcut: &'static str, go: fn(&Session)| {
         view! {
             <button class="btn icon quiet" aria-label=label title=label aria-keyshortcuts=shortcut on:click=move |_| go(&session)>
@@ -67,7 +67,7 @@ pub fn DiagramTools(session: Session) -> impl IntoView {
                 <MilestoneFilterSelect session/>
                 {button(t!("playback-next-milestone"), Glyph::NextMilestone, "Shift+ArrowRight", Session::next_milestone)}
             </span>
-            <button class="btn icon quiet" aria-label=t!("menu-hide-diagram") title=t!("menu-hide-diagram") on:click=move |_| is_open.set(false)>
+            <button class="btn icon quiet" aria-label=t!("menu-hide-diagram") title=t!("menu-hide-diagram") on:click=move |_| panels.show_diagram(false)>
                 <Icon glyph=Glyph::Close/>
             </button>
         </div>

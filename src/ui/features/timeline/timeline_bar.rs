@@ -32,12 +32,13 @@ chunk! { panels:
 #[component]
 pub fn TimelineBar(sessions: Vec<Session>, children: Children) -> impl IntoView {
     let (session, is_single) = (sessions[0], sessions.len() == 1);
-    let diagram = Overlays::from_context().panels.diagram;
+    let panels = Overlays::from_context().panels;
+    let on_error = Callback::new(move |()| panels.show_diagram(false));
     let on_step = Callback::new(move |is_forward| story::step(&sessions, is_forward));
     view! {
         <section
             class="timeline-bar"
-            class:expanded=move || diagram.get()
+            class:expanded=move || panels.diagram.get()
             class:single=is_single
             style=move || format!("--lanes:{}", session.setup().with(lane_count))
             aria-label=t!("playback-controls")
@@ -46,7 +47,7 @@ pub fn TimelineBar(sessions: Vec<Session>, children: Children) -> impl IntoView 
             <SpeedSelect session/>
             <Clock session/>
             <div class="timeline-overview">{children()}</div>
-            <Lazy when=diagram on_error=Callback::new(move |()| diagram.set(false)) load=move || load_diagram(session, is_single)/>
+            <Lazy when=panels.diagram on_error load=move || load_diagram(session, is_single)/>
         </section>
     }
     .into_any()

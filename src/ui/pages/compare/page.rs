@@ -95,7 +95,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
         })
     });
     // A tab that was left open on Play would squeeze both runs.
-    Overlays::from_context().panels.tab.set(None);
+    Overlays::from_context().panels.close_tab();
     let scrubber_row = move |side: usize| {
         let label = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
         view! {

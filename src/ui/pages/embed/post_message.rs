@@ -60,7 +60,7 @@ fn execute(command: Command, embed: Embed, preferences: Preferences, immediate: 
         Command::LoadTrace(_) => return Err(ExecuteError::TraceUnsupported),
         Command::SetTheme(name) => {
             if let Some(theme) = Theme::from_name(name) {
-                preferences.theme.set(theme);
+                preferences.override_theme(theme);
             }
         }
         Command::SetStyle(style) => apply_style(&style, preferences),

@@ -60,8 +60,10 @@ fn LearnApp() -> impl IntoView {
     let preferences = Preferences::load(theme, presentation, true);
     let overlays = Overlays::provide();
     // The other tabs could give away the answer to a question, so only the pseudocode reopens by itself.
-    overlays.panels.tab.update(|tab| *tab = tab.filter(|&tab| tab == Tab::Pseudocode));
-    overlays.panels.diagram.set(false);
+    if overlays.panels.tab.get_untracked() != Some(Tab::Pseudocode) {
+        overlays.panels.close_tab();
+    }
+    overlays.panels.show_diagram(false);
     let player = LessonPlayer::new(session);
     provide_context(Alerts::default());
     provide_context(preferences);

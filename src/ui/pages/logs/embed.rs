@@ -84,7 +84,7 @@ fn execute(command: Command, viewer: LogViewer, preferences: Preferences) -> Res
         Command::SeekEvent(event) => seek_event(viewer, event),
         Command::SetTheme(name) => {
             if let Some(theme) = Theme::from_name(name) {
-                preferences.theme.set(theme);
+                preferences.override_theme(theme);
             }
         }
         Command::SetStyle(style) => apply_style(&style, preferences),

@@ -10,7 +10,7 @@ use crate::ui::features::log_import::reading::append_entries;
 use crate::ui::features::log_import::saved_trace::{TRACE_KEY, save_trace};
 use crate::ui::features::log_import::worker_client::LogParser;
 use crate::ui::features::overlays::Overlays;
-use crate::ui::features::overlays::open_panels::Tab;
+use crate::ui::features::overlays::open_panels::{OpenPanels, Tab};
 use conclave_engine::playback::timeline::Lanes;
 use conclave_engine::sim::Micros;
 use conclave_logs::replay::{MemberState, ObservedRun, Position, TimeRange};
@@ -47,7 +47,7 @@ pub struct LogViewer {
     event_count: RwSignal<usize>,
     playing: RwSignal<bool>,
     window: RwSignal<TimeRange>,
-    tab: RwSignal<Option<Tab>>,
+    panels: OpenPanels,
     filter: RwSignal<EventFilter>,
     /// The "Why?" question whose explanation is open, if any.
     question: RwSignal<Option<Question>>,
@@ -86,7 +86,7 @@ impl LogViewer {
             event_count: RwSignal::new(0),
             playing: RwSignal::new(false),
             window: RwSignal::new(TimeRange::default()),
-            tab: overlays.panels.tab,
+            panels: overlays.panels,
             filter: RwSignal::new(EventFilter::default()),
             question: overlays.question,
             input: StoredValue::new_local(None),
@@ -207,7 +207,7 @@ impl LogViewer {
         let start = run.initial_time();
         self.now.set(start);
         self.event_count.set(run.events_until(start));
-        self.tab.set(Some(Tab::Report));
+        self.panels.open_tab(Tab::Report);
         self.filter.set(EventFilter::default());
         self.question.set(None);
         self.state.set(LoadState::Loaded(Arc::new(Incident { run, lanes, trace: text })));

@@ -64,7 +64,7 @@ fn show_in_side_panel(finder: Finder, result: ViewFn) {
         }
         if has_result {
             overlays.question.set(None);
-            overlays.panels.tab.set(Some(Tab::Result));
+            overlays.panels.open_tab(Tab::Result);
         }
     });
     on_cleanup(move || overlays.code_result.set(None));

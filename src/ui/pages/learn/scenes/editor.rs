@@ -86,7 +86,7 @@ impl SceneList {
 #[component]
 pub fn SceneEditorPage(player: LessonPlayer) -> impl IntoView {
     // Leave presentation mode when returning from a presentation.
-    Preferences::from_context().presentation.set(false);
+    Preferences::from_context().present(false);
     let stored = saved_scenes::load().unwrap_or_default();
     let text = stored.clone();
     let parse = move || match text.is_empty() {
@@ -156,7 +156,7 @@ fn SceneEditor(list: SceneList, player: LessonPlayer) -> impl IntoView {
         }
     };
     // Browsers only allow full screen on a click.
-    let on_present = move |_| preferences.presentation.set(true);
+    let on_present = move |_| preferences.present(true);
     view! {
         <article class="learn-paper scenes">
             <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>

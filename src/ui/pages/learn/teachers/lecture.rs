@@ -22,10 +22,10 @@ pub fn handout_url(deck: &Scenes) -> String {
 /// Opens the scenes at `url` in presentation mode.
 #[component]
 pub fn PresentButton(url: String) -> impl IntoView {
-    let presentation = Preferences::from_context().presentation;
+    let preferences = Preferences::from_context();
     // Leave presentation mode when returning from the lecture.
-    presentation.set(false);
-    let on_click = move |_| presentation.set(true);
+    preferences.present(false);
+    let on_click = move |_| preferences.present(true);
     view! { <a class="btn primary" data-act="Present" href=url on:click=on_click>{t!("lecture-present")}</a> }
 }
 
