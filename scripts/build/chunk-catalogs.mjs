@@ -12,6 +12,17 @@ const COMPUTED_PREFIXES = { glossary: ["glossary-"], learn: ["predict-ask"], sce
 const LOADED_WITH_ALGORITHM = /^zab-ranking-/;
 
 /**
+ * Whether the four bytes at `offset` look like the address of a constant, which is between 1 and 16 MiB. If its first
+ * byte is a hyphen, an ordinary word before it would be mistaken for a prefix.
+ *
+ * @param {Buffer} module
+ * @param {number} offset
+ */
+function isAddress(module, offset) {
+  return module[offset + 2] >= 0x10 && module[offset + 3] === 0;
+}
+
+/**
  * Message ids are string constants, and the splitter puts each constant in the same piece as the code that uses it.
  *
  * @param {{ users: string[], module: Buffer }[]} pieces Each piece of the module, with the chunks that load it.
@@ -29,8 +40,9 @@ export function unloadedCatalogs(pieces) {
   /** @type {Map<string, Set<string>>} */
   const problems = new Map();
   for (const { users, module } of pieces) {
-    for (const [id] of module.toString("latin1").matchAll(anyId)) {
+    for (const { 0: id, index } of module.toString("latin1").matchAll(anyId)) {
       if (LOADED_WITH_ALGORITHM.test(id)) continue;
+      if (id.endsWith("-") && isAddress(module, index + id.length - 1)) continue;
       const name = catalogOf.get(id) ?? "";
       for (const user of users) {
         if (chunk("startup").catalogs.includes(name) || chunk(user).catalogs.includes(name)) continue;
