@@ -1,9 +1,11 @@
 //! The rules for the names and regions of a cluster, whether they come from a file, a link or a form.
 
 use conclave_engine::scenarios::{Scenario, normalize_name, parse_target};
-use conclave_engine::sim::{ClusterLabels, MAX_SERVICE_MEMBERS, NodeSet, ProcessId, Region, Target, Topology};
+use conclave_engine::sim::{
+    ClusterLabels, MAX_SERVICE_MEMBERS, NodeSet, ProcessId, Region, Target, Topology, sort_by_key,
+};
 use conclave_text::{printable_char, t};
-use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::{canonical_combining_class, decompose_canonical};
 
 /// The most characters in a name. It is the limit for a DNS label, so host names and pod names fit.
 pub const MAX_NAME_CHARS: usize = 63;
@@ -36,12 +38,22 @@ pub enum LabelError {
 
 /// The form in which the names of processes and regions are compared: `normalize_name` after Unicode normalization.
 pub(crate) fn name_key(name: &str) -> String {
-    normalize_name(&name.nfd().collect::<String>())
+    normalize_name(&decompose(name))
 }
 
 /// Whether two texts are canonically equivalent in Unicode, as a composed and a decomposed `ü` are.
 pub(crate) fn is_same_text(a: &str, b: &str) -> bool {
-    if a.is_ascii() && b.is_ascii() { a == b } else { a.nfd().eq(b.nfd()) }
+    if a.is_ascii() && b.is_ascii() { a == b } else { decompose(a) == decompose(b) }
+}
+
+/// Converts text to NFD. The library's `nfd()` also links the tables for NFKD, which add 27 KiB with gzip to an embed.
+fn decompose(text: &str) -> String {
+    let mut chars = Vec::new();
+    text.chars().for_each(|c| decompose_canonical(c, |part| chars.push(part)));
+    for marks in chars.split_mut(|&c| canonical_combining_class(c) == 0) {
+        sort_by_key(marks, |&c| canonical_combining_class(c));
+    }
+    chars.into_iter().collect()
 }
 
 /// The most members of the service that regions can contain.

@@ -6,6 +6,7 @@ use super::bounded_seek::{is_overloaded, step_budget};
 use super::recording::Recording;
 use super::scheduler::{NextStep, Scheduler};
 use crate::scenarios::{Condition, ScriptLine, Trigger};
+use crate::sim::sort_by_key;
 use crate::sim::{END_OF_TIME, Fault, Micros, Simulation, StreamKind, process_stream};
 
 /// A caption stops waiting for its condition after this many simulation steps in which no action was scheduled.
@@ -31,7 +32,7 @@ impl CaptionTrack {
         let mut cues = find_cues(recording).unwrap_or_default();
         // Of several captions at the same time, the one written last wins.
         cues.reverse();
-        cues.sort_by_key(|cue| cue.at);
+        sort_by_key(&mut cues, |cue| cue.at);
         cues.dedup_by_key(|cue| cue.at);
         CaptionTrack { cues }
     }

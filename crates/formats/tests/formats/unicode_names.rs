@@ -22,7 +22,8 @@ fn references_match_in_either_form() {
         "names: { service: NAME }, regions: { east: [1, REF-1] }",
     ] {
         let text = format!("{{ algorithm: lease, {fields} }}");
-        for (name, reference) in [(COMPOSED, DECOMPOSED), (DECOMPOSED, COMPOSED)] {
+        for (name, reference) in [(COMPOSED, DECOMPOSED), (DECOMPOSED, COMPOSED), ("vi\u{1ec7}t", "vie\u{302}\u{323}t")]
+        {
             assert_eq!(parse(&fill(&text, name, reference)), parse(&fill(&text, name, name)), "{fields}");
         }
     }

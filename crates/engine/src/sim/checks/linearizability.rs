@@ -4,6 +4,7 @@
 //! when a response requires it (Lowe 2017). Each key is checked separately; see `ShortText::is_visible_to`.
 
 use super::client_history::{ClientHistory, RequestOutcome};
+use crate::sim::sort_by_key;
 use crate::sim::{EventId, RequestId, ShortText};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,7 +42,7 @@ pub fn check_linearizability(clients: &ClientHistory) -> LinearizabilityReport {
         }
     }
     let completed_at = |stale_read: &StaleRead| clients.request(stale_read.read).and_then(|request| request.completed);
-    report.stale_reads.sort_by_key(completed_at);
+    sort_by_key(&mut report.stale_reads, completed_at);
     report
 }
 
@@ -114,7 +115,7 @@ impl KeyHistory {
         let completions = self.ops.iter().enumerate().map(|(index, op)| (op.completed, true, index));
         let mut events: Vec<(EventId, bool, usize)> =
             invocations.chain(completions.filter(|&(event, ..)| event < EventId::MAX)).collect();
-        events.sort_unstable();
+        sort_by_key(&mut events, |&item| item);
         let mut states = BTreeSet::from([SearchState { value: 0, last_write_at: 0, linearized: BTreeSet::new() }]);
         let mut in_progress = BTreeSet::new();
         let mut stale_reads = Vec::new();

@@ -15,7 +15,7 @@ pub(super) use sites::SITE_FOOTER_PX;
 pub use slots::Slot;
 
 use crate::model::{Point, Rect};
-use conclave_engine::sim::{NodeSet, ProcessId};
+use conclave_engine::sim::{NodeSet, ProcessId, sort_by_key};
 
 /// Above this many nodes, the picture shows names only.
 const MAX_DETAILED_NODES: usize = 9;
@@ -239,7 +239,7 @@ impl StageLayout {
             (1_000.0 * sum / group.len().max(1) as f64).round() as i64
         };
         if !has_regions {
-            order.sort_by_key(|&index| (mean_x(&groups[index]), groups[index].len()));
+            sort_by_key(&mut order, |&index| (mean_x(&groups[index]), groups[index].len()));
         } else if groups.len() > 2 {
             // The links between regions that are not neighbors arch over the others.
             free = Rect { y: free.y + routes::ARCH_PX, h: free.h - routes::ARCH_PX, ..free };

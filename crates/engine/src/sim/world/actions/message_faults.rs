@@ -4,6 +4,7 @@ use super::ActionResult;
 use crate::sim::event_queue::QueueItem;
 use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
+use crate::sim::sort_by_key;
 use crate::sim::world::World;
 use crate::sim::{END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason};
 
@@ -77,7 +78,7 @@ impl<P: Protocol> World<P> {
             (flight.message.nth, index, flight.arrives_at.saturating_add(delay))
         };
         let mut delayed: Vec<(u32, u32, Micros)> = flights.into_iter().map(new_arrival).collect();
-        delayed.sort_by_key(|&(nth, ..)| nth);
+        sort_by_key(&mut delayed, |&(nth, ..)| nth);
         delayed.into_iter().for_each(|(_, index, at)| self.move_arrival(index, at));
         Ok(())
     }

@@ -3,6 +3,7 @@
 use super::service_members::side_of;
 use super::{ActionResult, NO_SUCH_TARGET};
 use crate::sim::protocol::Protocol;
+use crate::sim::sort_by_key;
 use crate::sim::world::World;
 use crate::sim::{FlightState, ProcessId, Reason, Target};
 
@@ -85,7 +86,7 @@ impl<P: Protocol> World<P> {
             }
         }
         for side in &mut sides {
-            side.sort_unstable();
+            sort_by_key(side, |&item| item);
         }
         self.kernel.network.groups = sides;
         Ok(())
