@@ -8,7 +8,7 @@ mod site_build;
 mod worker_entry;
 
 use super::browser::thread::is_main_thread;
-use crate::ui::session::crash_report;
+use crate::ui::session::panic_report;
 use leptos::prelude::*;
 
 pub fn start() {
@@ -16,6 +16,6 @@ pub fn start() {
     if !is_main_thread() {
         return;
     }
-    crash_report::install_panic_hook();
+    panic_report::install_panic_hook();
     mount_to_body(root::App);
 }

@@ -10,8 +10,8 @@ use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, Searc
 use crate::ui::features::counterexamples::rules_dialog::RulesDialog;
 use crate::ui::features::counterexamples::search_dialog::SearchDialog;
 use crate::ui::features::event_log::list::EventLogDialog;
+use crate::ui::features::faults::links_dialog::LinksDialog;
 use crate::ui::features::faults::menus::{ContextMenu, MoreMenu};
-use crate::ui::features::faults::network_dialog::NetworkDialog;
 use crate::ui::features::faults::partition_dialog::PartitionDialog;
 use crate::ui::features::faults::proposal_dialog::{DuelDialog, ProposalDialog};
 use crate::ui::features::import_export::{EditorDialog, FilesDialog};
@@ -34,7 +34,7 @@ chunk! { dialogs:
     fn load_partition(session: Session) -> ViewFn { ViewFn::from(move || view! { <PartitionDialog session/> }) }
 }
 chunk! { dialogs:
-    fn load_network(session: Session) -> ViewFn { ViewFn::from(move || view! { <NetworkDialog session/> }) }
+    fn load_network(session: Session) -> ViewFn { ViewFn::from(move || view! { <LinksDialog session/> }) }
 }
 chunk! { dialogs:
     fn load_event_log(session: Session) -> ViewFn { ViewFn::from(move || view! { <EventLogDialog session/> }) }

@@ -3,11 +3,11 @@
 mod add_node;
 pub mod announcer;
 pub mod autosave;
-pub mod crash_report;
 pub mod file_saving;
 pub mod frame_clock;
 pub mod frame_loop;
 pub mod open_run;
+pub mod panic_report;
 pub mod setup_changes;
 pub mod suggestion;
 pub mod undo;

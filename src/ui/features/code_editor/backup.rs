@@ -1,7 +1,7 @@
 //! The drafts and solved tasks in an exported progress file. Learn calls this without loading the editor.
 
-use super::course::progress;
 use super::draft_storage::{DRAFTS_PREFIX, DraftStorage};
+use super::tasks::progress;
 use crate::ui::browser::storage::saved_work;
 use conclave_custom::course::Task;
 use conclave_learn::CodeProgress;

@@ -6,7 +6,6 @@ mod approval;
 pub mod backup;
 mod code_mirror;
 mod consent_dialog;
-mod course;
 mod draft_controls;
 mod draft_storage;
 mod find_bug;
@@ -16,10 +15,11 @@ mod opening;
 mod panel;
 mod reference;
 mod sandbox;
+mod tasks;
 mod workspace;
 
-pub use course::progress::{ALL_TASKS_URL, is_solved, task_url};
 pub use find_bug::worker::run_script_job;
+pub use tasks::progress::{ALL_TASKS_URL, is_solved, task_url};
 
 use crate::ui::browser::dom;
 use crate::ui::browser::error_message::ErrorMessage;

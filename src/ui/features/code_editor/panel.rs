@@ -2,11 +2,11 @@
 
 use super::NotLoaded;
 use super::code_mirror::{CodeMirror, LineError, Marks};
-use super::course::CourseTask;
 use super::draft_controls::{DraftButtons, DraftNotes};
 use super::find_bug::{FindBug, Finder};
 use super::handler_calls::{CallTracer, HandlerCall};
 use super::reference::ApiReference;
+use super::tasks::CourseTask;
 use super::workspace::CodeWorkspace;
 use crate::ui::browser::loading::js_modules;
 use crate::ui::browser::scope::LatestTask;

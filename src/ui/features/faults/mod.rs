@@ -2,10 +2,10 @@
 
 pub mod fault_bar;
 pub mod link_actions;
+pub mod links_dialog;
 mod membership;
 pub mod menus;
 pub mod message_actions;
-pub mod network_dialog;
 pub mod node_actions;
 pub mod partition_dialog;
 pub mod proposal_dialog;

@@ -6,10 +6,10 @@ use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::playback::clock::Clock;
-use crate::ui::features::playback::speed::SpeedSelect;
+use crate::ui::features::playback::speed_menu::SpeedSelect;
 use crate::ui::session::Session;
 use crate::ui::session::open_run::story;
-use crate::ui::widgets::transport::Transport;
+use crate::ui::widgets::playback_buttons::PlaybackButtons;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -43,7 +43,7 @@ pub fn TimelineBar(sessions: Vec<Session>, children: Children) -> impl IntoView 
             style=move || format!("--lanes:{}", session.setup().with(lane_count))
             aria-label=t!("playback-controls")
         >
-            <Transport playing=session.playing() on_toggle=Callback::new(move |()| session.toggle_playback()) on_step/>
+            <PlaybackButtons playing=session.playing() on_toggle=Callback::new(move |()| session.toggle_playback()) on_step/>
             <SpeedSelect session/>
             <Clock session/>
             <div class="timeline-overview">{children()}</div>

@@ -23,7 +23,7 @@ use crate::ui::features::side_panel::tabs::SidePanel;
 use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::session::Session;
-use crate::ui::session::{crash_report, frame_loop, url_options};
+use crate::ui::session::{frame_loop, panic_report, url_options};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::scenarios::{FAULT_SCHEDULES, FaultSchedule};
 use conclave_formats::url::{AppRoute, Page};
@@ -50,7 +50,7 @@ fn build_page(route: AppRoute) -> AnyView {
     provide_context(alerts);
     // Fault shortcuts are disabled, because they would affect only one side.
     shortcuts::listen(session, Overlays::provide(), preferences, true);
-    crash_report::track_run(session);
+    panic_report::track_run(session);
     frame_loop::start(session, "stage");
     let request = CompareRequest { comparison, link, view };
     view! {

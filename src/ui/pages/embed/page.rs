@@ -9,7 +9,7 @@ use crate::ui::browser::removable::Removable;
 use crate::ui::browser::{history, host_messages, languages};
 use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::overlays::Overlays;
-use crate::ui::session::{Session, crash_report, frame_loop};
+use crate::ui::session::{Session, frame_loop, panic_report};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_formats::embed::Event;
 use conclave_formats::url::{AppRoute, Page, Url};
@@ -43,7 +43,7 @@ fn build_page(route: AppRoute) -> AnyView {
     provide_context(alerts);
 
     shortcuts::listen(session, overlays, preferences, route.view.locked);
-    crash_report::track_run(session);
+    panic_report::track_run(session);
     controls::pass_wheel_to_host();
     controls::enable_shortcuts_on_click(preferences);
     host_page::return_keys(embed, overlays);

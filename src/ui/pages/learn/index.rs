@@ -1,6 +1,6 @@
 //! The Learn index page: entrances to the course, interview prep and teaching, then the lessons and reference material.
 
-use super::code_path::CodePath;
+use super::coding_tasks::CodePath;
 use super::content_loader::{fetch, render_loaded};
 use super::course::outline::{CourseEntrance, CourseOutline};
 use super::incidents::IncidentList;

@@ -3,7 +3,7 @@
 //! All of its pages share one simulation pane, which a `LessonPlayer` drives through walkthroughs.
 
 mod cheat_sheet;
-mod code_path;
+mod coding_tasks;
 mod content_loader;
 mod course;
 mod exercises;

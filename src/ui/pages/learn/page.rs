@@ -36,7 +36,7 @@ use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
-use crate::ui::session::{Session, crash_report, frame_loop};
+use crate::ui::session::{Session, frame_loop, panic_report};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
@@ -70,7 +70,7 @@ fn LearnApp() -> impl IntoView {
     ActiveExercise::provide();
     keys::listen(player, route);
     shortcuts::listen(session, overlays, preferences, locked);
-    crash_report::track_run(session);
+    panic_report::track_run(session);
     sync_full_screen(session, preferences);
     // Watch the whole page rather than the stage, because a lesson waits on the run even when the stage is out of view.
     frame_loop::start(session, "learn");

@@ -4,7 +4,7 @@ use super::state::{Incident, LogViewer};
 use super::timeline::is_shortcut_allowed;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::timers::{on_each_frame, wall_clock_ms};
-use crate::ui::widgets::transport::Transport;
+use crate::ui::widgets::playback_buttons::PlaybackButtons;
 use conclave_text::t;
 use leptos::prelude::*;
 use std::cell::Cell;
@@ -28,7 +28,7 @@ pub fn PlaybackControls(viewer: LogViewer, incident: Arc<Incident>) -> impl Into
     let zone = incident.run.zone_suffix();
     let clock = move || incident.run.format_time(viewer.now());
     view! {
-        <Transport
+        <PlaybackButtons
             playing=Signal::derive(move || viewer.is_playing())
             on_toggle=Callback::new(move |()| viewer.toggle_playback())
             on_step=Callback::new(move |is_forward| viewer.step(is_forward))

@@ -34,7 +34,7 @@ use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::features::why::buttons::WhyHeadlineButton;
 use crate::ui::session::autosave::{self, early_actions};
-use crate::ui::session::{Session, crash_report, frame_loop};
+use crate::ui::session::{Session, frame_loop, panic_report};
 use crate::ui::widgets::alert_bar::Alerts;
 use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -163,7 +163,7 @@ chunk! { controls:
     ) -> Callback<Region, AnyView> {
         let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
         shortcuts::listen(session, overlays, Preferences::from_context(), locked);
-        crash_report::track_run(session);
+        panic_report::track_run(session);
         navigation::listen(session, alerts, reopen);
         if (is_default_route || history::has_active_fragment()) && history::is_navigation_pending() {
             // The URL changed while this chunk was loading.

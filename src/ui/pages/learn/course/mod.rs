@@ -2,4 +2,5 @@
 
 pub mod lesson_end;
 pub mod outline;
+pub mod progress_marks;
 mod thumbnail;

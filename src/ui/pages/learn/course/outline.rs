@@ -1,7 +1,7 @@
 //! The course on the Learn index page: the Start or Continue button, and the list of units and lessons.
 
 use super::thumbnail::LessonThumbnail;
-use crate::ui::pages::learn::trainer::meter::{ProgressMeter, StepMark};
+use crate::ui::pages::learn::course::progress_marks::{ProgressMeter, StepMark};
 use crate::ui::pages::learn::trainer::storage;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_learn::TrainerProgress;

@@ -1,7 +1,7 @@
 //! A study plan's card on the interview prep overview, and the page that lists its steps.
 
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded, render_not_found};
-use crate::ui::pages::learn::trainer::meter::{ProgressMeter, StepMark};
+use crate::ui::pages::learn::course::progress_marks::{ProgressMeter, StepMark};
 use crate::ui::pages::learn::trainer::storage;
 use conclave_learn::TrainerProgress;
 use conclave_learn::interview::{InterviewIndex, parse_index};

@@ -1,6 +1,6 @@
 //! The section of the Learn index page that lists the tasks of the guided path to writing an election.
 
-use super::trainer::meter::{ProgressMeter, StepMark};
+use super::course::progress_marks::{ProgressMeter, StepMark};
 use crate::ui::browser::{dom, history};
 use crate::ui::features::code_editor::{ALL_TASKS_URL, is_solved, task_url};
 use conclave_custom::course::Task;

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 /// The Back, Play and Next buttons.
 #[component]
-pub fn Transport(
+pub fn PlaybackButtons(
     #[prop(into)] playing: Signal<bool>,
     on_toggle: Callback<()>,
     /// Receives `true` for Next and `false` for Back.

@@ -13,7 +13,7 @@ use leptos::prelude::*;
 const MAX_MESSAGE_ROWS: usize = 40;
 
 #[component]
-pub fn NetworkDialog(session: Session) -> impl IntoView {
+pub fn LinksDialog(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
     view! {
         <Dialog open=overlays.network title=t!("menu-links-and-messages") class="wide">

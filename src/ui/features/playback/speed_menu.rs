@@ -1,4 +1,4 @@
-//! The list of playback speeds.
+//! The speed menu, which lists `conclave_render::story::SPEEDS`.
 
 use crate::ui::browser::history;
 use crate::ui::session::Session;
