@@ -36,7 +36,7 @@ pub enum LabelError {
     TooManyMembers(u8),
 }
 
-/// The form in which the names of processes and regions are compared: `normalize_name` after Unicode normalization.
+/// The form in which a reference is matched with a name: `normalize_name` after Unicode normalization.
 pub(crate) fn name_key(name: &str) -> String {
     normalize_name(&decompose(name))
 }
@@ -72,15 +72,13 @@ pub(crate) enum Owner {
 /// Checks a cluster's names one at a time.
 pub(crate) struct NameChecker {
     topology: Topology,
-    /// Names with the same key are duplicates.
-    key: fn(&str) -> String,
-    /// The keys of the names so far.
+    /// The names so far, normalized.
     taken: Vec<String>,
 }
 
 impl NameChecker {
     pub fn new(topology: Topology) -> NameChecker {
-        NameChecker { topology, key: name_key, taken: Vec::new() }
+        NameChecker { topology, taken: Vec::new() }
     }
 
     /// Checks that `owner` can have `name`, and keeps the name from being used again.
@@ -97,7 +95,7 @@ impl NameChecker {
         }
         let servers = if owner == Owner::Service && self.topology.servers > 1 { self.topology.servers } else { 0 };
         for name in (1..=servers).map(|number| format!("{name}-{number}")).chain([name.to_owned()]) {
-            let key = (self.key)(&name);
+            let key = normalize_name(&name);
             if self.taken.contains(&key) {
                 return Err(LabelError::Duplicate(name));
             }
@@ -123,8 +121,7 @@ impl NameChecker {
     }
 }
 
-/// Checks the names and regions of an existing run. Unlike in a file or form, two names may differ only in their Unicode
-/// form, because released links may hold such names.
+/// Checks a scenario's names and regions.
 ///
 /// # Errors
 /// Returns the first problem.
@@ -133,7 +130,7 @@ pub fn check_labels(scenario: &Scenario) -> Result<(), LabelError> {
     if nodes.len() > usize::from(scenario.nodes) {
         return Err(LabelError::NotANode);
     }
-    let mut checker = NameChecker { topology: scenario.topology(), key: normalize_name, taken: Vec::new() };
+    let mut checker = NameChecker::new(scenario.topology());
     let nodes = nodes.iter().zip(1..).map(|(name, number)| (name, Owner::Process(ProcessId::Node(number))));
     let others = store.iter().zip([Owner::Process(ProcessId::Store)]).chain(service.iter().zip([Owner::Service]));
     for (name, owner) in nodes.chain(others) {

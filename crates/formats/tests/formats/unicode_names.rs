@@ -1,6 +1,6 @@
 //! A name means the same whether its accents are composed or decomposed.
 
-use crate::names::{assert_only_error, parse};
+use crate::names::parse;
 use conclave_formats::RunSource;
 use conclave_formats::link::ShareLink;
 
@@ -48,14 +48,15 @@ fn an_option_is_chosen_in_either_form() {
 }
 
 #[test]
-fn both_forms_together_are_duplicates() {
-    for fields in [
-        "nodes: [NAME, REF]",
-        "nodes: [NAME, b], regions: { REF: [b] }",
-        "regions: { NAME: [1], REF: [2] }",
-        "figure: { choices: { options: [{ label: NAME }, { label: REF }] } }",
-    ] {
-        assert_only_error(&format!("algorithm: raft, {}", fill(fields, COMPOSED, DECOMPOSED)), DECOMPOSED);
+fn a_file_with_both_forms_keeps_them_apart() {
+    for (first, second) in [(COMPOSED, DECOMPOSED), (DECOMPOSED, COMPOSED), ("ü", "Ü")] {
+        let crash = |target: &str| {
+            parse(&format!(
+                "{{ algorithm: raft, nodes: [{first}, {second}], script: [{{ at: 1s, crash: {target} }}] }}"
+            ))
+        };
+        assert_eq!(crash(first), crash("1"));
+        assert_eq!(crash(second), crash("2"));
     }
 }
 

@@ -4,7 +4,6 @@ use super::figure::{parse_text, report_unquoted_comma};
 use crate::document::fields::expect_fields;
 use crate::document::{DocumentError, ErrorList, Located, aliases, expect_list};
 use crate::figure_rules::{FigureError, MAX_OPTIONS, MIN_OPTIONS, check_label, check_option_label};
-use crate::name_rules::is_same_text;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_text::t;
 
@@ -43,7 +42,7 @@ pub fn expand_choices(document: &Located<'_>, input: &Located<'_>, errors: &mut 
     let (mut options, mut default_index): (Vec<(String, Json)>, _) = (Vec::new(), None);
     for (index, item) in items.iter().enumerate() {
         let Some(label) = parse_option_label(item, errors) else { continue };
-        if options.iter().any(|(earlier, _)| is_same_text(earlier, &label)) {
+        if options.iter().any(|(earlier, _)| *earlier == label) {
             errors.report::<()>(&item.child_or_self("label"), FigureError::RepeatedOptionLabel(label.clone()));
         }
         let mut own_errors = ErrorList::default();

@@ -7,7 +7,7 @@ use crate::document::fields::strip_zero_fraction;
 use crate::document::{ErrorList, Located};
 use crate::name_rules::name_key;
 use crate::syntax::parser::{Json, Value};
-use conclave_engine::scenarios::{ROLES, parse_target, process_key};
+use conclave_engine::scenarios::{ROLES, normalize_name, parse_target, process_key};
 use conclave_engine::sim::{ClusterLabels, ProcessId, Target};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
@@ -23,12 +23,18 @@ pub enum ProcessError {
 
 /// The process, role or region that `text` stands for. The process may not exist.
 pub fn find_target(text: &str, context: ActionContext<'_>) -> Option<Target> {
+    // Two names may differ only in their Unicode form, so a match in the same form comes first.
+    find_named(text, context, normalize_name)
+        .or_else(|| find_named(text, context, name_key))
+        .or_else(|| parse_target(text))
+}
+
+fn find_named(text: &str, context: ActionContext<'_>, key: fn(&str) -> String) -> Option<Target> {
     let ActionContext { topology, labels, .. } = context;
-    let wanted = name_key(text);
-    let is_named = |&process: &ProcessId| labels.name(process, topology).is_some_and(|name| name_key(&name) == wanted);
-    let region = || labels.regions.iter().find(|region| name_key(&region.name) == wanted);
-    let named = topology.all().find(is_named).map(Target::Process);
-    named.or_else(|| Some(Target::Region(region()?.nodes))).or_else(|| parse_target(text))
+    let wanted = key(text);
+    let is_named = |&process: &ProcessId| labels.name(process, topology).is_some_and(|name| key(&name) == wanted);
+    let region = || labels.regions.iter().find(|region| key(&region.name) == wanted);
+    topology.all().find(is_named).map(Target::Process).or_else(|| Some(Target::Region(region()?.nodes)))
 }
 
 /// The specific processes that a target stands for. `None` for a role.
