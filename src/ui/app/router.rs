@@ -41,7 +41,7 @@ impl Router {
     }
 
     fn on_url_change(self) {
-        if !self.outlet.has_page() {
+        if !self.outlet.has_page() || dom::query(".load-failed-page").is_some() {
             retry::dismiss();
             return self.replace_page();
         }
@@ -87,8 +87,6 @@ chunk! { address:
     fn needs_new_page() -> bool {
         redirect_to_language();
         let page = history::requested_page();
-        page != history::current_page()
-            || matches!(page, PageKind::Compare | PageKind::Embed | PageKind::Lab)
-            || dom::query(".load-failed-page").is_some()
+        page != history::current_page() || matches!(page, PageKind::Compare | PageKind::Embed | PageKind::Lab)
     }
 }

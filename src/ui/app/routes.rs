@@ -8,7 +8,7 @@ use crate::ui::features::log_import::log_detection::listen_for_dropped_logs;
 use crate::ui::features::url_loading::load_engines;
 use crate::ui::pages::play::page::DefaultPage;
 use crate::ui::pages::{compare, embed, lab, learn, logs, play, search};
-use conclave_formats::url::PageKind;
+use conclave_formats::url::{Page, PageKind};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -26,6 +26,10 @@ async fn try_load_page(reopen: Callback<()>) -> Result<ViewFn, ChunkLoadError> {
     }
     if matches!(page, PageKind::Play | PageKind::Embed | PageKind::Logs) && !load_engines(Occasion::Startup).await? {
         return Ok(ViewFn::default());
+    }
+    if page == PageKind::Play && has_two_runs().await? {
+        history::set_current_page(PageKind::Compare);
+        return load_view(PageKind::Compare, reopen).await;
     }
     load_view(page, reopen).await
 }
@@ -62,6 +66,13 @@ chunk! { address:
             listen_for_dropped_logs();
         }
         page
+    }
+}
+
+chunk! { address:
+    /// Whether the URL holds a comparison's link, which can be decoded only after its protocols have loaded.
+    fn has_two_runs() -> bool {
+        matches!(history::current_route().page, Page::Compare(..))
     }
 }
 

@@ -64,6 +64,7 @@ export async function readScreen() {
   return {
     isApp: Boolean(document.querySelector("script[data-module]")),
     isStarting: document.readyState === "loading" || Boolean(document.getElementById("still")),
+    isBlank: !document.body?.innerText.trim(),
     hasCrashScreen: Boolean(document.getElementById("rescue")),
     hyphenatedWords: [...new Set(text.match(/(?<![\w/=#.-])[a-z]\w*(-\w+)+/g))].join(" "),
   };

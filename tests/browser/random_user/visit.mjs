@@ -41,6 +41,7 @@ export class Visit {
     for (let step = 0; step < steps; step += 1) await this.#attempt(() => this.#step(step));
     this.downloads?.stop();
     for (let frame = 0; frame < FINAL_FRAMES; frame += 1) await this.#attempt(() => this.#check());
+    await this.#attempt(() => this.#waitForContent());
     // Closing the profile cancels requests, which is not the app's fault.
     const problems = [...this.problems];
     await context.close();
@@ -91,12 +92,17 @@ export class Visit {
     }
   }
 
+  /** The screen may be empty between two pages, but must not stay so. */
+  async #waitForContent() {
+    while (this.problems.size === 0 && this.#screen.isApp && this.#screen.isBlank) await this.#check();
+  }
+
   /** Runs `work` unless there is already a problem, and records its failure as one. */
   async #attempt(work) {
     if (this.problems.size > 0) return;
     let timer;
     const freeze = new Promise((_, reject) => {
-      timer = setTimeout(() => reject(new Error("The page froze or never started.")), FREEZE_MS);
+      timer = setTimeout(() => reject(new Error("The page froze, stayed empty or never started.")), FREEZE_MS);
     });
     await Promise.race([work(), freeze]).catch((error) => this.problems.add(error.message));
     clearTimeout(timer);
