@@ -11,7 +11,8 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   retries: 0,
-  workers: 2,
+  // Tests often wait for playback, so three workers keep two cores busy.
+  workers: 3,
   timeout: 90_000,
   expect: { timeout: 30_000 },
   reporter: "list",

@@ -7,6 +7,7 @@ import { PlayPage } from "./pages/play.mjs";
 import { appStarted, openApp, waitInPage } from "./support/app.mjs";
 import { download } from "./support/files.mjs";
 import { MODULE_SCRIPT, holdDownloads } from "./support/network.mjs";
+import { repoPath } from "./support/repo.mjs";
 import { expectWorkers } from "./support/resources.mjs";
 import { BUILD, expect, test } from "./support/test.mjs";
 
@@ -21,6 +22,10 @@ const expectLearn = (page) => expect(new LearnIndex(page).continueCourse).toBeVi
 async function expectRecovery(page, held, steps) {
   held.release();
   await Promise.race([steps(), new CrashScreen(page).root.waitFor()]);
+  await expectNoPanic(page);
+}
+
+async function expectNoPanic(page) {
   await waitInPage(page);
   expect(await new PlayPage(page).html.getAttribute("data-failure"), "panic").toBeNull();
 }
@@ -134,4 +139,20 @@ test('closing "Edit as text" while Apply waits for the protocols', async ({ page
     await editor.open();
     await expect(editor.status).toHaveText("No errors found.");
   });
+});
+
+test("leaving the scene editor while it reads a file", async ({ page }) => {
+  await openApp(page, "#/learn/scenes", { firstVisit: true });
+  await page.evaluate(() => {
+    const read = Blob.prototype.arrayBuffer;
+    const released = new Promise((resolve) => (window.releaseFile = resolve));
+    Blob.prototype.arrayBuffer = async function () {
+      return (await Promise.all([read.call(this), released]))[0];
+    };
+  });
+  await page.locator("input[type=file]").setInputFiles(repoPath("tests/golden/scenes_1.json"));
+  await new PlayPage(page).navLink("Learn").click();
+  await expectLearn(page);
+  await page.evaluate(() => window.releaseFile());
+  await expectNoPanic(page);
 });
