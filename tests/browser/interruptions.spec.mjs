@@ -1,11 +1,13 @@
 // Leaving a page or a dialog while it waits for a download never crashes the app.
 import { CodeEditor } from "./pages/code_editor.mjs";
 import { CrashScreen, TextEditor } from "./pages/files.mjs";
+import { LabPage } from "./pages/lab.mjs";
 import { LearnIndex, LessonPage } from "./pages/learn.mjs";
 import { LogsPage } from "./pages/logs.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { appStarted, openApp, waitInPage } from "./support/app.mjs";
 import { download } from "./support/files.mjs";
+import { goToRoute } from "./support/navigation.mjs";
 import { MODULE_SCRIPT, holdDownloads } from "./support/network.mjs";
 import { repoPath } from "./support/repo.mjs";
 import { expectWorkers } from "./support/resources.mjs";
@@ -155,4 +157,40 @@ test("leaving the scene editor while it reads a file", async ({ page }) => {
   await expectLearn(page);
   await page.evaluate(() => window.releaseFile());
   await expectNoPanic(page);
+});
+
+test.describe("a field with uncommitted text disappears", () => {
+  test("when the Lab's next experiment arrives", async ({ page }) => {
+    const { settings } = new LabPage(page);
+    await openApp(page, "#/lab?seeds=1..1");
+    const field = settings.getByRole("textbox", { name: "Pause duration" });
+    await expect(field).toBeVisible();
+    const held = await holdDownloads(page, /split-votes\.json$/);
+    await settings.getByRole("combobox", { name: "Experiment" }).selectOption("split-votes");
+    await held.requested();
+    await field.pressSequentially("1");
+    await expectRecovery(page, held, () => expect(field).toBeHidden());
+  });
+
+  test("when Back leaves the Lab", async ({ page }) => {
+    await openApp(page, "#/learn", { firstVisit: true });
+    await goToRoute(page, "#/lab?seeds=1..1");
+    await new LabPage(page).settings.getByRole("textbox", { name: "Pause duration" }).pressSequentially("1");
+    await page.goBack();
+    await expectLearn(page);
+    await expectNoPanic(page);
+  });
+
+  test("when Escape closes the settings, which applies the text", async ({ page }) => {
+    const play = new PlayPage(page);
+    await play.open("#/play/raft?t=2s");
+    await play.press("u");
+    const field = page.getByRole("textbox", { name: "Heartbeat interval" });
+    await field.selectText();
+    await page.keyboard.type("41ms");
+    await play.press("Escape");
+    await expectNoPanic(page);
+    await play.press("u");
+    await expect(field).toHaveValue(/^41/);
+  });
 });

@@ -16,7 +16,7 @@ const NOT_PROSE: &[&str] = &[
 ];
 /// These report a missing catalog, so they cannot come from one.
 const CATALOG_ERRORS: &[&str] =
-    &["The message {id} is not in any loaded catalog.", "the text catalogs could not be loaded"];
+    &["The message {id} is not in any loaded catalog.", "part of the app could not be loaded"];
 const PRODUCT_NAME: &str = "Conclave";
 
 /// The string literals outside comments and tests, as (line number, preceding code, literal).
@@ -79,8 +79,8 @@ fn is_english(before: &str, literal: &str) -> bool {
         return false;
     }
     let before = before.trim_end();
-    // Panic messages go to the crash report. Classes, styling and test attributes, and SVG paths are not prose.
-    if [".expect(", "panic!("].iter().any(|call| before.ends_with(call)) {
+    // Panic messages and lint reasons are for developers. Classes, attributes and SVG paths are not prose.
+    if [".expect(", "panic!(", "disallowed_methods, reason ="].iter().any(|call| before.ends_with(call)) {
         return false;
     }
     let code_attributes =

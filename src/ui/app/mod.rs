@@ -8,6 +8,7 @@ mod site_build;
 mod worker_entry;
 
 use super::browser::thread::is_main_thread;
+use crate::ui::browser::executor;
 use crate::ui::session::panic_report;
 use leptos::prelude::*;
 
@@ -17,5 +18,6 @@ pub fn start() {
         return;
     }
     panic_report::install_panic_hook();
+    executor::install();
     mount_to_body(root::App);
 }

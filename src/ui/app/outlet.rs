@@ -1,9 +1,10 @@
 //! Mounts one page at a time. Each page has its own reactive owner, whose cleanup ends everything that the page started.
 
+use crate::ui::browser::listeners::add_capturing_listener;
 use crate::ui::browser::scope::Scope;
 use leptos::prelude::*;
 use leptos::tachys::view::any_view::AnyViewState;
-use web_sys::Element;
+use web_sys::{Element, Event};
 
 #[derive(Clone, Copy)]
 pub struct Outlet {
@@ -29,9 +30,9 @@ impl Outlet {
     /// Removes the page, or stops loading it.
     pub fn clear(self) {
         let owner = self.owner.get_value();
-        // Effects that are already due would otherwise run once more, after their signals are gone.
-        owner.pause();
-        // Removing the focused element fires events, whose handlers still need the signals.
+        // Removing a field commits its text, and the page would then overwrite the new URL.
+        owner.with(|| add_capturing_listener(&window(), "change", |event: Event| event.stop_propagation()));
+        // Removing the focused element fires other events, whose handlers still need the signals.
         let mut view = self.view.write_value().take();
         view.iter_mut().for_each(Mountable::unmount);
         owner.cleanup();

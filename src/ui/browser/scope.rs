@@ -98,6 +98,13 @@ pub fn on_cleanup_local(handler: impl FnOnce() + 'static) {
     on_cleanup(move || handler.take()());
 }
 
+/// Ignores events once the current owner has ended. A focused field still fires `change`, `blur` and `focusout` while
+/// it is being removed, when its view's signals are already gone.
+pub fn scoped<E>(handler: impl Fn(E) + 'static) -> impl Fn(E) {
+    let scope = Scope::current();
+    move |event| scope.run(|| handler(event)).unwrap_or_default()
+}
+
 /// A JavaScript function that calls `handler` under the current owner. When the owner ends, the handler is dropped and
 /// the function does nothing.
 pub fn js_callback<T: JsCast>(handler: impl Fn(T) + 'static) -> Function {

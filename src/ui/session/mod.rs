@@ -13,5 +13,4 @@ pub mod suggestion;
 pub mod undo;
 pub mod url_options;
 
-pub use conclave_state::selection;
 pub use open_run::Session;

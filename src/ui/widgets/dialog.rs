@@ -2,11 +2,12 @@
 
 use super::icon::{Glyph, Icon};
 use crate::ui::browser::listeners::add_window_listener;
-use crate::ui::browser::reactive::SetIfChanged;
-use crate::ui::browser::removable::Removable;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
+use crate::ui::browser::scope::scoped;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
 
 /// Clears `open` whenever the user follows a link, edits the URL or goes back or forward. The app's own updates of the
 /// URL don't count.
@@ -27,8 +28,20 @@ pub fn Dialog(
 ) -> impl IntoView {
     close_on_navigation(open);
     let dialog: NodeRef<html::Dialog> = NodeRef::new();
+    let is_shown = RwSignal::new(false);
+    render_effect(move || {
+        let is_open = open.get();
+        // A field commits its text when it loses the focus, which must happen while the contents still exist.
+        if !is_open
+            && let Some(dialog) = dialog.get_untracked()
+            && let Ok(Some(field)) = dialog.query_selector("input:focus")
+        {
+            let _ = field.unchecked_into::<web_sys::HtmlElement>().blur();
+        }
+        is_shown.set(is_open);
+    });
     Effect::new(move |_| {
-        let should_open = open.get();
+        let should_open = is_shown.get();
         let Some(dialog) = dialog.get() else { return };
         if should_open && !dialog.open() {
             let _ = dialog.show_modal();
@@ -49,13 +62,16 @@ pub fn Dialog(
             open.set(false);
         }
     };
-    let content = move || {
-        let children = children.clone();
-        open.get().then(|| view! { <Removable>{children()}</Removable> })
-    };
     view! {
         // Handle Escape on `cancel`, because the browser may fire `close` only after the next key press.
-        <dialog node_ref=dialog class=format!("dialog {class}") aria-label=title on:cancel=close_if_target on:close=on_close on:click=on_backdrop_click>
+        <dialog
+            node_ref=dialog
+            class=format!("dialog {class}")
+            aria-label=title
+            on:cancel=close_if_target
+            on:close=scoped(on_close)
+            on:click=on_backdrop_click
+        >
             <div class="dialog-body">
                 <div class="dialog-head">
                     <h2>{title}</h2>
@@ -63,7 +79,7 @@ pub fn Dialog(
                         <Icon glyph=Glyph::Close/>
                     </button>
                 </div>
-                <div class="dialog-content">{content}</div>
+                <div class="dialog-content">{move || is_shown.get().then(|| untrack(|| children()))}</div>
             </div>
         </dialog>
     }

@@ -6,6 +6,7 @@ use super::menu_button::{Menu, open_menu};
 use super::roving_focus::move_roving_focus;
 use crate::ui::browser::dom::{self, focus};
 use crate::ui::browser::listeners::add_window_listener;
+use crate::ui::browser::scope::scoped;
 use crate::ui::browser::timers::on_next_frame;
 use leptos::html;
 use leptos::prelude::*;
@@ -53,7 +54,7 @@ pub fn Popup(
 ) -> impl IntoView {
     let opener = StoredValue::new_local(opener);
     let close = move || {
-        focus(opener.try_get_value().flatten());
+        focus(opener.get_value());
         on_close.run(());
     };
     add_window_listener("hashchange", move || on_close.run(()));
@@ -92,7 +93,7 @@ pub fn Popup(
     let on_focus_out = move |event: FocusEvent| {
         let next = event.related_target().and_then(|next| next.dyn_into::<Element>().ok());
         if next.is_some_and(|next| matches!(next.closest(".menu"), Ok(None))) {
-            on_close.try_run(());
+            on_close.run(());
         }
     };
     view! {
@@ -103,8 +104,8 @@ pub fn Popup(
             role="group"
             aria-label=label
             on:keydown=on_key
-            on:click=on_click
-            on:focusout=on_focus_out
+            on:click=scoped(on_click)
+            on:focusout=scoped(on_focus_out)
         >
             {children()}
         </div>

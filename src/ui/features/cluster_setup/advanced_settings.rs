@@ -2,6 +2,7 @@
 //! At 0 ms, they become part of the setup instead, because the first timers are already running.
 
 use super::timing_status::{TimingNote, check_timing};
+use crate::ui::browser::scope::scoped;
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::features::fencing::workload_picker::WorkloadSelect;
 use crate::ui::features::overlays::Overlays;
@@ -234,7 +235,7 @@ fn SettingRow(session: Session, scope: SettingScope, field: &'static Field) -> i
                 input.set_value(&untrack(text));
             };
             let label = t!("settings-text-input", setting = name);
-            view! { <input class="setting-value pick" type="text" aria-label=label prop:value=text on:change=on_text_change/> }
+            view! { <input class="setting-value pick" type="text" aria-label=label prop:value=text on:change=scoped(on_text_change)/> }
                 .into_any()
         }
     };
@@ -280,7 +281,7 @@ fn Slider(
             aria-label=name
             aria-valuetext=text
             prop:value=position
-            on:change=on_change
+            on:change=scoped(on_change)
         />
     }
 }

@@ -2,11 +2,11 @@
 
 use super::workspace::CodeWorkspace;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_custom::{CallTrace, calls_handler, last_call};
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::{EventId, ProcessId};
+use conclave_state::selection::Selection;
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -4,9 +4,9 @@ use super::link_actions::{LinkAction, all_links, describe_link};
 use super::message_actions::{MessageAction, message_id, pending_messages};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::sim::{Flight, FlightState, MessageId, ProcessId, Simulation};
+use conclave_state::selection::Selection;
 use conclave_text::{Words, format_duration, message_kind, sentence_case, t, with_names};
 use leptos::prelude::*;
 

@@ -10,11 +10,11 @@ use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use crate::ui::widgets::menu::{Anchor, ButtonMenu, Popup, dialog_item, disabled_item, item, section, submenu};
 use crate::ui::widgets::menu_button::Menu;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Fault, ProcessId, Region, Status, Target};
+use conclave_state::selection::Selection;
 use conclave_text::t;
 use leptos::prelude::*;
 

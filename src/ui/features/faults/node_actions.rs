@@ -2,11 +2,11 @@
 
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use crate::ui::session::suggestion::next_suggestion;
 use conclave_engine::sim::faults::descriptions::{self, ACTIONS, ButtonCondition};
 use conclave_engine::sim::{DiskConfig, Fault, Job, ProcessId, ShortText, Simulation, Status, Target};
 use conclave_learn::suggestion::{Suggestion, adapt_for_store};
+use conclave_state::selection::Selection;
 use conclave_text::{Words, fill_template, t, with_names};
 use leptos::prelude::*;
 

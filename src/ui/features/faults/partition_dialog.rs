@@ -2,9 +2,9 @@
 
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::sim::{Fault, Job, ProcessId, Status, Target};
+use conclave_state::selection::Selection;
 use conclave_text::{format_nodes, t};
 use leptos::prelude::*;
 

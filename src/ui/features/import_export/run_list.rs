@@ -1,5 +1,6 @@
 //! Lists the session's runs: the current one and the branches that were left behind by acting in the past.
 
+use crate::ui::browser::scope::scoped;
 use crate::ui::session::Session;
 use conclave_state::open_run::RunSummary;
 use conclave_text::messages::import_export;
@@ -29,7 +30,7 @@ pub fn RunList(session: Session) -> impl IntoView {
         };
         view! {
             <li class="run-row" data-run=number aria-current=run.branched_at.is_none().then_some("true")>
-                <input class="pick" aria-label=t!("files-run-name", run = name) maxlength="40" prop:value=name.clone() on:change=on_rename/>
+                <input class="pick" aria-label=t!("files-run-name", run = name) maxlength="40" prop:value=name.clone() on:change=scoped(on_rename)/>
                 <span class="row-state">{summary}</span>
                 {match run.branched_at {
                     Some(_) => view! {

@@ -9,10 +9,10 @@ use crate::ui::features::faults::message_actions::{MessageButtons, find_message}
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::why::buttons::{WhyEventButton, WhyLeaderButton};
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use crate::ui::widgets::term_color::term_class;
 use conclave_engine::sim::network::message::ABSENT;
 use conclave_engine::sim::{DiskConfig, Flight, FlightState, MessageId, ProcessId, Simulation, Status};
+use conclave_state::selection::Selection;
 use conclave_text::inspector::format_value;
 use conclave_text::messages::panels;
 use conclave_text::{

@@ -1,8 +1,8 @@
 //! The nodes as a table: an accessible text alternative to the stage.
 
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use conclave_engine::sim::{ProcessId, Simulation, Status};
+use conclave_state::selection::Selection;
 use conclave_text::headline::notes;
 use conclave_text::inspector::{format_tally, format_value};
 use conclave_text::{Words, format_duration, role_title, sentence_case, t, with_names};

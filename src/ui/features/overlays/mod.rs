@@ -3,8 +3,8 @@
 pub mod open_panels;
 
 use crate::ui::browser::dom;
-use crate::ui::session::selection::Selection;
 use crate::ui::widgets::menu_button::Menu;
+use conclave_state::selection::Selection;
 use conclave_text::why::Question;
 use leptos::prelude::*;
 use open_panels::{OpenPanels, Tab};

@@ -5,8 +5,8 @@ use super::lines::Lines;
 use super::trace::Trace;
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use conclave_engine::sim::{DISABLED_RULES_KEY, Fault, ProcessId, Status};
+use conclave_state::selection::Selection;
 use conclave_text::{format_instant, t};
 use leptos::prelude::*;
 

@@ -3,10 +3,10 @@
 use super::PseudocodeAccess;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::{DISABLED_RULES_KEY, Fault, ProcessId, SettingScope, Value};
 use conclave_learn::pseudocode::{Activity, NextExecution, Row, Tracer};
+use conclave_state::selection::Selection;
 use conclave_text::{format_duration, format_instant, t};
 use leptos::prelude::*;
 

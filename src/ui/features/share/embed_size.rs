@@ -1,5 +1,6 @@
 //! Controls for an embed's size: a preset or custom dimensions.
 
+use crate::ui::browser::scope::scoped;
 use conclave_text::messages::share_dialog;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -54,7 +55,7 @@ pub fn SizeFields(size: EmbedSize) -> impl IntoView {
                 data-act=test_id
                 aria-label=name
                 prop:value=move || value.get().to_string()
-                on:change=on_change
+                on:change=scoped(on_change)
             />
         }
     };

@@ -1,5 +1,6 @@
 //! The two inputs for the time range of an export.
 
+use crate::ui::browser::scope::scoped;
 use conclave_engine::sim::MILLISECOND;
 use conclave_render::export::TimeSpan;
 use conclave_text::t;
@@ -42,7 +43,7 @@ pub fn RangeFields(
                 value.set(ms.min(3_600_000));
             }
         };
-        view! { <input class="pick seed-field" inputmode="numeric" aria-label=name prop:value=move || value.get().to_string() on:change=on_change/> }
+        view! { <input class="pick seed-field" inputmode="numeric" aria-label=name prop:value=move || value.get().to_string() on:change=scoped(on_change)/> }
     };
     view! {
         <div class="field" class:gone=hidden role="group" aria-label=t!("share-range")>

@@ -1,6 +1,7 @@
 //! Controls for the position at which a shared run opens.
 
 use super::run_links::time_parameter;
+use crate::ui::browser::scope::scoped;
 use crate::ui::session::Session;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -57,7 +58,7 @@ pub fn EventField(start: StartPosition) -> impl IntoView {
             data-act="Event"
             aria-label=t!("share-event-number")
             prop:value=move || start.event.get().to_string()
-            on:change=on_change
+            on:change=scoped(on_change)
         />
     }
 }

@@ -1,7 +1,6 @@
 //! The side panel and its tabs. On an upright screen, it is a sheet below the stage.
 
 use crate::ui::browser::dom;
-use crate::ui::browser::removable::Removable;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -54,7 +53,6 @@ pub fn SidePanel(
         };
         Some(page.into_any())
     };
-    let removable_page = move |_| view! { <Removable>{untrack(page)}</Removable> };
     let button = move |tab: Tab| {
         let (label, glyph) = appearance(tab);
         let is_open = move || match tab {
@@ -76,7 +74,7 @@ pub fn SidePanel(
         </div>
         <div id="side-panel" class="side-panel" class:open=move || open_tab.get().is_some() || is_covered() class:covered=is_covered>
             // Rebuilding a page in place would keep the scroll position of the previous tab.
-            <For each=move || open_tab.get() key=|tab| *tab as usize children=removable_page/>
+            <For each=move || open_tab.get() key=|tab| *tab as usize children=move |_| untrack(page).into_any()/>
             {children.map(|children| children())}
         </div>
     }

@@ -2,8 +2,8 @@
 
 use super::pointer_input::StageContext;
 use crate::ui::browser::dom::{focus, target_element};
-use crate::ui::session::selection::Selection;
 use conclave_engine::sim::ProcessId;
+use conclave_state::selection::Selection;
 use leptos::prelude::*;
 use web_sys::{KeyboardEvent, MouseEvent};
 

@@ -1,8 +1,8 @@
 //! Names the message that is under the pointer, selected or in focus, and lets the keyboard reach the messages.
 
 use super::pointer_input::StageContext;
-use crate::ui::session::selection::Selection;
 use conclave_render::model::fmt_num;
+use conclave_state::selection::Selection;
 use conclave_text::t;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;

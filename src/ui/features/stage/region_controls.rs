@@ -2,10 +2,10 @@
 
 use super::pointer_input::StageContext;
 use crate::ui::browser::dom::target_element;
-use crate::ui::session::selection::Selection;
 use conclave_engine::sim::Region;
 use conclave_render::model::{Rect, fmt_num};
 use conclave_render::picture::Picture;
+use conclave_state::selection::Selection;
 use leptos::prelude::*;
 use web_sys::{KeyboardEvent, MouseEvent};
 

@@ -5,11 +5,11 @@ use crate::ui::features::faults::fault_bar::has_cut_link;
 use crate::ui::features::faults::menus::diagram_item;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use crate::ui::widgets::action_bar::{ActionBar, BarButton, ButtonState};
 use crate::ui::widgets::menu::{ButtonMenu, disabled_item, item};
 use crate::ui::widgets::menu_button::Menu;
 use conclave_engine::sim::{Fault, MessageId, MessageSelector, ProcessId, ResumeOrder, Simulation, Status, Target};
+use conclave_state::selection::Selection;
 use conclave_text::t;
 use leptos::prelude::*;
 

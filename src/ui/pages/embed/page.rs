@@ -5,7 +5,6 @@ use super::state::{Content, Embed};
 use super::{controls, host_page, opening, post_message};
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
-use crate::ui::browser::removable::Removable;
 use crate::ui::browser::{history, host_messages, languages};
 use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::overlays::Overlays;
@@ -56,7 +55,7 @@ fn build_page(route: AppRoute) -> AnyView {
     }
     let content = move || {
         let content = embed.content();
-        view! { <Removable>{render_content(embed, content)}</Removable> }
+        untrack(|| render_content(embed, content))
     };
     view! { <div class="held">{content}</div><div id=SENTINEL_ID></div> }.into_any()
 }

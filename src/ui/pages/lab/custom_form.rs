@@ -1,6 +1,7 @@
 //! The form for a custom experiment: up to two algorithms, a fault, a parameter to vary and a metric.
 
 use super::state::LabState;
+use crate::ui::browser::scope::scoped;
 use conclave_engine::lab::Metric;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{FieldKind, MAX_NODES};
@@ -55,7 +56,7 @@ pub fn CustomExperimentForm(lab: LabState) -> impl IntoView {
         </label>
         <div class="lab-field-pair lab-nodes">
             <label class="lab-field"><span>{t!("lab-custom-nodes")}</span>
-                <input type="number" class="pick" min="1" max=MAX_NODES prop:value=move || custom.get().nodes.to_string() on:change=on_change("n")/>
+                <input type="number" class="pick" min="1" max=MAX_NODES prop:value=move || custom.get().nodes.to_string() on:change=scoped(on_change("n"))/>
             </label>
             <label class="lab-field"><span>{t!("lab-custom-fault")}</span><select class="pick" data-act="OwnFault" on:change=on_change("fault")>{fault_options}</select></label>
         </div>
@@ -79,7 +80,7 @@ fn SweepInputs(lab: LabState, custom: Memo<CustomExperiment>) -> impl IntoView {
         };
         view! {
             <label class="lab-field"><span>{name}</span>
-                <input type="text" class="pick" prop:value=move || custom.with(value) on:change=on_change spellcheck="false" autocomplete="off"/>
+                <input type="text" class="pick" prop:value=move || custom.with(value) on:change=scoped(on_change) spellcheck="false" autocomplete="off"/>
             </label>
         }
     };

@@ -1,6 +1,7 @@
 //! The input for one adjustable setting: a switch, or a text field with sliders.
 
 use super::state::LabState;
+use crate::ui::browser::scope::scoped;
 use conclave_engine::lab::AdjustableSetting;
 use conclave_state::lab::setting_values::{FieldValue, current_value, input_to_json};
 use conclave_state::lab::slider_value::{MAX_POSITION, SliderValue};
@@ -64,7 +65,7 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
                 aria-valuetext=text
                 prop:value=position
                 on:input=on_slide
-                on:change=on_release
+                on:change=scoped(on_release)
             />
         }
     };
@@ -72,7 +73,7 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
         <div class="lab-setting">
             <label class="lab-field">
                 <span>{setting.name}</span>
-                <input type="text" class="pick" prop:value=text on:input=move |_| is_typing.set_value(true) on:change=on_change spellcheck="false" autocomplete="off"/>
+                <input type="text" class="pick" prop:value=text on:input=move |_| is_typing.set_value(true) on:change=scoped(on_change) spellcheck="false" autocomplete="off"/>
             </label>
             {move || (0..thumb_count.get()).map(render_thumb).collect_view()}
         </div>

@@ -30,7 +30,6 @@ use super::trainer::backup::UnsavedWarning;
 use super::trainer::page::TrainerPage;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
-use crate::ui::browser::removable::Removable;
 use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::live_regions::LiveRegions;
@@ -118,7 +117,7 @@ fn LearnApp() -> impl IntoView {
     };
     let page = move || {
         let page = location.get();
-        view! { <Removable>{render_page(page)}</Removable> }
+        untrack(|| render_page(page))
     };
     let is_lesson =
         Memo::new(move |_| location.with(|location| matches!(location, LearnPage::Lesson(_) | LearnPage::Scenes(_))));

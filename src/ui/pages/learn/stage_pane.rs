@@ -5,7 +5,6 @@ use super::lesson::player::{LessonMode, LessonPlayer};
 use super::lesson::step_caption::StepCaption;
 use super::lesson::step_navigation::FreePlayButton;
 use crate::ui::browser::reactive::render_effect;
-use crate::ui::browser::removable::Removable;
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
@@ -65,7 +64,7 @@ pub fn StagePane(
                 <Show when=move || !locked && is_free_play()><LearnActionBar session/></Show>
             </div>
             <Show when=move || has_stage.get()>
-                <Removable><RunPanel session pseudocode=pseudocode_access(player, locked) locked/></Removable>
+                <RunPanel session pseudocode=pseudocode_access(player, locked) locked/>
             </Show>
         </section>
         <div class="learn-time">

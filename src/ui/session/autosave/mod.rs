@@ -7,7 +7,6 @@ pub mod early_actions;
 pub mod last_run;
 
 use super::Session;
-use super::selection::Selection;
 use crate::ui::browser::dom::set_root_attribute;
 use crate::ui::browser::history;
 use crate::ui::browser::listeners::add_window_listener;
@@ -21,6 +20,7 @@ use conclave_engine::sim::Micros;
 use conclave_formats::link::{LONG_LINK_CHARS, ShareLink};
 use conclave_formats::url::playback_parameters::format_url_time;
 use conclave_formats::url::{PageKind, fits_short_url, short_url};
+use conclave_state::selection::Selection;
 use conclave_text::messages::import_export;
 use leptos::prelude::*;
 

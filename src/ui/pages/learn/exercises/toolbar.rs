@@ -1,6 +1,5 @@
 //! The action bar of the Learn pages. In an exercise, its buttons are the actions that the exercise calls for.
 
-use crate::ui::browser::removable::Removable;
 use crate::ui::features::faults::fault_bar::{FaultBar, FaultButton};
 use crate::ui::features::faults::node_actions::ButtonAction;
 use crate::ui::session::Session;
@@ -31,7 +30,7 @@ pub fn LearnActionBar(session: Session) -> impl IntoView {
     let ActiveExercise(active) = expect_context();
     move || {
         let buttons = active.get().unwrap_or_else(|| FaultButton::DEFAULTS.into());
-        view! { <Removable><FaultBar session buttons/></Removable> }
+        view! { <FaultBar session buttons/> }
     }
 }
 

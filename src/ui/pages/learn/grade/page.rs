@@ -6,7 +6,6 @@ use super::results::Results;
 use super::source::{SourceBar, SourcePicker};
 use super::state::{GradeState, Progress};
 use crate::ui::browser::error_message::ErrorMessage;
-use crate::ui::browser::removable::Removable;
 use crate::ui::pages::learn::content_loader::{LoadState, fetch, render_loaded};
 use conclave_learn::exercise::{Exercise, parse_exercise, parse_index};
 use conclave_learn::gradebook::{ExerciseLink, Library};
@@ -60,9 +59,9 @@ fn Workspace(library: Library, preselected: Option<ExerciseLink>) -> impl IntoVi
     let has_source = Memo::new(move |_| state.setup().source().is_some());
     let content = move || {
         if has_source.get() {
-            view! { <Removable><SourceBar state/><ColumnSettings state/><Results state/></Removable> }.into_any()
+            view! { <SourceBar state/><ColumnSettings state/><Results state/> }.into_any()
         } else {
-            view! { <Removable><SourcePicker state/></Removable> }.into_any()
+            view! { <SourcePicker state/> }.into_any()
         }
     };
     view! {

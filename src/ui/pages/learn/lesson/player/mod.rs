@@ -4,7 +4,6 @@ mod scenes;
 
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::session::Session;
-use crate::ui::session::selection::Selection;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::ScenarioError;
@@ -16,6 +15,7 @@ use conclave_learn::prediction::Question;
 use conclave_learn::scenes::Scene;
 use conclave_render::picture::Layers;
 use conclave_render::story::SPEEDS;
+use conclave_state::selection::Selection;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
