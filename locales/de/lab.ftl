@@ -259,7 +259,6 @@ lab-answer-pending-details = Eine grobe Antwort erscheint, sobald jeder Timeout 
 
 lab-error-not-found = Experiment nicht gefunden
 lab-error-no-case = Dieser Fall gehört nicht zum Experiment.
-lab-error-worker-failed = Ein Worker des Labors konnte nicht starten. Prüfe deine Verbindung und lade die Seite neu.
 lab-error-run-failed = Ein Lauf ist fehlgeschlagen: { $error }
 lab-error-not-integer = "{ $text }" ist keine ganze Zahl
 lab-error-not-json = { $field }: "{ $value }" ist kein gültiges JSON

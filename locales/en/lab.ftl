@@ -256,7 +256,6 @@ lab-answer-pending-details = A rough answer appears as soon as every timeout has
 
 lab-error-not-found = Experiment not found
 lab-error-no-case = This case isn't part of the experiment.
-lab-error-worker-failed = A Lab worker failed to start. Check your connection and reload the page.
 lab-error-run-failed = A run failed: { $error }
 lab-error-not-integer = "{ $text }" isn't a whole number
 lab-error-not-json = { $field }: "{ $value }" isn't valid JSON

@@ -162,7 +162,7 @@ test("leaving the scene editor while it reads a file", async ({ page }) => {
 test.describe("a field with uncommitted text disappears", () => {
   test("when the Lab's next experiment arrives", async ({ page }) => {
     const { settings } = new LabPage(page);
-    await openApp(page, "#/lab?seeds=1..1");
+    await openApp(page, "#/lab/trade-off?seeds=1..1");
     const field = settings.getByRole("textbox", { name: "Pause duration" });
     await expect(field).toBeVisible();
     const held = await holdDownloads(page, /split-votes\.json$/);
@@ -174,7 +174,7 @@ test.describe("a field with uncommitted text disappears", () => {
 
   test("when Back leaves the Lab", async ({ page }) => {
     await openApp(page, "#/learn", { firstVisit: true });
-    await goToRoute(page, "#/lab?seeds=1..1");
+    await goToRoute(page, "#/lab/trade-off?seeds=1..1");
     await new LabPage(page).settings.getByRole("textbox", { name: "Pause duration" }).pressSequentially("1");
     await page.goBack();
     await expectLearn(page);
@@ -193,4 +193,29 @@ test.describe("a field with uncommitted text disappears", () => {
     await play.press("u");
     await expect(field).toHaveValue(/^41/);
   });
+});
+
+test("Escape cancels a dialog that is still loading", async ({ page }) => {
+  const play = new PlayPage(page);
+  const held = await holdDownloads(page, /-dialogs\.wasm$/);
+  await play.open(undefined, { firstVisit: true });
+  await play.press("x");
+  await held.requested();
+  await play.press("Escape");
+  await expectRecovery(page, held, async () => {
+    await expect(page.locator("dialog")).toBeAttached();
+    await expect(page.locator("dialog")).toBeHidden();
+  });
+});
+
+test("pasted logs survive a reload until they have been analyzed", async ({ page }) => {
+  const logs = new LogsPage(page);
+  const field = page.getByRole("textbox");
+  await openApp(page, "#/logs");
+  await logs.submit("not a log");
+  await page.reload();
+  await expect(field).toHaveValue("not a log");
+  await logs.showExample.click();
+  await expect(logs.report).toBeVisible();
+  expect(await page.evaluate(() => sessionStorage["conclave.pasted-logs"])).toBeUndefined();
 });

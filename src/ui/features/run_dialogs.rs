@@ -1,8 +1,11 @@
 //! Lazy loaders for dialogs and menus, none of which is in the initial download.
 
+use crate::ui::browser::dom;
+use crate::ui::browser::listeners::add_capturing_listener;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::{Lazy, ViewLoader};
 use crate::ui::browser::preferences::Preferences;
+use crate::ui::browser::reactive::render_effect;
 use crate::ui::features::cluster_setup::ClusterDialog;
 use crate::ui::features::cluster_setup::advanced_settings::AdvancedSettingsDialog;
 use crate::ui::features::cluster_setup::picker_menus::SetupMenus;
@@ -20,8 +23,10 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::features::presentation::{PresentationOverlay, Subtitle};
 use crate::ui::features::share::dialog::ShareDialog;
 use crate::ui::session::Session;
+use crate::ui::widgets::dialog::close_on_navigation;
 use crate::ui::widgets::menu_button::Menu;
 use leptos::prelude::*;
+use web_sys::KeyboardEvent;
 
 chunk! { dialogs: fn load_shortcuts() -> ViewFn { ViewFn::from(ShortcutsDialog) } }
 chunk! { dialogs: fn load_presentation_overlay() -> ViewFn { ViewFn::from(PresentationOverlay) } }
@@ -81,9 +86,21 @@ chunk! { search:
     }
 }
 
-/// Loads an overlay when it first opens, and closes it again if loading fails.
+/// Loads an overlay when it first opens, and closes it again if loading fails or the user moves on meanwhile.
 #[component]
 fn LazyOverlay(open: RwSignal<bool>, #[prop(into)] load: ViewLoader) -> impl IntoView {
+    render_effect(move || {
+        if !open.get() {
+            return;
+        }
+        close_on_navigation(open);
+        add_capturing_listener(&window(), "keydown", move |event: KeyboardEvent| {
+            if event.key() == "Escape" && dom::query("dialog[open]").is_none() {
+                event.prevent_default();
+                open.set(false);
+            }
+        });
+    });
     view! { <Lazy when=open load on_error=Callback::new(move |()| open.set(false))/> }
 }
 

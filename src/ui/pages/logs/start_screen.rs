@@ -38,6 +38,7 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
         if let Some(text) =
             lines.get_untracked().map(|textarea| textarea.value()).filter(|text| !text.trim().is_empty())
         {
+            viewer.keep_pasted_text(&text);
             load_text(viewer, &text);
         }
     };
@@ -62,7 +63,7 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
                 </div>
                 <label class="logs-paste">
                     <span>{t!("logs-paste")}</span>
-                    <textarea node_ref=lines rows="4" spellcheck="false"></textarea>
+                    <textarea node_ref=lines rows="4" spellcheck="false" prop:value=viewer.pasted_text()></textarea>
                 </label>
                 <button class="btn" data-act="ReadLines" on:click=analyze_text>{t!("logs-analyze")}</button>
                 <p class="logs-private">{t!("logs-privacy")}</p>

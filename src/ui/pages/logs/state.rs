@@ -3,7 +3,7 @@
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::{LatestTask, spawn_for_app};
-use crate::ui::browser::storage::Area;
+use crate::ui::browser::storage::{Area, storage_key};
 use crate::ui::browser::timers::{next_frame, sleep};
 use crate::ui::features::event_log::event_provider::EventFilter;
 use crate::ui::features::log_import::reading::append_entries;
@@ -20,6 +20,8 @@ use js_sys::Array;
 use leptos::prelude::*;
 use std::rc::Rc;
 use std::sync::Arc;
+
+const PASTED_TEXT_KEY: &str = storage_key!("pasted-logs");
 
 #[derive(Clone, PartialEq, Default)]
 pub enum LoadState {
@@ -105,6 +107,17 @@ impl LogViewer {
         viewer
     }
 
+    /// Keeps the text of the paste box until an analysis succeeds, so that an error or a reload doesn't lose it.
+    pub fn keep_pasted_text(self, text: &str) {
+        if !Area::Session.set(PASTED_TEXT_KEY, text) {
+            Area::Session.remove(PASTED_TEXT_KEY);
+        }
+    }
+
+    pub fn pasted_text(self) -> String {
+        Area::Session.get(PASTED_TEXT_KEY).unwrap_or_default()
+    }
+
     /// Loads the parser ahead of the next import.
     pub fn prepare_import(self) {
         self.parser.warm_up();
@@ -178,6 +191,7 @@ impl LogViewer {
         }
         self.input.set_value(Some(input));
         let Some(incident) = self.incident_untracked() else { return };
+        Area::Session.remove(PASTED_TEXT_KEY);
         // Render first, and save to storage afterward.
         spawn_for_app(async move {
             next_frame().await;

@@ -179,7 +179,7 @@ impl Finder {
             }
             WorkerEvent::Failed(error) => return Err(JobError::Worker(error)),
             WorkerEvent::LoadFailed | WorkerEvent::Unavailable => {
-                self.end(Phase::Failed(JobError::NoWorkers));
+                self.end(Phase::Idle);
                 self.pool.offer_retry(move || {
                     self.queue.update_value(JobQueue::requeue);
                     self.phase.set(Phase::Searching);

@@ -110,7 +110,7 @@ impl LabState {
     }
 
     fn offer_retry(self) {
-        self.fail(t!("lab-error-worker-failed").into());
+        self.stop();
         self.pool.offer_retry(move || {
             self.errors.set(Vec::new());
             if self.route.with_untracked(|route| route.seeds.is_some()) { self.run() } else { self.run_preview() }
