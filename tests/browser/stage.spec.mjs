@@ -104,8 +104,7 @@ for (const reducedMotion of ["no-preference", "reduce"]) {
     await expect(play.stage.sides).toContainText("Minority: 2 of 5");
     await expect(play.stage.sides).toContainText("Majority: 3 of 5");
     await waitInPage(page, 100);
-    const hasGlided = () => play.stage.view.getAttribute("data-has-glided");
-    await expect.poll(hasGlided).toBe(reducedMotion === "reduce" ? null : "true");
+    expect(await play.stage.view.getAttribute("data-has-glided")).toBe(reducedMotion === "reduce" ? null : "true");
     await play.healButton.click();
     await expect(play.stage.sides).toBeEmpty();
   });

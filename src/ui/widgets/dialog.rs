@@ -31,22 +31,21 @@ pub fn Dialog(
     let is_shown = RwSignal::new(false);
     render_effect(move || {
         let is_open = open.get();
-        // A field commits its text when it loses the focus, which must happen while the contents still exist.
-        if !is_open
-            && let Some(dialog) = dialog.get_untracked()
-            && let Ok(Some(field)) = dialog.query_selector("input:focus")
-        {
-            let _ = field.unchecked_into::<web_sys::HtmlElement>().blur();
+        if !is_open && let Some(dialog) = dialog.get_untracked() {
+            // A field commits its text when it loses the focus, which must happen while the contents still exist.
+            if let Ok(Some(field)) = dialog.query_selector("input:focus") {
+                let _ = field.unchecked_into::<web_sys::HtmlElement>().blur();
+            }
+            // Closing forces a layout. Any later, that would cancel the transitions of the dialog's command.
+            dialog.close();
         }
         is_shown.set(is_open);
     });
     Effect::new(move |_| {
-        let should_open = is_shown.get();
-        let Some(dialog) = dialog.get() else { return };
-        if should_open && !dialog.open() {
+        if is_shown.get()
+            && let Some(dialog) = dialog.get().filter(|dialog| !dialog.open())
+        {
             let _ = dialog.show_modal();
-        } else if !should_open && dialog.open() {
-            dialog.close();
         }
     });
     // Ignore events that bubble up from children, such as `cancel` from a dismissed file picker.
