@@ -367,6 +367,8 @@ exercise-allowed-label = Erlaubte Aktionen:{" "}
 exercise-allowed-all = beliebige Fehler auslösen.
 exercise-allowed-none = nur reparieren und schreiben.
 exercise-repairs-allowed = Einen Fehler darfst du immer beheben, etwa durch den Neustart eines Knotens.
+exercise-refused = Diese Aufgabe erlaubt die Aktion „{ $action }“ nicht.
+exercise-refused-over-limit = Diese Aufgabe erlaubt die Aktion „{ $action }“ nur { $limit }-mal, daher wurde nichts geändert.
 exercise-allowed-list = { $rest } und { $last }.
 exercise-allowed-limit =
     { $action } ({ $limit ->

@@ -254,25 +254,34 @@ faults-replace-member = { $node } durch diesen Knoten ersetzen
 # An operator reconfigures a cluster that has lost its quorum.
 faults-force-reconfigure = Entfernen ausgefallener Knoten erzwingen
 
-## Partition dialog
+## Partitions and gestures on the stage
 
 faults-partition-title = Netzwerk partitionieren
-faults-partition-this-side = Knoten auf dieser Seite
-faults-partition-server = { $server } (Dienst)
-faults-partition-presets = Presets
-faults-partition-leader-only = Nur Leader
-faults-partition-node-only = Nur { $node }
-faults-partition-leader-plus-one = Leader + 1
-faults-partition-halves = Halbieren
-faults-partition-summary = { $first } auf der einen Seite, { $second } auf der anderen.
-faults-partition-store = Der Store ist erreichbar von
-faults-partition-store-both = beiden Seiten
-faults-partition-store-this = dieser Seite
-faults-partition-store-other = der anderen Seite
-faults-partition-draw = Stattdessen Linie ziehen
-faults-partition-draw-hint = Ziehe eine Linie zwischen den Knoten, um sie zu trennen. Mit Esc brichst du ab.
-faults-partition-apply = Partition erzeugen
 faults-partition-empty = Alle Knoten liegen auf derselben Seite, daher entsteht keine Partition.
+partition-choose = Wähle die Knoten zum Abtrennen.
+partition-store = Store erreichbar von
+partition-service = Dienst erreichbar von
+partition-both-sides = beiden Seiten
+partition-selected = den gewählten
+partition-others = den anderen
+partition-cut = Trennen
+partition-cancel = Abbrechen
+gesture-drop-cut-off = Loslassen trennt { $node } ab
+gesture-drop-join = Auf diese Seite verschieben
+gesture-drop-heal = Loslassen behebt die Partition
+gesture-swipe-hint = Zum Trennen über Verbindungen wischen
+gesture-release-cut =
+    Loslassen trennt { $count ->
+        [one] 1 Verbindung
+       *[other] { $count } Verbindungen
+    }
+gesture-release-cut-off = Loslassen trennt { $nodes } ab
+gesture-release-cut-off-many = Loslassen trennt { $count } Knoten ab
+gesture-partition = Netzwerkpartition
+gesture-move-to-side = Auf die Seite von { $node }
+gesture-dropped = Verworfen: { $message }
+gesture-one-run = Das betrifft nur diesen Lauf.
+gesture-no-effect = In diesem Lauf ändert das keine Verbindung.
 
 ## Network links
 
@@ -307,7 +316,9 @@ faults-message-queued = wartet beim Empfänger
 faults-message-drop = Verwerfen
 faults-message-delay = 100 ms verzögern
 faults-message-duplicate = Duplizieren
-faults-message-deliver = Sofort zustellen
+faults-message-deliver = Zustellen
+faults-message-yes = ja
+faults-message-no = nein
 faults-message-action = { $action }, Nachricht von { $from } an { $to }
 
 ## Keyboard shortcuts: key names

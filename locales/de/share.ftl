@@ -240,8 +240,6 @@ compare-no-candidate = In diesem Lauf gibt es keinen Kandidaten, deshalb wurde d
 compare-none-paused = In diesem Lauf ist kein Knoten pausiert, deshalb wurde die Aktion übersprungen.
 compare-none-crashed = In diesem Lauf ist kein Knoten abgestürzt, deshalb wurde die Aktion übersprungen.
 compare-nothing-to-heal = In diesem Lauf ist keine Verbindung getrennt, deshalb wurde die Aktion übersprungen.
-compare-message-one-side = Die Nachricht von { $from } an { $to } gibt es nur in diesem Lauf. Sie zu verwerfen wirkt sich nicht auf den anderen aus.{" "}
-compare-drop-message = In diesem Lauf verwerfen
 
 ## Results table
 

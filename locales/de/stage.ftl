@@ -3,7 +3,6 @@
 stage-label = Clusteransicht, { $count } Knoten
 stage-store-label = Gemeinsamer Store
 stage-store-label-right = Gemeinsamer Store, rechte Seite
-stage-draw-partition = Zieh eine Linie zwischen die Knoten
 stage-ensemble = ZooKeeper
 stage-close = Schließen
 stage-keys = Pfeiltasten wählen, Enter öffnet die Aktionen
@@ -409,6 +408,7 @@ stage-legend-poll_timer = Zeit bis zur nächsten Prüfung
 stage-legend-reconnect_timer = Zeit bis zum Neuverbinden
 stage-legend-heartbeat_timer = Zeit bis zum Heartbeat
 stage-link-healthy = Verbindung zwischen { $a } und { $b }
+stage-wall = Partition, die { $a } von { $b } trennt
 
 ## Vote counts
 
@@ -551,7 +551,7 @@ store-replay-fencing-on = Mit Fencing wiederholen
 store-replay-fence-first = Mit Fencing vor dem Lesen wiederholen
 store-replay-correct-fencing = Mit korrektem Fencing wiederholen
 store-replay-fencing-off = Ohne Fencing wiederholen
-store-hint-resume = Der alte Leader wurde kurz vor einem Schreibzugriff pausiert. Was passiert, wenn er aufwacht?
+store-hint-resume = Was wird aus dem Schreibzugriff, den er gerade senden wollte?
 store-workload = Workload
 store-fencing-about = Mit Fencing lehnt der Store einen Schreibzugriff ab, wenn er schon ein höheres Token gesehen hat.
 store-workload-hint = Wähle, was der Leader in den Store schreibt (startet einen neuen Lauf)

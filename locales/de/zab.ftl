@@ -23,7 +23,7 @@ zab-bench-synced = synchronen Servern
 
 ## Headlines, hints and actions
 
-zab-algorithm-only_a_pause = Ein abgetrennter Leader tritt rechtzeitig zurück, ein pausierter kann das nicht. Was wird aus seinem nächsten Schreibzugriff?
+zab-algorithm-only_a_pause = Ein pausierter Leader kann nicht zurücktreten. Was wird aus seinem nächsten Schreibzugriff?
 zab-algorithm-assumes = Zab setzt FIFO-Verbindungen voraus und dass eine Mehrheit der Server ihre Daten auf der Disk behält.
 zab-headline-runs = { $node } wechselt zu LOOKING, wenn die Verbindung zum Leader abbricht oder er noch { $span } schweigt.
 zab-headline-before = Die Server tauschen Stimmen aus, bis sich ein Quorum auf einen Leader einigt.

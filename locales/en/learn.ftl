@@ -371,6 +371,12 @@ exercise-allowed-label = Allowed actions:{" "}
 exercise-allowed-all = inject any fault.
 exercise-allowed-none = repairs and writes only.
 exercise-repairs-allowed = You can always undo a fault, for example by restarting a node.
+exercise-refused = This exercise doesn't allow the action “{ $action }”.
+exercise-refused-over-limit =
+    This exercise allows the action “{ $action }” only { $limit ->
+        [one] once
+       *[other] { $limit } times
+    }, so nothing was changed.
 exercise-allowed-list = { $rest } and { $last }.
 exercise-allowed-limit =
     { $action } ({ $limit ->

@@ -264,25 +264,34 @@ faults-replace-member = Replace { $node } with this node
 # An operator reconfigures a cluster that has lost its quorum.
 faults-force-reconfigure = Force-remove unavailable nodes
 
-## Partition dialog
+## Partitions and gestures on the stage
 
 faults-partition-title = Partition the network
-faults-partition-this-side = Nodes on this side
-faults-partition-server = { $server } (service)
-faults-partition-presets = Presets
-faults-partition-leader-only = Leader only
-faults-partition-node-only = { $node } only
-faults-partition-leader-plus-one = Leader + 1
-faults-partition-halves = Split in half
-faults-partition-summary = { $first } on one side, { $second } on the other.
-faults-partition-store = The store is reachable from
-faults-partition-store-both = both sides
-faults-partition-store-this = this side only
-faults-partition-store-other = the other side only
-faults-partition-draw = Draw a line instead
-faults-partition-draw-hint = Drag to draw a line that splits the nodes into two groups. Press Escape to cancel.
-faults-partition-apply = Create partition
 faults-partition-empty = All nodes are on the same side, so there is nothing to partition.
+partition-choose = Select the nodes to cut off.
+partition-store = Store reachable from
+partition-service = Service reachable from
+partition-both-sides = both sides
+partition-selected = the selected
+partition-others = the others
+partition-cut = Cut
+partition-cancel = Cancel
+gesture-drop-cut-off = Drop to cut { $node } off
+gesture-drop-join = Drop to join this side
+gesture-drop-heal = Drop to heal the partition
+gesture-swipe-hint = Swipe across links to cut them
+gesture-release-cut =
+    Release to cut { $count ->
+        [one] 1 link
+       *[other] { $count } links
+    }
+gesture-release-cut-off = Release to cut off { $nodes }
+gesture-release-cut-off-many = Release to cut off { $count } nodes
+gesture-partition = Network partition
+gesture-move-to-side = Move to { $node }'s side
+gesture-dropped = Dropped: { $message }
+gesture-one-run = This affects only this run.
+gesture-no-effect = That changes no link in this run.
 
 ## Network links
 
@@ -317,7 +326,9 @@ faults-message-queued = queued at the receiver
 faults-message-drop = Drop
 faults-message-delay = Delay 100 ms
 faults-message-duplicate = Duplicate
-faults-message-deliver = Deliver now
+faults-message-deliver = Deliver
+faults-message-yes = yes
+faults-message-no = no
 faults-message-action = { $action }, message from { $from } to { $to }
 
 ## Keyboard shortcuts: key names

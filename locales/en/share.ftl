@@ -242,8 +242,6 @@ compare-no-candidate = This run has no candidate, so the action was skipped.
 compare-none-paused = This run has no paused nodes, so the action was skipped.
 compare-none-crashed = This run has no crashed nodes, so the action was skipped.
 compare-nothing-to-heal = This run has no links to heal, so the action was skipped.
-compare-message-one-side = The message from { $from } to { $to } exists only in this run, so dropping it won't affect the other run.{" "}
-compare-drop-message = Drop it in this run
 
 ## Results table
 

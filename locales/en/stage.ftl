@@ -7,7 +7,6 @@ stage-label =
     }
 stage-store-label = Shared store
 stage-store-label-right = Shared store, right side
-stage-draw-partition = Draw a line between the nodes
 stage-ensemble = ZooKeeper
 stage-close = Close
 stage-keys = Arrow keys move, Enter opens the actions
@@ -420,6 +419,7 @@ stage-legend-poll_timer = Time until the next check
 stage-legend-reconnect_timer = Time until it reconnects
 stage-legend-heartbeat_timer = Time until a heartbeat
 stage-link-healthy = Link between { $a } and { $b }
+stage-wall = Partition that separates { $a } from { $b }
 
 ## Vote counts
 
@@ -574,7 +574,7 @@ store-replay-fencing-on = Replay with fencing on
 store-replay-fence-first = Replay with fencing before reads
 store-replay-correct-fencing = Replay with correct fencing
 store-replay-fencing-off = Replay with fencing off
-store-hint-resume = The old leader was paused just before a write. What happens when it wakes up?
+store-hint-resume = What happens to the write that it was about to send?
 store-workload = Workload
 store-fencing-about = With fencing on, the store rejects a write whose token is lower than one that it has seen.
 store-workload-hint = Choose what the leader writes to the store (starts a new run)

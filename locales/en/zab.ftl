@@ -23,7 +23,7 @@ zab-bench-synced = synced servers
 
 ## Headlines, hints and actions
 
-zab-algorithm-only_a_pause = A leader that is cut off steps down in time, but a paused one can't. What happens to its next write?
+zab-algorithm-only_a_pause = A paused leader can't step down. What happens to its next write?
 zab-algorithm-assumes = Zab assumes that connections are FIFO and that a majority of servers keep their data on disk.
 zab-headline-runs = { $node } returns to LOOKING when its connection to the leader breaks, or after another { $span } of silence.
 zab-headline-before = The servers exchange votes until a quorum agrees on a leader.

@@ -3,6 +3,7 @@
 pub mod base_url;
 pub mod code_drafts;
 pub mod export_range;
+mod gesture_plan;
 pub mod grading;
 pub mod job_queue;
 pub mod lab;

@@ -18,6 +18,10 @@ pub fn fits_three_columns() -> bool {
     matches_media("(min-width:75em)")
 }
 
+pub fn has_touch_screen() -> bool {
+    matches_media("(pointer: coarse)")
+}
+
 pub fn prefers_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
 }

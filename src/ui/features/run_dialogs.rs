@@ -14,9 +14,9 @@ use crate::ui::features::counterexamples::rules_dialog::RulesDialog;
 use crate::ui::features::counterexamples::search_dialog::SearchDialog;
 use crate::ui::features::event_log::list::EventLogDialog;
 use crate::ui::features::faults::links_dialog::LinksDialog;
-use crate::ui::features::faults::menus::{ContextMenu, MoreMenu};
-use crate::ui::features::faults::partition_dialog::PartitionDialog;
+use crate::ui::features::faults::more_menu::MoreMenu;
 use crate::ui::features::faults::proposal_dialog::{DuelDialog, ProposalDialog};
+use crate::ui::features::faults::stage_menus::StageMenus;
 use crate::ui::features::import_export::{EditorDialog, FilesDialog};
 use crate::ui::features::keyboard::shortcuts_dialog::ShortcutsDialog;
 use crate::ui::features::overlays::Overlays;
@@ -36,9 +36,6 @@ chunk! { dialogs:
     }
 }
 chunk! { dialogs:
-    fn load_partition(session: Session) -> ViewFn { ViewFn::from(move || view! { <PartitionDialog session/> }) }
-}
-chunk! { dialogs:
     fn load_network(session: Session) -> ViewFn { ViewFn::from(move || view! { <LinksDialog session/> }) }
 }
 chunk! { dialogs:
@@ -50,8 +47,8 @@ chunk! { dialogs:
 chunk! { dialogs:
     fn load_subtitle(session: Session) -> ViewFn { ViewFn::from(move || view! { <Subtitle session/> }) }
 }
-chunk! { menus:
-    fn load_context_menu(session: Session) -> ViewFn { ViewFn::from(move || view! { <ContextMenu session/> }) }
+chunk! { gestures:
+    fn load_stage_menus() -> ViewFn { ViewFn::from(StageMenus) }
 }
 chunk! { menus:
     fn load_run_menus(session: Session) -> ViewFn {
@@ -112,12 +109,11 @@ pub fn LazyDialogs(session: Session) -> impl IntoView {
         Signal::derive(move || matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::More)));
     view! {
         <div class="held">
-            <LazyContextMenu session/>
+            <LazyStageMenus session/>
             <Lazy when=has_menu on_error=Callback::new(move |()| overlays.menu.set(None)) load=move || load_run_menus(session)/>
             <LazyShortcuts/>
             <LazyOverlay open=overlays.rules load=move || load_advanced_settings(session)/>
             <LazyOverlay open=overlays.cluster load=move || load_cluster_setup(session)/>
-            <LazyOverlay open=overlays.partition load=move || load_partition(session)/>
             <LazyOverlay open=overlays.duel load=move || load_duel(session, overlays.duel)/>
             <LazyOverlay open=overlays.network load=move || load_network(session)/>
             <LazyOverlay open=overlays.files load=move || load_files(session)/>
@@ -140,14 +136,14 @@ pub fn LazyShortcuts() -> impl IntoView {
     view! { <LazyOverlay open=Overlays::from_context().shortcuts load=load_shortcuts/> }
 }
 
-/// The context menu of a node or link, and the dialog that its Propose item opens.
+/// The menus on the stage, and the dialog that a node's Propose item opens.
 #[component]
-pub fn LazyContextMenu(session: Session) -> impl IntoView {
-    let Overlays { context_menu: menu, proposal, .. } = Overlays::from_context();
+pub fn LazyStageMenus(session: Session) -> impl IntoView {
+    let Overlays { stage_menu: menu, proposal, .. } = Overlays::from_context();
     let when = Signal::derive(move || menu.with(Option::is_some));
     let on_error = Callback::new(move |()| menu.set(None));
     view! {
-        <Lazy when on_error load=move || load_context_menu(session)/>
+        <Lazy when on_error load=load_stage_menus/>
         <LazyOverlay open=proposal load=move || load_proposal(session, proposal)/>
     }
 }

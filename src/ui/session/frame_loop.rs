@@ -31,7 +31,9 @@ pub fn start(session: Session, element_id: &'static str) {
         }
         let previous_ms = Cell::new(None::<f64>);
         on_each_frame(move |time_ms| {
-            let Some(previous_ms) = previous_ms.replace(Some(time_ms)) else { return };
+            let Some(previous_ms) = previous_ms.replace(Some(time_ms)).filter(|_| !session.is_waiting()) else {
+                return;
+            };
             let elapsed_ms = (time_ms - previous_ms).clamp(0.0, MAX_FRAME_MS);
             with_frame_time(time_ms, || session.advance((elapsed_ms * 1_000.0) as Micros));
         });

@@ -8,6 +8,7 @@ use crate::ui::browser::dom::{self, focus};
 use crate::ui::browser::listeners::add_window_listener;
 use crate::ui::browser::scope::scoped;
 use crate::ui::browser::timers::on_next_frame;
+use conclave_render::model::Rect;
 use leptos::html;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
@@ -20,25 +21,13 @@ const TOP_LEVEL_CONTROLS: &str = "summary,:is(button,a):not(.submenu *)";
 
 /// What a menu opens next to, in viewport pixels.
 #[derive(Clone, Copy)]
-pub struct Anchor {
-    left: f64,
-    top: f64,
-    bottom: f64,
-    /// Where the menu's right edge goes if there is no room to the right of `left`.
-    fallback_right: Option<f64>,
-}
-
-impl Anchor {
-    pub fn at((x, y): (i32, i32)) -> Anchor {
-        Anchor { left: x.into(), top: y.into(), bottom: y.into(), fallback_right: None }
-    }
-
-    /// To the right or left of `element`, so that the menu doesn't cover it.
-    pub fn beside(element: &Element) -> Anchor {
-        let bounds = element.get_bounding_client_rect();
-        let (top, fallback_right) = (bounds.top(), Some(bounds.left() - GAP_PX));
-        Anchor { left: bounds.right() + GAP_PX, top, bottom: top, fallback_right }
-    }
+pub enum Anchor {
+    Below(Rect),
+    /// On whichever side of `area` has room.
+    Beside {
+        area: Rect,
+        prefers_left: bool,
+    },
 }
 
 /// A menu that closes on a click outside, Escape, Tab or navigation, and after a click on a `.menu-item`.
@@ -49,6 +38,12 @@ pub fn Popup(
     opener: Option<Element>,
     label: String,
     #[prop(optional)] class: &'static str,
+    /// Without a backdrop, a click outside reaches the page, and the caller has to close the menu.
+    #[prop(default = true)]
+    has_backdrop: bool,
+    /// If false, the menu itself takes the focus, so that Space doesn't choose an item by accident.
+    #[prop(default = true)]
+    focuses_item: bool,
     on_close: Callback<()>,
     children: Children,
 ) -> impl IntoView {
@@ -62,7 +57,8 @@ pub fn Popup(
     menu.on_load(move |menu| {
         place(&menu, anchor);
         let find = |selector| menu.query_selector(selector).ok().flatten();
-        focus(find("[aria-current=true]").or_else(|| find(TOP_LEVEL_CONTROLS)));
+        let item = find("[aria-current=true]").or_else(|| find(TOP_LEVEL_CONTROLS)).filter(|_| focuses_item);
+        focus(item.or(Some(menu.into())));
     });
     let on_key = move |event: KeyboardEvent| {
         let has =
@@ -78,6 +74,10 @@ pub fn Popup(
             // The focus returns first, so that Tab continues from the opener.
             "Tab" if !has("select") => close(),
             _ if is_in_field => {}
+            "ArrowDown" if !has(":focus") => {
+                event.prevent_default();
+                focus(dom::query(".menu .menu-item"));
+            }
             _ if has(".submenu[open]") => move_roving_focus(&event, ".submenu[open] .menu-item", false),
             _ => move_roving_focus(&event, TOP_LEVEL_CONTROLS, false),
         }
@@ -97,12 +97,13 @@ pub fn Popup(
         }
     };
     view! {
-        <div class="menu-backdrop" on:pointerdown=move |_| on_close.run(())></div>
+        {has_backdrop.then(|| view! { <div class="menu-backdrop" on:pointerdown=move |_| on_close.run(())></div> })}
         <div
             node_ref=menu
             class=format!("menu {class}")
             role="group"
             aria-label=label
+            tabindex="-1"
             on:keydown=on_key
             on:click=scoped(on_click)
             on:focusout=scoped(on_focus_out)
@@ -127,7 +128,7 @@ pub fn ButtonMenu(
     move || {
         let button = is_open.get().then(|| dom::query(&format!("[data-menu={}]", menu.id())))??;
         let bounds = button.get_bounding_client_rect();
-        let anchor = Anchor { left: bounds.left(), top: bounds.top(), bottom: bounds.bottom(), fallback_right: None };
+        let anchor = Anchor::Below(Rect::new(bounds.left(), bounds.top(), bounds.width(), bounds.height()));
         let children = children.clone();
         Some(untrack(
             || view! { <Popup anchor opener=Some(button) label=label.into() class on_close>{children()}</Popup> },
@@ -135,16 +136,26 @@ pub fn ButtonMenu(
     }
 }
 
-/// Puts the menu below its anchor, or above if there is no room, and keeps it inside the window.
+/// Puts the menu in the first place around its anchor that has room, and keeps it inside the window.
 fn place(menu: &HtmlElement, anchor: Anchor) {
     let bounds = menu.get_bounding_client_rect();
     let size = |length: Result<JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or_default();
     let max_left = size(window().inner_width()) - bounds.width() - GAP_PX;
     let max_top = size(window().inner_height()) - bounds.height() - GAP_PX;
-    let (below, above) = (anchor.bottom + GAP_PX, anchor.top - GAP_PX - bounds.height());
-    let top = if below > max_top && above >= GAP_PX { above } else { below.min(max_top).max(GAP_PX) };
-    let flipped = anchor.fallback_right.filter(|_| anchor.left > max_left).map(|right| right - bounds.width());
-    let left = flipped.unwrap_or(anchor.left).min(max_left).max(GAP_PX);
+    let (Anchor::Below(area) | Anchor::Beside { area, .. }) = anchor;
+    let (below, above) = (area.bottom() + GAP_PX, area.y - GAP_PX - bounds.height());
+    let places = match anchor {
+        Anchor::Below(_) => vec![(area.x, below), (area.x, above)],
+        Anchor::Beside { prefers_left, .. } => {
+            let (right, left) = (area.right() + GAP_PX, area.x - GAP_PX - bounds.width());
+            let (x, y) = (area.x + (area.w - bounds.width()) / 2.0, area.y + (area.h - bounds.height()) / 2.0);
+            let [outer, inner] = if prefers_left { [left, right] } else { [right, left] };
+            vec![(outer, y), (inner, y), (x, above), (x, below)]
+        }
+    };
+    let keep_inside = |&(left, top): &(f64, f64)| (left.min(max_left).max(GAP_PX), top.min(max_top).max(GAP_PX));
+    let is_clear = |&(left, top): &(f64, f64)| !Rect::new(left, top, bounds.width(), bounds.height()).intersects(area);
+    let (left, top) = places.iter().map(keep_inside).find(is_clear).unwrap_or(keep_inside(&places[0]));
     let _ = menu.set_attribute("style", &format!("left:{left:.0}px;top:{top:.0}px;visibility:visible"));
 }
 

@@ -10,7 +10,7 @@ use conclave_engine::scenarios::{Entry, Scenario, ScenarioError};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
 use conclave_engine::sim::{Fault, Micros};
 use conclave_text::messages::describe_scenario_error;
-use conclave_text::messages::exercise_page::{not_allowed, over_limit};
+use conclave_text::messages::exercise_page::{action_name, not_allowed, over_limit};
 use conclave_text::{Words, t};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,6 +49,15 @@ pub enum EvaluationError {
     RunTooLong,
     #[error("{}", t!("grade-goal-not-met", goal = Criterion::describe_alternatives(.0)))]
     UnmetClause(Vec<Criterion>),
+}
+
+/// An action or a setting that a run uses more often than its exercise allows.
+#[derive(PartialEq, Eq)]
+struct Excess {
+    name: String,
+    uses: u32,
+    /// `None` if the exercise doesn't list it.
+    limit: Option<u32>,
 }
 
 impl Exercise {
@@ -111,25 +120,44 @@ impl Exercise {
 
     /// Describes the first action or setting change that is not allowed or exceeds its limit.
     fn find_forbidden(&self, submission: &Recording, diff: &SetupDiff) -> Option<String> {
+        let Excess { name, uses, limit } = self.excesses(submission, diff).into_iter().next()?;
+        let words = Words::for_algorithm(self.base.algorithm.id());
+        Some(limit.map_or_else(|| not_allowed(&words, &name), |limit| over_limit(&words, &name, uses, limit)))
+    }
+
+    /// Why the student may not take the actions that turn the run `before` into `after`. `None` if they break no rule.
+    pub fn refusal(&self, before: &Recording, after: &Recording) -> Option<String> {
+        let diff = diff_setup(&self.base, &after.scenario).unwrap_or_default();
+        let known = self.excesses(before, &diff);
+        let excess = self.excesses(after, &diff).into_iter().find(|excess| !known.contains(excess))?;
+        let action = action_name(&excess.name).unwrap_or(&excess.name);
+        Some(match excess.limit.filter(|&limit| limit > 0) {
+            Some(limit) => t!("exercise-refused-over-limit", action, limit),
+            None => t!("exercise-refused", action),
+        })
+    }
+
+    fn excesses(&self, submission: &Recording, diff: &SetupDiff) -> Vec<Excess> {
         let algorithm = self.base.algorithm;
         let actions = all_actions(submission, &diff.entries)
             .filter(|&action| is_fault(action) || self.is_listed(&allowance_name(action, algorithm)));
         let names: Vec<String> =
             actions.map(|action| allowance_name(action, algorithm)).chain(diff.settings.iter().cloned()).collect();
-        let words = Words::for_algorithm(algorithm.id());
-        names.iter().find_map(|name| {
-            let entry = self.allow.as_ref().map(|allow| allow.iter().find(|allowance| allowance.name == *name));
-            let uses = names.iter().filter(|other| *other == name).count() as u32;
-            match entry {
-                // A setting may be changed only if `allow` lists it.
-                None if is_setting(name) => Some(not_allowed(&words, name)),
-                Some(None) => Some(not_allowed(&words, name)),
-                Some(Some(&Allowance { max: Some(max), .. })) if uses > max => {
-                    Some(over_limit(&words, name, uses, max))
-                }
-                _ => None,
-            }
-        })
+        names
+            .iter()
+            .filter_map(|name| {
+                let entry = self.allow.as_ref().map(|allow| allow.iter().find(|allowance| allowance.name == *name));
+                let uses = names.iter().filter(|other| *other == name).count() as u32;
+                let limit = match entry {
+                    // A setting may be changed only if `allow` lists it.
+                    None if is_setting(name) => None,
+                    Some(None) => None,
+                    Some(Some(&Allowance { max: Some(max), .. })) if uses > max => Some(max),
+                    _ => return None,
+                };
+                Some(Excess { name: name.clone(), uses, limit })
+            })
+            .collect()
     }
 
     /// Whether students may inject this fault at least once.

@@ -172,62 +172,9 @@ pub fn seal_path(center: Point, radius: f64, scallops: u32) -> String {
     path
 }
 
-/// Twice the signed area of the triangle. The sign tells which way the path from `a` through `b` to `c` turns.
-fn cross_product(a: Point, b: Point, c: Point) -> f64 {
-    (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
-}
-
-/// For each point, whether a hand-drawn `line` separates it from the first point. The line is extended at both ends.
-pub fn classify_sides(line: &[Point], points: &[Point]) -> Vec<bool> {
-    let Some(&reference) = points.first() else { return Vec::new() };
-    let extended = extend_line(line);
-    let crossings = |to: Point| {
-        extended.windows(2).filter(|segment| segments_intersect(reference, to, segment[0], segment[1])).count()
-    };
-    points.iter().map(|&point| crossings(point) % 2 == 1).collect()
-}
-
-/// Extends both ends of a polyline far beyond the stage.
-fn extend_line(line: &[Point]) -> Vec<Point> {
-    const EXTENSION_PX: f64 = 5_000.0;
-    const DIRECTION_SAMPLES: usize = 6;
-    let (Some(&first), Some(&last)) = (line.first(), line.last()) else { return Vec::new() };
-    if line.len() < 2 || first.distance(last) < 1.0 {
-        return Vec::new();
-    }
-    // Take the direction from several points, because a hand-drawn line is jittery at its ends.
-    let extrapolate = |end: Point, inner: Point| {
-        let length = end.distance(inner).max(0.001);
-        end.offset((end.x - inner.x) / length * EXTENSION_PX, (end.y - inner.y) / length * EXTENSION_PX)
-    };
-    let samples = DIRECTION_SAMPLES.min(line.len() - 1);
-    let mut extended = vec![extrapolate(first, line[samples])];
-    extended.extend_from_slice(line);
-    extended.push(extrapolate(last, line[line.len() - 1 - samples]));
-    extended
-}
-
-fn segments_intersect(a: Point, b: Point, c: Point, d: Point) -> bool {
-    let turns_left = |p: Point, q: Point, r: Point| cross_product(p, q, r) > 0.0;
-    turns_left(a, c, d) != turns_left(b, c, d) && turns_left(a, b, c) != turns_left(a, b, d)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn vertical_line_separates_left_from_right() {
-        let line = [Point::new(50.0, 20.0), Point::new(55.0, 50.0), Point::new(50.0, 80.0)];
-        let points = [Point::new(10.0, 10.0), Point::new(10.0, 90.0), Point::new(90.0, 0.0), Point::new(90.0, 90.0)];
-        assert_eq!(classify_sides(&line, &points), [false, false, true, true]);
-    }
-
-    #[test]
-    fn zero_length_line_separates_nothing() {
-        let dot = [Point::new(50.0, 50.0), Point::new(50.0, 50.0)];
-        assert_eq!(classify_sides(&dot, &[Point::new(0.0, 0.0), Point::new(90.0, 90.0)]), [false, false]);
-    }
 
     #[test]
     fn trigonometry_matches_std() {

@@ -56,13 +56,6 @@ pub fn format_processes(processes: &[ProcessId]) -> String {
     processes.iter().map(ProcessId::to_string).collect::<Vec<_>>().join(", ")
 }
 
-/// Formats partition groups as `N1 N2 | N3 N4 N5`.
-pub fn format_groups(groups: &[Vec<ProcessId>]) -> String {
-    let format_group =
-        |processes: &Vec<ProcessId>| processes.iter().map(ProcessId::to_string).collect::<Vec<_>>().join(" ");
-    groups.iter().map(format_group).collect::<Vec<_>>().join(" | ")
-}
-
 /// The string id of message kind number `kind`, among the protocol's `kinds` and the store's. `"message"` if unknown.
 pub fn kind_id(kinds: &'static [MessageKind], kind: u8) -> &'static str {
     let store_kind = kind.checked_sub(FIRST_STORE_KIND).and_then(|store_kind| STORE_KINDS.get(usize::from(store_kind)));

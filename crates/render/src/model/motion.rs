@@ -2,7 +2,9 @@
 
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{FieldValues, MessageKind, Purpose, Shape};
-use conclave_engine::sim::{Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, Micros, ProcessId};
+use conclave_engine::sim::{
+    Fault, Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, MessageSelector, Micros, ProcessId,
+};
 
 /// The most messages drawn at once.
 const MAX_MESSAGES: usize = 120;
@@ -77,6 +79,13 @@ pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<Visi
             break;
         }
         let Some(mut message) = visible_message(flight) else { continue };
+        // The user can drop a message at the instant that it is sent, and must see it go.
+        if flight.state == FlightState::Lost(LossReason::Dropped)
+            && flight.lost_at == flight.sent_at
+            && kernel.history.actions.iter().any(|action| action.fault == Fault::Drop(MessageSelector::One(message.id)))
+        {
+            message.delivery = Delivery::Lost(LossReason::Dropped, 0);
+        }
         if !message.is_visible(now) {
             continue;
         }

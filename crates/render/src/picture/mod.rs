@@ -38,6 +38,7 @@ mod targets;
 mod text;
 mod timing;
 mod timing_labels;
+mod touch;
 mod vote_boxes;
 
 pub use boxes::Boxes;
@@ -50,12 +51,14 @@ pub use mark::{Mark, labels_in, render_marks};
 pub use node_view::NodeView;
 pub use options::{Layers, StageLayer, StageOptions};
 pub use route::Route;
+pub use sides::connected_groups;
 pub use sprite::Sprite;
 pub use state::StageState;
 pub use targets::Target;
 pub(crate) use text::Font;
 pub use text::Label;
 pub use timing::{CustomTiming, Delay, timeout_field};
+pub use touch::{Gesture, Hit, LineKind, LineTarget, Pointer, StoreReach};
 
 use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;

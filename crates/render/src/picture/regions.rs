@@ -35,7 +35,7 @@ impl StageState {
         groups
     }
 
-    fn is_trunk_cut(&self, one: &[ProcessId], other: &[ProcessId]) -> bool {
+    pub(super) fn is_trunk_cut(&self, one: &[ProcessId], other: &[ProcessId]) -> bool {
         self.link(one[0], other[0]).is_some_and(|link| link.cut_a_to_b)
     }
 }

@@ -68,7 +68,7 @@ impl Route {
     }
 
     /// Straight segments that approximate the route.
-    fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
+    pub(super) fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
         let count = if self.is_straight() { 1 } else { 12 };
         let at = move |step: u8| self.point_at(f64::from(step) / f64::from(count));
         (0..count).map(move |step| (at(step), at(step + 1)))

@@ -30,20 +30,7 @@ pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Ve
     if network.cut_count == 0 || is_single_cut {
         return Vec::new();
     }
-    let mut groups: Vec<Vec<ProcessId>> = Vec::new();
-    for first in all_processes(sim) {
-        if groups.iter().any(|group| group.contains(&first)) {
-            continue;
-        }
-        let mut reached = vec![first];
-        let is_linked = |a, b| !network.is_cut(a, b) || !network.is_cut(b, a);
-        while let Some(next) = all_processes(sim)
-            .find(|process| !reached.contains(process) && reached.iter().any(|&other| is_linked(*process, other)))
-        {
-            reached.push(next);
-        }
-        groups.push(all_processes(sim).filter(|process| reached.contains(process)).collect());
-    }
+    let groups = connected_groups(sim);
     if groups.len() < 2 {
         return Vec::new();
     }
@@ -68,6 +55,33 @@ pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Ve
         Side { members, titles, neutral_title }
     };
     groups.into_iter().map(side).collect()
+}
+
+/// The sets of processes that are connected, even indirectly or in one direction only. The store is in none.
+pub fn connected_groups(sim: &dyn Simulation) -> Vec<Vec<ProcessId>> {
+    let network = &sim.kernel().network;
+    let mut groups: Vec<Vec<ProcessId>> = Vec::new();
+    for first in all_processes(sim) {
+        if groups.iter().any(|group| group.contains(&first)) {
+            continue;
+        }
+        let mut reached = vec![first];
+        let is_linked = |a, b| !network.is_cut(a, b) || !network.is_cut(b, a);
+        while let Some(next) = all_processes(sim)
+            .find(|process| !reached.contains(process) && reached.iter().any(|&other| is_linked(*process, other)))
+        {
+            reached.push(next);
+        }
+        groups.push(all_processes(sim).filter(|process| reached.contains(process)).collect());
+    }
+    groups
+}
+
+/// The title of a side that a gesture is about to form.
+pub(super) fn future_title(side: &[ProcessId], config: Members, servers: u8) -> String {
+    let mut titles =
+        if servers == 0 { quorum_titles(config, nodes_in(side), false) } else { service_titles(side, servers) };
+    titles.swap_remove(0)
 }
 
 fn nodes_in(group: &[ProcessId]) -> NodeSet {

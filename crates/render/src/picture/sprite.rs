@@ -247,6 +247,11 @@ impl Sprite {
         self.route.point_at(self.progress(now))
     }
 
+    /// How far below its position the glyph is drawn.
+    pub fn glyph_offset(&self) -> f64 {
+        if matches!(self.glyph, Glyph::Tagged(..)) { TAG_ROW_PX * self.tag_lane } else { 0.0 }
+    }
+
     pub fn is_lost(&self, now: Micros) -> bool {
         self.lost_at.is_some_and(|at| now >= at)
     }
@@ -295,7 +300,7 @@ impl Sprite {
         let mut svg = render_marks(&symbol);
         if let (Glyph::Tagged(shape, _), Some(Mark::Box(rect, ..))) = (glyph, glyph.marks().first()) {
             let (icon, at) = (render_marks(&Glyph::Shape(*shape).marks()), Point::new(rect.x + 11.0, 0.0));
-            let lane = Point::new(0.0, TAG_ROW_PX * self.tag_lane);
+            let lane = Point::new(0.0, self.glyph_offset());
             svg = format!("<g transform=\"translate({lane})\">{svg}<g transform=\"translate({at})\">{icon}</g></g>");
         }
         let scale = if self.is_small && !matches!(glyph, Glyph::Tag { .. } | Glyph::Tagged(..)) {

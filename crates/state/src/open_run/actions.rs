@@ -14,14 +14,32 @@ impl OpenRun {
 
     /// Applies a user action now. Acting in the past starts a new branch.
     pub fn apply_action(&mut self, fault: Fault) {
-        let (words, sim) = (self.words(), self.sim());
-        let target = fault.target().and_then(|target| sim.kernel().resolve(target)).map(Target::Process);
-        let announcement = t!("announce-user-action", action = describe_fault(&words, sim, &fault, target));
+        self.apply_actions(vec![fault]);
+    }
+
+    /// Applies several actions as one undo step. Returns whether any of them had an effect.
+    pub(super) fn apply_actions(&mut self, faults: Vec<Fault>) -> bool {
+        let (words, branch) = (self.words(), self.player.branch_number());
+        let delivers = faults.iter().any(|fault| matches!(fault, Fault::Deliver(_)));
+        let (mut applied, mut rejection) = (Vec::new(), None);
         self.rewind_announcements();
-        let outcome = self.player.apply_action(fault);
-        if let Some(reason) = outcome.rejection {
+        for fault in faults {
+            let target = fault.target().and_then(|target| self.sim().kernel().resolve(target)).map(Target::Process);
+            let description = describe_fault(&words, self.sim(), &fault, target);
+            rejection = self.player.apply_action(fault).rejection;
+            applied.extend(rejection.is_none().then_some(description));
+        }
+        if applied.is_empty() {
             self.refresh(Changes::all());
-            return self.show_notice(t!("notice-no-effect", reason = words.name("reason", reason.0)));
+            if let Some(reason) = rejection {
+                self.show_notice(t!("notice-no-effect", reason = words.name("reason", reason.0)));
+            }
+            return false;
+        }
+        self.undo_groups.record(self.now(), self.action_count() - applied.len()..self.action_count());
+        if delivers {
+            // The message is due now, and arrives even if the run is paused.
+            self.player.advance(0);
         }
         self.is_own_run = true;
         // The user didn't pause the run, so acting on it continues it.
@@ -29,12 +47,13 @@ impl OpenRun {
             self.set_playing(true);
         }
         self.refresh(Changes::all());
-        self.announce(announcement);
-        if outcome.previous_branch.is_some()
+        self.announce(t!("announce-user-action", action = applied.join(", ")));
+        if self.player.branch_number() != branch
             && let Some(previous) = self.player.branches().last()
         {
             self.show_notice(t!("notice-run-branched", name = run_name(&previous.name, previous.number)));
         }
+        true
     }
 
     /// Advances until the leader `node` is about to write to the store, and pauses it there with the write held back.
@@ -65,10 +84,13 @@ impl OpenRun {
         }
     }
 
-    /// Takes back the latest action, if there is one. Unlike `undo`, this ignores text edits.
+    /// Takes back the latest action or gesture, if there is one. Unlike `undo`, this ignores text edits.
     pub fn undo_action(&mut self) {
-        if self.player.can_undo() {
-            self.player.undo();
+        if let Some(last) = self.recording().actions.last() {
+            let group = self.undo_groups.around(last.at, self.action_count() - 1);
+            while self.action_count() > group.start {
+                self.player.undo();
+            }
             self.finish_jump();
             self.rewind_announcements();
             self.announce(t!("announce-undone").into());
@@ -77,8 +99,11 @@ impl OpenRun {
 
     /// Repeats the action that was undone last, if there is one. Unlike `redo`, this ignores text edits.
     pub fn redo_action(&mut self) {
-        if self.player.can_redo() {
-            self.player.redo();
+        if let Some(next) = self.player.redo_stack().last() {
+            let group = self.undo_groups.around(next.at, self.action_count());
+            while self.action_count() < group.end && self.player.can_redo() {
+                self.player.redo();
+            }
             self.finish_jump();
             self.rewind_announcements();
             self.announce(t!("announce-redone").into());

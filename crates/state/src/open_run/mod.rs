@@ -9,6 +9,7 @@ mod branches;
 mod early_actions;
 mod fast_forward;
 mod frame_throttle;
+mod gestures;
 mod links;
 mod pacing;
 mod playback;
@@ -16,10 +17,12 @@ mod saving;
 mod seeking;
 mod story;
 mod text_edits;
+mod undo_groups;
 mod update;
 
 pub use branches::RunSummary;
 pub use fast_forward::IdleSkipper;
+pub use gestures::GestureCheck;
 pub use pacing::{Frame, PacedFrame, Pacer};
 pub use story::step_story;
 pub use text_edits::EditHistory;
@@ -35,6 +38,7 @@ use conclave_render::story::Hold;
 use conclave_text::headline::Headline;
 use conclave_text::{Words, t};
 use frame_throttle::FrameThrottle;
+use undo_groups::UndoGroups;
 
 pub struct OpenRun {
     player: Player,
@@ -52,6 +56,7 @@ pub struct OpenRun {
     is_captioned: bool,
     headline: Headline,
     edits: EditHistory,
+    undo_groups: UndoGroups,
     /// Screen readers have already been told about the elections and new leaders before this event.
     announced_until: EventId,
     throttle: FrameThrottle,
@@ -78,6 +83,7 @@ impl OpenRun {
             is_captioned: false,
             headline: Headline::default(),
             edits: EditHistory::default(),
+            undo_groups: UndoGroups::default(),
             announced_until: 0,
             throttle: FrameThrottle::default(),
             update: Update::default(),

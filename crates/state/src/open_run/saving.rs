@@ -1,6 +1,7 @@
 //! Saves a run with its branches and undone actions, and restores it. Released versions have stored this text format.
 
 use super::OpenRun;
+use super::undo_groups::UndoGroups;
 use conclave_engine::playback::{Branch, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::Changes;
@@ -8,6 +9,9 @@ use conclave_formats::link::{ShareLink, SharedRun};
 
 /// Prefix of the line that holds the redo stack.
 const UNDONE_PREFIX: &str = "undone\t";
+
+/// Prefix of the line that lists the actions to undo together.
+const GROUPS_PREFIX: &str = "groups\t";
 
 /// The saved speed of a run that plays at Auto and stops at its key moments.
 const AUTO_WITH_HOLDS: &str = "own";
@@ -35,7 +39,7 @@ impl Snapshot {
 
 impl OpenRun {
     /// The state as lines: the URL `fragment`, the speed and play state, one line per branch (number, link and name),
-    /// and the redo stack.
+    /// the redo stack, and the undo groups.
     pub fn serialize(&self, fragment: &str) -> String {
         let playing = if self.is_playing { PLAYING_SUFFIX } else { "" };
         let auto = if self.is_own_run { AUTO_WITH_HOLDS } else { "auto" };
@@ -47,6 +51,9 @@ impl OpenRun {
         }
         if let Some(link) = snapshot.undone {
             text += &format!("\n{UNDONE_PREFIX}{}", link.encode());
+        }
+        if let Some(groups) = self.undo_groups.serialize() {
+            text += &format!("\n{GROUPS_PREFIX}{groups}");
         }
         text
     }
@@ -61,6 +68,7 @@ impl OpenRun {
         let playback = lines.next().unwrap_or_default();
         let speed = playback.strip_suffix(PLAYING_SUFFIX).unwrap_or(playback);
         let undone = lines.clone().find_map(|line| ShareLink::parse(line.strip_prefix(UNDONE_PREFIX)?).ok());
+        let groups = lines.clone().find_map(|line| line.strip_prefix(GROUPS_PREFIX)).unwrap_or_default();
         let mut branches = lines.filter_map(parse_branch);
         let Some(current) = branches.next() else { return false };
         if self.open_snapshot(Snapshot { current, others: branches.collect(), undone }).is_err() {
@@ -69,6 +77,7 @@ impl OpenRun {
         if let Ok(speed) = speed.parse() {
             self.set_speed(speed);
         }
+        self.undo_groups = UndoGroups::parse(groups);
         self.is_own_run = speed == AUTO_WITH_HOLDS;
         self.set_playing(may_play && playback.ends_with(PLAYING_SUFFIX));
         true

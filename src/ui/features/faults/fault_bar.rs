@@ -1,6 +1,7 @@
 //! The action bar of a single run. Each button names its target: the selected node, or else the leader.
 
 use super::node_actions::ButtonAction;
+use super::partition_bar::{LazyPartitionBar, start_partition};
 use super::split_vote::force_split_vote;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
@@ -15,7 +16,7 @@ const MAX_NAME_CHARS: usize = 12;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum FaultButton {
     Node(ButtonAction),
-    /// Opens the partition dialog, or heals the network while any link is cut.
+    /// Lets the user choose a partition, or heals the network while any link is cut.
     Network,
     Links,
     SplitVote,
@@ -45,7 +46,7 @@ impl FaultButton {
         match self {
             FaultButton::Node(action) => action.perform(session, action.target(session)),
             FaultButton::Network if has_cut_link(session) => ButtonAction::Heal.perform(session, None),
-            FaultButton::Network => overlays.partition.set(true),
+            FaultButton::Network => start_partition(session, overlays),
             FaultButton::Links => overlays.network.set(true),
             FaultButton::SplitVote => force_split_vote(session),
             FaultButton::Settings => overlays.rules.set(true),
@@ -98,5 +99,11 @@ pub fn FaultBar(
     let write = move || {
         (offers_write && overlays.panels.has_board.get()).then(|| button(FaultButton::Node(ButtonAction::Write)))
     };
-    view! { <ActionBar last_action>{write}{buttons.into_iter().map(button).collect_view()}</ActionBar> }
+    view! {
+        <ActionBar last_action>
+            <LazyPartitionBar session/>
+            {write}
+            {buttons.into_iter().map(button).collect_view()}
+        </ActionBar>
+    }
 }

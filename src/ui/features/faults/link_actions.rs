@@ -37,8 +37,8 @@ impl LinkAction {
         }
     }
 
-    /// Applies this action to the link between `a` and `b`. What it doesn't change returns to the link's setup.
-    pub fn perform(self, session: Session, a: ProcessId, b: ProcessId) {
+    /// The faults that apply this action to the link between `a` and `b`. Its other settings are reset.
+    pub fn faults(self, session: Session, a: ProcessId, b: ProcessId) -> Vec<Fault> {
         let (from, to) = (Target::Process(a), Target::Process(b));
         let initial = session.setup().with_untracked(|setup| [setup.scenario.link(a, b), setup.scenario.link(b, a)]);
         let reconfigure = |change: fn(LinkConfig) -> LinkConfig| {
@@ -52,7 +52,7 @@ impl LinkAction {
             }));
             faults
         };
-        let faults = match self {
+        match self {
             LinkAction::CutBoth => vec![Fault::CutLink { from, to, both: true }],
             LinkAction::CutThere => vec![Fault::CutLink { from, to, both: false }],
             LinkAction::CutBack => vec![Fault::CutLink { from: to, to: from, both: false }],
@@ -61,8 +61,7 @@ impl LinkAction {
             }
             LinkAction::Lossy => reconfigure(|link| LinkConfig { loss: Some(LOSSY_RATE_PPM), ..link }),
             LinkAction::Restore => [vec![Fault::HealLink { from, to, both: true }], reconfigure(|link| link)].concat(),
-        };
-        faults.into_iter().for_each(|fault| session.apply_action(fault));
+        }
     }
 }
 

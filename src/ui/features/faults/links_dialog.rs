@@ -42,7 +42,7 @@ fn sorted_links(session: Session) -> Vec<(ProcessId, ProcessId)> {
 fn LinkRow(session: Session, a: ProcessId, b: ProcessId) -> impl IntoView {
     let state = move || session.with_sim_tracked(|sim| describe_link(sim, a, b));
     let button = move |action: LinkAction| {
-        let on_click = move |_| action.perform(session, a, b);
+        let on_click = move |_| action.faults(session, a, b).into_iter().for_each(|fault| session.apply_action(fault));
         let label = session.with_names(action.label(a, b));
         let name = session.with_names(t!("faults-link-action", action = label, from = a, to = b));
         view! { <button class="btn" data-link-act=format!("{action:?}") aria-label=name on:click=on_click>{label}</button> }

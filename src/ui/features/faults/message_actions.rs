@@ -1,8 +1,9 @@
 //! Faults that apply to one in-flight message.
 
 use crate::ui::session::Session;
+use conclave_engine::sim::network::message::ABSENT;
 use conclave_engine::sim::{Fault, Flight, FlightState, MILLISECOND, MessageId, MessageSelector, Simulation};
-use conclave_text::t;
+use conclave_text::{Words, format_field_value, message_kind, sentence_case, t};
 use leptos::prelude::*;
 
 /// Latency that the Delay action adds, in microseconds.
@@ -58,6 +59,24 @@ pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
     let kernel = sim.kernel();
     let pending = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free);
     pending.chain(kernel.recently_lost.iter()).find(|flight| message_id(flight) == id).copied()
+}
+
+/// The name and the value of each field of a message.
+pub fn message_fields(words: &Words, sim: &dyn Simulation, flight: &Flight) -> Vec<(String, String)> {
+    // Only custom code keeps a message's text.
+    if let Some(json) = sim.text(flight.message.values[4]) {
+        return vec![("JSON".into(), json)];
+    }
+    let Some(kind) = message_kind(sim, flight.message.kind) else { return Vec::new() };
+    let describe = |(&field, number): (&&str, u64)| {
+        let value = match (field, number) {
+            ("granted" | "success", 0) => t!("faults-message-no").into(),
+            ("granted" | "success", 1) => t!("faults-message-yes").into(),
+            _ => format_field_value(kind, field, number),
+        };
+        (sentence_case(&words.name("field", field)), value)
+    };
+    kind.fields.iter().zip(flight.message.values).filter(|&(_, number)| number != ABSENT).map(describe).collect()
 }
 
 /// A row of buttons, one for each fault (such as a delay) that can be applied to the in-flight message.

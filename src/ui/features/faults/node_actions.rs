@@ -26,6 +26,9 @@ impl ButtonAction {
     pub const Heal: ButtonAction = ButtonAction("Heal");
 }
 
+/// How a control applies its action: as a button does, or as a gesture on the stage.
+pub type Apply = fn(Session, Fault);
+
 /// The actions that have a key.
 pub const SHORTCUTS: [(ButtonAction, &str); 7] = [
     (ButtonAction::CrashOrRestart, "K"),
@@ -127,6 +130,10 @@ impl ButtonAction {
     }
 
     pub fn perform(self, session: Session, target: Option<ProcessId>) {
+        self.perform_with(session, target, Session::apply_button_action);
+    }
+
+    pub fn perform_with(self, session: Session, target: Option<ProcessId>, apply: Apply) {
         if let Some(reason) = self.unsupported_reason(&session.words()) {
             return session.show_notice(t!("notice-no-effect", reason));
         }
@@ -137,7 +144,7 @@ impl ButtonAction {
             return session.show_notice(t!("faults-select-node-first").into());
         }
         let fault = session.with_sim(|sim| self.fault(sim, target));
-        session.apply_button_action(fault);
+        apply(session, fault);
     }
 
     fn fault(self, sim: &dyn Simulation, target: Option<ProcessId>) -> Fault {

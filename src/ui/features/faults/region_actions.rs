@@ -1,10 +1,19 @@
 //! The faults that apply to a whole region.
 
+use super::node_actions::Apply;
+use crate::ui::session::Session;
+use crate::ui::widgets::menu::item;
 use conclave_engine::sim::{Fault, Region, Simulation, Target};
 use conclave_text::{Words, fill_template};
+use leptos::prelude::*;
+
+pub(super) fn region_items(session: Session, region: &Region, apply: Apply) -> Vec<AnyView> {
+    let actions = session.with_sim(|sim| region_actions(&session.words(), sim, region));
+    actions.map(|(label, fault)| item(label, None, move || apply(session, fault.clone()))).into()
+}
 
 /// Crash or Restart, and Isolate or Reconnect, each with its label.
-pub fn region_actions(words: &Words, sim: &dyn Simulation, region: &Region) -> [(String, Fault); 2] {
+fn region_actions(words: &Words, sim: &dyn Simulation, region: &Region) -> [(String, Fault); 2] {
     let (kernel, target) = (sim.kernel(), Target::Region(region.nodes));
     let (is_down, is_isolated) = (kernel.is_region_down(region), kernel.is_region_cut_off(region));
     let actions = [

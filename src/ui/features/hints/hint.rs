@@ -3,13 +3,12 @@
 use super::candidate_picker::load_candidate_picker;
 use super::caption::load_caption;
 use super::next_step::NextStep;
+use super::step_text::{click_verb, step_text};
 use crate::ui::browser::loading::lazy_view::Lazy;
-use crate::ui::features::fencing::hints::store_hint;
-use crate::ui::features::fencing::loader::has_workload;
 use crate::ui::session::Session;
 use crate::ui::session::suggestion::{next_suggestion, set_guiding};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, is_partitioned};
+use conclave_learn::suggestion::Suggestion;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -42,7 +41,7 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
         session.panel_tick().track();
         match suggestion.get() {
             Some(_) if has_seen_fencing.get() => t!("hint-finished").into(),
-            Some(suggestion) => hint_text(session, suggestion, is_untouched()).into(),
+            Some(suggestion) => step_text(session, suggestion, is_untouched()),
             None if is_held.get() => String::new(),
             None => session.with_names(description()),
         }
@@ -53,7 +52,8 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
         } else if picks_candidate.get() {
             view! { <Lazy load=move || load_candidate_picker(session)/> }.into_any()
         } else if is_introduction.get() {
-            view! { <p><b>{t!("hint-introduction-title")}</b>" "{t!("hint-introduction")}</p> }.into_any()
+            let text = t!("hint-introduction", click = click_verb());
+            view! { <p><b>{t!("hint-introduction-title")}</b>" "{text}</p> }.into_any()
         } else {
             view! { <p class="hint-text">{text}</p> }.into_any()
         }
@@ -66,9 +66,10 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
         Some(view! { <a class=class href=url>{text}</a> })
     };
     let has_own_text = move || has_captions.get() || suggestion.with(Option::is_none) && !description().is_empty();
+    let is_hidden = move || is_off.get() && !has_captions.get() && !is_held.get();
     let can_dismiss = move || !(has_captions.get() || is_introduction.get() || is_held.get());
     view! {
-        <div class="hint-card" class:described=has_own_text hidden=move || is_off.get() && !has_captions.get() && !is_held.get()>
+        <div class="hint-card" tabindex="-1" class:described=has_own_text hidden=is_hidden>
             {content}
             <NextStep session suggestion is_held is_finished=has_seen_fencing/>
             {link}
@@ -82,30 +83,5 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
                 <Icon glyph=Glyph::Close/>
             </button>
         </div>
-    }
-}
-
-fn hint_text(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'static str {
-    let has_leader = session.leader().is_some();
-    let steps_down_in_time = || {
-        session.words().find(PAUSE_ONLY_HINT).is_some()
-            && !session.with_sim(|sim| sim.kernel().metrics.has_multiple_leaders())
-    };
-    let watch = if session.playing().get() { t!("hint-watch") } else { t!("hint-play") };
-    match suggestion {
-        Suggestion::Crash if session.with_sim(|sim| sim.kernel().labels.regions.len() > 1) => t!("controls-try-region"),
-        Suggestion::Crash => t!("controls-try-crash"),
-        Suggestion::Partition => t!("controls-try-partition"),
-        Suggestion::SplitVote => t!("controls-try-split-vote"),
-        Suggestion::StartWorkload => t!("controls-try-store"),
-        Suggestion::Heal if !session.with_sim(is_partitioned) => t!("controls-try-heal-links"),
-        Suggestion::Heal if has_leader && steps_down_in_time() => t!("hint-heal-no-harm"),
-        Suggestion::Heal => session.words().find("hint.heal").unwrap_or(t!("controls-try-heal")),
-        Suggestion::Duel => session.words().find("hint.duel").unwrap_or_default(),
-        Suggestion::Restart => t!("controls-try-restart"),
-        Suggestion::Watch if !has_leader && is_untouched => session.words().find("headline.before").unwrap_or(watch),
-        Suggestion::Watch if has_leader && !has_workload(session) => t!("hint-explore"),
-        Suggestion::Watch => watch,
-        suggestion => store_hint(session, suggestion),
     }
 }

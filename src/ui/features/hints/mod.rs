@@ -2,5 +2,7 @@
 
 mod candidate_picker;
 mod caption;
+mod focus;
 pub mod hint;
 mod next_step;
+mod step_text;

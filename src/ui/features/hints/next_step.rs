@@ -1,12 +1,12 @@
 //! The hint's button, which takes the suggested step or continues the run.
 
+use super::focus::{focus_next_step, is_following_tour};
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::features::faults::node_actions::action_for;
 use crate::ui::features::faults::split_vote::force_split_vote;
 use crate::ui::features::fencing::loader::{LazyReplayButton, add_store};
 use crate::ui::features::header::menus::INTRODUCTION_URL;
 use crate::ui::features::overlays::Overlays;
-use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::session::Session;
 use conclave_engine::sim::{Fault, Target};
 use conclave_learn::suggestion::Suggestion;
@@ -22,7 +22,6 @@ pub fn NextStep(
     is_finished: Memo<bool>,
 ) -> impl IntoView {
     let overlays = Overlays::from_context();
-    let panels = overlays.panels;
     let offers_replay = move || suggestion.get() == Some(Suggestion::EnableFencing);
     let label = Memo::new(move |_| match suggestion.get() {
         _ if is_held.get() => t!("hint-continue"),
@@ -41,10 +40,15 @@ pub fn NextStep(
             }
         }
     };
+    let step = Memo::new(move |_| (label.get(), offers_replay(), is_finished.get()));
+    Effect::new(move |_| {
+        if step.with(|_| is_following_tour()) {
+            focus_next_step();
+        }
+    });
     view! {
-        <div class="next-step">
-            // The Fencing tab has this button too.
-            <span class="held" hidden=move || !offers_replay() || panels.is_open(Tab::Fencing)>
+        <div class="next-step" on:click:capture=|_| focus_next_step()>
+            <span class="held" hidden=move || !offers_replay()>
                 <LazyReplayButton session/>
             </span>
             <button

@@ -5,19 +5,18 @@ use super::recent_events::RecentEventsPanel;
 use super::region_facts::region_facts;
 use super::safety_properties::SessionSafetyProperties;
 use crate::ui::features::faults::link_actions::{all_links, describe_faults, describe_link};
-use crate::ui::features::faults::message_actions::{MessageButtons, find_message};
+use crate::ui::features::faults::message_actions::{MessageButtons, find_message, message_fields};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::why::buttons::{WhyEventButton, WhyLeaderButton};
 use crate::ui::session::Session;
 use crate::ui::widgets::term_color::term_class;
-use conclave_engine::sim::network::message::ABSENT;
 use conclave_engine::sim::{DiskConfig, Flight, FlightState, MessageId, ProcessId, Simulation, Status};
 use conclave_state::selection::Selection;
 use conclave_text::inspector::format_value;
 use conclave_text::messages::panels;
 use conclave_text::{
-    Words, format_disk, format_drift, format_duration, format_field_value, format_instant, loss_id, message_kind,
-    role_title, sentence_case, t, with_names,
+    Words, format_disk, format_drift, format_duration, format_instant, loss_id, message_kind, role_title,
+    sentence_case, t, with_names,
 };
 use leptos::prelude::*;
 
@@ -216,13 +215,6 @@ fn message_details(words: &Words, sim: &dyn Simulation, flight: &Flight) -> Vec<
         FlightState::Free => (t!("panel-message-arrived"), String::new()),
     };
     details.push((name.into(), value, false));
-    // Only custom code keeps a message's text.
-    if let Some(json) = sim.text(flight.message.values[4]) {
-        details.push(("JSON".into(), json, false));
-    } else if let Some(kind) = message_kind(sim, flight.message.kind) {
-        for (field, number) in kind.fields.iter().zip(flight.message.values).filter(|(_, number)| *number != ABSENT) {
-            details.push((sentence_case(&words.name("field", field)), format_field_value(kind, field, number), false));
-        }
-    }
+    details.extend(message_fields(words, sim, flight).into_iter().map(|(name, value)| (name, value, false)));
     details
 }

@@ -6,6 +6,7 @@ use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::scope::spawn;
 use crate::ui::features::faults::node_actions::{ButtonAction, SHORTCUTS};
+use crate::ui::features::faults::partition_bar::{end_partition, start_partition};
 use crate::ui::features::faults::split_vote::force_split_vote;
 use crate::ui::features::fencing::switch::toggle_fencing;
 use crate::ui::features::overlays::Overlays;
@@ -108,12 +109,12 @@ fn handle_key(
 fn handle_escape(session: Session, overlays: Overlays, preferences: Preferences) -> bool {
     if overlays.menu.get_untracked().is_some() {
         overlays.menu.set(None);
-    } else if overlays.context_menu.get_untracked().is_some() {
-        overlays.context_menu.set(None);
+    } else if overlays.stage_menu.with_untracked(Option::is_some) {
+        overlays.close_stage_menu();
+    } else if overlays.is_picking_partition() {
+        end_partition(overlays);
     } else if overlays.question.get_untracked().is_some() {
         overlays.question.set(None);
-    } else if overlays.drawing_partition.get_untracked() {
-        overlays.drawing_partition.set(false);
     } else if session.selected().get_untracked().is_some() {
         session.select(None);
     } else if overlays.panels.tab.get_untracked().is_some() {
@@ -136,7 +137,7 @@ fn handle_character(key: &str, session: Session, overlays: Overlays, preferences
     }
     // The Compare page has no fault dialogs, because they would affect only one side.
     if is_page(".compare") && !matches!(key.as_str(), "[" | "]" | "d" | "s" | "?") {
-        return select_node(&key, session);
+        return select_node(&key, session, overlays);
     }
     match key.as_str() {
         "[" => session.set_speed(session.speed().get_untracked().saturating_sub(1)),
@@ -155,17 +156,19 @@ fn handle_character(key: &str, session: Session, overlays: Overlays, preferences
         "s" => overlays.share.set(true),
         "u" if !locked => overlays.rules.set(true),
         "f" if !locked => toggle_fencing(session),
-        "x" if !locked => overlays.partition.set(true),
-        _ => return select_node(&key, session) || !locked && handle_action_key(&key, session),
+        "x" if !locked => start_partition(session, overlays),
+        _ => return select_node(&key, session, overlays) || !locked && handle_action_key(&key, session),
     }
     true
 }
 
-fn select_node(key: &str, session: Session) -> bool {
+fn select_node(key: &str, session: Session, overlays: Overlays) -> bool {
     let Some(number) = key.parse::<u8>().ok().filter(|number| *number > 0) else { return false };
     let process = ProcessId::Node(number);
     let exists = session.with_sim(|sim| sim.kernel().topology.contains(process));
-    if exists {
+    if exists && overlays.is_picking_partition() {
+        overlays.toggle_partition_member(process);
+    } else if exists {
         session.select(Some(Selection::Process(process)));
     }
     exists

@@ -1,16 +1,15 @@
 //! Tracks which dialogs, menus and panels are open.
 
 pub mod open_panels;
+pub mod stage_menu;
 
 use crate::ui::browser::dom;
 use crate::ui::widgets::menu_button::Menu;
-use conclave_state::selection::Selection;
+use conclave_engine::sim::ProcessId;
 use conclave_text::why::Question;
 use leptos::prelude::*;
 use open_panels::{OpenPanels, Tab};
-
-/// The subject of a context menu, and the menu's position in viewport pixels.
-pub type ContextMenuState = (Selection, (i32, i32));
+use stage_menu::StageMenu;
 
 /// One signal per overlay. A `bool` signal is true while its overlay is open.
 #[derive(Clone, Copy)]
@@ -19,9 +18,8 @@ pub struct Overlays {
     pub event_log: RwSignal<bool>,
     /// Whether the dialog that lists network links and in-flight messages is open.
     pub network: RwSignal<bool>,
-    pub partition: RwSignal<bool>,
-    /// Whether the user is dragging a line across the cluster view to partition the network.
-    pub drawing_partition: RwSignal<bool>,
+    /// While the user chooses a partition on the stage, the processes to cut off.
+    pub partition: RwSignal<Option<Vec<ProcessId>>>,
     pub rules: RwSignal<bool>,
     /// Whether the dialog that sets up the cluster is open.
     pub cluster: RwSignal<bool>,
@@ -39,7 +37,7 @@ pub struct Overlays {
     /// The text of the last scenario file that failed to import.
     pub failed_import: StoredValue<Option<String>>,
     pub menu: RwSignal<Option<Menu>>,
-    pub context_menu: RwSignal<Option<ContextMenuState>>,
+    pub stage_menu: RwSignal<Option<StageMenu>>,
     pub panels: OpenPanels,
     /// The "Why?" question whose explanation covers the side panel, if any.
     pub question: RwSignal<Option<Question>>,
@@ -57,8 +55,7 @@ impl Overlays {
             shortcuts: closed(),
             event_log: closed(),
             network: closed(),
-            partition: closed(),
-            drawing_partition: closed(),
+            partition: RwSignal::new(None),
             rules: closed(),
             cluster: closed(),
             duel: closed(),
@@ -69,7 +66,7 @@ impl Overlays {
             editor_text: StoredValue::new(None),
             failed_import: StoredValue::new(None),
             menu: RwSignal::new(None),
-            context_menu: RwSignal::new(None),
+            stage_menu: RwSignal::new(None),
             panels: OpenPanels::load(),
             question: RwSignal::new(None),
             code_result: RwSignal::new(None),
@@ -99,10 +96,21 @@ impl Overlays {
         if is_in_view { self.panels.close_tab() } else { self.panels.open_tab(tab) }
     }
 
+    pub fn is_picking_partition(&self) -> bool {
+        self.partition.with_untracked(Option::is_some)
+    }
+
+    /// Moves `process` to the other side of the partition that the user is choosing.
+    pub fn toggle_partition_member(&self, process: ProcessId) {
+        if let Some(side) = self.partition.write().as_mut() {
+            if side.contains(&process) { side.retain(|&other| other != process) } else { side.push(process) }
+        }
+    }
+
     /// Whether a dialog is open, which suspends the global shortcuts.
     pub fn is_dialog_open(&self) -> bool {
-        let Overlays { shortcuts, event_log, network, partition, rules, files, editor, share, .. } = *self;
-        let dialogs = [shortcuts, event_log, network, partition, rules, files, editor, share];
+        let Overlays { shortcuts, event_log, network, rules, files, editor, share, .. } = *self;
+        let dialogs = [shortcuts, event_log, network, rules, files, editor, share];
         dialogs.iter().any(|dialog| dialog.get_untracked()) || dom::query("dialog[open]").is_some()
     }
 }

@@ -1,8 +1,8 @@
 //! Decides whether the stage shows the board, and loads its code.
 
-use super::pointer_input::StageContext;
+use super::context::StageContext;
+use super::part_group::PartGroup;
 use super::signals::StageSignals;
-use super::view::PartGroup;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::reactive::render_effect;

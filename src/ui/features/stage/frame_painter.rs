@@ -82,11 +82,25 @@ impl FramePainter {
 
     /// The description and the position of the message that is pointed at or selected.
     pub fn named_message(&self, picture: &Picture) -> Option<(String, Point)> {
-        [self.pointed, self.selected].into_iter().flatten().find_map(|id| {
-            self.pool.iter().find_map(|element| {
-                let (message, _) = element.current.as_ref().filter(|(message, _)| message.id == id)?;
-                Some((picture.describe_message(message), element.position))
-            })
+        [self.pointed, self.selected].into_iter().flatten().find_map(|id| self.describe(picture, id))
+    }
+
+    /// The description and the position of a message, if it is drawn.
+    pub fn describe(&self, picture: &Picture, id: MessageId) -> Option<(String, Point)> {
+        let (message, _, at) = self.glyphs().find(|(message, ..)| message.id == id)?;
+        Some((picture.describe_message(message), at))
+    }
+
+    /// The messages that the user can click, which excludes the crosses of lost ones, and their positions.
+    pub fn targets(&self) -> Vec<(MessageId, Point)> {
+        let remaining = self.glyphs().filter(|(_, sprite, _)| !sprite.is_lost(self.now));
+        remaining.map(|(message, _, at)| (message.id, at)).collect()
+    }
+
+    fn glyphs(&self) -> impl Iterator<Item = (&VisibleMessage, &Sprite, Point)> {
+        self.pool.iter().filter_map(|element| {
+            let (message, sprite) = element.current.as_ref()?;
+            Some((message, sprite, element.position.offset(0.0, sprite.glyph_offset())))
         })
     }
 

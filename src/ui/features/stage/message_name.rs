@@ -1,8 +1,9 @@
 //! Names the message that is under the pointer, selected or in focus, and lets the keyboard reach the messages.
 
-use super::pointer_input::StageContext;
-use conclave_render::model::fmt_num;
-use conclave_state::selection::Selection;
+use super::context::StageContext;
+use crate::ui::features::overlays::stage_menu::Trigger;
+use conclave_render::model::{Point, fmt_num};
+use conclave_render::picture::Hit;
 use conclave_text::t;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;
@@ -23,14 +24,20 @@ pub(super) fn MessageName(ctx: StageContext) -> impl IntoView {
         match event.key().as_str() {
             "ArrowRight" | "ArrowDown" => step(1),
             "ArrowLeft" | "ArrowUp" => step(-1),
-            "Enter" => ctx.select(signals.frame.with_value(|frame| frame.painter.pointed).map(Selection::Message)),
+            "Enter" => {
+                let Some(id) = signals.frame.with_value(|frame| frame.painter.pointed) else { return };
+                ctx.activate(Hit::Message(id), Point::default(), Trigger::Keyboard);
+            }
             _ => return,
         }
         event.prevent_default();
         event.stop_propagation();
     };
     // Messages come and go too fast to hold the focus while the run plays.
-    let is_out_of_reach = move || ctx.session.playing().get() || !signals.has_messages.get();
+    let is_out_of_reach = move || {
+        ctx.session.playing().get() || !signals.has_messages.get() || ctx.overlays.partition.with(Option::is_some)
+    };
+    let has_menu = move || ctx.overlays.stage_menu.with(Option::is_some);
     view! {
         <div
             class="st-messages"
@@ -42,6 +49,6 @@ pub(super) fn MessageName(ctx: StageContext) -> impl IntoView {
             on:blur=move |_| signals.point_at_message(|_| None)
             on:keydown=on_key
         ></div>
-        <p class="st-message-name" aria-live="polite" style=position>{name}</p>
+        <p class="st-message-name" aria-live="polite" style=position hidden=has_menu>{name}</p>
     }
 }

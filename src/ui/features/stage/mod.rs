@@ -1,16 +1,17 @@
 //! The stage: an interactive SVG view of the cluster. The render crate supplies the picture.
 //!
-//! Create `StageSignals`, pass them to `Stage` in a `StageContext`, and call `StageSignals::draw` once per frame. The
-//! parent element must give `.stage` a width and a height. One layout unit is 1/16 rem. Styles are in
-//! `style/stage.css`.
+//! `SessionStage` shows a run and takes gestures, and `StaticStage` only draws. The parent element must give `.stage` a
+//! width and a height. One layout unit is 1/16 rem. Styles are in `style/stage.css`.
 
 mod board;
+mod context;
 mod frame_painter;
+mod gestures;
 mod legend;
-mod link_controls;
+mod line_controls;
 mod message_name;
 mod node_control;
-mod partition_drag;
+mod part_group;
 mod pointer_input;
 mod positioning;
 mod region_controls;
@@ -21,7 +22,6 @@ mod svg_motion;
 mod view;
 
 pub use legend::StageLegend;
-pub use pointer_input::StageContext;
+
 pub use signals::StageSignals;
 pub use static_stage::StaticStage;
-pub use view::Stage;

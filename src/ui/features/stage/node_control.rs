@@ -1,20 +1,21 @@
 //! A process as an interactive control, with focus, selection and arrow key navigation.
 
-use super::pointer_input::StageContext;
-use super::view::PartGroup;
-use crate::ui::browser::dom::query;
+use super::context::StageContext;
+use super::part_group::PartGroup;
+use crate::ui::browser::dom::on_assistive_click;
 use crate::ui::browser::reactive::render_effect;
+use crate::ui::features::overlays::stage_menu::Trigger;
 use conclave_engine::sim::ProcessId;
-use conclave_render::model::fmt_num;
-use conclave_render::picture::{PartKey, Target};
+use conclave_render::model::{Point, fmt_num};
+use conclave_render::picture::{Hit, PartKey, Target};
 use conclave_state::selection::Selection;
 use leptos::prelude::*;
 use leptos::svg;
-use web_sys::{Event, KeyboardEvent, MouseEvent};
+use web_sys::KeyboardEvent;
 
 /// Draws one focusable process. `index` is its position among the stage's targets.
 #[component]
-pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId) -> impl IntoView {
+pub(super) fn NodeControl(ctx: StageContext, index: usize, process: ProcessId) -> impl IntoView {
     let signals = ctx.signals;
     let target = Memo::new(move |_| signals.targets.with(|targets| targets.get(index).cloned()));
     let measure =
@@ -41,48 +42,38 @@ pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId) -> impl 
 
     let selection = Selection::Process(process);
     let is_selected = move || ctx.session.selected().get() == Some(selection);
-    let activate = move |event: &Event| {
-        ctx.tab_stop_slot.set(index);
-        ctx.select_and_open_menu(selection, event);
+    let is_pressed = move || {
+        ctx.overlays.partition.with(|side| side.as_ref().map_or_else(is_selected, |side| side.contains(&process)))
     };
-    let on_click = move |event: MouseEvent| {
-        event.stop_propagation();
-        // The action bar follows the selection, so a menu would only repeat it.
-        if query(".action-bar").is_some() {
-            ctx.tab_stop_slot.set(index);
-            ctx.select(Some(selection));
-        } else {
-            activate(&event);
-        }
-    };
-    let on_context_menu = move |event: MouseEvent| {
-        event.prevent_default();
-        event.stop_propagation();
-        activate(&event);
-    };
+    let opens_menu = move || !ctx.locked && ctx.overlays.partition.with(Option::is_none);
+    let activate = move || ctx.activate(Hit::Process(process), Point::default(), Trigger::Keyboard);
     let on_key = move |event: KeyboardEvent| {
         match event.key().as_str() {
-            "Enter" | " " => activate(&event),
-            "ArrowRight" | "ArrowDown" => ctx.move_focus(&event, index, 1),
-            "ArrowLeft" | "ArrowUp" => ctx.move_focus(&event, index, -1),
+            "Enter" | " " => activate(),
+            "ArrowRight" | "ArrowDown" => ctx.move_focus(index, 1),
+            "ArrowLeft" | "ArrowUp" => ctx.move_focus(index, -1),
             _ => return,
         }
         event.prevent_default();
         event.stop_propagation();
     };
 
+    let dragged_to = Memo::new(move |_| ctx.dragged().filter(|&(node, _)| node == process).map(|(_, at)| at));
     // A style, unlike the attribute, can have a transition in every browser.
-    let (x, y) = (measure(|target| target.center().x), measure(|target| target.center().y));
-    let position = move || format!("transform:translate({}px,{}px)", x(), y());
+    let position = move || {
+        let at =
+            dragged_to.get().or_else(|| target.with(|target| target.as_ref().map(Target::center))).unwrap_or_default();
+        format!("transform:translate({}px,{}px)", fmt_num(at.x), fmt_num(at.y))
+    };
     let is_small = move || target.with(|target| target.as_ref().is_some_and(|target| target.radius < 24.0));
-    let has_menu = move || ctx.overlays.context_menu.get().is_some_and(|(target, _)| target == selection);
     view! {
         <g
             class=if process.is_node() { "node st-node" } else { "node st-node server" }
             class:chosen=is_selected
+            class:dragged=move || dragged_to.with(Option::is_some)
+            class:hovered=move || ctx.hovered.get() == Some(Hit::Process(process))
             style=position
-            on:click=on_click
-            on:contextmenu=on_context_menu
+            on:click=on_assistive_click(activate)
             on:keydown=on_key
         >
             <PartGroup signals part=PartKey::Halo(process)/>
@@ -110,9 +101,9 @@ pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId) -> impl 
                 role="button"
                 data-slot=index.to_string()
                 aria-label=move || label.get()
-                aria-pressed=move || is_selected().to_string()
-                aria-haspopup=if ctx.locked { "false" } else { "true" }
-                aria-expanded=move || (!ctx.locked).then(|| has_menu().to_string())
+                aria-pressed=move || is_pressed().to_string()
+                aria-haspopup=move || opens_menu().to_string()
+                aria-expanded=move || opens_menu().then(|| ctx.has_menu_for(selection).to_string())
                 tabindex=move || if ctx.tab_stop_slot.get() == index { "0" } else { "-1" }
                 on:focusin=on_focus
             />

@@ -1,44 +1,35 @@
 //! The regions as interactive controls. Each opens the menu of its region.
 
-use super::pointer_input::StageContext;
-use crate::ui::browser::dom::target_element;
+use super::context::StageContext;
+use crate::ui::browser::dom::on_assistive_click;
+use crate::ui::features::overlays::stage_menu::Trigger;
 use conclave_engine::sim::Region;
-use conclave_render::model::{Rect, fmt_num};
-use conclave_render::picture::Picture;
+use conclave_render::model::{Point, Rect, fmt_num};
+use conclave_render::picture::{Hit, Picture};
 use conclave_state::selection::Selection;
 use leptos::prelude::*;
-use web_sys::{KeyboardEvent, MouseEvent};
+use web_sys::KeyboardEvent;
 
 #[component]
 pub(super) fn RegionControls(ctx: StageContext) -> impl IntoView {
     let areas = Memo::new(move |_| {
         ctx.signals.parts.track();
-        ctx.signals.frame.with_value(|frame| frame.picture.as_ref().map(Picture::region_areas).unwrap_or_default())
+        ctx.with_picture(Picture::region_areas).unwrap_or_default()
     });
     let control = move |(region, area): (Region, Rect)| region_control(ctx, region, area);
     view! { <g>{move || (!ctx.locked).then(|| areas.get().into_iter().map(control).collect_view())}</g> }
 }
 
 fn region_control(ctx: StageContext, region: Region, area: Rect) -> impl IntoView {
-    let selection = Selection::Region(region.nodes);
-    let activate = move |position: (i32, i32)| {
-        ctx.select(Some(selection));
-        ctx.open_menu(selection, position);
-    };
-    let on_click = move |event: MouseEvent| {
-        event.stop_propagation();
-        activate((event.client_x(), event.client_y()));
-    };
+    let nodes = region.nodes;
+    let activate = move || ctx.activate(Hit::Region(nodes), Point::new(area.x, area.y), Trigger::Keyboard);
     let on_key = move |event: KeyboardEvent| {
-        let Some(element) = target_element(&event).filter(|_| matches!(event.key().as_str(), "Enter" | " ")) else {
-            return;
-        };
-        event.prevent_default();
-        event.stop_propagation();
-        let rect = element.get_bounding_client_rect();
-        activate((rect.left() as i32, rect.top() as i32));
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            activate();
+        }
     };
-    let has_menu = move || ctx.overlays.context_menu.get().is_some_and(|(target, _)| target == selection);
     view! {
         <rect
             class="region-target"
@@ -51,8 +42,8 @@ fn region_control(ctx: StageContext, region: Region, area: Rect) -> impl IntoVie
             tabindex="0"
             aria-label=region.name
             aria-haspopup="menu"
-            aria-expanded=move || has_menu().to_string()
-            on:click=on_click
+            aria-expanded=move || ctx.has_menu_for(Selection::Region(nodes)).to_string()
+            on:click=on_assistive_click(activate)
             on:keydown=on_key
         />
     }

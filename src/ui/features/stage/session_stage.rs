@@ -1,6 +1,8 @@
 //! The stage of a session.
 
-use super::{Stage, StageContext, StageLegend, StageSignals};
+use super::context::StageContext;
+use super::view::Stage;
+use super::{StageLegend, StageSignals};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::toast::Toast;
@@ -39,7 +41,10 @@ pub fn SessionStage(
         session,
         signals,
         overlays: Overlays::from_context(),
+        element: NodeRef::new(),
         tab_stop_slot: RwSignal::new(0),
+        hovered: RwSignal::new(None),
+        stroke: RwSignal::new(None),
         locked: mode == StageMode::ReadOnly,
         is_play_page: mode == StageMode::Play,
     };

@@ -1,12 +1,13 @@
 //! Bridges the simulation and the stage: keeps the picture up to date, and notifies the view only when a part changes.
 
 use super::frame_painter::FramePainter;
-use super::link_controls::LinkTarget;
 use crate::ui::browser::reactive::SetIfChanged;
 use conclave_engine::sim::{Changes, Inspection, MessageId, Micros, Simulation};
 use conclave_render::model::scene::all_processes;
 use conclave_render::model::{Point, Rect, fmt_num, motion};
-use conclave_render::picture::{Boxes, Layers, Legend, Part, Picture, StageOptions, StageState, Target, render_marks};
+use conclave_render::picture::{
+    Boxes, Layers, Legend, LineTarget, Part, Picture, StageOptions, StageState, Target, render_marks,
+};
 use leptos::prelude::*;
 
 /// Reactive state of one stage (the drawing of the cluster). Call `draw` once per frame.
@@ -17,7 +18,7 @@ pub struct StageSignals {
     pub(super) parts: RwSignal<Vec<Part>>,
     /// The processes that the user can select, in index order.
     pub(super) targets: RwSignal<Vec<Target>>,
-    pub(super) links: RwSignal<Vec<LinkTarget>>,
+    pub(super) lines: RwSignal<Vec<LineTarget>>,
     pub(super) countdown: RwSignal<String>,
     /// The service, the store and the ranking, described for screen readers.
     pub(super) description: RwSignal<String>,
@@ -70,7 +71,7 @@ impl StageSignals {
             topology: RwSignal::new((5, 0)),
             parts: RwSignal::new(Vec::new()),
             targets: RwSignal::new(Vec::new()),
-            links: RwSignal::new(Vec::new()),
+            lines: RwSignal::new(Vec::new()),
             countdown: RwSignal::new(String::new()),
             description: RwSignal::new(String::new()),
             legend: RwSignal::new(Legend::default()),
@@ -149,14 +150,8 @@ impl StageSignals {
             self.targets.set_if_changed(targets);
             self.bounds.set_if_changed(picture.layout.bounds);
             self.parts.set_if_changed(picture.parts(now));
-            let links = picture.links.iter().map(|link| LinkTarget {
-                ends: (link.model.a, link.model.b),
-                path: link.route.path(),
-                middle: format!("translate({})", link.route.point_at(0.5)),
-                description: link.describe(|process| picture.name(process)),
-            });
             self.legend.set_if_changed(picture.legend());
-            self.links.set_if_changed(links.collect());
+            self.lines.set_if_changed(picture.lines());
             self.description.set_if_changed(picture.describe_boxes());
             self.countdown.set_if_changed(render_marks(&picture.countdown(now)));
         }

@@ -1,8 +1,9 @@
 //! The stage of a figure: the picture alone, without controls or a legend.
 
 use super::board::Board;
+use super::part_group::PartGroup;
 use super::signals::StageSignals;
-use super::view::{PartGroup, is_rearranging};
+use super::view::is_rearranging;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::reactive::render_effect;
 use conclave_engine::sim::ProcessId;

@@ -1,11 +1,13 @@
 //! Assembles the stage's layers from back to front and keeps its layout up to date.
 
 use super::board::{Board, log_layer};
-use super::link_controls::LinkControls;
+use super::context::{StageContext, Stroke};
+use super::gestures::load_preview;
+use super::line_controls::LineControls;
 use super::message_name::MessageName;
 use super::node_control::NodeControl;
-use super::partition_drag::LazyPartitionDrag;
-use super::pointer_input::StageContext;
+use super::part_group::PartGroup;
+use super::pointer_input;
 use super::positioning::position_style;
 use super::region_controls::RegionControls;
 use super::signals::StageSignals;
@@ -19,7 +21,7 @@ use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::browser::timers::after_delay;
 use conclave_engine::sim::ProcessId;
 use conclave_render::model::Rect;
-use conclave_render::picture::{Boxes, PartKey, StageLayer, StageOptions};
+use conclave_render::picture::{Boxes, Hit, PartKey, StageLayer, StageOptions};
 use conclave_state::selection::Selection;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -30,10 +32,19 @@ const MOVE_MS: u32 = 450;
 
 /// The stage: the animated drawing of the cluster's nodes, links and messages. It fills its container.
 #[component]
-pub fn Stage(ctx: StageContext) -> impl IntoView {
+pub(super) fn Stage(ctx: StageContext) -> impl IntoView {
     let signals = ctx.signals;
-    let section = NodeRef::new();
-    track_layout(ctx, stage_size(section));
+    track_layout(ctx, stage_size(ctx.element));
+    render_effect(move || {
+        if let Some(stage) = ctx.element.get() {
+            untrack(|| pointer_input::listen(ctx, &stage));
+        }
+    });
+    let has_had_pointer = RwSignal::new(false);
+    let needs_preview = Signal::derive(move || {
+        ctx.stroke.track();
+        !ctx.locked && (ctx.overlays.partition.with(Option::is_some) || has_had_pointer.get())
+    });
 
     let message_layer = NodeRef::<svg::G>::new();
     render_effect(move || {
@@ -52,7 +63,9 @@ pub fn Stage(ctx: StageContext) -> impl IntoView {
     let is_moving = is_rearranging(signals);
     view! {
         <section
-            node_ref=section
+            node_ref=ctx.element
+            data-cursor=move || cursor(ctx)
+            on:pointerover=move |_| has_had_pointer.set_if_changed(true)
             class="stage"
             data-keys=t!("stage-keys")
             class:st-moving=move || is_moving.get()
@@ -64,20 +77,17 @@ pub fn Stage(ctx: StageContext) -> impl IntoView {
                 role="none"
                 style=move || position_style(Some(signals.area.get()))
                 viewBox=move || signals.view_box()
-                on:click=move |_| ctx.select(None)
             >
                 <PartGroup signals part=PartKey::Backdrop/>
                 <Lazy when=signals.needs_boxes load=move || load_boxes(ctx)/>
                 <PartGroup signals part=PartKey::Links/>
-                <LinkControls ctx/>
+                <LineControls ctx/>
                 <g
                     node_ref=message_layer
                     class="messages"
                     aria-hidden="true"
-                    on:pointerdown=move |event| ctx.on_message_press(&event)
                     on:pointerover=move |event| signals.point_at_message(|painter| painter.message_at(&target_element(&event)?))
                     on:pointerout=move |_| signals.point_at_message(|_| None)
-                    on:click=|event| event.stop_propagation()
                 />
                 <PartGroup signals part=PartKey::Timing/>
                 <g
@@ -94,8 +104,20 @@ pub fn Stage(ctx: StageContext) -> impl IntoView {
                 <Board signals/>
             </svg>
             <MessageName ctx/>
-            <LazyPartitionDrag ctx/>
+            <Lazy when=needs_preview load=move || load_preview(ctx)/>
         </section>
+    }
+}
+
+/// The CSS cursor that shows what the pointer can do where it is.
+fn cursor(ctx: StageContext) -> &'static str {
+    let is_picking = ctx.overlays.partition.with(Option::is_some);
+    match (&*ctx.stroke.read(), ctx.hovered.get()) {
+        (Some(Stroke::Drag(..)), _) => "grabbing",
+        (_, Some(Hit::Process(ProcessId::Node(_)))) if !ctx.locked && !is_picking => "grab",
+        (_, Some(_)) => "pointer",
+        (_, None) if ctx.locked => "default",
+        (_, None) => "crosshair",
     }
 }
 
@@ -118,17 +140,6 @@ chunk! { boxes:
         ctx.signals.boxes.update(|boxes| *boxes = boxes.and(Boxes::CARDS));
         ViewFn::from(move || view! { <RegionControls ctx/> })
     }
-}
-
-/// One part of the picture. Its markup is replaced only when it changes, which plays the part's transition.
-#[component]
-pub(super) fn PartGroup(signals: StageSignals, part: PartKey) -> impl IntoView {
-    let markup = Memo::new(move |_| {
-        signals.parts.with(|parts| {
-            parts.iter().find(|other| other.key == part).map(|part| part.markup.clone()).unwrap_or_default()
-        })
-    });
-    view! { <g class=part.class() aria-hidden="true" inner_html=move || markup.get()/> }
 }
 
 /// A signal with the stage's width and height, in layout units (1/16 rem).

@@ -2,13 +2,13 @@
 
 use super::session_pair::SessionPair;
 use crate::ui::features::faults::fault_bar::has_cut_link;
-use crate::ui::features::faults::menus::diagram_item;
+use crate::ui::features::faults::more_menu::diagram_item;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::action_bar::{ActionBar, BarButton, ButtonState};
 use crate::ui::widgets::menu::{ButtonMenu, disabled_item, item};
 use crate::ui::widgets::menu_button::Menu;
-use conclave_engine::sim::{Fault, MessageId, MessageSelector, ProcessId, ResumeOrder, Simulation, Status, Target};
+use conclave_engine::sim::{Fault, ProcessId, ResumeOrder, Simulation, Status, Target};
 use conclave_state::selection::Selection;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -118,28 +118,5 @@ pub fn CompareActionBar(pair: SessionPair) -> impl IntoView {
             {button(Action::Isolate, Some(Action::Heal))}
         </ActionBar>
         <ButtonMenu menu=Menu::More label=t!("controls-more")>{more_items()}</ButtonMenu>
-    }
-}
-
-/// Actions for the selected message, which affect only that message's run.
-#[component]
-pub fn SelectedMessageActions(session: Session) -> impl IntoView {
-    let message = Memo::new(move |_| match session.selected().get() {
-        Some(Selection::Message(id)) => Some(id),
-        _ => None,
-    });
-    let drop_message = move |id: MessageId| {
-        session.apply_action(Fault::Drop(MessageSelector::One(id)));
-        session.select(None);
-    };
-    move || {
-        message.get().map(|id| {
-            view! {
-                <p class="run-note one-sided">
-                    {session.with_names(t!("compare-message-one-side", from = id.from, to = id.to))}
-                    <button class="linkish" data-act="DropHere" on:click=move |_| drop_message(id)>{t!("compare-drop-message")}</button>
-                </p>
-            }
-        })
     }
 }

@@ -18,7 +18,7 @@ use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
-use crate::ui::features::run_dialogs::LazyShortcuts;
+use crate::ui::features::run_dialogs::{LazyShortcuts, LazyStageMenus};
 use crate::ui::features::side_panel::tabs::SidePanel;
 use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
@@ -137,6 +137,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
         </div>
         <DropOverlay session/>
         <LazyShortcuts/>
+        <LazyStageMenus session/>
     }
     .into_any()
 }

@@ -41,6 +41,7 @@ impl SessionPair {
         let comparison = request.comparison;
         let [left_setup, right_setup] = comparison.setups();
         let right = Session::new(right_setup.clone(), false);
+        left.pair_with(right);
         left.start_run(left_setup);
         right.start_run(right_setup);
         let pair = SessionPair {

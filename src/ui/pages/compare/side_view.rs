@@ -1,6 +1,5 @@
 //! One side of a comparison: its algorithm picker, headline, stage and timeline.
 
-use super::actions::SelectedMessageActions;
 use super::rule_effect::RuleEffect;
 use super::session_pair::SessionPair;
 use crate::ui::features::headline::is_alarming;
@@ -67,12 +66,11 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                         <p class="headline-why">{move || headline.with(|headline| headline.details.clone())}</p>
                     </div>
                 </div>
-                <SessionStage session mode=StageMode::ReadOnly id=stage_id/>
+                <SessionStage session mode=StageMode::Interactive id=stage_id/>
             </div>
             <p class="verdict">{result}</p>
             {(side == 1).then(|| view! { <RuleEffect pair/> })}
             <p class="run-note" role="status">{move || pair.note(side)}</p>
-            <SelectedMessageActions session/>
             <Show when=move || panels.diagram.get()>
                 <Timeline session label=timeline_label side_by_side=true/>
             </Show>

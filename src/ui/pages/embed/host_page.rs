@@ -4,14 +4,13 @@ use super::state::Embed;
 use crate::ui::browser::dom::target_element;
 use crate::ui::browser::host_messages::{host_window, post_event};
 use crate::ui::browser::listeners::add_capturing_listener;
-use crate::ui::features::overlays::Overlays;
 use conclave_formats::embed::Event;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;
 
 /// Hands Page Up, Page Down and Escape back to the host page, so that a slide deck keeps working after a click in the
 /// embed. A figure has no shortcuts, so it hands back the arrow keys too.
-pub fn return_keys(embed: Embed, overlays: Overlays) {
+pub fn return_keys(embed: Embed) {
     add_capturing_listener(&window(), "keydown", move |event: KeyboardEvent| {
         if !embed.is_player() {
             event.stop_propagation();
@@ -20,8 +19,7 @@ pub fn return_keys(embed: Embed, overlays: Overlays) {
         let is_in =
             |selector| target_element(&event).is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))));
         let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key();
-        let has_open_overlay =
-            || overlays.context_menu.get_untracked().is_some() || embed.session().selected().get_untracked().is_some();
+        let has_open_overlay = || embed.session().is_waiting() || embed.session().selected().get_untracked().is_some();
         let key = event.key();
         let is_hosts = match key.as_str() {
             "PageUp" | "PageDown" => true,

@@ -45,7 +45,7 @@ fn build_page(route: AppRoute) -> AnyView {
     panic_report::track_run(session);
     controls::pass_wheel_to_host();
     controls::enable_shortcuts_on_click(preferences);
-    host_page::return_keys(embed, overlays);
+    host_page::return_keys(embed);
     post_message::connect(embed, preferences);
     frame_loop::start(session, SENTINEL_ID);
     Effect::new(move |_| embed.has_run().then(|| document().set_title(&embed.title())));

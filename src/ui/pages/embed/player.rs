@@ -15,7 +15,7 @@ use crate::ui::features::playback::clock::Clock;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
 use crate::ui::features::playback::slow_motion::SlowMotionIndicator;
 use crate::ui::features::pseudocode::{LazyPseudocode, PseudocodeAccess};
-use crate::ui::features::run_dialogs::LazyContextMenu;
+use crate::ui::features::run_dialogs::LazyStageMenus;
 use crate::ui::features::stage::StageSignals;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
 use crate::ui::features::timeline::{Scrubber, Timeline, lane_count};
@@ -155,7 +155,7 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
         </div>
         {pseudocode.map(|access| view! { <LazyPseudocode session access/> })}
         </div>
-        <div class="held"><LazyContextMenu session/></div>
+        <div class="held"><LazyStageMenus session/></div>
         <LiveRegions announcer=session.announcer()/>
     }
 }

@@ -9,6 +9,7 @@ mod signals;
 pub mod story;
 
 use super::announcer::Announcer;
+use super::gestures::GestureState;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::scope::Scope;
 use conclave_engine::sim::{Changes, Simulation};
@@ -35,6 +36,7 @@ pub(super) struct SessionState {
     pacer: Cell<Option<StoredValue<Pacer, LocalStorage>>>,
     /// Whether the page suggests what the user should do next.
     pub is_guiding: Cell<bool>,
+    pub gestures: GestureState,
     /// The parameters, such as `&theme=dark`, that autosave appends to every URL fragment.
     pub kept_query: RefCell<String>,
 }
@@ -51,6 +53,7 @@ impl Session {
             subscribers: RefCell::default(),
             pacer: Cell::new(None),
             is_guiding: Cell::new(false),
+            gestures: GestureState::default(),
             kept_query: RefCell::default(),
         })));
         session.publish();

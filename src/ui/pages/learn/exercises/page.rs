@@ -85,6 +85,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
     let starts_paused = !exercise.base.script.is_empty();
     ActiveExercise::activate(&exercise);
     let exercise = StoredValue::new(exercise);
+    session.limit_gestures(Box::new(move |before, after| exercise.read_value().refusal(before, after)));
     let play = move |run: Recording| {
         let end = exercise.with_value(|exercise| exercise.end_time(&run));
         start_free_play(player, run, end);

@@ -1,0 +1,119 @@
+//! The action bar's More menu.
+
+use super::fault_bar::{describe_undo, has_cut_link};
+use super::node_actions::{ButtonAction, status_of};
+use super::node_items::{action_item, node_items};
+use super::partition_bar::start_partition;
+use super::region_actions::region_items;
+use super::split_vote::force_split_vote;
+use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
+use crate::ui::features::overlays::Overlays;
+use crate::ui::session::Session;
+use crate::ui::widgets::menu::{ButtonMenu, dialog_item, disabled_item, item, section, submenu};
+use crate::ui::widgets::menu_button::Menu;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{ProcessId, Status};
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// More has at most twelve entries at its top level: three for the node, four for the cluster and five for the run.
+#[component]
+pub fn MoreMenu(session: Session) -> impl IntoView {
+    view! { <ButtonMenu menu=Menu::More label=t!("controls-more") class="more-menu">{more_sections(session)}</ButtonMenu> }
+}
+
+fn more_sections(session: Session) -> impl IntoView {
+    let target = ButtonAction::CrashOrRestart.target(session);
+    let node = match target {
+        Some(process) => section(session.with_names(process.to_string()), grouped_node_items(session, process)),
+        None => view! { <p class="menu-note">{t!("faults-select-node-first")}</p> }.into_any(),
+    };
+    (node, section(t!("settings-cluster"), cluster_items(session, target)), section(t!("menu-run"), run_items(session)))
+}
+
+/// The two most common actions on `process` that the action bar lacks, and a submenu with the others.
+fn grouped_node_items(session: Session, process: ProcessId) -> Vec<AnyView> {
+    let is_leader =
+        session.with_sim(|sim| sim.kernel().role_states[sim.kernel().topology.slot(process)].role == Role::Leader);
+    let takes_writes = is_leader || !session.elects_leader();
+    let common =
+        [ButtonAction::IsolateOrRejoin, if takes_writes { ButtonAction::Write } else { ButtonAction::TimeOutNow }];
+    let supported = common.into_iter().filter(|action| action.unsupported_reason(&session.words()).is_none());
+    let mut items: Vec<_> =
+        supported.map(|action| action_item(session, action, process, false, Session::apply_button_action)).collect();
+    let omitted = [ButtonAction::CrashOrRestart, ButtonAction::PauseOrResume, common[0], common[1]];
+    items.extend(submenu(
+        t!("menu-other-actions"),
+        node_items(session, process, &omitted, Session::apply_button_action),
+    ));
+    items
+}
+
+fn cluster_items(session: Session, target: Option<ProcessId>) -> Vec<AnyView> {
+    let overlays = Overlays::from_context();
+    let recovery = |process: ProcessId| {
+        let action = match session.with_sim(|sim| status_of(sim, process))? {
+            Status::Down => ButtonAction::CrashOrRestart,
+            Status::Paused => ButtonAction::PauseOrResume,
+            Status::Up => return None,
+        };
+        (Some(process) != target).then(|| action_item(session, action, process, true, Session::apply_button_action))
+    };
+    let topology = session.with_sim(|sim| sim.kernel().topology);
+    let mut items = Vec::from_iter(submenu(t!("menu-recover"), topology.all().filter_map(recovery).collect()));
+    let regions = session.with_sim(|sim| sim.kernel().labels.regions.clone());
+    items.extend(submenu(
+        t!("cluster-regions"),
+        regions.iter().flat_map(|region| region_items(session, region, Session::apply_button_action)).collect(),
+    ));
+    let mut network = vec![item(t!("faults-partition-title"), Some("X"), move || start_partition(session, overlays))];
+    if has_cut_link(session) {
+        let heal = session.with_sim(|sim| ButtonAction::Heal.label(&session.words(), sim, None).full);
+        network.push(item(heal, Some("H"), move || ButtonAction::Heal.perform(session, None)));
+    }
+    network.push(dialog_item(t!("menu-links-and-messages"), Some("L"), overlays.network));
+    if session.with_sim(|sim| sim.requires_majority() && sim.elects_leader()) {
+        network.push(item(t!("faults-split-vote"), Some("B"), move || force_split_vote(session)));
+    }
+    items.extend(submenu(session.words().find("menu.network").unwrap_or(t!("menu-network")), network));
+    // Only Play can replace its run. Elsewhere, there is no cluster picker to lead to the settings.
+    items.push(match SearchDialogState::from_context() {
+        Some(_) if !session.elects_leader() => dialog_item(t!("duel-title"), None, overlays.duel),
+        Some(_) => item(t!("tools-add-node"), None, move || session.add_node()),
+        None => dialog_item(t!("settings-advanced"), Some("U"), overlays.rules),
+    });
+    items
+}
+
+fn run_items(session: Session) -> Vec<AnyView> {
+    let overlays = Overlays::from_context();
+    let can_redo = session.can_redo().get();
+    let mut items = vec![match describe_undo(session) {
+        Some(label) => item(label, None, move || session.undo()),
+        None => disabled_item(t!("faults-nothing-to-undo")),
+    }];
+    items.extend(can_redo.then(|| item(t!("controls-redo"), None, move || session.redo())));
+    items.push(diagram_item(overlays));
+    let Some(search) = SearchDialogState::from_context() else {
+        // On Play, the header's menu has this item.
+        items.push(dialog_item(t!("menu-keyboard-shortcuts"), Some("?"), overlays.shortcuts));
+        return items;
+    };
+    items.push(item(t!("settings-reset"), None, move || session.reset()));
+    if let Some(rules) = RulesDialogState::from_context().filter(|_| !session.has_code()) {
+        let dialogs = [(t!("search-disable-rule"), rules.0), (t!("search-title"), search.open)];
+        items.extend(submenu(
+            t!("menu-break-rules"),
+            dialogs.map(|(label, open)| dialog_item(label, None, open)).into(),
+        ));
+    }
+    items
+}
+
+/// The item that expands and collapses the timeline.
+pub fn diagram_item(overlays: Overlays) -> AnyView {
+    let is_open = overlays.panels.diagram.get_untracked();
+    item(if is_open { t!("menu-hide-diagram") } else { t!("menu-show-diagram") }, None, move || {
+        overlays.panels.show_diagram(!is_open)
+    })
+}
