@@ -101,12 +101,12 @@ test("a fault targets each side's leader or the selected node, and a message onl
   await expectCrashed(0);
 
   await test.step("dropping a message", async () => {
-    const message = compare.left.stage.messages.first();
-    for (let steps = 0; steps < 60 && !(await message.isVisible()); steps++) await controls.stepButton.click();
-    await message.dispatchEvent("pointerdown");
-    await expect(compare.left.messageNote).toContainText("dropping it won't affect the other run");
-    await compare.left.dropMessage.click();
-    await expect(compare.left.messageNote).toHaveCount(0);
+    const { stage } = compare.left;
+    for (let steps = 0; steps < 60 && !(await stage.freeMessagePoint()); steps++) await controls.stepButton.click();
+    await stage.messageControl.press("Enter");
+    await expect(controls.menu).toContainText("This affects only this run.");
+    await controls.menuItem("Drop").click();
+    await expect(controls.notice).toHaveText(/^Dropped: /);
   });
 
   await test.step("crashing a selected node", async () => {

@@ -152,6 +152,7 @@ test("a node's context menu works with the mouse and the keyboard", async ({ pag
 
   await test.step("wiping a disk withdraws guarantees", async () => {
     await play.press("Enter");
+    await play.revealMenuItem("Wipe disk");
     await play.menuItem("Wipe disk").click();
     await play.expectLastAction(/wiped the disk on N1/);
     await expect(play.unguaranteedProperties.first()).toBeAttached();
@@ -177,7 +178,7 @@ test("links can be cut and restored, and messages can be dropped", async ({ page
   await expect(row).toContainText("healthy");
   await play.press("Escape");
 
-  await page.mouse.click(x, y);
+  await page.mouse.click(x, y, { button: "right" });
   await play
     .menuItem(/^Cut N\d to N\d/)
     .first()

@@ -17,9 +17,7 @@ test("the first screen says what the app is, suggests one action and has at most
   await play.expectLeader();
   await play.pause();
   const check = async () => {
-    await expect(play.hint).toContainText(
-      /Five servers must agree on one leader\. In this simulator, you can crash nodes/,
-    );
+    await expect(play.hint).toContainText(/Five servers must agree on one leader\. Click the leader and crash it/);
     await expect(play.hint).toBeInViewport({ ratio: 0.99 });
     await expect(play.suggestedAction).toHaveText(["Crash the leader"]);
     const controls = await visibleControls(page);

@@ -199,7 +199,7 @@ test("Escape cancels a dialog that is still loading", async ({ page }) => {
   const play = new PlayPage(page);
   const held = await holdDownloads(page, /-dialogs\.wasm$/);
   await play.open(undefined, { firstVisit: true });
-  await play.press("x");
+  await play.press("l");
   await held.requested();
   await play.press("Escape");
   await expectRecovery(page, held, async () => {

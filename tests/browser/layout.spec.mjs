@@ -154,7 +154,7 @@ test("clicking a node makes it the action bar's target, and More repeats neither
   for (const number of [2, 3]) {
     await play.stage.node(number).click();
     await expect(play.crashButton).toHaveText(`Crash N${number}`);
-    await expect(play.menu).toHaveCount(0);
+    await expect(play.contextMenu).toBeVisible();
     await play.moreButton.click();
     await expect(play.menuItem(/^(Crash|Pause)/)).toHaveCount(0);
     await play.revealMenuItem(`Transfer leadership to N${number}`);

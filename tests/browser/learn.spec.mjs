@@ -130,8 +130,8 @@ test("Back closes an open dialog", async ({ page }) => {
   const play = new PlayPage(page);
   await openApp(page, "#/learn/exercises");
   await goToRoute(page, "#/learn/exercises/two-leaders");
-  await play.partitionButton.click();
-  await expect(play.partitionDialog).toBeVisible();
+  await play.chooseFromMore("Links and messages");
+  await expect(play.networkDialog).toBeVisible();
   await page.goBack();
   await expect(play.openDialog).toHaveCount(0);
 });

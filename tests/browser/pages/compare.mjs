@@ -13,8 +13,6 @@ class Side {
     this.note = this.root.locator(".run-note[role=status]");
     this.ruleLabel = this.root.locator(".rule-label");
     this.store = new Store(this.root);
-    this.messageNote = this.root.locator(".one-sided");
-    this.dropMessage = this.root.getByRole("button", { name: "Drop it in this run" });
   }
 }
 

@@ -73,6 +73,7 @@ export class PlayPage {
     this.pauseNodeButton = button(this.actionBar, /^Pause /);
     this.resumeButton = button(this.actionBar, /^Resume /);
     this.partitionButton = button(this.actionBar, "Partition");
+    this.cutButton = button(this.actionBar, "Cut");
     this.healButton = button(this.actionBar, "Heal");
     this.moreButton = button(this.actionBar, "More");
     this.contextMenu = group(root, /^Actions for /);
@@ -92,7 +93,6 @@ export class PlayPage {
     this.settingSliders = this.advancedDialog.getByRole("slider");
     this.timingWarning = this.advancedDialog.getByRole("status").filter({ hasText: /^Warning:/ });
     this.workload = select(this.advancedDialog, /^Workload/);
-    this.partitionDialog = dialog(root, "Partition the network");
     this.duelDialog = dialog(root, "Stage a duel");
     this.proposalDialog = dialog(root, "Propose a value");
     this.proposalValues = this.openDialog.getByRole("textbox", { name: "Value" });
@@ -293,7 +293,7 @@ export class PlayPage {
   /** Separates the leader and one follower from the other nodes. */
   async partitionLeaderIntoMinority() {
     await this.partitionButton.click();
-    await this.dialogButton("Leader + 1").click();
-    await this.dialogButton("Create partition").click();
+    await this.stage.nodeDrawings.locator("[data-slot][aria-pressed=false]:not([aria-label*=crashed])").first().click();
+    await this.cutButton.click();
   }
 }

@@ -27,7 +27,7 @@ const OPENERS = {
   "message actions": { key: "l" },
   "event log filters": { key: "e" },
   "More menu": { selector: ".action-bar [data-menu]" },
-  "context menu": { selector: ".node .hit", event: "contextmenu" },
+  "context menu": { selector: ".node .hit" },
 };
 
 const KEYS = [..."kpctwrhkpchw123450[]", " ", "ArrowLeft", "ArrowRight", "ArrowRight", "Escape", "End"];
@@ -53,7 +53,7 @@ export function performRandomActions(page, count) {
       async function clickIn(name, isWanted = (text) => !skipped.test(text)) {
         const opener = openers[name];
         if (opener?.key) press(opener.key);
-        if (opener?.selector) click(pick(document.querySelectorAll(opener.selector)), opener.event);
+        if (opener?.selector) click(pick(document.querySelectorAll(opener.selector)));
         if (opener) await render();
         const target = pick([...document.querySelectorAll(targets[name])].filter((one) => isWanted(one.textContent)));
         if (target) hits[name] += 1;

@@ -35,8 +35,10 @@ export class Stage {
     this.board = view.locator(".st-board");
     this.service = view.locator(".st-part-hub");
     this.servers = view.locator(".node.server");
-    this.drawingSurface = root.locator(".divide");
-    this.drawnSides = root.locator(".divide-sides");
+    this.wall = view.getByRole("button", { name: /^Partition that separates / });
+    this.cutLinks = view.getByRole("button", { name: /^Link .*, cut/ });
+    /** What a gesture in progress will do. */
+    this.preview = view.locator(".gesture");
   }
 
   /** The `within` option for axe. */
@@ -45,6 +47,12 @@ export class Stage {
   /** The button of a node: `node(2)` is N2. */
   node(number) {
     return this.view.locator(`[data-slot="${number - 1}"]`);
+  }
+
+  /** The center of a node, once it has stopped gliding. */
+  async nodeCenter(number) {
+    await this.view.locator(":scope:not(.st-moving)").waitFor();
+    return centerOf(this.node(number));
   }
 
   /** The number of the node that `locator` matches, such as `stage.leader`. */

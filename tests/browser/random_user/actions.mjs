@@ -44,6 +44,20 @@ async function click(visit, selector, options) {
   if (control.takesText) await type(visit);
 }
 
+/** Drags a node in any direction, and sometimes presses a key before the drop. */
+async function dragNode(visit) {
+  const { page, random, log } = visit;
+  const node = await find(visit, NODES);
+  if (!node) return click(visit, PAGE_CONTROLS);
+  const [dx, dy] = [random.below(600) - 300, random.below(400) - 200];
+  log(`drag ${node.name} by ${dx}, ${dy}`);
+  await page.mouse.move(node.x, node.y);
+  await page.mouse.down();
+  await page.mouse.move(node.x + dx, node.y + dy);
+  if (random.below(3) === 0) await press(visit, KEYS);
+  await page.mouse.up();
+}
+
 async function drag(visit) {
   const { page, random, log } = visit;
   const control = await find(visit, "[type=range], [role=slider], canvas, .stage");
@@ -104,5 +118,6 @@ export const ACTIONS = weighted([
   [17, (visit) => press(visit, KEYS)],
   [4, (visit) => press(visit, ["Control+z", "Control+z", "Control+Shift+z"])],
   [3, drag],
+  [3, dragNode],
   [1, resize],
 ]).concat(EXITS);

@@ -9,9 +9,9 @@ use conclave_engine::sim::{MessageId, NodeSet, ProcessId};
 const TOUCH_REACH_PX: f64 = 22.0;
 /// How far from a working link a mouse still points at it.
 const MOUSE_REACH_PX: f64 = 10.0;
-const MESSAGE_RADIUS_PX: f64 = 16.0;
+
 /// A moving message is harder to hit, so its target grows by this much.
-const MOTION_ALLOWANCE_PX: f64 = 12.0;
+const MOTION_ALLOWANCE_PX: f64 = 8.0;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Hit {
@@ -55,7 +55,7 @@ impl Picture {
             }
             offer(Hit::Process(place.process), distance, place.outer_radius, touch_reach);
         }
-        let radius = MESSAGE_RADIUS_PX + if is_playing { MOTION_ALLOWANCE_PX } else { 0.0 };
+        let radius = touch_reach + if is_playing { MOTION_ALLOWANCE_PX } else { 0.0 };
         for &(id, position) in messages {
             offer(Hit::Message(id), position.distance(at), radius, touch_reach);
         }

@@ -2,6 +2,7 @@
 
 mod actions;
 mod fast_forward;
+mod gestures;
 mod holds;
 mod opening;
 mod playback;

@@ -1,54 +1,8 @@
-// Dragging on the stage with the mouse, and touch input on a phone.
+// The controls on a phone are large enough to tap.
 import { smallTouchTargets } from "./pages/measurements.mjs";
 import { PlayPage } from "./pages/play.mjs";
-import { centerOf } from "./pages/stage.mjs";
 import { VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
-
-/** Presses the mouse button at `from` and moves to `to`, without releasing it. */
-async function startDrag(page, from, to) {
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  await page.mouse.move(to.x, to.y, { steps: 6 });
-}
-
-test("a line drawn between the nodes partitions the network", async ({ page }) => {
-  const play = new PlayPage(page);
-  const { stage } = play;
-  await play.open();
-  const startDrawing = async () => {
-    await play.press("x");
-    await play.dialogButton("Draw a line instead").click();
-    return stage.drawingSurface.boundingBox();
-  };
-
-  await test.step("a line that separates no nodes does nothing, and Escape cancels", async () => {
-    const { x, y, width } = await startDrawing();
-    await startDrag(page, { x: x + width - 30, y: y + 10 }, { x: x + width - 6, y: y + 30 });
-    await page.mouse.up();
-    await play.expectNoActions();
-    await expect(stage.drawingSurface).toBeVisible();
-    await play.press("Escape");
-    await expect(stage.drawingSurface).toHaveCount(0);
-  });
-
-  await test.step("a line separates N1 and N2 from the others", async () => {
-    const surface = await startDrawing();
-    const [n1, n2, n3, n5] = await Promise.all([1, 2, 3, 5].map((number) => centerOf(stage.node(number))));
-    const along = (a, b, fraction) => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction });
-    const clamp = (value, start, length) => Math.min(Math.max(value, start + 4), start + length - 4);
-    const inside = ({ x, y }) => ({ x: clamp(x, surface.x, surface.width), y: clamp(y, surface.y, surface.height) });
-    const gaps = [along(n1, n5, 0.5), along(n2, n3, 0.5)];
-    await startDrag(page, inside(along(...gaps, -0.4)), inside(along(...gaps, 1.4)));
-    await expect(stage.drawnSides).toHaveText(/N1.*N2/);
-    await expect(stage.drawnSides).toHaveText(/N3.*N4.*N5/);
-    await page.mouse.up();
-    await expect(stage.drawingSurface).toHaveCount(0);
-    await play.expectLastAction(/partitioned the network/);
-    await play.press("l");
-    await expect(play.linkRows.filter({ hasText: "cut in both directions" })).toHaveCount(2 * 3);
-  });
-});
 
 test.describe("on a phone", () => {
   test.use({ viewport: VIEWPORTS.phone, hasTouch: true });
