@@ -34,7 +34,7 @@ function frameRate(radius) {
   );
 }
 
-await page.goto(`${server.url}#/play/raft?nodes=9&t=900`);
+await page.goto(`${server.url}#/play/raft?n=9&t=900`);
 await page.getByRole("button", { name: /^N\d, leader/ }).hover();
 await page.locator(".gesture").waitFor();
 const idle = await frameRate(0);

@@ -223,6 +223,7 @@ faults-links = Verbindungen …
 faults-wipe-warning = Alle Algorithmen hier setzen stabilen Speicher voraus. Das Löschen einer Festplatte verletzt diese Annahme.
 faults-transfer-leadership = Leadership an { $node } übergeben
 faults-undo = Rückgängig: { $action }
+faults-undo-links = Rückgängig: { $count } Änderungen an Verbindungen
 faults-nothing-to-undo = Nichts rückgängig zu machen
 faults-undo-text-edit = Textänderung rückgängig machen
 

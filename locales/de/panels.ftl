@@ -268,8 +268,10 @@ partition-cut = Trennen
 partition-cancel = Abbrechen
 gesture-drop-cut-off = Loslassen trennt { $node } ab
 gesture-drop-join = Auf diese Seite verschieben
+gesture-drop-join-node = Loslassen verbindet mit { $node }
 gesture-drop-heal = Loslassen behebt die Partition
 gesture-swipe-hint = Zum Trennen über Verbindungen wischen
+gesture-swipe-tip = Oder wische über Verbindungen.
 gesture-release-cut =
     Loslassen trennt { $count ->
         [one] 1 Verbindung

@@ -308,6 +308,7 @@ stage-side-new-majority-short = Neue Mehrheit
 stage-side-title-voters = { $side }: { $share } Wählern
 stage-side-no-voters = Ohne Stimmrecht
 stage-side-share = { $count } von { $total }
+stage-side-running = { $count } aktiv
 stage-side-title = { $side }: { $share }
 stage-side-reaches-service = Erreicht den Dienst
 stage-side-reaches-service-short = Verbunden

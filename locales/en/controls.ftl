@@ -48,7 +48,7 @@ hint-gesture-drag = Drag { $node } away from the others.
 hint-gesture-drag-back = Drag the nodes back together.
 hint-gesture-heal = { $click } the dashed line to heal the partition.
 hint-gesture-heal-link = { $click } a cut link to heal it.
-hint-gesture-message = { $click } a message to read it or drop it.
+hint-gesture-message = { $click } a message to pause and read or drop it.
 hint-add-store = Let the leader sell seats
 hint-continue = Continue
 hint-crash = Crash the leader
@@ -234,6 +234,7 @@ faults-links = Links…
 faults-wipe-warning = All of these algorithms assume stable storage. Wiping a disk violates that assumption.
 faults-transfer-leadership = Transfer leadership to { $node }
 faults-undo = Undo: { $action }
+faults-undo-links = Undo: { $count } changes to links
 faults-nothing-to-undo = Nothing to undo
 faults-undo-text-edit = Undo the text edit
 

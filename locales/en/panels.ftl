@@ -278,8 +278,10 @@ partition-cut = Cut
 partition-cancel = Cancel
 gesture-drop-cut-off = Drop to cut { $node } off
 gesture-drop-join = Drop to join this side
+gesture-drop-join-node = Drop to join { $node }
 gesture-drop-heal = Drop to heal the partition
 gesture-swipe-hint = Swipe across links to cut them
+gesture-swipe-tip = Or swipe across links to cut them.
 gesture-release-cut =
     Release to cut { $count ->
         [one] 1 link

@@ -316,6 +316,7 @@ stage-side-new-majority-short = New majority
 stage-side-title-voters = { $side }: { $share } voters
 stage-side-no-voters = No voters
 stage-side-share = { $count } of { $total }
+stage-side-running = { $count } running
 stage-side-title = { $side }: { $share }
 stage-side-reaches-service = Reaches the service
 stage-side-reaches-service-short = Connected

@@ -125,7 +125,7 @@ test("the keyboard partitions, regroups and heals", async ({ page }) => {
 });
 
 test("Partition lets the user choose who reaches the store and the service", async ({ page }) => {
-  const play = await open(page, "#/play/lease?work=database&t=5s");
+  const play = await open(page, "#/play/lease?job=database&t=5s");
   await play.press("2", "x");
   await play.actionBar.getByLabel("Store reachable from").selectOption("others");
   await play.actionBar.getByLabel("Service reachable from").selectOption("selected");

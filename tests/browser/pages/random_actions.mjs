@@ -45,7 +45,7 @@ export function performRandomActions(page, count) {
       const options = { bubbles: true, cancelable: true };
       const press = (key, modifiers) =>
         document.body.dispatchEvent(new KeyboardEvent("keydown", { key, ...options, ...modifiers }));
-      const click = (element, type = "click") => element?.dispatchEvent(new MouseEvent(type, options));
+      const click = (element) => element?.dispatchEvent(new MouseEvent("click", options));
       const closeDialogs = () => document.querySelectorAll("dialog[open]").forEach((dialog) => dialog.close());
       const render = () => new Promise((done) => setTimeout(done));
 

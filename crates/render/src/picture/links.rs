@@ -177,7 +177,9 @@ fn link_view(context: Context, model: LinkModel, is_lit: bool, is_selected: bool
         let route = route.trim(0.0, 4.0);
         Mark::Path(arrowhead_path(route.to, route.degrees_at(0.97), 11.0), "st-arrow")
     };
-    let stub = |route: Route, at: f64| stub(route, at, if is_selected { "st-chosen" } else { cut_class(context) });
+    let stub = |route: Route, at: f64| {
+        stub(route, at, if is_selected { "st-link st-severed st-chosen" } else { cut_class(context) })
+    };
     // The direction that still works is a whole arrow, next to the broken one.
     let one_way = |blocked: Route, at: f64| {
         let open = blocked.reversed().shifted(LANE_PX);

@@ -58,7 +58,7 @@ pub use targets::Target;
 pub(crate) use text::Font;
 pub use text::Label;
 pub use timing::{CustomTiming, Delay, timeout_field};
-pub use touch::{Gesture, Hit, LineKind, LineTarget, Pointer, StoreReach};
+pub use touch::{Gesture, Hit, LineKind, LineTarget, MessageTarget, Pointer, StoreReach};
 
 use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
@@ -212,6 +212,7 @@ fn arrange(state: &StageState, options: &StageOptions) -> Arrangement {
             _ => vec![all],
         },
         has_regions,
+        side_positions: options.side_positions.clone(),
         sites,
         has_hub,
         has_peer_links: matches!(state.service, None | Some(ServiceKind::Controller(..))),

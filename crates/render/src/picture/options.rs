@@ -74,6 +74,8 @@ pub struct StageOptions {
     pub is_figure: bool,
     /// Whether a question is open. The stage then shows the facts, but not what follows from them, such as "can't commit".
     pub hides_outcome: bool,
+    /// The x coordinates at which a gesture left the processes. The sides of a partition keep that order.
+    pub side_positions: Vec<(ProcessId, f64)>,
     pub selected: Option<ProcessId>,
     pub selected_link: Option<(ProcessId, ProcessId)>,
 }

@@ -2,7 +2,7 @@
 
 use super::StageOptions;
 use crate::model::scene::all_processes;
-use conclave_engine::sim::{Inspection, Members, NodeSet, ProcessId, Simulation};
+use conclave_engine::sim::{Inspection, Members, NodeSet, ProcessId, Simulation, Status};
 use conclave_text::t;
 
 /// A set of processes that has no working link to any other process.
@@ -37,11 +37,13 @@ pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Ve
     // While any node is in joint consensus, both voter lists matter.
     let joint = inspections.iter().filter_map(|node| node.members).find(|members| !members.outgoing_voters.is_empty());
     let config = joint.unwrap_or(kernel.members);
-    let has_majority = groups.iter().any(|group| config.is_majority(nodes_in(group)));
+    let is_down = |&node: &ProcessId| kernel.statuses[kernel.topology.slot(node)] == Status::Down;
+    let crashed: NodeSet = kernel.topology.nodes().filter(is_down).collect();
+    let has_majority = groups.iter().any(|group| config.is_majority(nodes_in(group) - crashed));
     let side = |members: Vec<ProcessId>| {
         let (nodes, total) = (nodes_in(&members), kernel.topology.nodes);
         let titles = match kernel.topology.servers {
-            0 => quorum_titles(config, nodes, has_majority),
+            0 => quorum_titles(config, nodes, crashed, has_majority),
             servers => service_titles(&members, servers),
         };
         let neutral_title = match kernel.topology.servers {
@@ -78,9 +80,12 @@ pub fn connected_groups(sim: &dyn Simulation) -> Vec<Vec<ProcessId>> {
 }
 
 /// The title of a side that a gesture is about to form.
-pub(super) fn future_title(side: &[ProcessId], config: Members, servers: u8) -> String {
-    let mut titles =
-        if servers == 0 { quorum_titles(config, nodes_in(side), false) } else { service_titles(side, servers) };
+pub(super) fn future_title(side: &[ProcessId], config: Members, crashed: NodeSet, servers: u8) -> String {
+    let mut titles = if servers == 0 {
+        quorum_titles(config, nodes_in(side), crashed, false)
+    } else {
+        service_titles(side, servers)
+    };
     titles.swap_remove(0)
 }
 
@@ -89,8 +94,13 @@ fn nodes_in(group: &[ProcessId]) -> NodeSet {
 }
 
 /// Titles such as "Majority: 3 of 5". `has_majority` is whether any side has one.
-fn quorum_titles(members: Members, nodes: NodeSet, has_majority: bool) -> Vec<String> {
+fn quorum_titles(members: Members, nodes: NodeSet, crashed: NodeSet, has_majority: bool) -> Vec<String> {
     let voters = members.voters | members.outgoing_voters;
+    if members.is_majority(nodes) && !members.is_majority(nodes - crashed) {
+        let side = t!("stage-side-no-majority");
+        let share = t!("stage-side-running", count = ((nodes - crashed) & voters).len());
+        return vec![t!("stage-side-title", side, share), side.to_owned(), share];
+    }
     let is_majority_of = |voters: NodeSet| 2 * (nodes & voters).len() > voters.len();
     let side = match () {
         () if members.is_majority(nodes) => t!("stage-side-majority"),

@@ -84,11 +84,17 @@ impl OpenRun {
         }
     }
 
+    /// The number of actions that `undo_action` would take back.
+    pub fn undo_size(&self) -> usize {
+        let (last, count) = (self.recording().actions.last(), self.action_count());
+        last.map_or(0, |last| count - self.undo_groups.around(last.at, count - 1).start)
+    }
+
     /// Takes back the latest action or gesture, if there is one. Unlike `undo`, this ignores text edits.
     pub fn undo_action(&mut self) {
-        if let Some(last) = self.recording().actions.last() {
-            let group = self.undo_groups.around(last.at, self.action_count() - 1);
-            while self.action_count() > group.start {
+        if self.player.can_undo() {
+            let kept = self.action_count() - self.undo_size();
+            while self.action_count() > kept {
                 self.player.undo();
             }
             self.finish_jump();

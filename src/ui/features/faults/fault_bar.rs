@@ -6,6 +6,7 @@ use super::split_vote::force_split_vote;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::action_bar::{ActionBar, BarButton, ButtonState};
+use conclave_engine::sim::Fault;
 use conclave_render::model::truncate_start;
 use conclave_text::{Names, describe_fault, t};
 use leptos::prelude::*;
@@ -76,6 +77,11 @@ pub fn describe_undo(session: Session) -> Option<String> {
         return Some(t!("faults-undo-text-edit").into());
     }
     let fault = session.undoable_action().get()?;
+    let count = session.undo_size();
+    // A partition already describes the links that were healed to form it.
+    if count > 1 && !matches!(fault, Fault::Partition(_)) {
+        return Some(t!("faults-undo-links", count));
+    }
     Some(session.with_sim(|sim| t!("faults-undo", action = describe_fault(&session.words(), sim, &fault, None))))
 }
 

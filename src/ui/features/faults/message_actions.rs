@@ -70,8 +70,8 @@ pub fn message_fields(words: &Words, sim: &dyn Simulation, flight: &Flight) -> V
     let Some(kind) = message_kind(sim, flight.message.kind) else { return Vec::new() };
     let describe = |(&field, number): (&&str, u64)| {
         let value = match (field, number) {
-            ("granted" | "success", 0) => t!("faults-message-no").into(),
-            ("granted" | "success", 1) => t!("faults-message-yes").into(),
+            ("granted" | "success" | "force", 0) => t!("faults-message-no").into(),
+            ("granted" | "success" | "force", 1) => t!("faults-message-yes").into(),
             _ => format_field_value(kind, field, number),
         };
         (sentence_case(&words.name("field", field)), value)

@@ -30,6 +30,11 @@ pub fn StageMenus() -> impl IntoView {
 
 fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
     let session = menu.session;
+    let tip = match &menu.subject {
+        MenuSubject::Line(line) if line.cuts == 0 => Some(t!("gesture-swipe-tip")),
+        MenuSubject::Message(..) if session.with_twin().count() > 1 => Some(t!("gesture-one-run")),
+        _ => None,
+    };
     let (title, (mut items, more)) = match menu.subject {
         MenuSubject::Process(process) => {
             session.with_sim(|sim| status_of(sim, process))?;
@@ -60,6 +65,7 @@ fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
             on_close=Callback::new(move |()| overlays.close_stage_menu())
         >
             {section(title, items)}
+            {tip.map(|tip| view! { <p class="menu-note">{tip}</p> })}
         </Popup>
     };
     Some(popup.into_any())
@@ -175,8 +181,6 @@ fn message_items(session: Session, id: MessageId, name: &str) -> Option<Items> {
         })
     };
     items.extend([MessageAction::Deliver, MessageAction::Drop].map(message_item));
-    if session.with_twin().count() > 1 {
-        items.push(view! { <p class="menu-note">{t!("gesture-one-run")}</p> }.into_any());
-    }
+
     Some((items, [MessageAction::Delay, MessageAction::Duplicate].map(message_item).into()))
 }

@@ -5,6 +5,7 @@ use crate::ui::features::faults::node_actions::action_for;
 use crate::ui::features::fencing::hints::store_hint;
 use crate::ui::features::fencing::loader::has_workload;
 use crate::ui::session::Session;
+use conclave_engine::sim::Target;
 use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, is_partitioned};
 use conclave_render::picture::connected_groups;
 use conclave_text::t;
@@ -47,9 +48,11 @@ fn has_regions(session: Session) -> bool {
     session.with_sim(|sim| sim.kernel().labels.regions.len() > 1)
 }
 
-/// Whether the cluster has a leader and there is no write to wait for.
+/// Whether there is no election and no write to wait for.
 fn is_exploring(session: Session) -> bool {
-    session.leader().is_some() && !has_workload(session)
+    let is_calm = session
+        .with_sim(|sim| sim.kernel().network.cut_count == 0 && sim.kernel().resolve(Target::Candidate).is_none());
+    is_calm && session.leader().is_some() && !has_workload(session)
 }
 
 fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'static str {

@@ -5,7 +5,7 @@ use crate::ui::session::frame_clock::frame_tenth;
 use conclave_engine::sim::{MessageId, Micros, ProcessId};
 use conclave_render::model::motion::VisibleMessage;
 use conclave_render::model::{Point, RING_STEPS, ring_remaining};
-use conclave_render::picture::{Picture, Sprite, timer_dashes};
+use conclave_render::picture::{MessageTarget, Picture, Sprite, timer_dashes};
 use leptos::prelude::document;
 use web_sys::Element;
 
@@ -91,10 +91,9 @@ impl FramePainter {
         Some((picture.describe_message(message), at))
     }
 
-    /// The messages that the user can click, which excludes the crosses of lost ones, and their positions.
-    pub fn targets(&self) -> Vec<(MessageId, Point)> {
-        let remaining = self.glyphs().filter(|(_, sprite, _)| !sprite.is_lost(self.now));
-        remaining.map(|(message, _, at)| (message.id, at)).collect()
+    /// The messages that the user can click.
+    pub fn targets(&self) -> Vec<MessageTarget> {
+        self.glyphs().filter_map(|(message, sprite, at)| sprite.target(message, at, self.now)).collect()
     }
 
     fn glyphs(&self) -> impl Iterator<Item = (&VisibleMessage, &Sprite, Point)> {

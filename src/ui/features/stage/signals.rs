@@ -51,7 +51,7 @@ pub struct StageSignals {
 pub(super) struct FrameState {
     pub painter: FramePainter,
     pub picture: Option<Picture>,
-    options: StageOptions,
+    pub options: StageOptions,
     inspections: Vec<Inspection>,
     countdown_step: Option<Micros>,
 }
@@ -124,8 +124,9 @@ impl StageSignals {
     }
 
     /// Redraws the picture with another size, selection or set of layers.
-    pub(super) fn set_options(&self, options: StageOptions) {
+    pub(super) fn set_options(&self, mut options: StageOptions) {
         self.frame.update_value(|frame| {
+            options.side_positions = std::mem::take(&mut frame.options.side_positions);
             frame.picture = frame.picture.take().map(|picture| picture.with_options(&options));
             frame.options = options;
             self.publish(frame, true);
@@ -137,6 +138,9 @@ impl StageSignals {
         let Some(picture) = &frame.picture else { return };
         let now = frame.painter.now;
         if is_rebuilt {
+            if picture.layout.walls.is_empty() {
+                frame.options.side_positions.clear();
+            }
             let targets = picture.targets();
             let has_moved = self.targets.with_untracked(|old| {
                 old.len() == targets.len() && old.iter().zip(&targets).any(|(old, new)| old.bounds != new.bounds)

@@ -68,6 +68,10 @@ impl Session {
         self.with_run(OpenRun::action_count)
     }
 
+    pub fn undo_size(&self) -> usize {
+        self.with_run(OpenRun::undo_size)
+    }
+
     pub fn link(&self) -> ShareLink {
         self.with_run(OpenRun::link)
     }

@@ -40,6 +40,7 @@ pub struct Arrangement {
     /// The processes in each group. There is one group unless the cluster has regions or is partitioned.
     pub(super) groups: Vec<Vec<ProcessId>>,
     pub(super) has_regions: bool,
+    pub(super) side_positions: Vec<(ProcessId, f64)>,
     /// The nodes of each region, if the regions share one group below a service.
     pub(super) sites: Vec<NodeSet>,
     pub(super) has_hub: bool,
@@ -234,8 +235,12 @@ impl StageLayout {
         let servers = |index: &usize| groups[*index].iter().filter(|process| !process.is_node()).count();
         self.hub_group = (0..groups.len()).max_by_key(servers).filter(|_| *has_hub);
         let mut order: Vec<usize> = (0..groups.len()).collect();
+        let x_of = |process: ProcessId| {
+            let position = self.arrangement.side_positions.iter().find(|(other, _)| *other == process);
+            position.map_or_else(|| self.arrangement.home(process).x, |&(_, x)| x)
+        };
         let mean_x = |group: &[ProcessId]| {
-            let sum: f64 = group.iter().map(|&process| self.arrangement.home(process).x).sum();
+            let sum: f64 = group.iter().copied().map(x_of).sum();
             (1_000.0 * sum / group.len().max(1) as f64).round() as i64
         };
         if !has_regions {

@@ -11,6 +11,12 @@ const MIN_DRAG_PX: f64 = 30.0;
 const AREA_REACH_PX: f64 = 18.0;
 
 impl Picture {
+    /// The `StageOptions::side_positions` that keep the sides where they are, and a `dropped` process where it landed.
+    pub fn side_positions(&self, dropped: Option<(ProcessId, Point)>) -> Vec<(ProcessId, f64)> {
+        let places = self.targets().into_iter().map(|target| (target.process, target.center()));
+        dropped.into_iter().chain(places).map(|(process, at)| (process, at.x)).collect()
+    }
+
     /// What dropping `process` with its center at `at` does. `None` puts it back.
     pub fn drag_gesture(&self, process: ProcessId, at: Point) -> Option<Gesture> {
         let (layout, home, own_side) = (&self.layout, self.layout.place(process)?, self.side_of(process));

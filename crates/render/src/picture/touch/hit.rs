@@ -2,8 +2,10 @@
 
 use super::LineTarget;
 use crate::model::Point;
-use crate::picture::Picture;
-use conclave_engine::sim::{MessageId, NodeSet, ProcessId};
+use crate::model::motion::VisibleMessage;
+use crate::picture::{Picture, Route, Sprite};
+use conclave_engine::sim::network::message::Shape;
+use conclave_engine::sim::{MessageId, Micros, NodeSet, ProcessId};
 
 /// Half the size of the smallest touch target, in CSS pixels.
 const TOUCH_REACH_PX: f64 = 22.0;
@@ -31,13 +33,31 @@ pub struct Pointer {
     pub is_touch: bool,
 }
 
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct MessageTarget {
+    pub id: MessageId,
+    pub at: Point,
+    /// The way that it has come. People click where a moving message was, so this belongs to its target.
+    pub trail: Option<Route>,
+}
+
+impl Sprite {
+    /// The target of `message`, which is drawn at `at`. `None` once it has turned into a cross.
+    pub fn target(&self, message: &VisibleMessage, at: Point, now: Micros) -> Option<MessageTarget> {
+        // Routine traffic is always there, and its trails would hide the links.
+        let is_routine = matches!(message.shape, Shape::Heartbeat | Shape::Reply);
+        let trail = (!is_routine && self.stop >= 1.0).then(|| self.route.slice(0.0, self.progress(now)));
+        (!self.is_lost(now)).then_some(MessageTarget { id: message.id, at, trail })
+    }
+}
+
 impl Picture {
-    /// The target of `pointer`, given this picture's `lines` and the positions of its `messages`.
+    /// The target of `pointer`, given this picture's `lines` and `messages`.
     pub fn hit(
         &self,
         pointer: Pointer,
         lines: &[LineTarget],
-        messages: &[(MessageId, Point)],
+        messages: &[MessageTarget],
         is_playing: bool,
     ) -> Option<Hit> {
         let (at, touch_reach) = (pointer.at, TOUCH_REACH_PX * pointer.pixel);
@@ -56,8 +76,11 @@ impl Picture {
             offer(Hit::Process(place.process), distance, place.outer_radius, touch_reach);
         }
         let radius = touch_reach + if is_playing { MOTION_ALLOWANCE_PX } else { 0.0 };
-        for &(id, position) in messages {
-            offer(Hit::Message(id), position.distance(at), radius, touch_reach);
+        for message in messages {
+            offer(Hit::Message(message.id), message.at.distance(at), radius, touch_reach);
+            if let Some(trail) = message.trail.filter(|_| is_playing) {
+                offer(Hit::Message(message.id), trail.distance_to(at), MOTION_ALLOWANCE_PX, touch_reach);
+            }
         }
         let is_on_hub = self.layout.hub.is_some_and(|hub| hub.intersects_circle(at, 1.0));
         for (index, line) in lines.iter().enumerate().filter(|_| !is_on_hub) {

@@ -6,7 +6,7 @@ mod lines;
 mod preview;
 mod swipe;
 
-pub use hit::{Hit, Pointer};
+pub use hit::{Hit, MessageTarget, Pointer};
 pub use lines::{LineKind, LineTarget};
 
 use conclave_engine::sim::{Fault, ProcessId, Target};

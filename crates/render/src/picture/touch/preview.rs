@@ -33,8 +33,12 @@ impl Picture {
                 let area = self.layout.group_of(host).filter(|_| self.layout.areas.len() > 1);
                 marks.extend(area.map(|group| Mark::Box(self.layout.areas[group], 20.0, "gesture-host")));
                 let is_last = self.state.sides.len() == 2 && self.side_of(process).len() == 1;
-                let title = if is_last { t!("gesture-drop-heal") } else { t!("gesture-drop-join") };
-                (title.to_owned(), [self.side_of(host), vec![process]].concat())
+                let title = match area {
+                    _ if is_last => t!("gesture-drop-heal").into(),
+                    Some(_) => t!("gesture-drop-join").into(),
+                    None => t!("gesture-drop-join-node", node = self.name(host)),
+                };
+                (title, [self.side_of(host), vec![process]].concat())
             }
             Some(_) => (t!("gesture-drop-cut-off", node = self.name(process)), vec![process]),
             None => return marks,
@@ -129,8 +133,11 @@ impl Picture {
     fn outlook(&self, side: &[ProcessId]) -> Option<String> {
         let is_shown = side.len() < self.state.processes().count() && !self.options.hides_outcome;
         let servers = self.state.processes().filter(|(process, ..)| !process.is_node()).count();
+        let crashed =
+            side.iter().copied().filter(|&process| process.is_node() && self.state.is_down(process)).collect();
         // The members of a service in regions decide which side reaches it.
-        (is_shown && self.state.service_quorum.is_none()).then(|| future_title(side, self.state.members, servers as u8))
+        (is_shown && self.state.service_quorum.is_none())
+            .then(|| future_title(side, self.state.members, crashed, servers as u8))
     }
 
     /// The box and the text of a label that is `distance` above `at`, or below it if there is no room.

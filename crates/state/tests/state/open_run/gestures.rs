@@ -5,13 +5,15 @@ use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::ProcessId::{self, Node, Server, Store};
+use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{Fault, FlightState, MessageId, MessageSelector, SECOND, Target};
 use conclave_formats::ClusterForm;
 use conclave_learn::exercise::parse_exercise;
 use conclave_render::model::Point;
 use conclave_render::model::motion::collect_visible_messages;
 use conclave_render::picture::{
-    Boxes, Gesture, Hit, LineKind, Picture, Pointer, StageOptions, StageState, StoreReach, connected_groups, labels_in,
+    Boxes, Gesture, Hit, LineKind, MessageTarget, Picture, Pointer, StageOptions, StageState, StoreReach,
+    connected_groups, labels_in,
 };
 use conclave_state::open_run::{GestureCheck, OpenRun};
 
@@ -162,6 +164,13 @@ fn every_cut_can_be_healed_on_the_stage_in_any_layout() {
                 for _ in 0..6 {
                     if let Some(line) = picture(&run, size).lines().iter().find(|line| line.cuts > 0) {
                         run.apply_gesture(&line.heal(), None);
+                    } else if !cuts(&run).is_empty() {
+                        // With the service down, only the regions' titles show the cuts, and their menus heal them.
+                        for (region, _) in picture(&run, size).region_areas() {
+                            if run.sim().kernel().is_region_cut_off(&region) {
+                                run.apply_action(Fault::Rejoin(Target::Region(region.nodes)));
+                            }
+                        }
                     }
                 }
                 assert_eq!(cuts(&run), [], "{} {size:?} {layout:?} {groups:?}", run.setup().algorithm().id());
@@ -242,10 +251,10 @@ fn deliver_and_drop_act_at_once_while_paused() {
 
 #[test]
 fn touch_targets_are_44_pixels_wide_and_the_nearest_wins() {
-    let tap = |picture: &Picture, at: Point, messages: &[(MessageId, Point)]| {
+    let tap = |picture: &Picture, at: Point, messages: &[MessageTarget]| {
         picture.hit(Pointer { at, pixel: 1.0, is_touch: true }, &picture.lines(), messages, false)
     };
-    let crowded = picture(&paused_at("raft?nodes=25", SECOND), PHONE);
+    let crowded = picture(&paused_at("raft?n=25", SECOND), PHONE);
     assert!(crowded.layout.places[0].outer_radius < 21.0);
     assert_eq!(tap(&crowded, center(&crowded, 1).offset(0.0, -21.9), &[]), Some(Hit::Process(Node(1))));
 
@@ -254,7 +263,49 @@ fn touch_targets_are_44_pixels_wide_and_the_nearest_wins() {
     let line = whole.lines().iter().position(|line| line.ends == (Node(3), Node(4))).map(Hit::Line);
     assert_eq!([21.9, 23.0].map(|dy| tap(&whole, middle.offset(0.0, dy), &[])), [line, None]);
     let [first, second] = [1, 2].map(|nth| MessageId { from: Node(3), to: Node(4), nth });
-    let messages = [(first, middle), (second, middle.offset(20.0, 0.0))];
+    let messages =
+        [(first, middle), (second, middle.offset(20.0, 0.0))].map(|(id, at)| MessageTarget { id, at, trail: None });
     let hits = [-21.9, 9.0, 11.0].map(|dx| tap(&whole, middle.offset(dx, 0.0), &messages));
     assert_eq!(hits, [first, first, second].map(|id| Some(Hit::Message(id))));
+}
+
+#[test]
+fn a_click_behind_a_moving_vote_selects_the_vote() {
+    let (mut run, mut messages) = (raft(), Vec::new());
+    run.apply_action(super::crash(1));
+    let vote = loop {
+        run.step();
+        collect_visible_messages(run.sim().kernel(), run.now(), &mut messages);
+        if let Some(&vote) = messages.iter().find(|message| message.shape == Shape::Grant) {
+            break vote;
+        }
+    };
+    let (stage, now) = (picture(&run, DESKTOP), vote.arrives_at - 1);
+    let sprite = stage.sprite(&vote).unwrap();
+    let targets = [sprite.target(&vote, sprite.position(now), now).unwrap()];
+    let pointer = Pointer { at: sprite.route.point_at(0.3), pixel: 1.0, is_touch: false };
+    assert_eq!(stage.hit(pointer, &stage.lines(), &targets, true), Some(Hit::Message(vote.id)));
+    assert!(matches!(stage.hit(pointer, &stage.lines(), &targets, false), Some(Hit::Line(_))));
+}
+
+#[test]
+fn a_dropped_node_stays_on_the_side_where_it_landed() {
+    for x in [50.0, 800.0] {
+        let mut run = raft();
+        let side_positions = picture(&run, DESKTOP).side_positions(Some((Node(1), Point::new(x, 50.0))));
+        run.apply_gesture(&cut_off(&[1]), None);
+        let split =
+            picture(&run, DESKTOP).with_options(&StageOptions { side_positions, ..StageOptions::sized(850.0, 600.0) });
+        assert_eq!(center(&split, 1).x < split.layout.walls[0], x < 425.0);
+    }
+}
+
+#[test]
+fn a_side_has_no_majority_if_it_needs_a_crashed_node_for_one() {
+    let mut run = raft();
+    run.apply_action(super::crash(1));
+    run.apply_gesture(&cut_off(&[4, 5]), None);
+    let split = picture(&run, DESKTOP);
+    let titles: Vec<&str> = labels_in(&split.backdrop).iter().map(|label| label.text.as_str()).collect();
+    assert_eq!(titles, ["No majority: 2 running", "No majority: 2 of 5"]);
 }
