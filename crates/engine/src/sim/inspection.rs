@@ -25,7 +25,8 @@ pub trait Inspect<P: Protocol = Self> {
         None
     }
 
-    /// The symbols that the stage's legend explains, at most five with a leader's writes to the store. Other messages give their names on demand.
+    /// The symbols that the stage's legend explains: those that a failover shows most, and at most seven.
+    /// Other messages give their names on demand.
     fn legend(_settings: &P::Settings) -> Vec<LegendItem> {
         legend::VOTING.into()
     }

@@ -7,6 +7,10 @@ pub enum LegendSymbol {
     Message(Shape),
     /// A message that is drawn as the name of the candidate that it proposes.
     Nomination,
+    /// Bully's OK, which is drawn as that word.
+    Answer,
+    /// The dot that stands for a less important message in a busy election.
+    Minor,
     /// The ring around a node.
     Timer,
 }
@@ -15,6 +19,7 @@ pub enum LegendSymbol {
 pub type LegendItem = (LegendSymbol, &'static str);
 
 pub(crate) const HEARTBEAT: LegendItem = (LegendSymbol::Message(Shape::Heartbeat), "heartbeat");
+pub(crate) const REPLY: LegendItem = message(Shape::Reply, "reply");
 pub(crate) const ELECTION_TIMER: LegendItem = (LegendSymbol::Timer, "election_timer");
 
 /// The legend of a protocol whose candidates ask for votes.

@@ -19,6 +19,8 @@ pub struct LegendEntry {
     pub name: String,
     /// The symbol, centered on the origin. It fits in a square of `LEGEND_HEIGHT_PX`, unless it is a node's name.
     pub icon: Vec<Mark>,
+    /// Whether an image that is short of room leaves this entry out first.
+    is_secondary: bool,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -45,15 +47,27 @@ impl Picture {
                 LegendSymbol::Timer => options.shows(StageLayer::Timers).then(timer_icon)?,
                 _ if !has_messages(layer) => return None,
                 LegendSymbol::Message(shape) => colored(Glyph::Shape(shape)),
+                LegendSymbol::Answer if self.has_small_nodes() => colored(Glyph::Shape(Shape::Reply)),
+                LegendSymbol::Answer => colored(Glyph::Tag { text: "OK".into(), is_filled: false }),
+                LegendSymbol::Minor => colored(Glyph::Minor),
                 LegendSymbol::Nomination => {
                     colored(Glyph::Tag { text: tag_name(&self.name(ProcessId::Node(1))), is_filled: false })
                 }
             };
-            Some(LegendEntry { name: stage_label("legend", label_id), icon })
+            let is_secondary = matches!(
+                symbol,
+                LegendSymbol::Message(Shape::Reply | Shape::Entries | Shape::Reject)
+                    | LegendSymbol::Answer
+                    | LegendSymbol::Minor
+            );
+            Some(LegendEntry { name: stage_label("legend", label_id), icon, is_secondary })
         };
         let has_writes = self.layout.store.is_some() && has_messages(StageLayer::Store);
-        let write = has_writes
-            .then(|| LegendEntry { name: stage_label("legend", "store_write"), icon: colored(Glyph::StoreWrite) });
+        let write = has_writes.then(|| LegendEntry {
+            name: stage_label("legend", "store_write"),
+            icon: colored(Glyph::StoreWrite),
+            is_secondary: false,
+        });
         Legend { entries: state.legend.iter().copied().filter_map(entry).chain(write).collect() }
     }
 }
@@ -89,7 +103,8 @@ impl Legend {
         let width = |entry: &LegendEntry| entry.icon_width() + 3.0 + font.width(&entry.name) + gap;
         let row_width = |row: &[&LegendEntry]| row.iter().map(|entry| width(entry)).sum::<f64>() - gap;
         let mut rows: Vec<Vec<&LegendEntry>> = vec![Vec::new(); (area.h / LEGEND_HEIGHT_PX) as usize];
-        for entry in &self.entries {
+        let (secondary, primary): (Vec<_>, Vec<_>) = self.entries.iter().partition(|entry| entry.is_secondary);
+        for entry in primary.into_iter().chain(secondary) {
             if let Some(row) = rows.iter_mut().find(|row| row_width(row) + width(entry) <= area.w) {
                 row.push(entry);
             }

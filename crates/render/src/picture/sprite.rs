@@ -126,7 +126,7 @@ impl Picture {
         }
     }
 
-    fn has_small_nodes(&self) -> bool {
+    pub(super) fn has_small_nodes(&self) -> bool {
         self.layout.places.first().is_some_and(|place| place.radius < 20.0)
     }
 
@@ -219,6 +219,11 @@ impl Picture {
 }
 
 impl Sprite {
+    /// The symbol alone, as the legend shows it.
+    pub fn symbol(&self) -> Vec<Mark> {
+        self.glyph.marks()
+    }
+
     /// The fraction of the route that the message has traveled at `now`.
     pub fn progress(&self, now: Micros) -> f64 {
         (now.saturating_sub(self.sent_at) as f64 / self.duration as f64).min(self.stop)

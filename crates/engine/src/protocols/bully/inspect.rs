@@ -3,7 +3,7 @@
 use super::disk::BullyDisk;
 use super::process::{Bully, BullyTimer, State};
 use super::settings::BullySettings;
-use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, message};
+use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
 use crate::sim::{DisplayValue, Inspect, Inspection, ProcessId, SubtitleKind};
@@ -61,6 +61,13 @@ impl Inspect for Bully {
         if settings.standby {
             return vec![HEARTBEAT, (LegendSymbol::Timer, "takeover_timer")];
         }
-        vec![HEARTBEAT, message(Shape::Request, "challenge"), message(Shape::Command, "announcement"), ELECTION_TIMER]
+        let answer = if settings.zen_discovery { REPLY } else { (LegendSymbol::Answer, "answer") };
+        vec![
+            HEARTBEAT,
+            message(Shape::Request, "challenge"),
+            answer,
+            message(Shape::Command, "announcement"),
+            ELECTION_TIMER,
+        ]
     }
 }

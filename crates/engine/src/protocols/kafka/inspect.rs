@@ -5,7 +5,7 @@ use super::disk::{Disk, Entry, PartitionState};
 use super::process::{Process, Timer};
 use super::settings::KafkaSettings;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, message};
+use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
@@ -43,6 +43,7 @@ impl Inspect for Process {
             HEARTBEAT,
             message(Shape::Command, "appointment"),
             message(Shape::Request, "fetch"),
+            REPLY,
             (LegendSymbol::Timer, "heartbeat_timer"),
         ]
     }

@@ -4,7 +4,7 @@ use super::candidate::Candidate;
 use super::disk::{Disk, Lease};
 use super::process::{Process, Timer};
 use super::settings::LeaseSettings;
-use crate::sim::legend::{LegendItem, LegendSymbol, message};
+use crate::sim::legend::{LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{CoordinationState, DisplayValue, Inspect, Inspection, Micros, ProcessId, SubtitleKind};
@@ -43,6 +43,7 @@ impl Inspect for Process {
     fn legend(_: &LeaseSettings) -> Vec<LegendItem> {
         vec![
             message(Shape::Request, "lease_read"),
+            REPLY,
             message(Shape::Write, "lease_write"),
             message(Shape::Grant, "lease_granted"),
             (LegendSymbol::Timer, "poll_timer"),

@@ -8,7 +8,7 @@ use super::process::{Paxos, PaxosTimer, Phase};
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, message};
+use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
 use crate::sim::{
@@ -78,11 +78,11 @@ impl Inspect for Paxos {
 
     fn legend(settings: &PaxosSettings) -> Vec<LegendItem> {
         let (prepare, promise) = (message(Shape::Request, "prepare"), message(Shape::Grant, "promise"));
+        let accept = message(Shape::Entries, "accept");
         match settings.mode {
-            Mode::Multi => vec![HEARTBEAT, prepare, promise, ELECTION_TIMER],
+            Mode::Multi => vec![HEARTBEAT, REPLY, prepare, promise, accept, ELECTION_TIMER],
             Mode::SingleDecree => {
-                let (accept, accepted) = (message(Shape::Entries, "accept"), message(Shape::Reply, "accepted"));
-                vec![prepare, promise, accept, accepted, message(Shape::Reject, "nack")]
+                vec![prepare, promise, accept, message(Shape::Reply, "accepted"), message(Shape::Reject, "nack")]
             }
         }
     }

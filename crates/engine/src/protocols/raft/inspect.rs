@@ -4,8 +4,11 @@ use super::disk::Disk;
 use super::log::{Command, Entry, Log};
 use super::role::{Leader, Role, Votes, progress_index};
 use super::server::Raft;
+use super::settings::Settings;
 use super::timer::Timer;
 use crate::sim::cluster::term_and_role::Term;
+use crate::sim::legend::{LegendItem, REPLY, VOTING, message};
+use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
     CastVote, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Members, ProcessId, QuorumCount,
@@ -63,6 +66,19 @@ impl Inspect for Raft {
         inspection.deciding = deciding_state(disk.term, disk.vote, &disk.log);
         add_log(&disk.log, 0, inspection);
         add_disk_rows(disk, inspection);
+    }
+
+    fn legend(_: &Settings) -> Vec<LegendItem> {
+        let [heartbeat, request, vote, timer] = VOTING;
+        vec![
+            heartbeat,
+            REPLY,
+            message(Shape::Entries, "entries"),
+            request,
+            vote,
+            message(Shape::Reject, "vote_refused"),
+            timer,
+        ]
     }
 }
 

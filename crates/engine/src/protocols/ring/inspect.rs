@@ -3,7 +3,7 @@
 use super::disk::RingDisk;
 use super::process::{Ring, RingTimer, State};
 use super::settings::RingSettings;
-use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, message};
+use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
 use crate::sim::{DisplayValue, Inspect, Inspection, RingPosition, SubtitleKind};
@@ -32,6 +32,7 @@ impl Inspect for Ring {
     fn legend(_: &RingSettings) -> Vec<LegendItem> {
         vec![
             HEARTBEAT,
+            REPLY,
             (LegendSymbol::Nomination, "highest_id"),
             message(Shape::Command, "announcement"),
             ELECTION_TIMER,

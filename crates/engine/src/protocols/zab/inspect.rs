@@ -8,7 +8,7 @@ use super::synchronization::SyncMode;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, VoteField};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, message};
+use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
@@ -98,7 +98,9 @@ impl Inspect for Zab {
     fn legend(_: &ZabSettings) -> Vec<LegendItem> {
         vec![
             HEARTBEAT,
+            REPLY,
             (LegendSymbol::Nomination, "nomination"),
+            (LegendSymbol::Minor, "minor"),
             message(Shape::Command, "instruction"),
             ELECTION_TIMER,
         ]

@@ -9,7 +9,7 @@ use super::server::Server;
 use super::settings::RecipeSettings;
 use super::timer::Timer;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, message};
+use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
@@ -37,6 +37,7 @@ impl Inspect for Process {
     fn legend(_: &RecipeSettings) -> Vec<LegendItem> {
         vec![
             HEARTBEAT,
+            REPLY,
             message(Shape::Request, "queue_read"),
             message(Shape::Command, "watch_event"),
             (LegendSymbol::Timer, "reconnect_timer"),
