@@ -195,7 +195,9 @@ panel-explain-message = Warum gesendet?
 panel-why-close = Erklärung schließen
 panel-why-related = Verwandte Fragen
 panel-why-replay-all-rules = Mit allen Regeln erneut abspielen
-panel-why-hint = Oben steht das entscheidende Ereignis, darunter folgen seine Ursachen. Wähle einen Schritt aus, um dorthin zu springen.
+panel-why-hint = Wähle ein Ereignis aus, um dorthin zu springen.
+panel-why-events = Ablauf
+panel-why-rules = Regeln und Quellen
 # For example: Raft paper, §5.2 · rule R-5
 panel-rule-source = { $source } · Regel { $rule }
 

@@ -32,6 +32,31 @@ why-question-property-violated = Warum wurde „{ $property }“ verletzt?
 why-question-property-not-guaranteed = Warum ist „{ $property }“ nicht garantiert?
 why-question-unknown-property = Welche Sicherheitseigenschaft?
 
+## The short answer
+
+why-summary-start = Der Cluster startete ohne Leader.
+why-summary-crashed = Leader { $node } stürzte ab.
+why-summary-paused = Leader { $node } wurde pausiert und verstummte.
+why-summary-cut =
+    { $has_ended ->
+        [true] Leader { $node } verlor den Kontakt zu einem Teil des Clusters und trat zurück.
+       *[false] Leader { $node } verlor den Kontakt zu einem Teil des Clusters.
+    }
+why-summary-stepped-down = Leader { $node } trat zurück.
+why-summary-was-leader = { $node } war Leader{ $in_term }.
+why-summary-timed-out = { $node } wartete { $duration } auf einen Leader und startete dann eine Wahl.
+why-summary-disconnected = { $node } verlor die Verbindung zu { $peer } und startete eine Wahl.
+why-summary-prompted = Nach einer Nachricht von { $peer } kandidierte { $node }.
+why-summary-booted = { $node } begann gleich nach dem Start eine Wahl.
+why-summary-won-at-service = Der Dienst machte { $node }{ $in_term } zum Leader.
+why-summary-won-majority = Eine Mehrheit machte { $node }{ $in_term } zum Leader.
+why-summary-won-by-id = { $node } gewann mit der höchsten ID unter den erreichbaren Knoten.
+why-summary-outlasted = { $successor } ist nicht mehr Leader, und { $node } ist nie zurückgetreten.
+why-summary-took-over = { $node } übernahm als Leader{ $in_term }.
+why-summary-unaware = { $node } weiß davon nichts und hält sich weiter für den Leader.
+why-summary-sold-twice = { $node } schrieb trotzdem in den Store, der den Leader nicht prüft, also verkauften beide Platz { $number }.
+why-summary-rejected = { $node } schrieb trotzdem, aber der Store lehnte ab: Token { $comparison }.
+
 ## Remarks on an event
 
 why-timer-started = Das startet den Timer, der dann { $duration } lang nicht zurückgesetzt wird.

@@ -33,6 +33,7 @@ zookeeper-rule_on-running = K-3
 zookeeper-term = Token
 zookeeper-term-held = mit
 zookeeper-algorithm-followers = Dahinter in der Warteschlange: { $n0 }.
+zookeeper-algorithm-leader_lost = Sein ephemerer Znode konnte nur so lange bestehen wie seine Session.
 zookeeper-algorithm-only_a_pause = Ein abgetrennter Leader tritt rechtzeitig zurück, ein pausierter kann das nicht. Was wird aus seinem nächsten Schreibzugriff?
 zookeeper-algorithm-assumes = Das ZooKeeper-Ensemble aus drei Servern wird mitsimuliert. Nur seine eigene Leader-Wahl ist zu einem Ausfall mit einstellbarer Dauer vereinfacht.
 zookeeper-headline-waits = Der Client mit dem niedrigsten Znode wird Leader.

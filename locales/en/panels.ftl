@@ -205,7 +205,9 @@ panel-explain-message = Why sent?
 panel-why-close = Close the explanation
 panel-why-related = Related questions
 panel-why-replay-all-rules = Replay with all rules enabled
-panel-why-hint = The deciding event is listed first, followed by its causes. Select a step to jump to that point in the run.
+panel-why-hint = Select an event to jump to that point in the run.
+panel-why-events = What happened
+panel-why-rules = Rules and sources
 # For example: Raft paper, §5.2 · rule R-5
 panel-rule-source = { $source } · rule { $rule }
 

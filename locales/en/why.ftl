@@ -32,6 +32,31 @@ why-question-property-violated = Why was “{ $property }” violated?
 why-question-property-not-guaranteed = Why isn't “{ $property }” guaranteed?
 why-question-unknown-property = Which safety property?
 
+## The short answer
+
+why-summary-start = The cluster started without a leader.
+why-summary-crashed = Leader { $node } crashed.
+why-summary-paused = Leader { $node } was paused, so it went silent.
+why-summary-cut =
+    { $has_ended ->
+        [true] Leader { $node } lost contact with part of the cluster and stepped down.
+       *[false] Leader { $node } lost contact with part of the cluster.
+    }
+why-summary-stepped-down = Leader { $node } stepped down.
+why-summary-was-leader = { $node } was the leader{ $in_term }.
+why-summary-timed-out = After waiting { $duration } for a leader, { $node } started an election.
+why-summary-disconnected = { $node } lost its connection to { $peer } and started an election.
+why-summary-prompted = A message from { $peer } made { $node } run for leader.
+why-summary-booted = { $node } called an election as soon as it was up.
+why-summary-won-at-service = The service granted leadership to { $node }{ $in_term }.
+why-summary-won-majority = A majority backed { $node }, so it became the leader{ $in_term }.
+why-summary-won-by-id = { $node } won because it had the highest ID among the nodes that it could reach.
+why-summary-outlasted = { $successor } no longer leads, and { $node } never stepped down.
+why-summary-took-over = { $node } took over as leader{ $in_term }.
+why-summary-unaware = { $node } hasn't heard about that, so it still thinks it's the leader.
+why-summary-sold-twice = { $node } still wrote to the store, which doesn't check who leads, so both sold seat { $number }.
+why-summary-rejected = { $node } still sent a write, which the store rejected: token { $comparison }.
+
 ## Remarks on an event
 
 # Each of these follows the sentence that describes an event.

@@ -33,6 +33,7 @@ zookeeper-rule_on-running = K-3
 zookeeper-term = token
 zookeeper-term-held = with
 zookeeper-algorithm-followers = Next in the queue: { $n0 }.
+zookeeper-algorithm-leader_lost = Its ephemeral znode could last only as long as its session.
 zookeeper-algorithm-only_a_pause = A leader that is cut off steps down in time, but a paused one can't. What happens to its next write?
 zookeeper-algorithm-assumes = The three-server ZooKeeper ensemble is also simulated. Its internal leader election is modeled as an outage of configurable length.
 zookeeper-headline-waits = The client with the lowest-numbered znode becomes leader.

@@ -131,6 +131,7 @@ export class PlayPage {
     // The explanation panel
     this.whyPanel = root.locator(".why-panel:not(.tale)");
     this.whyQuestion = this.whyPanel.getByRole("heading", { level: 2 });
+    this.whySummary = this.whyPanel.locator(".why-summary");
     this.whyChain = this.whyPanel.getByRole("list");
     this.whySteps = this.whyPanel.locator("button.why-step");
     this.whyStepTimes = this.whySteps.locator(".ev-at");

@@ -16,14 +16,14 @@ impl ObservedRun {
             Question::Event(event) => {
                 let event = usize::try_from(event).ok().filter(|&event| event < self.events.len());
                 let description = event.map_or(String::new(), |event| self.describe_event(&self.events[event]));
-                Explanation { question: t!("why-question-event", event = description), steps: self.cause_steps(event) }
+                Explanation::from_steps(t!("why-question-event", event = description), self.cause_steps(event))
             }
             Question::Invariant(index) => self.explain_invariant(index),
             _ => {
                 let at = event_count.checked_sub(1).and_then(|last| self.events.get(last)).map_or(0, |last| last.at);
                 let title = self.headline(&self.member_states(event_count), at).title;
                 let steps = self.cause_steps(self.last_leader_change(event_count));
-                Explanation { question: t!("why-question-event", event = title), steps }
+                Explanation::from_steps(t!("why-question-event", event = title), steps)
             }
         }
     }
@@ -71,13 +71,13 @@ impl ObservedRun {
 
     fn explain_invariant(&self, index: usize) -> Explanation {
         let Some(invariant) = self.check_invariants().into_iter().nth(index) else {
-            return Explanation { question: t!("why-question-unknown-property").into(), steps: Vec::new() };
+            return Explanation::from_steps(t!("why-question-unknown-property").into(), Vec::new());
         };
         if invariant.violation.is_none() {
             let steps = vec![Step { event: None, at: None, text: describe_checks(invariant.checks), rule: None }];
-            return Explanation { question: t!("why-question-property-holds", property = invariant.text), steps };
+            return Explanation::from_steps(t!("why-question-property-holds", property = invariant.text), steps);
         }
         let steps = invariant.violating_events.into_iter().rev().map(|event| self.event_step(event)).collect();
-        Explanation { question: t!("why-question-property-violated", property = invariant.text), steps }
+        Explanation::from_steps(t!("why-question-property-violated", property = invariant.text), steps)
     }
 }

@@ -20,10 +20,13 @@ pub struct Step {
     pub rule: Option<RuleText>,
 }
 
-/// The answer to a question: the immediate cause first, then earlier causes.
+/// The answer to a question.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Explanation {
     pub question: String,
+    /// The short answer: at most three sentences, in time order.
+    pub summary: Vec<String>,
+    /// The immediate cause first, then earlier causes.
     pub steps: Vec<Step>,
 }
 

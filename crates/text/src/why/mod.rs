@@ -7,6 +7,7 @@ mod commits;
 mod decision;
 mod eligibility;
 mod explainer;
+mod failover_summary;
 mod invariants;
 mod leadership;
 mod partitions;
@@ -14,6 +15,7 @@ mod question;
 mod rejections;
 mod stale_reads;
 mod state_rules;
+mod summary;
 
 pub use explainer::{Explanation, Step};
 pub use invariants::describe_checks;

@@ -70,11 +70,16 @@ pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Expla
         Question::NotCommitted(node, index) => explainer.explain_commit_status(node, index),
         Question::Invariant(index) => explainer.explain_invariant(index),
     }
+    let summary = explainer.summarize(question);
     let (question, names) = (question_text(words, sim, question), Names::from_sim(sim));
     for step in &mut explainer.steps {
         step.text = names.apply(std::mem::take(&mut step.text));
     }
-    Explanation { question, steps: explainer.steps }
+    Explanation {
+        question,
+        summary: summary.into_iter().map(|sentence| names.apply(sentence)).collect(),
+        steps: explainer.steps,
+    }
 }
 
 /// Phrases a question for display.
@@ -147,7 +152,12 @@ fn event_question_text(words: &Words, sim: &dyn Simulation, event: &Event) -> St
 fn is_stale_leader(sim: &dyn Simulation, node: ProcessId) -> bool {
     let tenures = &sim.kernel().metrics.tenures;
     let own = tenures.iter().rposition(|tenure| tenure.process == node && tenure.until.is_none());
-    own.is_some_and(|own| tenures[own + 1..].iter().any(|tenure| tenure.process != node))
+    // Without terms, a leader that outlasts its successor is the leader again.
+    own.is_some_and(|own| {
+        tenures[own + 1..]
+            .iter()
+            .any(|tenure| tenure.process != node && (tenure.term.is_some() || tenure.until.is_none()))
+    })
 }
 
 /// The most relevant question about the current state of a run.

@@ -8,6 +8,7 @@ mod routine_events;
 mod why {
     mod helpers;
     mod leadership;
+    mod summary;
     mod violations;
     mod win_reason;
 }

@@ -1,4 +1,4 @@
-//! The "Why?" panel: a chain of causes in which each step links to its event.
+//! The "Why?" panel: a short answer, and below it the events and the rules behind it.
 
 use crate::ui::browser::dom::focus;
 use crate::ui::browser::scope::spawn_for_app;
@@ -74,7 +74,6 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
         }
     };
     let step = move |step: Step| {
-        let source = step.rule.map(rule_citation);
         let content = view! { <span class="ev-at">{run.format_time(step.at)}</span><span>{step.text}</span> };
         let body = match step.event {
             Some(event) => {
@@ -84,15 +83,24 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
             }
             None => view! { <p class="why-step">{content}</p> }.into_any(),
         };
-        view! { <li>{body}{source}</li> }
+        view! { <li>{body}</li> }
     };
+    let details = explanation.details();
+    let rules: Vec<_> = explanation.steps.iter().filter_map(|step| step.rule).map(rule_citation).collect();
+    let (has_details, has_rules) = (!details.is_empty(), !rules.is_empty());
     view! {
         <section class="why-panel" role="dialog" aria-labelledby="why-title" on:keydown=on_key>
             <div class="why-head">
                 <h2 id="why-title" node_ref=title tabindex="-1">{explanation.question}</h2>
                 <button class="btn icon quiet" aria-label=t!("panel-why-close") on:click=move |_| close()><Icon glyph=Glyph::Close/></button>
             </div>
-            <ol class="why-chain" tabindex="0" aria-labelledby="why-title">{explanation.steps.into_iter().map(step).collect_view()}</ol>
+            <div class="why-chain why-answer" role="group" tabindex="0" aria-labelledby="why-title">
+                <p class="why-summary">{explanation.summary.join(" ")}</p>
+                <h3 hidden=!has_details>{t!("panel-why-events")}</h3>
+                <ol>{details.into_iter().map(step).collect_view()}</ol>
+                <h3 hidden=!has_rules>{t!("panel-why-rules")}</h3>
+                {rules}
+            </div>
             {footer}
         </section>
     }

@@ -54,6 +54,8 @@ pub fn inject(sim: &mut dyn Simulation, fault: Fault) -> EventId {
 pub fn ask(sim: &dyn Simulation, protocol: &str, question: Question) -> Explanation {
     let explanation = explain(&Words::for_algorithm(protocol), sim, question);
     assert!(!explanation.steps.is_empty(), "{}: no answer", explanation.question);
+    assert!((1..=3).contains(&explanation.summary.len()), "{:?}", explanation.summary);
+    assert!(explanation.details().iter().filter_map(|step| step.at).is_sorted());
     for step in &explanation.steps {
         let event = step.event.map(|event| sim.history().event(event).expect("the step's event is retained"));
         assert_eq!(event.map(|event| event.at), step.at, "a step has the time of its event");
