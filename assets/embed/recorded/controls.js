@@ -73,6 +73,17 @@ export class Controls {
     );
   }
 
+  /** Whether the reader can press the button or pick a choice now. */
+  get canActivate() {
+    if (this.#playback?.run.button) return !this.#button.hidden && !this.#playback.isUsed;
+    return !this.rows.hidden;
+  }
+
+  /** @param {number} run Picks this choice, or presses the button if there are no choices. */
+  activate(run) {
+    (this.rows.querySelector(".options")?.querySelectorAll("input")[run] ?? this.#button).click();
+  }
+
   /** @param {Playback} playback */
   setRun(playback) {
     this.#playback = playback;

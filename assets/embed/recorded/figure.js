@@ -3,6 +3,7 @@
 import { create, createSheet } from "../box.js";
 import { applyColors } from "./colors.js";
 import { Controls } from "./controls.js";
+import { HOTSPOT_CSS, Hotspots } from "./hotspots.js";
 import { Playback } from "./playback.js";
 import { fitLabels } from "./shapes.js";
 import { Stage } from "./stage.js";
@@ -10,7 +11,7 @@ import { Stage } from "./stage.js";
 // @ts-expect-error The bundler replaces this name with the text of figure.css.
 const sheet = createSheet(CONCLAVE_FIGURE_CSS);
 const pictureSheet = createSheet(
-  ".stage{display:flex;align-items:center;height:100%}svg{width:100%;max-height:100%;overflow:visible}",
+  ".stage{display:flex;align-items:center;height:100%}svg{width:100%;max-height:100%;overflow:visible}" + HOTSPOT_CSS,
 );
 /** The wide layout is used if it has this share of its width. Below that, its text would be too small. */
 const MIN_WIDE_SCALE = 0.93;
@@ -41,6 +42,8 @@ export class RecordedFigure {
   #playback;
   /** @type {Stage | undefined} */
   #stage;
+  /** @type {Hotspots | undefined} */
+  #hotspots;
   #waitsToBeSeen = false;
   #isOnScreen = false;
   #frame = 0;
@@ -191,6 +194,8 @@ export class RecordedFigure {
     this.#player.classList.toggle("narrow", isNarrow);
     if (this.#stage?.layout !== layout) {
       this.#stage = new Stage(layout, height, this.#recording.shapes);
+      this.#hotspots = new Hotspots(layout, this.#recording.runs, (run) => this.#controls.activate(run));
+      this.#stage.svg.append(this.#hotspots.root);
       this.#stageBox.replaceChildren(this.#stage.svg);
       this.#draw(false);
     }
@@ -216,7 +221,9 @@ export class RecordedFigure {
   /** @param {boolean} hasTransitions */
   #draw(hasTransitions) {
     const playback = this.#playback;
-    this.#stage?.draw(playback.clock.pictureAt(playback.position));
+    const time = playback.clock.pictureAt(playback.position);
+    this.#stage?.draw(time);
+    this.#hotspots?.draw(time, this.#controls.canActivate);
     if (!hasTransitions) for (const animation of this.#pictureRoot.getAnimations()) animation.finish();
     this.#controls.update(playback);
     this.#report();

@@ -22,7 +22,12 @@
  * @property {number[]} durations
  * @property {number[][]} motions A shape, 1 if it goes below the others, and the x and y at the start, middle and end.
  *
- * @typedef {{ width: number, parts: (Part | Messages)[] }} Layout The parts are in order from back to front.
+ * @typedef {[run: number, path: string, width: number]} Hotspot A clickable stroke, and the index of the run that it plays.
+ *
+ * @typedef {object} Layout
+ * @property {number} width
+ * @property {(Part | Messages)[]} parts From back to front.
+ * @property {Changes<Hotspot[]>} [hotspots] Older recordings have none.
  *
  * @typedef {object} Run
  * @property {string} label The option's label, if the figure has choices.

@@ -57,6 +57,7 @@ export class RecordedFigure {
     this.player = this.root.locator(".player");
     this.picture = this.player.locator(".picture svg");
     this.crashedNodes = this.picture.locator(".st-down");
+    this.hotspots = this.picture.locator(".hotspot");
     this.caption = this.player.getByRole("status");
     this.slider = this.player.getByRole("slider", { name: "Position" });
     this.stops = this.player.locator(".stops i");

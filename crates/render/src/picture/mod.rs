@@ -14,6 +14,7 @@ mod boxes;
 mod drawing;
 mod figure_height;
 mod glyphs;
+mod hotspots;
 mod hub_card;
 mod inline_marks;
 mod layout;
@@ -42,6 +43,7 @@ mod vote_boxes;
 
 pub use boxes::Boxes;
 pub use drawing::{Part, PartKey, render_timer, timer_dashes};
+pub use hotspots::{FaultSubject, Hotspot};
 pub use inline_marks::inline_marks;
 pub use layout::{Arrangement, Place, Slot, StageLayout};
 pub use legend::{LEGEND_HEIGHT_PX, Legend, LegendEntry};

@@ -1,9 +1,10 @@
 //! Replays a figure's story, and notes each change of its picture.
 
+use super::ClickTargets;
 use crate::export::{try_replay_span, visible_messages};
 use crate::model::motion::VisibleMessage;
 use crate::model::{Point, escape_xml};
-use crate::picture::{Mark, PartKey, Picture, Sprite, StageOptions, StageState, render_marks};
+use crate::picture::{Hotspot, Mark, PartKey, Picture, Sprite, StageOptions, StageState, render_marks};
 use crate::story::{FigureStory, Pace, RecordError};
 use conclave_engine::sim::{Micros, Simulation};
 use conclave_text::t;
@@ -63,6 +64,8 @@ pub struct StageTracks {
     pub parts: BTreeMap<PartKey, PartTracks>,
     pub countdown_text: Track<String>,
     pub flights: Vec<Flight>,
+    /// The clickable areas, each with the index of the run that it plays.
+    pub hotspots: Track<Vec<(usize, Hotspot)>>,
     picture: Option<Picture>,
     /// The steps that were left when the countdown's text was last updated.
     countdown_steps: Option<u64>,
@@ -77,6 +80,7 @@ pub struct StageTracks {
 pub fn record_stages(
     story: &FigureStory,
     layouts: &[StageOptions],
+    targets: &ClickTargets,
     observe: &mut dyn FnMut(&dyn Simulation),
 ) -> Result<Vec<StageTracks>, RecordError> {
     let (span, frames) = (story.span(), &story.frames);
@@ -98,7 +102,7 @@ pub fn record_stages(
         let rests = is_frame && (frames[index].hold() > 0 || story.pressed_at == Some(now + 1));
         for stage in &mut stages {
             if previous.as_ref() != Some(&state) {
-                stage.capture_parts(state.clone(), now);
+                stage.capture_parts(state.clone(), targets, now);
             }
             stage.capture_countdown_text(now, rests);
             stage.capture_messages(&messages, now);
@@ -124,13 +128,14 @@ impl StageTracks {
             parts,
             countdown_text,
             flights: Vec::new(),
+            hotspots: Track::default(),
             picture: None,
             countdown_steps: None,
             airborne: Vec::new(),
         }
     }
 
-    fn capture_parts(&mut self, state: StageState, now: Micros) {
+    fn capture_parts(&mut self, state: StageState, targets: &ClickTargets, now: Micros) {
         let picture = Picture::after(self.picture.as_ref(), state, &self.options);
         // Every gauge is full at time 0.
         let parts = picture.parts(0);
@@ -156,6 +161,8 @@ impl StageTracks {
             tracks.place.record(now, part.at);
             tracks.gauge.record(now, gauge);
         }
+        let hotspots = targets.iter().filter_map(|(&subject, &run)| Some((run, picture.hotspot(subject)?)));
+        self.hotspots.record(now, hotspots.collect());
         self.picture = Some(picture);
     }
 

@@ -5,6 +5,8 @@ mod election_pacer;
 mod exported_stage;
 mod figure;
 mod headline_consistency;
+mod hotspots;
+mod legend;
 mod palette;
 mod picture;
 mod plot_scale;

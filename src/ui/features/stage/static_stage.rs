@@ -7,13 +7,19 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::reactive::render_effect;
 use conclave_engine::sim::ProcessId;
 use conclave_render::model::fmt_num;
-use conclave_render::picture::{PartKey, StageOptions, Target};
+use conclave_render::picture::{FaultSubject, Hotspot, PartKey, StageOptions, Target};
 use leptos::prelude::*;
 use leptos::svg;
 
 /// Draws the picture at the size in `options`, in CSS pixels. It shrinks if its container is too short.
+/// A click on one of the `clickable` nodes or links calls `on_click`.
 #[component]
-pub fn StaticStage(signals: StageSignals, options: Memo<StageOptions>) -> impl IntoView {
+pub fn StaticStage(
+    signals: StageSignals,
+    options: Memo<StageOptions>,
+    clickable: Memo<Vec<FaultSubject>>,
+    on_click: Callback<()>,
+) -> impl IntoView {
     render_effect(move || signals.set_options(options.get()));
     let message_layer = NodeRef::<svg::G>::new();
     render_effect(move || {
@@ -34,6 +40,14 @@ pub fn StaticStage(signals: StageSignals, options: Memo<StageOptions>) -> impl I
         parts.extend([signals.description.get(), signals.board_description.get()]);
         parts.join(" ")
     };
+    let hotspots = move || {
+        signals.parts.track();
+        let find = |subject| signals.frame.with_value(|frame| frame.picture.as_ref()?.hotspot(subject));
+        let draw = |Hotspot { path, width }| {
+            view! { <path class="hotspot" d=path stroke-width=width on:click=move |_| on_click.run(())/> }
+        };
+        clickable.get().into_iter().filter_map(find).map(draw).collect_view()
+    };
     let is_moving = is_rearranging(signals);
     let size = move || options.with(|options| format!("width:{}px;height:{}px", options.width, options.height));
     view! {
@@ -48,6 +62,7 @@ pub fn StaticStage(signals: StageSignals, options: Memo<StageOptions>) -> impl I
                 <PartGroup signals part=PartKey::Store/>
                 <g>{nodes}</g>
                 <Board signals/>
+                <g>{hotspots}</g>
             </svg>
         </div>
     }

@@ -54,7 +54,9 @@ fn Figure(embed: Embed, range: FigureRange) -> impl IntoView {
     let footer_height = observe_height(footer, Signal::derive(move || embed.size()));
     Effect::new(move |_| footer_height.get().map(|height| post_height(stage.height().ceil() as u32 + height)));
     let has_button = embed.view().controls != Controls::None;
-    let picture = view! { <StaticStage signals options/> }.into_any();
+    let clickable = Memo::new(move |_| if has_button { playback.button_subjects() } else { Vec::new() });
+    let on_click = Callback::new(move |()| playback.press());
+    let picture = view! { <StaticStage signals options clickable on_click/> }.into_any();
     session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
     view! {
         <div class="figure-page" class:skipping=move || is_skipping(session, playback.pacing.pace)>

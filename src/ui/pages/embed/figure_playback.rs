@@ -8,7 +8,8 @@ use crate::ui::browser::reactive::render_effect;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::FigureButton;
-use conclave_engine::sim::Micros;
+use conclave_engine::sim::{Fault, Micros, Target};
+use conclave_render::picture::FaultSubject;
 use conclave_render::story::{Pace, key_moment};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -136,6 +137,25 @@ impl FigurePlayback {
             Some(label) => ButtonState::Busy(label),
             None => ButtonState::Pause,
         }
+    }
+
+    /// What the author's button would act on now. Empty once it has been pressed.
+    pub fn button_subjects(self) -> Vec<FaultSubject> {
+        let Some(button) = self.button.get_value().filter(|_| !self.is_pressed.get()) else { return Vec::new() };
+        self.session.with_sim_tracked(|sim| {
+            let subjects = |fault: &Fault| {
+                // For a recovery, a role means the node that had it when it failed.
+                let is_recovery = matches!(fault, Fault::Restart(_) | Fault::Resume(..) | Fault::Rejoin(_));
+                FaultSubject::of(fault, &|target| match target {
+                    Target::Process(process) => Some(process),
+                    _ if is_recovery => {
+                        sim.history().actions.iter().rfind(|action| !action.fault.is_client_request())?.target
+                    }
+                    _ => sim.kernel().resolve(target),
+                })
+            };
+            button.actions.iter().flat_map(subjects).collect()
+        })
     }
 
     pub fn press(self) {

@@ -15,7 +15,7 @@ use conclave_engine::sim::Micros;
 use conclave_render::export::is_right_to_left;
 use conclave_render::figure::{FIGURE_WIDTH_PX, FigureStage, NARROW_FIGURE_WIDTH_PX};
 use conclave_render::picture::{Boxes, StageOptions};
-use conclave_render::recorded::{Track, record_stages, recording_css};
+use conclave_render::recorded::{ClickTargets, Track, click_targets, record_stages, recording_css};
 use conclave_render::story::SPEEDS;
 use conclave_render::story::{FigureStory, RecordError};
 use conclave_text::{printable, t};
@@ -53,7 +53,9 @@ pub(super) struct FigureInfo<'a> {
 /// Fails if a story is too long.
 pub(super) fn record(runs: &[FigureRun], info: &FigureInfo) -> Result<String, RecordError> {
     let mut shapes = Shapes::default();
-    let encoded = runs.iter().map(|run| encode_run(run, &mut shapes)).collect::<Result<Vec<Value>, _>>()?;
+    let targets = click_targets(&runs.iter().map(|run| &run.story).collect::<Vec<_>>())?;
+    let encoded = runs.iter().zip(&targets).map(|(run, targets)| encode_run(run, targets, &mut shapes));
+    let encoded = encoded.collect::<Result<Vec<Value>, _>>()?;
     let recording = json!({
         "lang": t!("figure-language"),
         "words": {
@@ -76,13 +78,17 @@ pub(super) fn record(runs: &[FigureRun], info: &FigureInfo) -> Result<String, Re
     }
 }
 
-fn encode_run(FigureRun { label, link, story, poster }: &FigureRun, shapes: &mut Shapes) -> Result<Value, RecordError> {
+fn encode_run(
+    FigureRun { label, link, story, poster }: &FigureRun,
+    targets: &ClickTargets,
+    shapes: &mut Shapes,
+) -> Result<Value, RecordError> {
     let (scenario, span) = (&story.recording.scenario, story.span());
     let stage = FigureStage::new(scenario);
     let layouts = [FIGURE_WIDTH_PX, NARROW_FIGURE_WIDTH_PX]
         .map(|width| StageOptions { boxes: Boxes::ALL, ..stage.options(width) });
     let mut status = Track::default();
-    let stages = record_stages(story, &layouts, &mut |sim| {
+    let stages = record_stages(story, &layouts, targets, &mut |sim| {
         status.record(sim.now(), EventTracker::default().poll(sim).iter().map(lasting_fields).collect::<Vec<Value>>());
     })?;
     let mut captions = Track::default();

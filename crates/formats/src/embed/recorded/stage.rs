@@ -33,7 +33,10 @@ impl Shapes {
                 );
             }
         }
-        json!({ "width": stage.options.width as u32, "parts": parts })
+        let hotspots = encode_track(&stage.hotspots, |_, hotspots| {
+            hotspots.iter().map(|(run, hotspot)| json!([run, hotspot.path, hotspot.width])).collect()
+        });
+        json!({ "width": stage.options.width as u32, "parts": parts, "hotspots": hotspots })
     }
 
     fn encode_part(&mut self, key: PartKey, tracks: &PartTracks) -> Value {
