@@ -98,6 +98,7 @@ settings-cluster-summary = { $algorithm }, { $nodes } Knoten
 settings-scenario = Szenario
 settings-no-scenario = Kein Szenario
 settings-untitled-scenario = Unbenanntes Szenario
+settings-more-scenarios = Mehr…
 settings-scenarios-membership = Mitgliedschaft, Logs und Lesezugriffe
 settings-scenarios-fencing = Split Brain und Fencing
 settings-seed = Seed

@@ -106,6 +106,7 @@ settings-cluster-summary =
 settings-scenario = Scenario
 settings-no-scenario = No scenario
 settings-untitled-scenario = Untitled scenario
+settings-more-scenarios = More…
 settings-scenarios-membership = Membership, logs and reads
 settings-scenarios-fencing = Split brain and fencing
 settings-seed = Seed

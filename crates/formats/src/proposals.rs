@@ -1,13 +1,15 @@
 //! Sets up single-decree Paxos, and duels between two proposers with the user's own values.
 
 use crate::Setup;
-use conclave_engine::scenarios::Entry;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::{Entry, Scenario};
 use conclave_engine::sim::{ClusterLabels, Fault, MILLISECOND, Micros, ProcessId, ShortText, Target};
 use conclave_text::{printable_char, t};
 
 pub const SINGLE_DECREE_PRESET: &str = "single_decree";
 
+/// Three acceptors keep a duel readable.
+const ACCEPTORS: u8 = 3;
 const FIRST_PROPOSAL_AT: Micros = 20 * MILLISECOND;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
@@ -38,9 +40,20 @@ impl Setup {
         let mut setup = self.with_algorithm(paxos).with_preset(SINGLE_DECREE_PRESET);
         setup.scenario.workload = Default::default();
         setup.scenario.store = Default::default();
-        // Three acceptors keep a duel readable. A cluster with its own names, regions or links stays as it is.
-        let is_plain = setup.scenario.labels == ClusterLabels::default() && setup.scenario.links.is_empty();
-        if is_plain { setup.with_nodes(3) } else { setup }
+        if setup.is_plain_cluster() { setup.with_nodes(ACCEPTORS) } else { setup }
+    }
+
+    /// Gives a cluster that `with_single_decree` has shrunk its `previous` size back, or else the default size.
+    pub fn with_size_before_single_decree(self, previous: Option<u8>) -> Setup {
+        let was_shrunk =
+            self.scenario.is_single_decree() && self.scenario.nodes == ACCEPTORS && self.is_plain_cluster();
+        let nodes = previous.unwrap_or(Scenario::new(self.algorithm()).nodes);
+        if was_shrunk { self.with_nodes(nodes) } else { self }
+    }
+
+    /// Whether the cluster has no names, regions or links of its own.
+    fn is_plain_cluster(&self) -> bool {
+        self.scenario.labels == ClusterLabels::default() && self.scenario.links.is_empty()
     }
 
     /// Replaces the script with two proposals. The second Prepare reaches the acceptors after they have promised the

@@ -7,6 +7,7 @@ pub mod grading;
 pub mod job_queue;
 pub mod lab;
 pub mod open_run;
+pub mod scenario_menu;
 pub mod scenario_texts;
 pub mod search;
 pub mod selection;

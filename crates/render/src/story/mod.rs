@@ -21,7 +21,7 @@ pub use holds::Hold;
 pub use key_moment::{default_start, key_moment, key_span, shortly_before};
 pub use scan::{event_limit, player_at};
 pub use schedule::{Pace, PlannedFrame};
-pub use speed::{SPEEDS, default_speed};
+pub use speed::{SPEEDS, default_speed, menu_speeds};
 
 use crate::export::{ReplayError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording, last_action_time};

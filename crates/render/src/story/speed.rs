@@ -29,3 +29,14 @@ pub fn default_speed(first_election: Micros) -> usize {
     };
     SPEEDS.iter().position(is_fast_enough).unwrap_or(10).clamp(4, 10)
 }
+
+/// The indexes in `SPEEDS` that the speed menu offers. A link or a key may have set another speed, `current`, which then
+/// takes the place of the one furthest from it.
+pub fn menu_speeds(current: Option<usize>) -> Vec<usize> {
+    let mut speeds = vec![2, 4, 6, 9, 10, 12];
+    if let Some(current) = current.filter(|current| !speeds.contains(current)) {
+        speeds.remove(if current < SPEEDS.len() / 2 { speeds.len() - 1 } else { 0 });
+        speeds.insert(speeds.partition_point(|&speed| speed < current), current);
+    }
+    speeds
+}

@@ -15,8 +15,14 @@ use conclave_engine::sim::{FencingMode, Job, MAX_NODES};
 use conclave_formats::{ClusterForm, Setup};
 use conclave_text::{Words, t};
 use leptos::prelude::*;
+use std::cell::Cell;
 
 pub const NODE_COUNTS: [u8; 10] = [2, 3, 4, 5, 6, 7, 8, 9, 15, MAX_NODES];
+
+thread_local! {
+    /// The cluster size to return to after single-decree Paxos.
+    static PREVIOUS_NODE_COUNT: Cell<Option<u8>> = const { Cell::new(None) };
+}
 
 #[component]
 pub fn SetupMenus(session: Session) -> impl IntoView {
@@ -56,6 +62,7 @@ fn algorithm_choices(session: Session) -> impl IntoView {
             _ if id == current && untrack(|| session.elects_leader()) => {}
             Some(algorithm) => with_protocol(session.scope(), algorithm, move || {
                 start_run(session, move |setup| {
+                    let setup = setup.with_size_before_single_decree(PREVIOUS_NODE_COUNT.get());
                     let mut setup = setup.with_algorithm(algorithm).for_fresh_play();
                     // Every algorithm first shows the damage, as when the store is added.
                     if setup.scenario.workload.job != Job::None {
@@ -92,7 +99,12 @@ fn patroni_choice(session: Session, is_current: bool) -> impl IntoView {
     let on_click = move |_| {
         let Some(lease) = Algorithm::by_id(PATRONI_ALGORITHM).filter(|_| !is_current) else { return };
         with_protocol(session.scope(), lease, move || {
-            edit_cluster(session, move |form| form.use_patroni(lease), |_| Some(t!("cluster-patroni-tip").into()));
+            let edit = move |form: &mut ClusterForm| {
+                let setup = session.setup().get_untracked().with_size_before_single_decree(PREVIOUS_NODE_COUNT.get());
+                *form = ClusterForm::new(&setup);
+                form.use_patroni(lease);
+            };
+            edit_cluster(session, edit, |_| Some(t!("cluster-patroni-tip").into()));
         });
     };
     view! {
@@ -108,7 +120,10 @@ fn single_decree_choice(session: Session, paxos: Algorithm) -> impl IntoView {
     let on_click = move |_| {
         if !is_current {
             with_protocol(session.scope(), paxos, move || {
-                start_run(session, move |setup| setup.with_single_decree(paxos))
+                start_run(session, move |setup| {
+                    PREVIOUS_NODE_COUNT.set(Some(setup.scenario.nodes));
+                    setup.with_single_decree(paxos)
+                })
             });
         }
     };

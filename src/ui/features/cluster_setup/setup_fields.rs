@@ -1,5 +1,6 @@
 //! The fields for the timing preset, the scenario and the seed.
 
+use crate::ui::browser::timers::Timer;
 use crate::ui::session::Session;
 use crate::ui::session::setup_changes::start_run;
 use conclave_engine::scenarios::Scenario;
@@ -8,8 +9,13 @@ use conclave_engine::scenarios::builtin::{
 };
 use conclave_formats::Setup;
 use conclave_formats::proposals::SINGLE_DECREE_PRESET;
+use conclave_state::scenario_menu::folded_scenarios;
 use conclave_text::{localized_scenario, t};
 use leptos::prelude::*;
+use wasm_bindgen::{JsCast, JsValue};
+
+/// The value of the option that shows the remaining scenarios.
+const MORE: &str = "more";
 
 #[component]
 pub fn TimingSelect(session: Session) -> impl IntoView {
@@ -39,7 +45,17 @@ pub fn TimingSelect(session: Session) -> impl IntoView {
 /// A drop-down list of the current algorithm's built-in scenarios.
 #[component]
 pub fn ScenarioSelect(session: Session) -> impl IntoView {
-    let on_change = move |event| match BuiltinScenario::by_id(&event_target_value(&event)) {
+    let (shows_all, reopening) = (RwSignal::new(false), Timer::default());
+    let selected =
+        move || session.setup().with(|setup| setup.builtin.unwrap_or(if is_imported(setup) { "opened" } else { "" }));
+    let on_change = move |event: web_sys::Event| match BuiltinScenario::by_id(&event_target_value(&event)) {
+        None if event_target_value(&event) == MORE => {
+            // Any other change closes the menu.
+            event.stop_propagation();
+            shows_all.set(true);
+            let select: JsValue = event.target().into();
+            reopening.start(0, move || reopen(&select, untrack(selected)));
+        }
         Some(builtin) => {
             start_run(session, move |_| Setup::from_builtin(builtin));
             session.announcer().announce(&localized_scenario(builtin).description);
@@ -55,9 +71,11 @@ pub fn ScenarioSelect(session: Session) -> impl IntoView {
                 let title = if scenario.title.is_empty() { t!("settings-untitled-scenario") } else { &scenario.title };
                 view! { <option value="opened">{title.to_owned()}</option> }
             });
+            let folded = if shows_all.get() { Vec::new() } else { folded_scenarios(setup) };
             let group = |label: &'static str, builtins: &'static [BuiltinScenario]| {
                 let options: Vec<_> = builtins
                     .iter()
+                    .filter(|builtin| !folded.contains(&builtin.id))
                     .map(|builtin| (builtin.id, localized_scenario(builtin)))
                     .filter(|(_, candidate)| candidate.algorithm == scenario.algorithm)
                     .map(|(id, Scenario { title, description, .. })| {
@@ -72,11 +90,9 @@ pub fn ScenarioSelect(session: Session) -> impl IntoView {
                 {group(t!("playback-filter-elections"), ELECTION_SCENARIOS)}
                 {group(t!("settings-scenarios-membership"), MEMBERSHIP_AND_READ_SCENARIOS)}
                 {group(t!("settings-scenarios-fencing"), FENCING_SCENARIOS)}
+                {(!folded.is_empty()).then(|| view! { <option value=MORE>{t!("settings-more-scenarios")}</option> })}
             }
         })
-    };
-    let selected = move || {
-        session.setup().with(|setup| setup.builtin.unwrap_or(if is_imported(setup) { "opened" } else { "" }).to_owned())
     };
     view! {
         <label class="field stories">
@@ -84,6 +100,13 @@ pub fn ScenarioSelect(session: Session) -> impl IntoView {
             <select class="pick" data-act="Stories" prop:value=selected on:change=on_change>{options}</select>
         </label>
     }
+}
+
+/// Selects `value` in a drop-down list, and opens the list if the browser can.
+fn reopen(select: &JsValue, value: &str) {
+    drop(js_sys::Reflect::set(select, &"value".into(), &value.into()));
+    let show = js_sys::Reflect::get(select, &"showPicker".into()).and_then(JsCast::dyn_into::<js_sys::Function>);
+    drop(show.and_then(|show| show.call0(select)));
 }
 
 /// Whether the scenario came from a file or link, and so needs its own option in the list.
