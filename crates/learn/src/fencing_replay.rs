@@ -7,11 +7,15 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::{
     Fault, FencingMode, MILLISECOND, Micros, ProcessId, SECOND, SettingScope, Simulation, Target, WriteStats,
 };
+use conclave_text::repeated_write;
 
 /// A replay starts at most this much real time before the stale write is sent.
 const LEAD_IN: Micros = 1_500 * MILLISECOND;
 /// Different fencing can delay the stale write. The search for it goes this far past the original run's position.
 const SEARCH_MARGIN: Micros = 5 * SECOND;
+/// How much longer a replay may keep the old leader paused, until its successor has done the same work. The successor
+/// first has to register its token, and a later pause may follow one more renewal of a lease.
+const RESUME_DELAYS: [Micros; 7] = [0, SECOND / 4, SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND, 16 * SECOND];
 /// The keys of the workload's `raise_fence` and `clock_token` settings.
 const WORKLOAD_FENCING_KEYS: [u8; 2] = [3, 4];
 
@@ -78,13 +82,14 @@ impl FencingChange {
             if self == FencingChange::TurnOff { [&damage, &rejection] } else { [&rejection, &damage] };
         let original_write = play_until(original, until, replaced);
         let delayed = original_write.as_ref().and_then(|sim| delay_pause(original, &recording, sim.now()));
+        let was_repeat = original_write.as_deref().is_some_and(has_repeated_work);
         let mut write = None;
         if let Some((delayed, pause_index)) = delayed {
-            // The later pause may follow one more renewal of a lease, which also delays the takeover.
-            for wait in [0, SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND, 16 * SECOND] {
+            for wait in RESUME_DELAYS {
                 let mut candidate = delayed.clone();
-                candidate.actions[pause_index + 1..].iter_mut().for_each(|action| action.at += wait);
-                write = play_until(&candidate, until + wait, expected);
+                delay_actions(&mut candidate.actions[pause_index + 1..], wait);
+                write = play_until(&candidate, until + wait, expected)
+                    .filter(|sim| !was_repeat || has_repeated_work(sim.as_ref()));
                 if write.is_some() {
                     recording = candidate;
                     break;
@@ -141,7 +146,7 @@ fn start_time(sim: &dyn Simulation, speed: (u32, u32)) -> Micros {
 
 /// Registering a token delays all of a leader's writes. If the last pause before `write_at` held back a write in the
 /// `original`, this delays it and all later actions until it holds back the same write in the `replay`. Returns the
-/// result and the index of the pause, or `None` if there is nothing to change.
+/// result and the index of the pause, or `None` if it held back no write.
 fn delay_pause(original: &Recording, replay: &Recording, write_at: Micros) -> Option<(Recording, usize)> {
     let paused_node = |action: &UserAction| match action.fault {
         Fault::Pause(Target::Process(node)) if node.is_node() && action.at <= write_at => Some(node),
@@ -156,12 +161,23 @@ fn delay_pause(original: &Recording, replay: &Recording, write_at: Micros) -> Op
     let before = play(original, &original.actions[..original_index], at, &mut |_| true)?;
     let held_write = is_about_to_write(before.as_ref(), node).then(|| stage(before.as_ref()))?;
     let after = play(replay, &replay.actions[..index], at + SEARCH_MARGIN, &mut |sim| stage(sim) != held_write)?;
-    if stage(after.as_ref()) != held_write || after.now() <= at {
+    if stage(after.as_ref()) != held_write {
         return None;
     }
-    let (mut delayed, delay) = (replay.clone(), after.now() + 1 - at);
-    for action in &mut delayed.actions[index..] {
-        (action.at, action.after_steps) = (action.at + delay, 0);
-    }
+    let mut delayed = replay.clone();
+    delay_actions(&mut delayed.actions[index..], if after.now() > at { after.now() + 1 - at } else { 0 });
     Some((delayed, index))
+}
+
+fn delay_actions(actions: &mut [UserAction], delay: Micros) {
+    if delay > 0 {
+        for action in actions {
+            (action.at, action.after_steps) = (action.at + delay, 0);
+        }
+    }
+}
+
+/// Whether the latest write is for a seat, job or offset that another leader has already written.
+fn has_repeated_work(sim: &dyn Simulation) -> bool {
+    sim.kernel().store.ledger.back().is_some_and(|write| repeated_write(sim.kernel(), write).is_some())
 }

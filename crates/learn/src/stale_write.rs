@@ -2,6 +2,7 @@
 
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{Micros, ProcessId, SECOND, Simulation, StoreMessage, Target, WorkerStage};
+use conclave_text::repeated_write;
 
 /// How much longer than one cycle of the workload to wait for a write. This covers a lost message and its retry.
 const WAIT_MARGIN: Micros = 2 * SECOND;
@@ -34,7 +35,8 @@ pub fn advance_to_next_write(player: &mut Player, leader: ProcessId) -> bool {
     false
 }
 
-/// Whether the paused `node` holds a write that would corrupt the store or be rejected if the node resumed now.
+/// Whether the paused `node` holds a write that repeats its successor's work, and would corrupt the store or be rejected
+/// if the node resumed now.
 pub(crate) fn holds_stale_write(sim: &dyn Simulation, node: ProcessId) -> bool {
     let kernel = sim.kernel();
     let worker = kernel.workers[kernel.topology.slot(node)];
@@ -44,5 +46,6 @@ pub(crate) fn holds_stale_write(sim: &dyn Simulation, node: ProcessId) -> bool {
     store.receive(kernel.now, node, write);
     let (before, after) = (kernel.store.stats, store.stats);
     let has_effect = after.corrupted > before.corrupted || after.rejected > before.rejected;
-    has_effect && !kernel.network.is_cut(node, ProcessId::Store)
+    let is_repeat = store.ledger.back().is_some_and(|write| repeated_write(kernel, write).is_some());
+    has_effect && is_repeat && !kernel.network.is_cut(node, ProcessId::Store)
 }

@@ -6,7 +6,6 @@ use conclave_engine::sim::{
     Fault, FencingMode, Flight, FlightState, Job, ProcessId, ResumeOrder, Simulation, Status, Target, WorkerStage,
     WriteOutcome,
 };
-use conclave_text::Words;
 use conclave_text::headline::{is_isolated_candidate, reachable_voters};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -48,7 +47,7 @@ pub fn adapt_for_store(fault: Fault) -> Fault {
 /// time when partitioned, so that only a pause causes stale writes.
 pub const PAUSE_ONLY_HINT: &str = "algorithm.only_a_pause";
 
-pub fn suggest_next(words: &Words, sim: &dyn Simulation) -> Suggestion {
+pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let uses_quorum = sim.requires_majority();
     let kernel = sim.kernel();
     let nodes = || kernel.topology.nodes();
@@ -62,9 +61,12 @@ pub fn suggest_next(words: &Words, sim: &dyn Simulation) -> Suggestion {
     let was_tried =
         |predicate: fn(&Fault) -> bool| kernel.history.actions.iter().any(|action| predicate(&action.fault));
     let has_workload = kernel.workload.job != Job::None;
+    let is_recovering = kernel.history.actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
+        && voters_up < voters.len()
+        && !leader.as_ref().is_some_and(is_up);
     match leader {
         // Without a quorum, no candidate can win and no leader can commit.
-        _ if uses_quorum && 2 * voters_up <= voters.len() => Suggestion::Restart,
+        _ if voters_up == 0 || uses_quorum && 2 * voters_up <= voters.len() => Suggestion::Restart,
         _ if has_cut_link && needs_connectivity && !nodes().any(|node| is_up(&node) && is_connected(sim, node)) => {
             Suggestion::Heal
         }
@@ -74,23 +76,22 @@ pub fn suggest_next(words: &Words, sim: &dyn Simulation) -> Suggestion {
         }
         // Nothing in this run can undo the damage, not even turning fencing on.
         _ if kernel.store.stats.corrupted > 0 => Suggestion::EnableFencing,
-        _ if nodes().any(|node| is_candidate(node) && !is_isolated_candidate(sim, node)) => Suggestion::Watch,
-        Some(_) if has_workload && let Some(next) = suggest_for_store(words, sim) => match next {
-            // A partition shows its effect most clearly on a healthy network.
-            Suggestion::Partition if has_cut_link => Suggestion::Heal,
-            next => next,
-        },
+        // A service may have to wait for a particular node, such as Kafka's last in-sync replica.
+        _ if kernel.topology.servers > 0 && is_recovering => Suggestion::Restart,
+        _ if nodes().any(|node| is_up(&node) && is_candidate(node) && !is_isolated_candidate(sim, node)) => {
+            Suggestion::Watch
+        }
+        Some(_) if has_workload && let Some(next) = suggest_for_store(sim) => next,
         // Suggest healing only after the nodes that lost their leader have elected a new one.
-        Some(leader) if has_cut_link => match kernel.metrics.has_multiple_leaders() || is_connected(sim, leader) {
-            true => Suggestion::Heal,
-            false => Suggestion::Watch,
-        },
+        Some(leader) if has_cut_link => {
+            match kernel.metrics.has_multiple_leaders() || !is_losing_leadership(sim, leader) {
+                true => Suggestion::Heal,
+                false => Suggestion::Watch,
+            }
+        }
         None => Suggestion::Watch,
         Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
-        // In the other algorithms, the partition is part of the fencing demonstration.
-        Some(_) if !has_workload && words.find(PAUSE_ONLY_HINT).is_some() && !was_partitioned(sim) => {
-            Suggestion::Partition
-        }
+        Some(_) if !has_workload && !was_partitioned(sim) => Suggestion::Partition,
         Some(_) if !has_workload => Suggestion::StartWorkload,
         Some(_) if uses_quorum && !was_tried(|fault| matches!(fault, Fault::TimeoutNow(_))) => Suggestion::SplitVote,
         Some(_) => Suggestion::Watch,
@@ -108,6 +109,21 @@ fn is_connected(sim: &dyn Simulation, node: ProcessId) -> bool {
     }
 }
 
+/// Whether cut links will make other nodes replace `leader`. Followers that still hear it start no election.
+fn is_losing_leadership(sim: &dyn Simulation, leader: ProcessId) -> bool {
+    let kernel = sim.kernel();
+    let misses_leader =
+        |node| kernel.statuses[kernel.topology.slot(node)] == Status::Up && kernel.network.is_cut(leader, node);
+    !is_connected(sim, leader) && (kernel.topology.servers > 0 || kernel.topology.nodes().any(misses_leader))
+}
+
+/// The earliest of several nodes that act as leader. Unlike `Target::OldLeader`, this doesn't depend on terms.
+pub fn replaced_leader(sim: &dyn Simulation) -> Option<ProcessId> {
+    let mut leaders = sim.kernel().metrics.tenures.iter().filter(|tenure| tenure.until.is_none());
+    leaders.next_back()?;
+    leaders.next().map(|tenure| tenure.process)
+}
+
 /// Whether a former leader still has a write in progress.
 fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
     let kernel = sim.kernel();
@@ -122,7 +138,10 @@ fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
 
 /// Guides the fencing demonstration: a stale leader corrupts the store, then fencing rejects its writes. `None` once
 /// it is complete.
-fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> {
+///
+/// The fault is always a pause. A leader that is only cut off keeps writing, so fencing rejects it before its successor
+/// has sold anything.
+fn suggest_for_store(sim: &dyn Simulation) -> Option<Suggestion> {
     let kernel = sim.kernel();
     let store = &kernel.store;
     let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
@@ -136,11 +155,16 @@ fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> 
             !matches!(kernel.workers[kernel.topology.slot(process)].stage, WorkerStage::Idle | WorkerStage::Fenced);
         is_working && !kernel.network.is_cut(process, ProcessId::Store)
     };
-    let leader = kernel.resolve(Target::Leader)?;
-    let elected_at = kernel.metrics.tenures.iter().rev().find(|tenure| tenure.process == leader)?.from;
-    let mut recent_rows = store.ledger.iter().rev().take_while(|row| row.at >= elected_at);
+    let tenures = &kernel.metrics.tenures;
+    let leader = tenures.iter().rfind(|tenure| tenure.until.is_none())?.process;
+    // A resumed Bully leader takes over again without a new tenure.
+    let changed_at = tenures.iter().map(|tenure| tenure.until.unwrap_or(tenure.from)).max()?;
+    let mut recent_rows = store.ledger.iter().rev().take_while(|row| row.at >= changed_at);
     let has_written = recent_rows.any(|row| row.writer == leader && row.outcome == WriteOutcome::Accepted);
-    match kernel.resolve(Target::OldLeader) {
+    match replaced_leader(sim) {
+        _ if kernel.network.is_cut(leader, ProcessId::Store) || kernel.network.is_cut(ProcessId::Store, leader) => {
+            Some(Suggestion::Heal)
+        }
         // Wait for the new leader's first write. Until then, the old leader's write would not be stale.
         Some(old) if is_paused(old) && !has_written => Some(Suggestion::Watch),
         Some(old) if is_paused(old) && holds_stale_write(sim, old) => Some(Suggestion::Resume),
@@ -148,17 +172,17 @@ fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> 
         // The old leader cannot reach the store or never started working, so it will not write.
         Some(old) if kernel.network.is_cut(leader, old) && !can_write(old) => Some(Suggestion::Heal),
         Some(_) => Some(Suggestion::Watch),
-        None if is_paused(leader) || !is_connected(sim, leader) => Some(Suggestion::Watch),
+        None if is_paused(leader) || is_losing_leadership(sim, leader) => Some(Suggestion::Watch),
         None if !has_written || has_pending_stale_write(sim, leader) => Some(Suggestion::Watch),
-        None if words.find(PAUSE_ONLY_HINT).is_some() || was_partitioned(sim) => Some(Suggestion::Pause),
-        None => Some(Suggestion::Partition),
+        None if kernel.network.cut_count > 0 => Some(Suggestion::Heal),
+        None => Some(Suggestion::Pause),
     }
 }
 
-/// Whether the run has had a network partition. With settings such as CheckQuorum, a partition causes no stale write,
-/// so the demonstration suggests one only once.
-pub fn was_partitioned(sim: &dyn Simulation) -> bool {
-    sim.kernel().history.actions.iter().any(|action| matches!(action.fault, Fault::Partition(_) | Fault::Isolate(_)))
+/// Whether the network has been cut in any way during the run.
+fn was_partitioned(sim: &dyn Simulation) -> bool {
+    let mut faults = sim.history().actions.iter().map(|action| &action.fault);
+    faults.any(|fault| matches!(fault, Fault::Partition(_) | Fault::Isolate(_) | Fault::CutLink { .. }))
 }
 
 /// Whether the cut links divide the cluster into groups with no link between them.

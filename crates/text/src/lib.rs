@@ -42,5 +42,5 @@ pub use lookup::{Words, fallback_name, fill_template, sentence_case};
 pub use names::{Names, with_names};
 pub use rule_text::RuleText;
 pub use screen_reader::{merge_announcements, to_speech};
-pub use store_writes::{WriteStatus, display_number};
+pub use store_writes::{WriteStatus, display_number, repeated_write};
 pub use user_text::{printable, printable_char};

@@ -50,27 +50,42 @@ pub fn display_number(workload: Job, row_number: u64) -> u64 {
     if workload == Job::Database { row_number + 1 } else { row_number }
 }
 
-/// The last write that corrupted the store, for as long as the headline should report it: until the user's next action.
-/// The next scripted fault also ends that, so that the headline can follow the script, but never within a second of the
-/// write.
+/// Another leader's earlier write to the same seat, job or offset as `write`, if the ledger has one.
+pub fn repeated_write<'a>(kernel: &'a Kernel, write: &LedgerEntry) -> Option<&'a LedgerEntry> {
+    let mut applied =
+        kernel.store.ledger.iter().filter(|row| row.at <= write.at && row.outcome != WriteOutcome::Rejected);
+    applied.find(|row| row.number == write.number && row.writer != write.writer).filter(|_| !write.finishes)
+}
+
+/// The last write that corrupted the store, for as long as the headline should report it.
 pub fn recent_corruption(kernel: &Kernel) -> Option<LedgerEntry> {
     kernel.store.last_corruption.filter(|write| is_recent(kernel, write))
 }
 
 /// The last stale write that fencing rejected, for as long as the headline should report it: like `recent_corruption`,
-/// but only while the same node is the newest leader.
+/// but only until the newest leader changes.
 pub(crate) fn recent_fenced_write(kernel: &Kernel) -> Option<LedgerEntry> {
     let write = *kernel.store.ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected)?;
-    let newest = kernel.metrics.tenures.last().filter(|tenure| tenure.from <= write.at && tenure.until.is_none())?;
+    let newest = kernel.metrics.tenures.last().filter(|tenure| tenure.until.unwrap_or(tenure.from) <= write.at)?;
     // Faulty fencing also rejects the only leader's writes.
-    let has_rival = write.writer != newest.process || kernel.metrics.has_multiple_leaders();
+    let has_rival = write.writer != newest.process
+        || kernel.metrics.has_multiple_leaders()
+        || repeated_write(kernel, &write).is_some();
     (has_rival && write.token < write.newer_token && is_recent(kernel, &write)).then_some(write)
 }
 
+/// Whether `write` is still the news. Another action or a change of leadership ends that, and in a run that the user
+/// has changed, so does time. Playback stops at the write in such a run, but a script gives it at least a second.
 fn is_recent(kernel: &Kernel, write: &LedgerEntry) -> bool {
-    let is_old = write.at + SECOND < kernel.now;
-    let moves_on = |action: &Action| action.initiator == Initiator::User || is_old && !action.fault.is_client_request();
-    !actions_since(kernel, write).any(moves_on)
+    let age = kernel.now.saturating_sub(write.at);
+    let has_moved_on = kernel.metrics.tenures.iter().any(|tenure| tenure.until.unwrap_or(tenure.from) > write.at)
+        || actions_since(kernel, write).any(|action| !action.fault.is_client_request());
+    if kernel.history.actions.iter().all(|action| action.initiator != Initiator::User) {
+        return age <= SECOND || !has_moved_on;
+    }
+    // Rival leaders fence each other about once a second, which must not make the headline flicker.
+    let max_age = if kernel.metrics.has_multiple_leaders() { 2 * SECOND } else { SECOND / 2 };
+    age <= max_age && !has_moved_on && !has_user_acted_since(kernel, write)
 }
 
 /// Whether the user has injected an action at or after the time of `write`.

@@ -7,8 +7,7 @@ use leptos::prelude::*;
 
 /// The action that the app suggests the user try next. Updated whenever the panels refresh.
 pub fn next_suggestion(session: Session) -> Suggestion {
-    let words = session.words();
-    let next = session.with_sim_tracked(|sim| suggestion::suggest_next(&words, sim));
+    let next = session.with_sim_tracked(suggestion::suggest_next);
     if session.has_future_actions() { Suggestion::Watch } else { next }
 }
 

@@ -10,7 +10,6 @@ use conclave_engine::sim::{
 use conclave_formats::{CLUSTER_SIZES, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_learn::suggestion::{Suggestion, adapt_for_store, suggest_next};
-use conclave_text::Words;
 
 /// How often the web app polls for the next suggestion.
 const POLL_INTERVAL: Micros = 30 * MILLISECOND;
@@ -24,8 +23,7 @@ struct User {
 
 impl User {
     fn suggestion(&self) -> Suggestion {
-        let algorithm = self.player.recording().scenario.algorithm;
-        suggest_next(&Words::for_algorithm(algorithm.id()), self.player.sim())
+        suggest_next(self.player.sim())
     }
 
     /// Advances the run until an action is suggested or `MAX_WAIT` elapses.
@@ -68,7 +66,6 @@ impl User {
                 Fault::Restart(Target::Process(kernel.topology.nodes().find(is_down).expect("a node is down")))
             }
             Suggestion::Heal => Fault::Heal,
-            Suggestion::Partition => Fault::Partition(vec![Vec::new(), vec![resolve(Target::Leader)]]),
             other => panic!("unexpected suggestion {other:?} after {:?}", self.actions),
         };
         self.inject(fault);
@@ -178,9 +175,7 @@ fn first_attempt_succeeds_whenever_the_user_clicks() {
                 let context = format!("{}, {job:?}, seed {seed}, delay {delay}", algorithm.id());
                 let mut user = User::start(&setup);
                 let followed = user.follow_until_corrupted(delay);
-                let is_direct =
-                    matches!(followed[..], [Suggestion::Partition] | [Suggestion::Pause, Suggestion::Resume]);
-                assert!(is_direct, "{context}: {followed:?}");
+                assert_eq!(followed, [Suggestion::Pause, Suggestion::Resume], "{context}");
                 user.assert_corrupted_then_fenced(&context);
             }
         }

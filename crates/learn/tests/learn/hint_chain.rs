@@ -7,7 +7,15 @@ use conclave_engine::sim::{Fault, FencingMode, Job, MILLISECOND, ProcessId, Resu
 use conclave_formats::{CLUSTER_SIZES, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_learn::suggestion::{Suggestion, adapt_for_store, is_partitioned, suggest_next};
-use conclave_text::Words;
+
+const TOUR: [Suggestion; 6] = [
+    Suggestion::Crash,
+    Suggestion::Partition,
+    Suggestion::Heal,
+    Suggestion::StartWorkload,
+    Suggestion::Pause,
+    Suggestion::Resume,
+];
 
 fn start(setup: &Setup) -> Player {
     let mut player = Player::without_timeline(setup.recording()).expect("a valid scenario");
@@ -23,10 +31,9 @@ fn start_selling_seats(setup: &Setup) -> Player {
 
 /// Plays until an action is suggested. Returns `Watch` if there is none within 30 seconds.
 fn wait_for_suggestion(player: &mut Player) -> Suggestion {
-    let words = Words::for_algorithm(player.recording().scenario.algorithm.id());
     let mut suggestions = (0..1_000).map(|_| {
         player.advance(30 * MILLISECOND);
-        suggest_next(&words, player.sim())
+        suggest_next(player.sim())
     });
     suggestions.find(|&suggestion| suggestion != Suggestion::Watch).unwrap_or(Suggestion::Watch)
 }
@@ -38,7 +45,10 @@ fn follow(player: &mut Player, setup: &Setup, suggestion: Suggestion) {
     let fault = match suggestion {
         Suggestion::StartWorkload => return *player = start_selling_seats(setup),
         Suggestion::Crash => Fault::Crash(Target::Leader),
-        Suggestion::Restart => Fault::Restart(Target::Process(kernel.topology.nodes().find(is_down).expect("a node"))),
+        Suggestion::Restart => match kernel.topology.nodes().find(is_down) {
+            Some(node) => Fault::Restart(Target::Process(node)),
+            None => Fault::Resume(Target::Leader, ResumeOrder::TimersFirst),
+        },
         Suggestion::Partition => Fault::Partition(vec![Vec::new(), vec![Target::Leader]]),
         Suggestion::Heal => Fault::Heal,
         Suggestion::Pause => {
@@ -46,7 +56,9 @@ fn follow(player: &mut Player, setup: &Setup, suggestion: Suggestion) {
             advance_to_next_write(player, leader);
             Fault::Pause(Target::Leader)
         }
-        Suggestion::Resume => adapt_for_store(Fault::Resume(Target::OldLeader, ResumeOrder::Random)),
+        Suggestion::Resume | Suggestion::ResumeAndRetry => {
+            adapt_for_store(Fault::Resume(Target::OldLeader, ResumeOrder::Random))
+        }
         other => panic!("{}: unexpected {other:?} after {:?}", setup.algorithm().id(), player.recording().actions),
     };
     player.apply_action(fault);
@@ -69,7 +81,7 @@ fn hints_lead_to_a_crash_a_partition_a_seat_sold_twice_and_fencing() {
             assert!(followed.len() <= 7, "{}", context(&followed));
         }
         let context = context(&followed);
-        assert!(followed[0] == Suggestion::Crash && followed.contains(&Suggestion::Partition), "{context}");
+        assert_eq!(followed, TOUR, "{context}");
         assert!(player.sim().kernel().store.stats.lost_updates > 0, "{context}");
 
         let Recording { scenario, actions } = player.recording().clone();
@@ -88,9 +100,54 @@ fn single_cut_link_is_not_a_partition() {
         let [from, to] = [2, 3].map(|node| Target::Process(ProcessId::Node(node)));
         player.apply_action(Fault::CutLink { from, to, both: true });
         assert!(!is_partitioned(player.sim()), "{}", algorithm.id());
-        // The Partition button is unavailable until the link is healed.
-        assert_ne!(wait_for_suggestion(&mut player), Suggestion::Partition, "{}", algorithm.id());
+        assert_eq!(wait_for_suggestion(&mut player), Suggestion::Heal, "{}", algorithm.id());
         player.apply_action(Fault::Partition(vec![Vec::new(), vec![from, to]]));
         assert!(is_partitioned(player.sim()), "{}", algorithm.id());
     }
+}
+
+/// Things that a user might do to the `leader` or the `others` instead of following a hint.
+fn detours(leader: Target, others: &[Target]) -> Vec<Vec<Fault>> {
+    let to_each = |fault: &dyn Fn(Target) -> Fault| others.iter().copied().map(fault).collect::<Vec<_>>();
+    vec![
+        to_each(&|to| Fault::CutLink { from: leader, to, both: true }),
+        to_each(&|to| Fault::CutLink { from: leader, to, both: false }),
+        to_each(&|from| Fault::CutLink { from, to: leader, both: false }),
+        to_each(&Fault::Crash),
+        [to_each(&Fault::Crash), vec![Fault::Crash(leader)]].concat(),
+        vec![Fault::Isolate(others[0])],
+        vec![Fault::Isolate(leader)],
+        vec![Fault::Partition(vec![Vec::new(), vec![leader, others[0]]])],
+        vec![Fault::CutLink { from: leader, to: Target::Process(ProcessId::Store), both: true }],
+    ]
+}
+
+#[test]
+fn hints_reach_the_damage_after_any_detour() {
+    let mut stuck = Vec::new();
+    for (algorithm, nodes) in Algorithm::all().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
+        let setup = Setup::default_for(algorithm).with_nodes(nodes);
+        for open in [start, start_selling_seats] {
+            let leader = open(&setup).sim().kernel().resolve(Target::Leader).expect("a leader");
+            let others: Vec<_> =
+                (1..=nodes).map(ProcessId::Node).filter(|&node| node != leader).map(Target::Process).collect();
+            for (index, faults) in detours(Target::Process(leader), &others).into_iter().enumerate() {
+                let (mut player, mut followed) = (open(&setup), Vec::new());
+                for fault in faults {
+                    player.apply_action(fault);
+                }
+                let mut next = wait_for_suggestion(&mut player);
+                while !matches!(next, Suggestion::Watch | Suggestion::EnableFencing) && followed.len() < 14 {
+                    follow(&mut player, &setup, next);
+                    followed.push(next);
+                    player.advance(SECOND);
+                    next = wait_for_suggestion(&mut player);
+                }
+                if next != Suggestion::EnableFencing {
+                    stuck.push(format!("{}, {nodes} nodes, detour {index}: {followed:?}", algorithm.id()));
+                }
+            }
+        }
+    }
+    assert!(stuck.is_empty(), "{stuck:#?}");
 }

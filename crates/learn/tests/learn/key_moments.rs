@@ -12,7 +12,8 @@ use conclave_formats::counterexample::builtin_example;
 use conclave_formats::report::CounterexampleReport;
 use conclave_learn::fencing_replay::{FencingChange, FencingReplay};
 use conclave_learn::stale_write::advance_to_next_write;
-use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, suggest_next};
+use conclave_learn::suggestion::{Suggestion, replaced_leader, suggest_next};
+use conclave_render::picture::{Boxes, Mark, Picture, StageOptions, StageState, labels_in};
 use conclave_render::story::SPEEDS;
 use conclave_render::story::{ElectionPacer, Hold};
 use conclave_text::Words;
@@ -57,7 +58,7 @@ impl Viewer {
     }
 
     fn suggestion(&self) -> Suggestion {
-        suggest_next(&self.words, self.player.sim())
+        suggest_next(self.player.sim())
     }
 
     /// Follows each hint after reading it for `reading_time`, until playback stops.
@@ -65,15 +66,16 @@ impl Viewer {
         let is_actionable = |it: &Viewer| !matches!(it.suggestion(), Suggestion::Watch | Suggestion::EnableFencing);
         for _ in 0..4 {
             let hold = self.watch(MAX_WATCH_TIME, is_actionable).0.or_else(|| self.watch(reading_time, |_| false).0);
+            let hold = hold.filter(|&hold| hold != Hold::OverdueWrite);
             if let Some(hold) = hold.or_else(|| self.watch(MAX_WATCH_TIME, is_actionable).0) {
                 return hold;
             }
             let resolve = |target| self.player.sim().kernel().resolve(target).expect("such a node");
             let fault = match self.suggestion() {
-                Suggestion::Partition => Fault::Partition(vec![vec![], vec![Target::Process(resolve(Target::Leader))]]),
-                Suggestion::Resume => {
-                    Fault::Resume(Target::Process(resolve(Target::OldLeader)), ResumeOrder::TimersFirst)
-                }
+                Suggestion::Resume => Fault::Resume(
+                    Target::Process(replaced_leader(self.player.sim()).expect("two leaders")),
+                    ResumeOrder::TimersFirst,
+                ),
                 Suggestion::Pause => {
                     let leader = resolve(Target::Leader);
                     advance_to_next_write(&mut self.player, leader);
@@ -157,9 +159,7 @@ fn playback_stops_at_the_damage_and_the_replay_at_the_rejection() {
         viewer.player.advance([0, 1, 10, 90][seed as usize - 1] * SECOND);
         viewer.replay_until(Hold::Rejection);
         assert_eq!((viewer.stats().rejected, viewer.stats().corrupted), (1, 0), "{context}");
-        if viewer.words.find(PAUSE_ONLY_HINT).is_some() {
-            assert_eq!(viewer.latest_number(), damaged, "{context}: the pause held back another write");
-        }
+        assert_eq!(viewer.latest_number(), damaged, "{context}: the pause held back another write");
         let Headline { title, details, .. } = viewer.headline();
         assert!(title.starts_with("Fencing stopped the ") && details.contains("is lower than"), "{context}: {title}");
 
@@ -230,4 +230,52 @@ fn a_counterexample_starts_before_its_cause_and_playback_stops_at_its_violation(
         }
     }
     assert!(violations > 10, "{violations}");
+}
+
+#[test]
+fn the_replay_rejects_the_seat_that_was_sold_twice_and_shows_it_sold_once() {
+    let preset = |id, preset| Setup::default_for(Algorithm::by_id(id).expect("an algorithm")).with_preset(preset);
+    for setup in Algorithm::all().map(Setup::default_for).chain([preset("bully", "standby").with_nodes(2)]) {
+        for (seed, seconds) in
+            [(setup.scenario.seed, 0), (setup.scenario.seed, 60), (2, 0), (3, 0), (4, 1), (5, 60), (6, 300)]
+        {
+            let mut setup = setup.clone().with_job(Job::Database).with_seed(seed).for_fresh_play();
+            setup.scenario.store.fencing = FencingMode::Off;
+            let context = format!("{}, seed {seed}, {seconds} s per hint", setup.algorithm().id());
+            let mut viewer = Viewer::new(&setup, context.clone());
+            assert_eq!(viewer.follow_hints(seconds * SECOND), Hold::Damage, "{context}");
+            let seat = (viewer.latest_number() + 1).to_string();
+            assert_eq!(viewer.headline().title, format!("Seat {seat} was sold twice"), "{context}");
+            viewer.replay_until(Hold::Rejection);
+            let Headline { title, details, .. } = viewer.headline();
+            assert_eq!(title, "Fencing stopped the double sale", "{context}");
+            assert!(details.contains(&format!("had already sold seat {seat}.")), "{context}: {details}");
+            for width in [375.0, 760.0] {
+                let options = StageOptions { boxes: Boxes::ALL, ..StageOptions::sized(width, 570.0) };
+                let store = Picture::new(StageState::from_sim(viewer.player.sim()), &options).store;
+                let is_sold_once = |mark: &Mark| match mark {
+                    Mark::Colored(_, marks) if matches!(marks[0], Mark::Path(_, "st-solid")) => {
+                        labels_in(marks).iter().any(|label| label.text == seat)
+                    }
+                    _ => false,
+                };
+                assert!(store.iter().any(is_sold_once), "{context}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_headline_moves_on_after_a_hold() {
+    for algorithm in Algorithm::all() {
+        let mut viewer = Viewer::with_workload(algorithm, Job::Database, 1);
+        viewer.follow_hints(SECOND);
+        viewer.player.advance(SECOND);
+        let Headline { title, details, .. } = viewer.headline();
+        assert!(!title.contains("twice") && details.contains("was sold twice."), "{}: {title}", viewer.context);
+        viewer.replay_until(Hold::Rejection);
+        viewer.player.advance(SECOND);
+        let Headline { title, details, .. } = viewer.headline();
+        assert!(!title.contains("Fencing") && details.contains("The store rejected"), "{}: {title}", viewer.context);
+    }
 }

@@ -110,10 +110,10 @@ fn nothing_mentions_leaders_or_elections() {
 #[test]
 fn the_hint_offers_a_duel_unless_one_is_under_way() {
     let setup = duel(3, 1, ["apple", "pear"]);
-    let (words, mut player) = (Words::for_scenario(&setup.scenario), Player::new(setup.recording()).expect("a run"));
+    let mut player = Player::new(setup.recording()).expect("a run");
     let suggestions = [0, 50 * MILLISECOND, 5 * SECOND].map(|time| {
         player.advance(time);
-        suggest_next(&words, player.sim())
+        suggest_next(player.sim())
     });
     assert_eq!(suggestions, [Suggestion::Duel, Suggestion::Watch, Suggestion::Duel]);
 }
@@ -145,4 +145,13 @@ fn why_follows_an_adopted_value_back_to_its_client() {
     let texts: Vec<&str> = steps.iter().map(|step| step.text.as_str()).collect();
     assert!(texts.iter().any(|text| text.starts_with("N1 sends Accept with \"apple\"")), "{texts:#?}");
     assert_eq!(texts.last(), Some(&"A client asks N1 to propose \"apple\"."));
+}
+
+#[test]
+fn later_algorithms_get_the_previous_cluster_size_back() {
+    let setup = duel(3, 1, ["apple", "pear"]);
+    let size = |setup: &Setup, previous| setup.clone().with_size_before_single_decree(previous).scenario.nodes;
+    assert_eq!([None, Some(3), Some(7)].map(|previous| size(&setup, previous)), [5, 3, 7]);
+    assert_eq!(size(&setup.clone().with_nodes(4), Some(7)), 4, "the user has chosen another size");
+    assert_eq!(size(&Setup::default_for(setup.algorithm()).with_nodes(3), Some(7)), 3, "Multi-Paxos");
 }

@@ -1,12 +1,15 @@
-//! The moments at which Play stops by itself: the first damage, the first rejected write, the first violation and
-//! the choice of a value.
+//! The moments at which Play stops by itself: the first damage, the first rejected write, the first violation, the
+//! choice of a value, and a leader that the user has left paused before a write.
 
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{Flight, FlightState, ProcessId, Simulation, Verdict};
+use conclave_engine::sim::{Fault, Flight, FlightState, Initiator, ProcessId, Simulation, Verdict};
 
 /// Bounds the search for the conflict that follows a stale write.
 const MAX_LOOKAHEAD_STEPS: usize = 5_000;
+/// How many seats, jobs or offsets a paused leader may fall behind. The store remembers only its latest 256 writes, and
+/// a replay needs some of those too.
+const MAX_ITEMS_BEHIND: u64 = 64;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Hold {
@@ -15,11 +18,13 @@ pub enum Hold {
     Violation,
     /// Single-decree Paxos has chosen its value.
     Decision,
+    /// If the run went on, the store would forget the work that a paused leader is about to repeat.
+    OverdueWrite,
     /// One of the times that were passed to `ElectionPacer::pausing_at`.
     Planned,
 }
 
-/// What has happened in a run so far. Each field turns true at most once.
+/// What has happened in a run so far.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Outcomes {
     is_corrupted: bool,
@@ -27,6 +32,7 @@ pub(super) struct Outcomes {
     has_rejection: bool,
     has_violation: bool,
     has_decision: bool,
+    has_overdue_write: bool,
 }
 
 impl Outcomes {
@@ -36,6 +42,7 @@ impl Outcomes {
             is_corrupted: stats.corrupted > 0,
             has_conflict: stats.conflicts() > 0,
             has_rejection: stats.rejected > 0,
+            has_overdue_write: stats.corrupted + stats.rejected == 0 && items_behind(sim) >= Some(MAX_ITEMS_BEHIND),
             has_violation: sim.invariants().iter().any(|status| matches!(status.verdict, Verdict::Violated(_))),
             has_decision: !sim.elects_leader()
                 && sim.inspect(ProcessId::Node(1)).acceptor.is_some_and(|acceptor| acceptor.truly_chosen.is_some()),
@@ -54,10 +61,21 @@ impl Outcomes {
         if now.has_rejection && !self.has_rejection {
             return Some(Hold::Rejection);
         }
+        if now.has_overdue_write && !self.has_overdue_write && !player.has_pending_actions() {
+            return Some(Hold::OverdueWrite);
+        }
         let is_first_conflict = now.has_conflict && !self.has_conflict;
         let is_first_stale_write = now.is_corrupted && !self.is_corrupted;
         (is_first_conflict || is_first_stale_write && !is_conflict_coming(player)).then_some(Hold::Damage)
     }
+}
+
+/// How far the store has moved past the write that the user's last action, a pause, is holding back.
+fn items_behind(sim: &dyn Simulation) -> Option<u64> {
+    let latest = sim.kernel().store.ledger.back()?.number;
+    let action = sim.history().actions.iter().rfind(|action| action.initiator == Initiator::User)?;
+    let paused = action.target.filter(|_| matches!(action.fault, Fault::Pause(_)))?;
+    latest.checked_sub(sim.kernel().current_task(paused)?)
 }
 
 /// Whether the leaders' next writes conflict. A stale write often does no visible harm until the new leader repeats it.

@@ -32,9 +32,10 @@ impl From<Changes> for PacedFrame {
 }
 
 impl OpenRun {
-    /// The key moment at which playback has stopped by itself, if it is still there.
+    /// The key moment at which playback has stopped by itself, if it is still there. An overdue write doesn't count,
+    /// because the way on is to resume its leader.
     pub fn hold(&self) -> Option<Hold> {
-        self.hold
+        self.hold.filter(|&hold| hold != Hold::OverdueWrite)
     }
 
     /// Whether the latest frame ended in slow motion.

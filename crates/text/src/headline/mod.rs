@@ -79,6 +79,7 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     }
     append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
     if result.severity < Severity::Corruption && sim.kernel().store.stats.corrupted > 0 {
+        append_sentence(&mut result.details, &cluster.recent_damage().unwrap_or_default());
         append_sentence(&mut result.details, t!("headline-store-still-corrupted"));
     }
     let lost = sim.kernel().clients.write_counts().lost;

@@ -6,18 +6,12 @@ use crate::{display_number, format_number, store_writes, t};
 use conclave_engine::sim::{FencingMode, Job, LedgerEntry, ProcessId, Status, Target, WorkerStage, WriteOutcome};
 
 impl ClusterView<'_> {
-    /// The headline for a write that corrupted the store. After the next action, headlines mention it only in a note.
+    /// The headline for a write that corrupted the store. Later headlines mention it only in a note.
     pub(super) fn corrupted_store(&self) -> Option<Headline> {
         let kernel = self.sim.kernel();
         let worst = store_writes::recent_corruption(kernel)?;
         let job = kernel.workload.job;
-        let number = format_number(display_number(job, worst.number));
-        let title = match (job, worst.conflict) {
-            (Job::None, _) | (_, None) => t!("headline-damage-stale-write", node = worst.writer),
-            (Job::Database, _) => t!("headline-damage-seat", number),
-            (Job::Scheduler, _) => t!("headline-damage-job", number),
-            (Job::Partition, _) => t!("headline-damage-offset", number),
-        };
+        let title = damage_title(job, &worst);
         let is_unchecked = kernel.store.config.fencing == FencingMode::Off || worst.token.is_none();
         let lacks_quorum = |&node: &ProcessId| {
             let is_rival = node == worst.writer || worst.conflict.is_some_and(|other| other.writer == node);
@@ -55,11 +49,13 @@ impl ClusterView<'_> {
     pub(super) fn fenced_write(&self) -> Option<Headline> {
         let kernel = self.sim.kernel();
         let write = store_writes::recent_fenced_write(kernel)?;
-        let title = match kernel.workload.job {
+        let (job, repeated) = (kernel.workload.job, store_writes::repeated_write(kernel, &write));
+        let title = match job {
+            _ if repeated.is_none() => t!("headline-fenced-write"),
             Job::Database => t!("headline-fenced-seat"),
-            Job::Scheduler if !write.finishes => t!("headline-fenced-job"),
+            Job::Scheduler => t!("headline-fenced-job"),
             Job::Partition => t!("headline-fenced-offset"),
-            _ => t!("headline-fenced-write"),
+            Job::None => t!("headline-fenced-write"),
         };
         let mut details = if kernel.workload.clock_token {
             String::new()
@@ -78,7 +74,29 @@ impl ClusterView<'_> {
         }
         let comparison = compare_tokens(write.token?, write.newer_token?);
         append_sentence(&mut details, &t!("headline-store-rejected", node = write.writer, comparison));
+        if job == Job::Database {
+            append_sentence(&mut details, &self.describe_rejected_seat(&write, repeated));
+        }
         Some(Headline { severity: Severity::Normal, title: title.into(), details })
+    }
+
+    /// Says whether the seat in the rejected `write` had been sold. Empty if the ledger no longer shows that.
+    fn describe_rejected_seat(&self, write: &LedgerEntry, sale: Option<&LedgerEntry>) -> String {
+        let number = format_number(display_number(Job::Database, write.number));
+        let mut earlier = self.sim.kernel().store.ledger.iter().take_while(|row| row.at <= write.at);
+        let was_free = earlier.all(|row| row.number < write.number || row.outcome == WriteOutcome::Rejected);
+        match sale {
+            Some(sale) => t!("headline-seat-was-sold", node = sale.writer, number),
+            None if was_free => t!("headline-seat-was-free", node = write.writer, number),
+            None => String::new(),
+        }
+    }
+
+    /// Names the damage done since the user's last action, once it is no longer the headline.
+    pub(super) fn recent_damage(&self) -> Option<String> {
+        let kernel = self.sim.kernel();
+        let write = kernel.store.last_corruption.filter(|write| !store_writes::has_user_acted_since(kernel, write))?;
+        Some(damage_title(kernel.workload.job, &write) + ".")
     }
 
     /// Describes a write that was rejected since the user's last action: `The store rejected N1's write: token 7 is
@@ -121,5 +139,15 @@ impl ClusterView<'_> {
         let mut text = writers_note.to_owned();
         append_sentence(&mut text, describe_fencing(&kernel.store, kernel.has_fencing_tokens));
         text
+    }
+}
+
+fn damage_title(job: Job, write: &LedgerEntry) -> String {
+    let number = format_number(display_number(job, write.number));
+    match (job, write.conflict) {
+        (Job::None, _) | (_, None) => t!("headline-damage-stale-write", node = write.writer),
+        (Job::Database, _) => t!("headline-damage-seat", number),
+        (Job::Scheduler, _) => t!("headline-damage-job", number),
+        (Job::Partition, _) => t!("headline-damage-offset", number),
     }
 }

@@ -188,7 +188,8 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
     assert_eq!(raft_headline(player.sim()).severity, Severity::Corruption);
     player.advance(3 * SECOND);
     assert!(damaged_at(&player).is_some_and(|at| at + SECOND < player.now()), "there was no further damage");
-    assert_eq!(raft_headline(player.sim()).severity, Severity::Corruption, "the user has not acted since");
+    let Headline { title, details, .. } = raft_headline(player.sim());
+    assert!(title.contains(" twice") || details.contains(" twice."), "the user has not acted since");
     player.apply_action(Fault::Heal);
     let later = raft_headline(player.sim());
     assert_eq!(later.severity, Severity::Normal, "{}", later.title);
@@ -205,16 +206,23 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
 }
 
 #[test]
-fn a_rejected_write_stays_in_the_headline_until_the_next_action() {
+fn the_rejected_sale_of_a_free_seat_is_the_headline_and_then_a_note() {
     let mut scenario = Scenario::new(Algorithm::by_id("raft").expect("Raft is built in")).with_correct_fencing();
     scenario.workload.job = Job::Database;
     let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
     player.advance(5 * SECOND);
     player.apply_action(Fault::Partition(vec![Vec::new(), vec![Target::Leader]]));
     let details = |player: &Player| raft_headline(player.sim()).details;
-    player.advance(10 * SECOND);
-    assert_eq!(raft_headline(player.sim()).title, "Fencing stopped the double sale");
-    assert!(details(&player).contains("term as a token. The store rejected N"), "{}", details(&player));
+    while player.sim().kernel().store.stats.rejected == 0 {
+        player.step();
+    }
+    assert_eq!(raft_headline(player.sim()).title, "Fencing stopped the stale write");
+    assert!(details(&player).contains("was still free"), "{}", details(&player));
+    while player.sim().kernel().metrics.has_multiple_leaders() {
+        player.step();
+    }
+    assert!(raft_headline(player.sim()).title.contains("is the leader"));
+    assert!(details(&player).starts_with("The store rejected N"), "{}", details(&player));
     player.advance(60 * SECOND);
     assert!(details(&player).starts_with("The store rejected one stale write."), "{}", details(&player));
     player.apply_action(Fault::Heal);

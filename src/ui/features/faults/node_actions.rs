@@ -5,7 +5,7 @@ use crate::ui::session::Session;
 use crate::ui::session::suggestion::next_suggestion;
 use conclave_engine::sim::faults::descriptions::{self, ACTIONS, ButtonCondition};
 use conclave_engine::sim::{DiskConfig, Fault, Job, ProcessId, ShortText, Simulation, Status, Target};
-use conclave_learn::suggestion::{Suggestion, adapt_for_store};
+use conclave_learn::suggestion::{Suggestion, adapt_for_store, replaced_leader};
 use conclave_state::selection::Selection;
 use conclave_text::{Words, fill_template, t, with_names};
 use leptos::prelude::*;
@@ -208,7 +208,7 @@ pub fn action_for(suggestion: Suggestion, sim: &dyn Simulation) -> Option<(Butto
         Suggestion::Partition => Some((ButtonAction::IsolateOrRejoin, leader)),
         Suggestion::Heal => Some((ButtonAction::Heal, None)),
         Suggestion::Pause | Suggestion::Resume | Suggestion::ResumeAndRetry => {
-            Some((ButtonAction::PauseOrResume, kernel.resolve(Target::OldLeader).or(leader)))
+            Some((ButtonAction::PauseOrResume, replaced_leader(sim).or(leader)))
         }
         _ => None,
     }

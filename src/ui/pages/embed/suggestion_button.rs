@@ -4,7 +4,7 @@ use crate::ui::features::faults::node_actions::action_for;
 use crate::ui::features::faults::split_vote::force_split_vote;
 use crate::ui::session::Session;
 use crate::ui::session::suggestion::{next_suggestion, set_guiding};
-use conclave_learn::suggestion::{Suggestion, was_partitioned};
+use conclave_learn::suggestion::Suggestion;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -12,7 +12,6 @@ use leptos::prelude::*;
 fn suggested(session: Session) -> Option<Suggestion> {
     match next_suggestion(session) {
         Suggestion::Watch | Suggestion::EnableFencing => None,
-        Suggestion::StartWorkload if !session.with_sim(was_partitioned) => Some(Suggestion::Partition),
         Suggestion::StartWorkload => session.with_sim(|sim| sim.requires_majority()).then_some(Suggestion::SplitVote),
         suggestion => Some(suggestion),
     }

@@ -1,6 +1,7 @@
 //! The moments at which playback stops by itself.
 
 use super::*;
+use conclave_engine::sim::ResumeOrder;
 use conclave_formats::counterexample::builtin_example;
 use conclave_render::story::Hold;
 use conclave_text::headline::{Headline, Severity};
@@ -100,4 +101,18 @@ fn a_violation_pauses_playback_unless_captions_tell_the_story() {
     assert_told(&mut plain, "alert: Warning:");
     assert_eq!((captioned.is_playing(), captioned.headline()), (true, &Headline::default()));
     assert_eq!(told(&mut captioned), "");
+}
+
+#[test]
+fn playback_waits_for_a_paused_leader_before_the_store_forgets_its_seat() {
+    let mut run = paused_at("raft?job=database&fencing=off", 2 * SECOND);
+    let leader = run.leader().unwrap();
+    run.pause_before_write(leader);
+    let mut pacer = run.election_pacer(false, true);
+    play_until(&mut run, Some(&mut pacer), 90 * SECOND);
+    assert_eq!((run.is_playing(), run.hold()), (false, None));
+    run.apply_action(Fault::Resume(Target::Process(leader), ResumeOrder::TimersFirst));
+    assert!(run.is_playing());
+    play_until(&mut run, Some(&mut pacer), 90 * SECOND);
+    assert!(run.headline().title.ends_with("was sold twice"));
 }
