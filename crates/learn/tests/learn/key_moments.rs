@@ -235,7 +235,10 @@ fn a_counterexample_starts_before_its_cause_and_playback_stops_at_its_violation(
 #[test]
 fn the_replay_rejects_the_seat_that_was_sold_twice_and_shows_it_sold_once() {
     let preset = |id, preset| Setup::default_for(Algorithm::by_id(id).expect("an algorithm")).with_preset(preset);
-    for setup in Algorithm::all().map(Setup::default_for).chain([preset("bully", "standby").with_nodes(2)]) {
+    for setup in Algorithm::all()
+        .map(Setup::default_for)
+        .chain([preset("bully", "standby").with_nodes(2), preset("lease", "patroni")])
+    {
         for (seed, seconds) in
             [(setup.scenario.seed, 0), (setup.scenario.seed, 60), (2, 0), (3, 0), (4, 1), (5, 60), (6, 300)]
         {
@@ -245,11 +248,14 @@ fn the_replay_rejects_the_seat_that_was_sold_twice_and_shows_it_sold_once() {
             let mut viewer = Viewer::new(&setup, context.clone());
             assert_eq!(viewer.follow_hints(seconds * SECOND), Hold::Damage, "{context}");
             let seat = (viewer.latest_number() + 1).to_string();
-            assert_eq!(viewer.headline().title, format!("Seat {seat} was sold twice"), "{context}");
+            assert_eq!(viewer.headline().title.replace(',', ""), format!("Seat {seat} was sold twice"), "{context}");
             viewer.replay_until(Hold::Rejection);
             let Headline { title, details, .. } = viewer.headline();
             assert_eq!(title, "Fencing stopped the double sale", "{context}");
-            assert!(details.contains(&format!("had already sold seat {seat}.")), "{context}: {details}");
+            assert!(
+                details.replace(',', "").contains(&format!("had already sold seat {seat}.")),
+                "{context}: {details}"
+            );
             for width in [375.0, 760.0] {
                 let options = StageOptions { boxes: Boxes::ALL, ..StageOptions::sized(width, 570.0) };
                 let store = Picture::new(StageState::from_sim(viewer.player.sim()), &options).store;

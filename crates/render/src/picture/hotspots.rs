@@ -5,6 +5,8 @@ use crate::model::{Point, fmt_num};
 use conclave_engine::sim::{Fault, ProcessId, Target};
 
 const MIN_WIDTH_PX: f64 = 44.0;
+/// How far a hotspot reaches beyond its node.
+const HALO_PX: f64 = 5.0;
 
 /// Something that a fault acts on. Subjects sort from back to front.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -53,7 +55,7 @@ impl Picture {
     pub fn hotspot(&self, subject: FaultSubject) -> Option<Hotspot> {
         let layout = &self.layout;
         let links = |is_wanted: &dyn Fn(&LinkView) -> bool| -> String {
-            self.links.iter().filter(|link| is_wanted(link)).map(|link| link.route.path()).collect()
+            self.links.iter().filter(|link| is_wanted(link)).map(link_path).collect()
         };
         let wall = |&x: &f64| {
             format!(
@@ -79,9 +81,18 @@ impl Picture {
                     _ => self.targets().into_iter().find(|target| target.process == process)?.bounds,
                 };
                 let length = (bounds.w - bounds.h).max(1.0);
-                (format!("M{}h{}", bounds.center().offset(-length / 2.0, 0.0), fmt_num(length)), bounds.h.min(bounds.w))
+                (
+                    format!("M{}h{}", bounds.center().offset(-length / 2.0, 0.0), fmt_num(length)),
+                    bounds.h.min(bounds.w) + 2.0 * HALO_PX,
+                )
             }
         };
         (!path.is_empty()).then(|| Hotspot { path, width: width.max(MIN_WIDTH_PX).ceil() as u32 })
     }
+}
+
+/// The link's path, shortened so that the caps of its hotspot don't cover the nodes.
+fn link_path(link: &LinkView) -> String {
+    let cap = (link.route.from.distance(link.route.to) / 3.0).min(MIN_WIDTH_PX / 2.0);
+    link.route.trim(cap, cap).path()
 }

@@ -28,11 +28,10 @@ pub fn click_targets(stories: &[&FigureStory]) -> Result<Vec<ClickTargets>, Reco
     Ok((0..stories.len()).map(targets_in).collect())
 }
 
-/// The faults that the reader sees in a choice, or else those of the button, with their subjects.
+/// The faults of a choice, or else those of the button, with their subjects.
 fn story_faults(story: &FigureStory, is_choice: bool) -> Result<Vec<(FaultSubject, Fault)>, RecordError> {
-    let span = story.span();
-    let Some(from) = story.pressed_at.or(is_choice.then_some(span.from)) else { return Ok(Vec::new()) };
-    let (end, mut player) = (player_at(&story.recording, span.to)?, player_at(&story.recording, 0)?);
+    let Some(from) = story.pressed_at.or(is_choice.then_some(0)) else { return Ok(Vec::new()) };
+    let (end, mut player) = (player_at(&story.recording, story.span().to)?, player_at(&story.recording, 0)?);
     let actions = end.sim().history().actions.iter();
     let mut faults = Vec::new();
     for action in actions.filter(|action| action.at >= from && (is_choice || action.initiator == Initiator::User)) {
