@@ -34,6 +34,7 @@ zookeeper-term = Token
 zookeeper-term-held = mit
 zookeeper-algorithm-followers = Dahinter in der Warteschlange: { $n0 }.
 zookeeper-algorithm-only_a_pause = Ein pausierter Leader kann nicht zurücktreten. Was wird aus seinem nächsten Schreibzugriff?
+zookeeper-algorithm-leader_lost = Sein ephemerer Znode konnte nur so lange bestehen wie seine Session.
 zookeeper-algorithm-assumes = Das ZooKeeper-Ensemble aus drei Servern wird mitsimuliert. Nur seine eigene Leader-Wahl ist zu einem Ausfall mit einstellbarer Dauer vereinfacht.
 zookeeper-headline-waits = Der Client mit dem niedrigsten Znode wird Leader.
 zookeeper-headline-runs = Der nächste Client in der Warteschlange übernimmt, sobald die Session des alten Leaders abläuft.

@@ -34,6 +34,7 @@ zookeeper-term = token
 zookeeper-term-held = with
 zookeeper-algorithm-followers = Next in the queue: { $n0 }.
 zookeeper-algorithm-only_a_pause = A paused leader can't step down. What happens to its next write?
+zookeeper-algorithm-leader_lost = Its ephemeral znode could last only as long as its session.
 zookeeper-algorithm-assumes = The three-server ZooKeeper ensemble is also simulated. Its internal leader election is modeled as an outage of configurable length.
 zookeeper-headline-waits = The client with the lowest-numbered znode becomes leader.
 zookeeper-headline-runs = The next client in the queue will take over when the old leader's session expires.

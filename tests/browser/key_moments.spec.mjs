@@ -10,7 +10,14 @@ const PLAYBACK = { timeout: 90_000 };
 /** Set READING_SECONDS=10 to linger at each step like a first-time reader. */
 const READING_MS = 1000 * Number(process.env.READING_SECONDS ?? 0.3);
 const SELL_SEATS = "Let the leader sell seats";
-const BY_PAUSE = ["Cut off the leader", "Heal the network", SELL_SEATS, "Pause the leader", "Resume the old leader"];
+const STEPS = [
+  "Crash the leader",
+  "Cut off the leader",
+  "Heal the network",
+  SELL_SEATS,
+  "Pause the leader",
+  "Resume the old leader",
+];
 
 /** Waits until `name` is the only highlighted button, reads the page and presses the button. */
 async function follow(play, name) {
@@ -26,19 +33,21 @@ async function expectHold(play, title) {
   await play.expectPaused();
 }
 
-for (const [algorithm, route, steps] of [
-  ["Raft", "", [SELL_SEATS, "Cut off the leader"]],
-  ["Lease", "#/play/lease", BY_PAUSE],
+for (const [algorithm, route] of [
+  ["Raft", ""],
+  ["Lease", "#/play/lease"],
 ]) {
   test(`the hints lead to the double sale and the rejection (${algorithm})`, async ({ page }) => {
     test.setTimeout(300_000);
     const play = new PlayPage(page);
     await play.open(route, { firstVisit: true });
-    for (const name of ["Crash the leader", ...steps]) await follow(play, name);
+    for (const name of STEPS) await follow(play, name);
     await expectHold(play, /^Seat \d+ was sold twice$/);
+    const [seat] = (await play.title.textContent()).match(/\d+/);
     await follow(play, "Replay with fencing on");
     await expectHold(play, "Fencing stopped the double sale");
     await expect(play.explanation).toContainText(/The store rejected N\d's write: token \d+ is lower than \d+\./);
+    await expect(play.explanation).toContainText(`had already sold seat ${seat}.`);
     await follow(play, "Continue");
     await play.expectPlaying();
     await expect(play.suggestedAction).toHaveText(["Compare two algorithms"]);
@@ -51,7 +60,8 @@ test("the replay still reaches the rejection after the run went on and the Fenci
   test.slow();
   const [play, store] = [new PlayPage(page), new Store(page)];
   await play.open("#/play/bully?job=database&fencing=off&t=2s", { firstVisit: true });
-  await follow(play, "Cut off the leader");
+  await follow(play, "Pause the leader");
+  await follow(play, "Resume the old leader");
   await expectHold(play, /was sold twice$/);
   await play.seek(20_000);
   await store.open();
