@@ -114,7 +114,7 @@ test("the legend is fixed, and other messages give their names on hover and focu
   const play = new PlayPage(page);
   const { stage } = play;
   await play.open("#/play/raft?scenario=raft-split-vote&t=152", { firstVisit: true });
-  const entries = ["Heartbeat", "Reply", "Log entries", "Vote request", "Vote", "Refusal", "Time until an election"];
+  const entries = ["Heartbeat", "Reply", "Log entries", "Vote request", "Vote", "Refusal", "Election timer"];
   await expect(stage.legend.getByRole("listitem")).toHaveText(entries);
   await stage.messageControl.focus();
   await expect(stage.messageName).toHaveText(/^RequestVote from N\d to N\d$/);

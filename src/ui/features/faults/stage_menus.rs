@@ -54,6 +54,7 @@ fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
     }
     session.wait();
     close_when_outdated(overlays, session);
+    let name = title.clone();
     let popup = view! {
         <Popup
             anchor=Anchor::Beside { area: menu.anchor, prefers_left: menu.prefers_left }
@@ -68,7 +69,7 @@ fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
             {tip.map(|tip| view! { <p class="menu-note">{tip}</p> })}
         </Popup>
     };
-    Some(popup.into_any())
+    Some(view! { <aside class="held" aria-label=name>{popup}</aside> }.into_any())
 }
 
 /// Closes the menu when the user turns to something else. The selection stays, because the side panel may show it.
