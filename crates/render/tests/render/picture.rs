@@ -217,7 +217,7 @@ fn the_legend_is_fixed_for_each_algorithm() {
             entries.into_iter().map(|entry| entry.name).collect::<Vec<_>>()
         };
         let first = names_at(0);
-        assert!(first.len() <= 8 && first[first.len() - 1] == "Write to the store", "{first:?}");
+        assert!(first.len() <= 8 && first[first.len() - 1] == "Store write", "{first:?}");
         (1..40).for_each(|step| assert_eq!(names_at(step * ms(170)), first));
     }
 }
