@@ -5,7 +5,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{END_OF_TIME, Micros};
 use conclave_formats::document::DocumentError;
 use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::report::{export_json_lines_up_to, replay_elections, replay_to};
+use conclave_formats::report::{export_json_lines_up_to, replay_to};
 use conclave_formats::syntax::to_json_line;
 use conclave_formats::{RunSource, RunSourceError};
 use conclave_render::Theme;
@@ -91,9 +91,9 @@ impl Run {
     /// The JSON summary that `conclave-cli run` prints, without the wall-clock time. It covers leaders, leaderless time,
     /// message counts, safety violations and the final state.
     pub fn summary(&self) -> String {
-        let (simulation, elections) = replay_elections(&self.recording, self.until, 0).expect(CHECKED);
+        let simulation = replay_to(&self.recording, self.until, 1).expect(CHECKED);
         let summary = RunSummary::new(simulation.as_ref(), self.recording.scenario.algorithm, None);
-        to_json_line(&summary.with_elections(simulation.as_ref(), elections))
+        to_json_line(&summary)
     }
 
     /// The final state of the cluster as a self-contained SVG image.

@@ -55,6 +55,11 @@ appointed-won-last_known = ISR und ELR waren leer. Der Controller wählte { $nod
 appointed-offline-isr = Die Partition ist offline, bis { $node } zurückkehrt, das letzte Mitglied der ISR. Anderen Brokern können committete Records fehlen.
 appointed-offline-elr = Die ISR ist leer, und keine Eligible Leader Replica meldet sich (ELR: { $nodes }). Anderen Brokern können committete Records fehlen.
 appointed-offline-last_known = ISR und ELR sind leer. Die Partition ist offline, bis { $node } zurückkehrt, der letzte bekannte Leader.
+appointed-offline-excluded =
+    { $count ->
+        [one] { $nodes } ist nicht in der ISR, und Unclean Leader Election ist aus.
+       *[other] { $nodes } sind nicht in der ISR, und Unclean Leader Election ist aus.
+    }
 appointed-offline-no_broker = Kein Broker meldet sich beim Controller. Per Unclean Leader Election ernennt er den ersten, der zurückkehrt.
 
 ## Messages
@@ -180,8 +185,10 @@ appointed-row-unclean = Unclean Elections
 appointed-property-one_leader_per_epoch = Ein Leader pro Epoche
 appointed-property-one_leader_per_epoch-violated = { $a } und { $b } waren beide Leader in Epoche { $n0 }.
 appointed-property-nothing_committed_is_lost = Committete Records gehen nie verloren
+appointed-headline-nothing_committed_is_lost = Ein committeter Record ging verloren
 appointed-property-nothing_committed_is_lost-violated = { $a } wurde Leader in Epoche { $n1 }, ohne den committeten Record { $n0 } zu haben.
 appointed-property-answered_writes_are_committed = Bestätigte Schreibzugriffe sind committet
+appointed-headline-answered_writes_are_committed = Ein nicht committeter Record wurde bestätigt
 appointed-property-answered_writes_are_committed-violated = { $a } hat einem Client Record { $n1 } bestätigt, bevor er committet war.
 appointed-property-one_believes_it_leads = Nur ein Broker agiert als Leader
 appointed-property-one_believes_it_leads-violated = Ein isolierter Broker erfährt nicht, dass er abgelöst wurde.

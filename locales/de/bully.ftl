@@ -159,6 +159,7 @@ bully-bench-none = Bully zählt keine Stimmen. Es gewinnt die höchste ID, die a
 ## Safety properties
 
 bully-property-highest_live_wins = Höchste aktive ID gewinnt (ohne verspätete oder verlorene Nachrichten)
+bully-headline-highest_live_wins = Die höchste laufende ID hat nicht gewonnen
 bully-property-highest_live_wins-violated = { $a } und { $b } sind sich nicht einig, welcher laufende Knoten die höchste ID hat.
 bully-property-partition_or_pause = Sicherheit bei Partitionen oder Pausen
 bully-property-partition_or_pause-violated = Bully garantiert das nicht.

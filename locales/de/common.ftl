@@ -82,6 +82,7 @@ common-event-link_up = { $at } ist jetzt mit { $peer } verbunden.
 common-event-link_down = { $at } verliert die Verbindung zu { $peer }.
 # $in_term is empty or a phrase with a leading space, such as " in term 8".
 common-event-leader = { $at } wird Leader{ $in_term }.
+common-event-still_leader = { $at } bleibt Leader{ $in_term }.
 common-event-follows = { $at } wird Follower von { $leader }{ $in_term }.
 # $title is a role from one of the "title" messages. English needs an article before the roles that are nouns.
 common-event-became = { $at } ist jetzt { $title }{ $in_term }.

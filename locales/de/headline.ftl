@@ -3,6 +3,7 @@
 headline-violation = { $property } verletzt
 headline-violation-no-details = Diese Sicherheitseigenschaft gilt nicht mehr.
 headline-violation-line = { $property } verletzt: { $details }
+headline-violation-line-quoted = „{ $property }“ wurde verletzt: { $details }
 headline-store-still-corrupted = Der Store ist weiterhin beschädigt.
 headline-acknowledged-writes-lost =
     { $count ->
@@ -50,12 +51,35 @@ headline-token-grows = Jeder neue Leader schreibt mit einem höheren Token.
 headline-token-from-store = Der Store vergibt die Tokens, also kann nur der Leader schreiben, der zuletzt gefragt hat. Der alte Leader kann erneut fragen.
 headline-token-registered = { $node } hat Token { $token } schon angemeldet, also darf jetzt nur { $node } schreiben.
 headline-failover = Der Failover dauerte { $time }.
+headline-stepped-down = { $node } ist zurückgetreten: { $reason }.
+headline-steps-down = { $node } tritt zurück: { $reason }.
+headline-cause-higher-term = er erfuhr durch { $from } von { $term }
+headline-cause-message = er erhielt { $message } von { $from }
+headline-cause-lost-quorum = er verlor sein Quorum und hatte nur { $heard } von { $quorum } nötigen Knoten
+headline-cause-fenced = der Store kannte ein höheres Token
+headline-cause-removed = er verlor sein Stimmrecht
+headline-cause-ordered = ein Operator hat es angeordnet
+headline-cause-replaced = der Controller hatte { $leader } ernannt
+headline-cause-dismissed = der Controller hatte die Partition offline genommen
+headline-cause-unstated = der Algorithmus nannte keinen Grund
+headline-motive-started = { $node } hatte beim Start eine Wahl begonnen.
+headline-motive-ordered = Bei { $node } war ein Timeout erzwungen worden.
+headline-motive-prompted = { $from } hatte { $node } zu einer Wahl veranlasst.
+headline-motive-cut = { $node } hatte einen Timeout, weil die Verbindung von { $leader } getrennt war.
+headline-motive-silence = { $node } hatte vergeblich auf { $leader } gewartet.
+headline-motive-timeout = { $node } hatte bis zum Timeout von keinem Leader gehört.
 headline-restarted = { $node } wurde neu gestartet.
 headline-the-store = dem Store
 headline-link-cut = Die Verbindung zwischen { $a } und { $b } ist getrennt.
-headline-link-cut-one-way = Die Verbindung von { $from } zu { $to } ist getrennt.
 headline-links-cut = Die Verbindungen { $links } sind getrennt.
 headline-many-links-cut = { $count } Verbindungen sind getrennt.
+headline-direction = von { $from } zu { $to }
+headline-link-cut-one-way =
+    { $count ->
+        [one] Die Verbindung { $directions } ist nur in dieser Richtung getrennt.
+       *[other] Die Verbindungen { $directions } sind nur in dieser Richtung getrennt.
+    }
+headline-many-links-cut-one-way = { $count } Verbindungen sind nur in einer Richtung getrennt.
 headline-service-unreachable =
     { $count ->
         [one] { $nodes } erreicht den Dienst nicht.

@@ -52,6 +52,7 @@ lease-patroni-no-standby-now = Im Moment gibt es keinen synchronen Standby. Bis 
 lease-patroni-paused = { $node } ist pausiert und verlängert den Leader-Key nicht.
 lease-patroni-frozen = Der Agent von { $node } ist eingefroren und kann seine Datenbank nicht herabstufen. Sie nimmt weiter Schreibzugriffe an.
 lease-patroni-frozen-synchronous = Der Agent von { $node } ist eingefroren und kann seine Datenbank nicht herabstufen. Ohne seinen Standby kann { $node } keine Schreibzugriffe bestätigen.
+lease-property-leases_do_not_overlap-violated-database = { $a } und { $b } arbeiteten gleichzeitig als Primary.
 lease-patroni-failsafe = { $node } kann den Leader-Key nicht verlängern, läuft aber dank failsafe_mode weiter, weil alle Replikate antworten.
 lease-patroni-cannot-renew = { $node } kann den Leader-Key nicht verlängern.
 lease-patroni-waiting = Die Replikate warten, bis der Leader-Key von { $node } abläuft.
@@ -137,7 +138,7 @@ lease-report-ended_lease = Der Lease-Dienst ({ $at }) lässt die Lease von N{ $n
 lease-event-in_jeopardy = Die Session von { $at } ist gefährdet, deshalb unterbricht er seine Arbeit.
 lease-report-chose_standby = { $at } macht N{ $n0 } zu seinem synchronen Standby.
 lease-report-has_no_standby = { $at } läuft ohne synchronen Standby weiter.
-lease-report-in_failsafe = { $at } bleibt Primary, weil alle Replikate geantwortet haben.
+lease-report-in_failsafe = { $at } bleibt im Failsafe-Modus Primary, weil jedes Replikat geantwortet hat.
 
 ## Reasons
 ## Clauses without a final period that are embedded in other sentences. "It" is the node that acted.
@@ -179,8 +180,9 @@ lease-row-seen_at = Letzte beobachtete Änderung (ms, lokale Uhr)
 ## Safety properties
 
 lease-property-leases_do_not_overlap = Mutual Exclusion
-lease-property-leases_do_not_overlap-violated = { $a } und { $b } hielten die Lease gleichzeitig.
+lease-property-leases_do_not_overlap-violated = { $a } und { $b } handelten gleichzeitig als Leader.
 lease-property-every_holder_has_its_number = Jeder neue Inhaber erhöht die Lease-Nummer
+lease-headline-every_holder_has_its_number = Die Lease-Nummer ist nicht gestiegen
 lease-property-every_holder_has_its_number-violated = Der Inhaber hat gewechselt, aber auf Lease-Nummer { $n1 } folgte { $n0 }.
 lease-property-one_holder_even_if_paused = Mutual Exclusion bei Pausen
 lease-property-one_holder_even_if_paused-violated = Ein pausierter Inhaber kann nicht bemerken, dass seine Lease abgelaufen ist.

@@ -105,8 +105,10 @@ ring-bench-none = Der Ringalgorithmus zählt keine Stimmen. Es gewinnt die höch
 ## Safety properties
 
 ring-property-one_leader = Alle Knoten folgen einem Leader (ohne verspätete oder verlorene Nachrichten)
+ring-headline-one_leader = Die Knoten sind über den Leader uneins
 ring-property-one_leader-violated = { $a } und { $b } sind sich nicht einig, welcher Knoten Leader ist.
 ring-property-highest_wins = Höchste ID im Ring gewinnt (ohne verspätete oder verlorene Nachrichten)
+ring-headline-highest_wins = Die höchste ID hat nicht gewonnen
 ring-property-highest_wins-violated = { $a } hat gewonnen, obwohl { $b } mit einer höheren ID im Ring war.
 ring-property-partition_or_pause = Sicherheit bei Partitionen oder Pausen
 ring-property-partition_or_pause-violated = Der Ringalgorithmus garantiert das nicht.

@@ -246,7 +246,7 @@ compare-drop-message = In diesem Lauf verwerfen
 ## Results table
 
 compare-results-heading = Bisherige Ergebnisse
-compare-metric-leaderless = Zeit ohne Leader mit Mehrheit
+compare-metric-leaderless = Zeit ohne arbeitsfähigen Leader
 compare-metric-messages = Gesendete Wahlnachrichten
 compare-metric-two-leaders = Zeit mit zwei Leadern
 compare-metric-rejected = Vom Store abgelehnte veraltete Schreibzugriffe

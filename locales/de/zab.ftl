@@ -3,6 +3,7 @@
 ## Server states and phases
 
 zab-term = Epoche
+zab-step_down-too_few_followers_in_sync = er verlor sein Quorum an Followern
 zab-title-looking = LOOKING
 zab-title-following = FOLLOWING
 zab-title-leading = LEADING
@@ -37,6 +38,8 @@ zab-quorum-elsewhere = { $witness } hat ein Quorum für { $node } gezählt, aber
 zab-discovering = { $node } hat die Wahl gewonnen und braucht eine neue Epoche. Er hat { $count } der { $needed } nötigen Bestätigungen.
 zab-syncing = { $node } hat die Wahl gewonnen. Mit ihm müssen { $needed } Server seine Historie haben (bisher { $count }).
 zab-won = { $node } hatte den höchsten Rang.
+zab-stalled = Die Wahl steckt fest
+zab-stalled-details = Jeder Server, der ein Quorum erreicht ({ $nodes }), stimmt für { $node }. Dieser hat den höheren Rang, erreicht aber keines.
 zab-won-without-best = { $best } lag vorn, bekam aber kein Quorum. Deshalb gewann { $node }.
 zab-beats-by-epoch = Die bisherige Epoche entscheidet: { $epoch } bei { $node } schlägt { $rival_epoch } bei { $rival }.
 zab-beats-by-zxid = Die bisherige Epoche ({ $epoch }) ist gleich, also entscheidet die letzte zxid: { $zxid } bei { $node } schlägt { $rival_zxid } bei { $rival }.

@@ -185,6 +185,8 @@ zookeeper-timer-give_up-fired = { $at } ist schon so lange ohne Verbindung, dass
 
 ## Roles
 
+zookeeper-step_down-no_connection = er verlor die Verbindung zu ZooKeeper
+zookeeper-step_down-session_over = er betrachtete seine Session als abgelaufen
 zookeeper-title-leader = Leader
 zookeeper-title-waiting = wartet
 zookeeper-title-entering = tritt bei
@@ -275,16 +277,22 @@ zookeeper-row-epoch = Epoche
 ## Safety properties
 
 zookeeper-property-servers_agree = Alle Server durchlaufen dieselben Zustände
+zookeeper-headline-servers_agree = Die Server weichen voneinander ab
 zookeeper-property-servers_agree-violated = Nach zxid { $n0 } hatte { $a } einen anderen Zustand als ein anderer Server.
 zookeeper-property-turns_in_order = Tokens steigen mit jedem Leader
+zookeeper-headline-turns_in_order = Das Token ist nicht gestiegen
 zookeeper-property-turns_in_order-violated = { $a } kam mit Token { $n0 } an die Spitze der Warteschlange, nach einem Client mit Token { $n1 }.
 zookeeper-property-lowest_leads = Nur der Besitzer des niedrigsten Znodes wird Leader
+zookeeper-headline-lowest_leads = Ein Client führte außer der Reihe
 zookeeper-property-lowest_leads-violated = { $a } wurde mit Znode { $n0 } Leader, obwohl { $b } Znode { $n1 } hatte.
 zookeeper-property-leads_by_its_own_session = Der Znode des Leaders gehört seiner Session
+zookeeper-headline-leads_by_its_own_session = Ein Client führte mit fremdem Znode
 zookeeper-property-leads_by_its_own_session-violated = { $a } wurde Leader mit einem Znode, der nicht zu seiner Session { $n0 } gehört.
 zookeeper-property-one_znode_per_session = Keine verwaisten Znodes
+zookeeper-headline-one_znode_per_session = Ein Znode ist verwaist
 zookeeper-property-one_znode_per_session-violated = Session { $n0 } hat zwei Znodes, aber ihr Client kennt nur einen davon.
 zookeeper-property-watches_fire = Kein Client wartet auf einen gelöschten Znode
+zookeeper-headline-watches_fire = Ein Client wartete auf einen gelöschten Znode
 zookeeper-property-watches_fire-violated = { $a } wartet seit { $n0 } ms auf einen Znode, der nicht mehr existiert.
 zookeeper-property-one_believes_it_leads = Nur ein Client agiert als Leader
 zookeeper-property-one_believes_it_leads-violated = Ein pausierter oder isolierter Client weiß womöglich noch nicht, dass er abgelöst wurde.

@@ -55,6 +55,11 @@ appointed-won-last_known = The ISR and the ELR were both empty, so the controlle
 appointed-offline-isr = The partition is offline until { $node }, the last in-sync replica, returns. Any other broker may lack committed records.
 appointed-offline-elr = The ISR is empty, and the controller hears from no eligible leader replica (ELR: { $nodes }). Any other broker may lack committed records.
 appointed-offline-last_known = The ISR and the ELR are both empty. The partition is offline until { $node }, the last known leader, returns.
+appointed-offline-excluded =
+    { $count ->
+        [one] { $nodes } is outside the ISR, and unclean election is off.
+       *[other] { $nodes } are outside the ISR, and unclean election is off.
+    }
 appointed-offline-no_broker = The controller hears from no broker. With unclean leader election, it will appoint the first one that returns.
 
 ## Messages
@@ -180,8 +185,10 @@ appointed-row-unclean = Unclean elections
 appointed-property-one_leader_per_epoch = One leader per epoch
 appointed-property-one_leader_per_epoch-violated = { $a } and { $b } were both leaders in epoch { $n0 }.
 appointed-property-nothing_committed_is_lost = Committed records are never lost
+appointed-headline-nothing_committed_is_lost = A committed record was lost
 appointed-property-nothing_committed_is_lost-violated = { $a } became leader in epoch { $n1 } without committed record { $n0 }.
 appointed-property-answered_writes_are_committed = Acknowledged writes are committed
+appointed-headline-answered_writes_are_committed = An uncommitted write was acknowledged
 appointed-property-answered_writes_are_committed-violated = { $a } acknowledged record { $n1 } to a client before the record was committed.
 appointed-property-one_believes_it_leads = Only one broker acts as leader
 appointed-property-one_believes_it_leads-violated = An isolated broker does not find out that it has been replaced.

@@ -82,6 +82,7 @@ common-event-link_up = { $at } is now connected to { $peer }.
 common-event-link_down = { $at } loses its connection to { $peer }.
 # $in_term is empty or a phrase with a leading space, such as " in term 8".
 common-event-leader = { $at } becomes the leader{ $in_term }.
+common-event-still_leader = { $at } continues as the leader{ $in_term }.
 common-event-follows = { $at } becomes a follower of { $leader }{ $in_term }.
 # $title is a role from one of the "title" messages. English needs an article before the roles that are nouns.
 common-event-became =
@@ -219,7 +220,7 @@ common-action-tune = set “{ $setting }” to { $value }{ $where }
 ## Parts of actions
 
 common-link-both_ways = between { $from } and { $to }
-common-link-one_way = from { $from } to { $to }
+common-link-one_way = from { $from } to { $to } (one way)
 common-disk-own = writes take { $time }
 common-disk-as_everywhere = writes take the default time
 common-disk-stalls = , and { $chance } of them stall

@@ -5,6 +5,7 @@
 headline-violation = { $property } violated
 headline-violation-no-details = This safety property no longer holds.
 headline-violation-line = { $property } violated: { $details }
+headline-violation-line-quoted = “{ $property }” was violated: { $details }
 headline-store-still-corrupted = The store is still corrupted.
 headline-acknowledged-writes-lost =
     { $count ->
@@ -53,12 +54,36 @@ headline-token-grows = Each new leader writes with a higher token.
 headline-token-from-store = The store issues the tokens, so only the leader that asked last can write. The old leader can ask again.
 headline-token-registered = { $node } has already registered token { $token }, so only { $node } may write now.
 headline-failover = The failover took { $time }.
+# $reason is one of the causes below, or the algorithm's own reason.
+headline-stepped-down = { $node } stepped down: { $reason }.
+headline-steps-down = { $node } steps down: { $reason }.
+headline-cause-higher-term = it learned of { $term } from { $from }
+headline-cause-message = it received { $message } from { $from }
+headline-cause-lost-quorum = it lost its quorum, with only { $heard } of the { $quorum } nodes needed
+headline-cause-fenced = the store had seen a higher token
+headline-cause-removed = it was removed from the voters
+headline-cause-ordered = an operator told it to
+headline-cause-replaced = the controller had appointed { $leader }
+headline-cause-dismissed = the controller had taken the partition offline
+headline-cause-unstated = the algorithm gave no reason
+headline-motive-started = { $node } had begun an election on startup.
+headline-motive-ordered = { $node } had been forced to time out.
+headline-motive-prompted = { $from } had prompted { $node } to start an election.
+headline-motive-cut = { $node } had timed out because the link from { $leader } was cut.
+headline-motive-silence = { $node } had timed out waiting for { $leader }.
+headline-motive-timeout = { $node } had timed out without hearing from a leader.
 headline-restarted = { $node } has restarted.
 headline-the-store = the store
 headline-link-cut = The link between { $a } and { $b } is cut.
-headline-link-cut-one-way = The link from { $from } to { $to } is cut.
 headline-links-cut = The links { $links } are cut.
 headline-many-links-cut = { $count } links are cut.
+headline-direction = from { $from } to { $to }
+headline-link-cut-one-way =
+    { $count ->
+        [one] The link { $directions } is cut in that direction only.
+       *[other] The links { $directions } are cut in that direction only.
+    }
+headline-many-links-cut-one-way = { $count } links are cut in one direction only.
 headline-service-unreachable =
     { $count ->
         [one] { $nodes } is cut off from the service.

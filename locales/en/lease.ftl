@@ -52,6 +52,7 @@ lease-patroni-no-standby-now = There is no synchronous standby at the moment. Un
 lease-patroni-paused = { $node } is paused and doesn't renew the leader key.
 lease-patroni-frozen = { $node }'s agent is frozen and can't demote its database, which keeps accepting writes.
 lease-patroni-frozen-synchronous = { $node }'s agent is frozen and can't demote its database. Without its standby, { $node } can't acknowledge writes.
+lease-property-leases_do_not_overlap-violated-database = { $a } and { $b } both acted as primary at the same time.
 lease-patroni-failsafe = { $node } can't renew the leader key, but failsafe_mode keeps it running because every replica answers it.
 lease-patroni-cannot-renew = { $node } can't renew the leader key.
 lease-patroni-waiting = The replicas wait for { $node }'s leader key to expire.
@@ -144,7 +145,7 @@ lease-report-ended_lease = The lease service ({ $at }) marks N{ $n0 }'s lease as
 lease-event-in_jeopardy = { $at }'s session is in jeopardy, so it stops working.
 lease-report-chose_standby = { $at } makes N{ $n0 } its synchronous standby.
 lease-report-has_no_standby = { $at } continues without a synchronous standby.
-lease-report-in_failsafe = { $at } remains the primary because every replica answered.
+lease-report-in_failsafe = { $at } remains the primary in failsafe mode, because every replica answered.
 
 ## Reasons
 ## Clauses without a final period that are embedded in other sentences. "It" is the node that acted.
@@ -186,8 +187,9 @@ lease-row-seen_at = Last change observed (ms, local clock)
 ## Safety properties
 
 lease-property-leases_do_not_overlap = Mutual exclusion
-lease-property-leases_do_not_overlap-violated = { $a } and { $b } held the lease at the same time.
+lease-property-leases_do_not_overlap-violated = { $a } and { $b } both acted as leader at the same time.
 lease-property-every_holder_has_its_number = Each new holder increments the lease number
+lease-headline-every_holder_has_its_number = The lease number didn't increase
 lease-property-every_holder_has_its_number-violated = The holder changed, but the lease number went from { $n1 } to { $n0 }.
 lease-property-one_holder_even_if_paused = Mutual exclusion during pauses
 lease-property-one_holder_even_if_paused-violated = A paused holder cannot notice that its lease has expired.

@@ -105,8 +105,10 @@ ring-bench-none = The ring algorithm does not count votes. The reachable node wi
 ## Safety properties
 
 ring-property-one_leader = All nodes agree on one leader (if no message is delayed or lost)
+ring-headline-one_leader = The nodes disagree about the leader
 ring-property-one_leader-violated = { $a } and { $b } disagree about which node is the leader.
 ring-property-highest_wins = Highest ID in the ring wins (if no message is delayed or lost)
+ring-headline-highest_wins = The highest ID didn't win
 ring-property-highest_wins-violated = { $a } won even though { $b }, which has a higher ID, was in the ring.
 ring-property-partition_or_pause = Safety during partitions or pauses
 ring-property-partition_or_pause-violated = The ring algorithm does not guarantee safety during partitions or pauses.

@@ -248,7 +248,7 @@ compare-drop-message = Drop it in this run
 ## Results table
 
 compare-results-heading = Results so far
-compare-metric-leaderless = Time without a majority-backed leader
+compare-metric-leaderless = Time without a working leader
 compare-metric-messages = Election messages sent
 compare-metric-two-leaders = Time with two leaders
 compare-metric-rejected = Stale writes rejected by the store

@@ -3,6 +3,7 @@
 ## Server states and phases
 
 zab-term = epoch
+zab-step_down-too_few_followers_in_sync = it lost its quorum of followers
 zab-title-looking = LOOKING
 zab-title-following = FOLLOWING
 zab-title-leading = LEADING
@@ -37,6 +38,8 @@ zab-quorum-elsewhere = { $witness } has counted a quorum for { $node }, but { $n
 zab-discovering = { $node } won the vote and must establish a new epoch. It has { $count } of the { $needed } acknowledgments needed.
 zab-syncing = { $node } won the vote. It can lead once { $needed } servers, counting itself, have its history ({ $count } so far).
 zab-won = { $node } ranked highest.
+zab-stalled = The election is stalled
+zab-stalled-details = Every server that can reach a quorum ({ $nodes }) votes for { $node }, which ranks higher but can't reach one.
 zab-won-without-best = { $best } ranked higher but didn't gather a quorum, so { $node } won.
 zab-beats-by-epoch = The previous epoch decides: { $node }'s { $epoch } beats { $rival }'s { $rival_epoch }.
 zab-beats-by-zxid = The previous epoch ({ $epoch }) is a tie, so the last zxid decides: { $node }'s { $zxid } beats { $rival }'s { $rival_zxid }.

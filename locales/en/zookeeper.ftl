@@ -185,6 +185,8 @@ zookeeper-timer-give_up-fired = { $at } has been disconnected for so long that i
 
 ## Roles
 
+zookeeper-step_down-no_connection = it lost its connection to ZooKeeper
+zookeeper-step_down-session_over = it considered its session expired
 zookeeper-title-leader = leader
 zookeeper-title-waiting = waiting
 zookeeper-title-entering = joining
@@ -275,16 +277,22 @@ zookeeper-row-epoch = Epoch
 ## Safety properties
 
 zookeeper-property-servers_agree = All servers go through the same states
+zookeeper-headline-servers_agree = The servers diverged
 zookeeper-property-servers_agree-violated = After zxid { $n0 }, { $a }'s state differed from another server's.
 zookeeper-property-turns_in_order = Each new leader has a higher token
+zookeeper-headline-turns_in_order = The token didn't increase
 zookeeper-property-turns_in_order-violated = { $a } reached the front of the queue with token { $n0 }, but an earlier leader had token { $n1 }.
 zookeeper-property-lowest_leads = A new leader has the lowest-numbered znode
+zookeeper-headline-lowest_leads = A client led out of turn
 zookeeper-property-lowest_leads-violated = { $a } became leader with znode { $n0 } even though { $b } had znode { $n1 }.
 zookeeper-property-leads_by_its_own_session = The leader's session owns its znode
+zookeeper-headline-leads_by_its_own_session = A client led with another session's znode
 zookeeper-property-leads_by_its_own_session-violated = { $a } became leader with a znode that does not belong to its current session (ID { $n0 }).
 zookeeper-property-one_znode_per_session = No orphaned znodes
+zookeeper-headline-one_znode_per_session = A znode was orphaned
 zookeeper-property-one_znode_per_session-violated = Session { $n0 } has two znodes, and its client knows about only one of them.
 zookeeper-property-watches_fire = No client waits on a deleted znode
+zookeeper-headline-watches_fire = A client waited on a deleted znode
 zookeeper-property-watches_fire-violated = { $a } has spent { $n0 } ms waiting on a znode that no longer exists.
 zookeeper-property-one_believes_it_leads = Only one client acts as leader
 zookeeper-property-one_believes_it_leads-violated = A paused or isolated client may not know yet that it has been replaced.

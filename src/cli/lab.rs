@@ -112,7 +112,7 @@ fn run_trials(experiment: &Experiment, first: u64, trials: u64, progress: &Progr
         .collect();
     let run_batch = |&(case, from): &(usize, u64)| {
         // This cannot fail, because parsing validated every case.
-        let mut runner = TrialRunner::new(&experiment.cases[case]).ok()?;
+        let mut runner = TrialRunner::for_metrics(&experiment.cases[case], &experiment.metrics).ok()?;
         let count = BATCH_SIZE.min(trials - from);
         let readings = run_seeds(&mut runner, experiment, first + from, count);
         progress.inc(count);

@@ -10,8 +10,8 @@ use conclave_engine::sim::{Micros, Simulation};
 use conclave_formats::document::{duration_to_string, format_scenario_json_until, parse_duration};
 use conclave_formats::report::run_summary::RunSummary;
 use conclave_formats::report::{
-    DisabledRulesLine, ElectionCounter, EventLine, MAX_SHIVIZ_EVENTS, ShivizWriter, describe_controls, describe_run,
-    replay_elections, replay_events, story_end,
+    DisabledRulesLine, EventLine, MAX_SHIVIZ_EVENTS, ShivizWriter, describe_controls, describe_run, replay_events,
+    replay_to, story_end,
 };
 use conclave_formats::syntax::append_json_line;
 use conclave_formats::{RunSource, RunSourceError};
@@ -43,7 +43,7 @@ pub struct RunArgs {
     /// The option of a figure's choices to run. [default: the figure's default option]
     #[arg(long, value_name = "LABEL")]
     choice: Option<String>,
-    /// Print a short timeline and the outcome instead of JSON.
+    /// Print the outcome and a short timeline instead of JSON.
     #[arg(long, conflicts_with_all = ["events", "shiviz", "document"])]
     text: bool,
     /// Print each event as a line of JSON before the summary.
@@ -120,7 +120,7 @@ fn print_runs(
             name_builtin(&args.file, &mut recording);
             write!(printer.out, "{}", if index > 0 { "\n" } else { "" })?;
         }
-        match print_run(&recording, until, args, source.link.is_some(), printer)? {
+        match print_run(&recording, until, args, printer)? {
             Ok(simulation) => {
                 if args.text && args.until.is_none() {
                     write!(printer.out, "{}", describe_controls(source, &recording))?;
@@ -164,7 +164,6 @@ fn print_run(
     recording: &Recording,
     until: Moment,
     args: &RunArgs,
-    is_link: bool,
     printer: &mut Printer<impl Write>,
 ) -> io::Result<Result<Option<Box<dyn Simulation>>, ScenarioError>> {
     if args.text {
@@ -183,9 +182,7 @@ fn print_run(
         } else if let Some(head) = DisabledRulesLine::from_recording(recording) {
             printer.print(&head)?;
         }
-        let mut counter = ElectionCounter::default();
-        let simulation = replay_events(recording, until, &mut |event, simulation| {
-            counter.observe(simulation);
+        replay_events(recording, until, &mut |event, simulation| {
             write_result = if args.shiviz {
                 let mut text = String::new();
                 is_complete = clocks.write_event(event, simulation, &mut text);
@@ -194,24 +191,20 @@ fn print_run(
                 printer.print(&EventLine::new(event, simulation, algorithm))
             };
             write_result.is_ok() && is_complete
-        });
-        simulation.map(|simulation| {
-            let elections = counter.finish(simulation.as_ref());
-            (simulation, elections)
         })
     } else {
-        // Only a link needs the history, to verify its digest. Runs are faster without it.
-        replay_elections(recording, until, usize::from(is_link))
+        // The shortest history is enough for the facts and the digest.
+        replay_to(recording, until, 1)
     };
     write_result?;
-    let (simulation, elections) = match replay {
+    let simulation = match replay {
         Ok(replay) => replay,
         Err(error) => return Ok(Err(error)),
     };
     if !args.shiviz {
         let wall_ms = u64::try_from(start.elapsed().as_millis()).unwrap_or(u64::MAX);
         let summary = RunSummary::new(simulation.as_ref(), algorithm, Some(wall_ms));
-        printer.print(&summary.with_elections(simulation.as_ref(), elections))?;
+        printer.print(&summary)?;
     }
     printer.out.flush()?;
     if !is_complete {

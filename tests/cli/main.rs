@@ -16,6 +16,7 @@ mod mdbook;
 mod names_and_regions;
 mod readable_output;
 mod run_check_link;
+mod run_facts;
 mod run_reports;
 mod search;
 mod user_text;

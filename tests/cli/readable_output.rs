@@ -14,9 +14,18 @@ fn listed(kind: &str) -> Vec<String> {
 }
 
 #[test]
-fn run_text_shows_the_fault_the_new_leader_and_the_damage_in_order() {
+fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
     let text = output(&["run", "raft-minority-writes", "--text"]);
-    let expected = ["partitioned", "N5 becomes the leader in term 2", "sold twice", "At the end:", "5 corrupting"];
+    let expected = [
+        "At the end:",
+        "Why:",
+        "Unavailable:",
+        "5 corrupting",
+        "partitioned",
+        "N5 becomes the leader in term 2",
+        "sold twice",
+        "RequestVote",
+    ];
     let positions = expected.map(|part| text.find(part).unwrap_or_else(|| panic!("no {part:?} in\n{text}")));
     assert!(positions.is_sorted(), "{text}");
     assert!(output(&["run", "raft-empty-disks", "--text"]).contains("Leader Completeness violated"));

@@ -6,22 +6,22 @@ use serde_json::{Value, json};
 const BULLY: &str =
     "{algorithm: bully, nodes: 6, until: 3s, script: [{at: 2s, crash: 6}, {after: 0s, timeout_now: 2}]}";
 
-fn text(scenario: &str) -> String {
+pub fn text(scenario: &str) -> String {
     stdout_lines(&cli(&["run", "-", "--text"], scenario)).join("\n")
 }
 
-fn summary(scenario: &str, options: &[&str]) -> Value {
+pub fn summary(scenario: &str, options: &[&str]) -> Value {
     let lines = stdout_lines(&cli(&[&["run", "-"], options].concat(), scenario));
     serde_json::from_str(lines.last().expect("a summary")).expect("JSON")
 }
 
 /// The value of the outcome's first row with this label.
-fn row<'a>(text: &'a str, label: &str) -> Option<&'a str> {
+pub fn row<'a>(text: &'a str, label: &str) -> Option<&'a str> {
     text.lines().find_map(|line| Some(line.strip_prefix(label)?.strip_prefix(':')?.trim_start()))
 }
 
 #[track_caller]
-fn assert_in_order(text: &str, parts: &[&str]) {
+pub fn assert_in_order(text: &str, parts: &[&str]) {
     let mut rest = text;
     for part in parts {
         rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part:?} at its place in\n{text}")).1;
@@ -30,7 +30,7 @@ fn assert_in_order(text: &str, parts: &[&str]) {
 
 #[test]
 fn each_election_has_its_own_message_counts() {
-    assert_in_order(&text(BULLY), &["Election 2:", "10 Election, 6 OK and 4 Coordinator messages", "won by N5"]);
+    assert_in_order(&text(BULLY), &["Election 2:", "won by N5", "10 Election, 6 OK and 4 Coordinator messages"]);
     let elections = &summary(BULLY, &[])["elections"];
     assert_eq!(elections[1]["messages"], json!({"election": 10, "ok": 6, "coordinator": 4}));
     assert_eq!((&elections[1]["winners"], &elections[1]["from_us"]), (&json!([5]), &json!(2_000_000)));
@@ -56,7 +56,7 @@ fn a_crash_of_the_leader_makes_a_second_election_in_every_algorithm() {
 
 #[test]
 fn the_phases_of_one_election_are_not_repeats() {
-    assert_in_order(&text(BULLY), &["2,000 ms  N2, N3, N4 and N5 campaign for leadership.\n"]);
+    assert_in_order(&text(BULLY), &["2,000 ms  Between now and", "N2, N3, N4 and N5 campaign for leadership.\n"]);
     for scenario in ["{algorithm: raft, settings: {pre_vote: true}}", "{algorithm: zab}", "{algorithm: ring}"] {
         let text = text(scenario);
         assert!(!text.contains("repeatedly") && !text.contains("more than once"), "{text}");
@@ -68,7 +68,7 @@ fn a_leader_without_a_quorum_counts_as_an_outage() {
     for algorithm in ["raft", "paxos", "zab"] {
         let script = "[{at: 1s, partition: [[1, 2], [3, 4], [5, 6]]}, {at: 1001ms, request: a=1}]";
         let scenario = format!("{{algorithm: {algorithm}, nodes: 6, until: 60s, script: {script}}}");
-        let total = summary(&scenario, &[])["majority_leaderless_us"].as_u64().expect("a time");
+        let total = summary(&scenario, &[])["unavailable_us"].as_u64().expect("a time");
         let (text, total) = (text(&scenario), conclave_text::format_duration(total));
         assert_in_order(
             &text,
@@ -81,7 +81,7 @@ fn a_leader_without_a_quorum_counts_as_an_outage() {
     assert_in_order(&split, &["repeatedly", "no new leader"]);
     assert_eq!(row(&split, "Unanswered writes"), Some("\"a=1\""));
     let paused = text("{algorithm: raft, nodes: 3, script: [{at: 1s, pause: 1}, {at: 1s, pause: 3}]}");
-    assert_in_order(&paused, &["including from 1,000 ms to the end"]);
+    assert_in_order(&paused, &["from 1,000 ms to the end"]);
 }
 
 #[test]

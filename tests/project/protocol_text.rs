@@ -12,7 +12,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::QuorumKind;
 use conclave_engine::sim::network::message::Message;
 use conclave_engine::sim::protocol::{Protocol, Timer};
-use conclave_engine::sim::{FieldKind, InvariantChecker, SECOND, Settings, Target};
+use conclave_engine::sim::{FieldKind, InvariantChecker, NoteKind, SECOND, Settings, Target};
 use conclave_render::model::scene::Scene;
 use conclave_render::model::{node_subtitle, stage_message};
 use conclave_text::Words;
@@ -88,7 +88,6 @@ fn paxos_has_text_for_every_id() {
         &[
             ("reason", "Reason(\""),
             ("reason", "reject(\""),
-            ("report", "fx.note(\""),
             ("line", "Some((\""),
             ("row", ".add_row(\""),
             ("row", ".add_durable_row(\""),
@@ -103,7 +102,7 @@ fn paxos_has_text_for_every_id() {
 
 /// Pairs of an id group and the source text that precedes its ids, common to several protocols.
 const COMMON_MARKERS: &[(&str, &str)] =
-    &[("reason", "Reason(\""), ("report", "fx.note(\""), ("row", ".add_row(\""), ("row", ".add_durable_row(\"")];
+    &[("reason", "Reason(\""), ("row", ".add_row(\""), ("row", ".add_durable_row(\"")];
 
 #[test]
 fn zab_has_text_for_every_id() {
@@ -142,7 +141,6 @@ fn ring_has_text_for_every_id() {
         &[
             ("reason", "Reason(\""),
             ("reason", "suspend(invariant, \""),
-            ("report", "fx.note(\""),
             ("row", ".add_row(\""),
             ("line", "((\""),
             ("title", "(Role::Follower, \""),
@@ -194,5 +192,17 @@ fn leader_node_and_headline_use_the_same_name_for_the_term() {
             (node_subtitle(node, false), headline(&Words::for_algorithm(algorithm.id()), sim.as_ref()).title);
         let has_number = label.contains(|ch: char| ch.is_ascii_digit());
         assert!(!has_number || title.contains(&label), "{}: {label}, but {title}", algorithm.id());
+    }
+}
+
+#[test]
+fn every_note_has_text() {
+    for protocol in Algorithm::all().map(Algorithm::id) {
+        for source in ids_after(protocol, "Note::") {
+            let name = source.split(|letter: char| !letter.is_alphabetic()).next().expect("a variant");
+            let kind = NoteKind::ALL.iter().find(|kind| format!("{kind:?}") == name).expect("a known note");
+            let text = Words::for_algorithm(protocol).message(&format!("report.{}", kind.id()));
+            assert!(text.is_some(), "{protocol} has no text for {name}");
+        }
     }
 }

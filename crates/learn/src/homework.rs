@@ -6,7 +6,9 @@ use crate::run_setup::random_settings;
 use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{DEFAULT_CAPACITY, Event, EventKind, MINUTE, Micros, ProcessId, Simulation, VoterStatus};
+use conclave_engine::sim::{
+    DEFAULT_CAPACITY, Event, EventId, EventKind, MINUTE, Micros, ProcessId, Simulation, VoterStatus,
+};
 use conclave_render::Theme;
 use conclave_render::export::{ExportContext, ReplayError, Stylesheets, export_for_large_print, replay_until};
 use conclave_text::{Names, Words, describe_event, describe_fault, format_exact_range, format_list, t};
@@ -89,10 +91,10 @@ fn run_election(
     Ok(sim)
 }
 
-/// A candidate's count of votes, or of whatever else its algorithm collects, from the time `at`.
+/// A candidate's count of votes, or of whatever else its algorithm collects, after the step whose first event is `step`.
 #[derive(Clone, Copy)]
 struct Tally {
-    at: Micros,
+    step: EventId,
     node: ProcessId,
     /// The ID of the kind of quorum.
     kind: &'static str,
@@ -102,15 +104,15 @@ struct Tally {
 
 /// Adds the tally of each candidate whose count has changed, and the winning tally of a new leader.
 fn record_tallies(sim: &dyn Simulation, tallies: &mut Vec<Tally>) {
-    let (kernel, at) = (sim.kernel(), sim.now());
+    let (kernel, step) = (sim.kernel(), sim.kernel().step_event());
     for node in kernel.topology.nodes() {
         let last = tallies.iter().rfind(|tally| tally.node == node).copied();
         let current = match kernel.role_states[kernel.topology.slot(node)].role {
             Role::Follower => None,
-            Role::Leader => last.map(|last| Tally { at, count: last.needed.max(last.count), ..last }),
+            Role::Leader => last.map(|last| Tally { step, count: last.needed.max(last.count), ..last }),
             Role::Candidate => sim.inspect(node).quorum.map(|quorum| {
                 let count = quorum.voters.iter().filter(|voter| voter.1 == VoterStatus::Counted).count();
-                Tally { at, node, kind: quorum.kind.id(), count, needed: usize::from(quorum.needed) }
+                Tally { step, node, kind: quorum.kind.id(), count, needed: usize::from(quorum.needed) }
             }),
         };
         tallies.extend(current.filter(|new| last.is_none_or(|last| (last.kind, last.count) != (new.kind, new.count))));
@@ -118,7 +120,7 @@ fn record_tallies(sim: &dyn Simulation, tallies: &mut Vec<Tally>) {
 }
 
 fn outcome(sim: &dyn Simulation) -> Option<(ProcessId, Micros)> {
-    sim.kernel().metrics.tenures.first().map(|tenure| (tenure.process, tenure.from))
+    sim.facts().elections.all().find_map(|election| Some((election.winner?.node, election.decided_at?)))
 }
 
 /// Says what randomness decides, and which settings cause it. `None` if other seeds give the same answer.
@@ -162,30 +164,32 @@ fn describe_tie(sim: &dyn Simulation) -> Option<String> {
     Some(t!("homework-tie", node = Names::from_sim(sim).of(tie[0].process), time = format_time(tie[0].at)))
 }
 
+/// One row for each message or timeout that a node handles.
 fn timeline(words: &Words, sim: &dyn Simulation, tallies: &[Tally]) -> Vec<(String, String)> {
     let is_sent = |event: &Event| matches!(event.kind, EventKind::Sent { .. });
-    let describe = |moment: Vec<Event>| {
+    let describe = |step: &[Event]| {
         // The messages of a broadcast are listed when they arrive.
-        let is_reply = moment.iter().filter(|event| is_sent(event)).count() == 1;
-        let lines = moment.iter().map(|event| (describe_event(words, sim, event), is_reply && is_sent(event)));
+        let is_reply = step.iter().filter(|event| is_sent(event)).count() == 1;
+        let lines = step.iter().map(|event| (describe_event(words, sim, event), is_reply && is_sent(event)));
         let mut sentences: Vec<String> =
             lines.filter(|(line, is_reply)| !line.routine || *is_reply).map(|(line, _)| line.text).collect();
         if sentences.is_empty() {
             return None;
         }
-        let (at, node) = (moment[0].at, moment[0].process);
+        let trigger = step[0];
         // The reason for a refusal is recorded with the request's arrival.
-        let is_arrival = |event: &&Event| matches!(event.kind, EventKind::Delivered { .. });
-        if let Some(reason) = moment.iter().filter(is_arrival).find_map(|event| event.reason).filter(|_| is_reply) {
+        if let Some(reason) = trigger.reason.filter(|_| is_reply && matches!(trigger.kind, EventKind::Delivered { .. }))
+        {
             sentences.push(t!("homework-reason", reason = words.name("reason", reason.0)));
         }
-        if let Some(tally) = tallies.iter().rfind(|tally| (tally.at, tally.node) == (at, node)) {
+        if let Some(tally) = tallies.iter().rfind(|tally| tally.step == trigger.id) {
             let unit = words.name("bench", tally.kind);
             sentences.push(t!("homework-tally", count = tally.count, needed = tally.needed, unit));
         }
-        Some((format_time(at), sentences.join(" ")))
+        Some((format_time(trigger.at), sentences.join(" ")))
     };
-    let mut rows: Vec<_> = moments(sim).into_iter().filter_map(describe).collect();
+    let events: Vec<Event> = sim.history().events().copied().collect();
+    let mut rows: Vec<_> = events.chunk_by(|_, next| !next.starts_step).filter_map(describe).collect();
     if rows.len() > MAX_ROWS {
         let omitted = MAX_ROWS / 2..rows.len() + 1 - MAX_ROWS / 2;
         let note = (String::new(), t!("homework-steps-omitted", count = omitted.len()));

@@ -110,7 +110,7 @@ impl<P: Protocol> TestCluster<P> {
 
     /// How many times the protocol has reported the protocol-specific event (note) `id`, such as `"committed"`.
     pub fn note_count(&self, id: &str) -> usize {
-        self.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id)).count()
+        self.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id() == id)).count()
     }
 
     /// How many recorded events carry the reason `id`, the protocol's code for why it acted, such as `"voted_already"`.

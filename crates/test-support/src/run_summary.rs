@@ -13,7 +13,7 @@ pub struct SummaryJson(Json);
 
 pub fn play(document: &str, until_ms: Micros) -> SummaryJson {
     let recording = parse_scenario(document).unwrap_or_else(|problems| panic!("{document}\n{problems:?}"));
-    let mut world = recording.scenario.open().expect("valid scenario");
+    let mut world = recording.scenario.open_with_history(1).expect("valid scenario");
     let until = until_ms * MILLISECOND;
     headless::run(world.as_mut(), &mut Scheduler::new(&recording), &recording.actions, until, |_| true);
     let summary = run_summary::RunSummary::new(world.as_ref(), recording.scenario.algorithm, Some(0));

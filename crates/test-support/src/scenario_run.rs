@@ -73,7 +73,7 @@ impl ScenarioRun {
 
     pub fn note_count(&self, id: &str) -> usize {
         let events = self.sim.history().events();
-        events.filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id)).count()
+        events.filter(|event| matches!(event.kind, EventKind::Note(note) if note.id() == id)).count()
     }
 
     /// The simulated time of the action at `index` among those performed so far. `None` if there are too few.

@@ -9,7 +9,8 @@ use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, Messa
 use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use conclave_engine::sim::{
     AdminCommand, DataValue, DisplayValue, Effects, HOUR, Inspect, Inspection, Invariant, InvariantChecker, Micros,
-    ProcessId, Reason, Request, RequestId, Response, Rule, Settings, Topology, ValidationError, Verdicts, WorldView,
+    Note, ProcessId, Reason, Request, RequestId, Response, Rule, Settings, Topology, ValidationError, Verdicts,
+    WorldView,
 };
 
 pub(crate) static TOY: Registration = Registration::new::<Toy>("toy", 250);
@@ -243,7 +244,7 @@ impl Protocol for Toy {
             self.role = Role::Leader;
             self.follows = Some(fx.me);
             fx.cancel_timer(ToyTimer::Election);
-            fx.note("elected", [self.term, 0, 0]);
+            fx.note(Note::StartedLeading { term: self.term });
             self.send_heartbeat(fx);
         }
     }

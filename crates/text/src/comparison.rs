@@ -11,7 +11,7 @@ use conclave_engine::sim::{FencingMode, Job, Micros, Simulation};
 /// The measurements that the Compare page shows for one run, such as the time without a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ComparisonStats {
-    /// Time without a leader that a majority follows. For clients of a coordination service, time without any leader.
+    /// Total length of the outages.
     pub leaderless: Micros,
     pub election_messages: u64,
     pub election_messages_lost: u64,
@@ -34,6 +34,7 @@ pub struct ComparisonStats {
 impl ComparisonStats {
     pub fn from_simulation(sim: &dyn Simulation) -> ComparisonStats {
         let kernel = sim.kernel();
+        let availability = &sim.facts().availability;
         let writes = kernel.store.stats;
         let kinds = sim.message_kinds().iter().enumerate().filter(|(_, kind)| kind.has_purpose(Purpose::Election));
         let (sent, lost) = kinds.fold((0, 0), |(sent, lost), (index, _)| {
@@ -42,17 +43,17 @@ impl ComparisonStats {
         });
         let has_tokens = kernel.has_fencing_tokens || kernel.store.config.grants_tokens;
         ComparisonStats {
-            leaderless: kernel.metrics.majority_leaderless,
+            leaderless: availability.outages.total_between(0, kernel.now),
             election_messages: sent,
             election_messages_lost: lost,
-            two_leaders: kernel.metrics.multi_leader,
+            two_leaders: availability.overlaps.total_between(0, kernel.now),
             rejected: writes.rejected,
             stale_writes: writes.rejected + writes.stale,
             conflicting: writes.corrupted,
             seats_sold_twice: writes.lost_updates,
             accepted: writes.accepted,
             has_leader: kernel.role_states.iter().any(|role_state| role_state.role == Role::Leader),
-            has_multiple_leaders: kernel.metrics.has_multiple_leaders(),
+            has_multiple_leaders: availability.overlaps.is_ongoing(),
             has_tokens,
             fenced: has_tokens && kernel.store.config.fencing != FencingMode::Off && kernel.workload.job != Job::None,
         }

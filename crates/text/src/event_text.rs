@@ -5,6 +5,7 @@ use crate::client_reads::read_value;
 use crate::formatting::format_number;
 use crate::lookup::{Words, fallback_name, sentence_case};
 use crate::names::with_names;
+use crate::step_down::step_down_line;
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
@@ -87,11 +88,11 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
         }
         EventKind::RoleChanged(role_state) => describe_role_change(words, sim, event, role_state),
         EventKind::Note(note) => {
-            let script_text = sim.text(note.numbers[2]);
-            let value = |key: &str| numbered_argument(process, &note.numbers, key).or_else(|| script_text.clone());
+            let script_text = note.script_text().and_then(|id| sim.text(id));
+            let value = |key: &str| numbered_argument(process, &note.numbers(), key).or_else(|| script_text.clone());
             let is_routine = script_text.is_none() && !is_leader(sim, process);
             let topic = if script_text.is_some() { Topic::Leadership } else { Topic::Clients };
-            (topic, is_routine, words.sentence("report", note.id, value))
+            (topic, is_routine, words.sentence("report", note.id(), value))
         }
         EventKind::StoreApplied => (Topic::Clients, true, simple("applies")),
         EventKind::WorkloadStep { number, stage } => {
@@ -159,6 +160,7 @@ fn describe_role_change(words: &Words, sim: &dyn Simulation, event: &Event, stat
     let process = event.process;
     let id = match state.role {
         Role::Leader if state.label_id == "in_jeopardy" => "in_jeopardy",
+        Role::Leader if was_leading(sim, event) => "still_leader",
         Role::Leader => "leader",
         Role::Follower if state.leader.is_some_and(|leader| leader != process) => "follows",
         // Zab: elected, but the new epoch is not established yet.
@@ -172,8 +174,21 @@ fn describe_role_change(words: &Words, sim: &dyn Simulation, event: &Event, stat
         "in_term" => Some(words.in_term(state.term)),
         _ => None,
     });
-    let stepped_down = sim.kernel().metrics.tenure_ended_at(process, event.at).is_some();
-    (Topic::Leadership, state.role == Role::Follower && !stepped_down, text)
+    let Some(step_down) = sim.facts().step_down_in(event) else {
+        return (Topic::Leadership, state.role == Role::Follower, text);
+    };
+    let line = step_down_line(words, sim, step_down);
+    // The role that a service's client takes next says nothing new.
+    (Topic::Leadership, false, if sim.kernel().topology.servers > 0 { line } else { format!("{line} {text}") })
+}
+
+/// Whether a service's client was the latest leader right up to `event`, as when it renews an expired lease.
+fn was_leading(sim: &dyn Simulation, event: &Event) -> bool {
+    let kernel = sim.kernel();
+    let previous = kernel.metrics.tenures.iter().rfind(|tenure| tenure.from < event.at);
+    kernel.topology.servers > 0
+        && previous
+            .is_some_and(|tenure| tenure.process == event.process && tenure.until.is_none_or(|end| end >= event.at))
 }
 
 fn stage_id(stage: WorkerStage) -> &'static str {
@@ -284,7 +299,7 @@ fn format_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, ver
 }
 
 /// Adds the indefinite article: `a RequestVote`, `an AppendEntries`. A name that already has an article is left alone.
-fn with_article(name: &str) -> String {
+pub(crate) fn with_article(name: &str) -> String {
     if ["a ", "an ", "the "].iter().any(|article| name.starts_with(article)) {
         return name.into();
     }

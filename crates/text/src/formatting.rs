@@ -1,7 +1,7 @@
 //! Formats numbers, durations, percentages and lists of nodes in the current language.
 
 use crate::{catalog, t};
-use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND};
+use conclave_engine::sim::{MILLISECOND, Micros, NodeSet, ProcessId, SECOND};
 
 /// Formats an integer with the language's thousands separator: `1,046`.
 pub fn format_number(number: u64) -> String {
@@ -18,6 +18,11 @@ pub fn format_number(number: u64) -> String {
         out.push(digit);
     }
     out
+}
+
+/// Like `format_nodes`, in ascending order.
+pub fn format_node_set(nodes: NodeSet) -> String {
+    format_nodes(&nodes.nodes().collect::<Vec<_>>())
 }
 
 pub fn decimal_separator() -> &'static str {

@@ -22,6 +22,7 @@ pub mod narrators;
 pub mod region_loss;
 mod rule_text;
 mod screen_reader;
+pub mod step_down;
 mod store_writes;
 mod user_text;
 pub mod why;
@@ -34,8 +35,8 @@ pub use client_reads::{describe_stale_read, read_value};
 pub use comparison::{ComparisonStats, Side, conclusion, summarize_comparison, verdict};
 pub use event_text::{EventLine, Topic, describe_event, format_field_value, loss_id, message_kind, role_title};
 pub use formatting::{
-    format_bytes, format_duration, format_exact_range, format_instant, format_list, format_nodes, format_number,
-    format_percent,
+    format_bytes, format_duration, format_exact_range, format_instant, format_list, format_node_set, format_nodes,
+    format_number, format_percent,
 };
 pub use glossary::{Entry, Glossary};
 pub use lookup::{Words, fallback_name, fill_template, sentence_case};

@@ -15,6 +15,7 @@ pub fn explain_region_loss(sim: &dyn Simulation, region: &Region) -> Option<Stri
         RegionLoss::NoService => {
             t!("region-loss-service", count = region.members.len(), total = kernel.service_size())
         }
+        RegionLoss::NoFailover => t!("region-loss-failsafe").into(),
         RegionLoss::TooFewReplicas(minimum) => t!("region-loss-min-isr", minimum),
         RegionLoss::NoCandidate => match replication.and_then(|state| state.standby()) {
             Some(node) if region.contains(node) => t!("region-loss-standby", node),

@@ -10,7 +10,7 @@ use crate::script::Script;
 use crate::shared_text::SharedText;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::{AdminCommand, Effects, NodeSet, ProcessId, Reason};
+use conclave_engine::sim::{AdminCommand, Effects, NodeSet, Note, ProcessId, Reason};
 use conclave_text::t;
 
 /// Limit on the undelivered messages in the cluster.
@@ -69,7 +69,7 @@ impl CustomNode {
                     fx.set_timer(CustomTimer(timer), duration);
                 }
                 Effect::ClearTimer(timer) => fx.cancel_timer(CustomTimer(timer)),
-                Effect::Log(ref text) => add_note("logs", text, fx),
+                Effect::Log(ref text) => add_note(Note::ScriptLogged { text: text.id() }, text, fx),
             }
         }
     }
@@ -78,14 +78,13 @@ impl CustomNode {
         let text = failure.text();
         self.failure = Some((failure.line, failure.is_too_slow, text.id()));
         self.is_halted = failure.halts_node;
-        add_note("fails", &text, fx);
+        add_note(Note::ScriptFailed { text: text.id() }, &text, fx);
     }
 }
 
-/// The history's digest leaves out a note's last number, so the wording of an engine's errors doesn't affect it.
-fn add_note(id: &'static str, text: &SharedText, fx: &mut Effects<'_, CustomNode>) {
+fn add_note(note: Note, text: &SharedText, fx: &mut Effects<'_, CustomNode>) {
     fx.settings.texts.add(text);
-    fx.note(id, [0, 0, text.id()]);
+    fx.note(note);
 }
 
 impl Protocol for CustomNode {

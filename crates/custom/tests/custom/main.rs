@@ -10,7 +10,7 @@ mod variants;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::custom_code::CodeError;
-use conclave_engine::sim::{EventKind, Micros, Simulation};
+use conclave_engine::sim::{Micros, Simulation};
 
 fn load(code: &str) -> Result<Algorithm, CodeError> {
     conclave_custom::native::install();
@@ -42,9 +42,7 @@ function status(node) {{ return node.memory.status ?? {{ role: 'follower' }}; }}
 /// The log lines and errors of N1.
 fn output(sim: &dyn Simulation) -> Vec<String> {
     let events = sim.history().events().filter(|event| event.process.number() == 1);
-    events
-        .filter_map(|event| if let EventKind::Note(note) = event.kind { sim.text(note.numbers[2]) } else { None })
-        .collect()
+    events.filter_map(|event| sim.text(event.note()?.script_text()?)).collect()
 }
 
 /// The first error when `onStart` has this body.

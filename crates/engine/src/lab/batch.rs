@@ -11,7 +11,7 @@ use crate::scenarios::ScenarioError;
 /// Fails if the scenario is invalid.
 pub fn run_case(experiment: &Experiment, case: usize, first_seed: u64, count: u64) -> Result<Vec<u64>, ScenarioError> {
     let Some(case) = experiment.cases.get(case) else { return Ok(Vec::new()) };
-    let mut runner = TrialRunner::new(case)?;
+    let mut runner = TrialRunner::for_metrics(case, &experiment.metrics)?;
     Ok(run_seeds(&mut runner, experiment, first_seed, count))
 }
 

@@ -32,6 +32,8 @@ pub enum Metric {
     Messages,
     /// Time without a running leader that a quorum follows.
     Leaderless,
+    /// Total length of the outages, as `Availability::outages` defines them.
+    Unavailable,
     /// Time during which at least two live nodes acted as leader.
     TwoLeaders,
     /// Whether two live nodes ever acted as leader at once.
@@ -61,7 +63,7 @@ pub enum Metric {
 }
 
 impl Metric {
-    pub const ALL: [Metric; 21] = [
+    pub const ALL: [Metric; 22] = [
         Metric::Detected,
         Metric::NewLeader,
         Metric::QuorumFollows,
@@ -70,6 +72,7 @@ impl Metric {
         Metric::SplitVote,
         Metric::Messages,
         Metric::Leaderless,
+        Metric::Unavailable,
         Metric::TwoLeaders,
         Metric::HadTwoLeaders,
         Metric::Leaders,
@@ -96,6 +99,7 @@ impl Metric {
             Metric::SplitVote => "split",
             Metric::Messages => "messages",
             Metric::Leaderless => "leaderless",
+            Metric::Unavailable => "unavailable",
             Metric::TwoLeaders => "two_leaders",
             Metric::HadTwoLeaders => "two_led",
             Metric::Leaders => "leaders",
@@ -121,7 +125,9 @@ impl Metric {
     pub fn unit(self) -> Unit {
         use Metric::*;
         match self {
-            Detected | NewLeader | QuorumFollows | FirstWrite | Leaderless | Uncommitted | TwoLeaders => Unit::Time,
+            Detected | NewLeader | QuorumFollows | FirstWrite | Leaderless | Unavailable | Uncommitted | TwoLeaders => {
+                Unit::Time
+            }
             SplitVote | HadTwoLeaders => Unit::Boolean,
             _ => Unit::Count,
         }

@@ -19,6 +19,8 @@ pub enum RegionLoss {
     NoQuorum,
     /// The coordination service loses its majority.
     NoService,
+    /// The service loses its majority, but failsafe mode keeps the primary running.
+    NoFailover,
     /// None of the remaining nodes may lead.
     NoCandidate,
     /// Fewer nodes remain than this minimum for a write.
@@ -28,7 +30,9 @@ pub enum RegionLoss {
 /// Each region, with whether the cluster can still have a leader that accepts writes if that region alone fails.
 pub fn survives_region_failures(sim: &dyn Simulation) -> Vec<(&Region, bool)> {
     let regions = sim.kernel().labels.regions.iter();
-    regions.map(|region| (region, region_loss(sim, region) == RegionLoss::Tolerated)).collect()
+    regions
+        .map(|region| (region, matches!(region_loss(sim, region), RegionLoss::Tolerated | RegionLoss::NoFailover)))
+        .collect()
 }
 
 /// What happens if `region` alone fails. Ignores current faults, but goes by the current members and synchronous
@@ -47,7 +51,9 @@ pub fn region_loss(sim: &dyn Simulation, region: &Region) -> RegionLoss {
     };
     let min_nodes = sim.election_requirements(ProcessId::Node(1)).min_nodes.min(kernel.topology.nodes.into());
     if !region.members.is_empty() && 2 * region.members.len() >= kernel.service_size().into() {
-        RegionLoss::NoService
+        // Failsafe mode needs an answer from every replica.
+        let carries_on = region.nodes.is_empty() && sim.replication().is_some_and(|state| state.has_failsafe);
+        if carries_on { RegionLoss::NoFailover } else { RegionLoss::NoService }
     } else if rest.is_empty() || !has_quorum {
         RegionLoss::NoQuorum
     } else if !has_candidate {

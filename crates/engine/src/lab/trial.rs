@@ -26,6 +26,8 @@ pub struct TrialResult {
     pub terms: u64,
     pub messages: u64,
     pub leaderless: Micros,
+    /// 0 unless the runner was created for this metric.
+    pub unavailable: Micros,
     pub two_leaders: Micros,
     pub leaders: u64,
     pub accepted: u64,
@@ -53,6 +55,7 @@ impl TrialResult {
             Metric::SplitVote => u64::from(self.terms > 1),
             Metric::Messages => self.messages,
             Metric::Leaderless => self.leaderless,
+            Metric::Unavailable => self.unavailable,
             Metric::TwoLeaders => self.two_leaders,
             Metric::HadTwoLeaders => u64::from(self.two_leaders > 0),
             Metric::Leaders => self.leaders,
@@ -104,6 +107,16 @@ impl TrialRunner {
         simulation.set_invariant_checks(false);
         let scheduler = Scheduler::new(&Recording::new(case.scenario.clone()));
         Ok(TrialRunner { simulation, scheduler, plan: case.plan })
+    }
+
+    /// Like `new`, but also keeps the run's facts if one of `metrics` needs them, which is slower.
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid.
+    pub fn for_metrics(case: &Case, metrics: &[Metric]) -> Result<TrialRunner, ScenarioError> {
+        let mut runner = TrialRunner::new(case)?;
+        runner.simulation.enable_history(usize::from(metrics.contains(&Metric::Unavailable)));
+        Ok(runner)
     }
 
     pub fn run(&mut self, seed: u64) -> TrialResult {
@@ -197,6 +210,7 @@ impl TrialResult {
         self.terms = end.term.saturating_sub(baseline.term);
         self.messages = end.messages - baseline.messages;
         self.leaderless = end.leaderless - baseline.leaderless;
+        self.unavailable = kernel.facts.availability.outages.total_between(baseline.at, end.at);
         self.two_leaders = end.two_leaders - baseline.two_leaders;
         self.leaders = (end.tenures - baseline.tenures) as u64;
         self.accepted = end.accepted - baseline.accepted;

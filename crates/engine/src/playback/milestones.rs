@@ -4,7 +4,7 @@ use super::timeline::find_flight;
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::network::message::Shape;
 use crate::sim::{
-    ELECTION_ONLY_REASONS, Event, EventId, EventKind, FIRST_STORE_KIND, Micros, ProcessId, Response, Simulation,
+    ELECTION_ONLY_REASONS, Event, EventId, EventKind, FIRST_STORE_KIND, Micros, Note, ProcessId, Response, Simulation,
     Verdict, Violation, WriteOutcome, is_store_rejection,
 };
 
@@ -120,12 +120,15 @@ impl Milestones {
                 let flight = find_flight(simulation.kernel(), event.id)?;
                 (flight.shape == Shape::Reject).then_some(MilestoneKind::VoteDenied)
             }
-            EventKind::Note(note) if note.id == "chosen" && !simulation.elects_leader() => {
+            EventKind::Note(Note::Chosen { .. }) if !simulation.elects_leader() => {
                 let is_first = self.list.iter().all(|milestone| milestone.kind != MilestoneKind::Decision);
                 is_first.then_some(MilestoneKind::Decision)
             }
-            EventKind::Note(note) if matches!(note.id, "committed" | "chosen") => {
-                let number = note.numbers[0];
+            EventKind::Note(
+                Note::Committed { index: number, .. }
+                | Note::TransactionCommitted { position: number, .. }
+                | Note::Chosen { slot: number, .. },
+            ) => {
                 let highest = self.minor.iter().rev().find_map(|milestone| match milestone.kind {
                     MilestoneKind::Commit(number) => Some(number),
                     _ => None,

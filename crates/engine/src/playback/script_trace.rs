@@ -117,13 +117,13 @@ fn trace(
     Some((ScriptTrace { lines: outcomes, sim, is_cut_short: scheduler.has_scheduled_action(actions) }, press))
 }
 
-/// The number of cut links and of rules that drop or delay messages.
-fn network_faults(kernel: &Kernel) -> usize {
-    kernel.network.cut_count as usize + kernel.drop_filters.len() + kernel.delay_filters.len()
+/// The numbers of cut links, of cuts between the members of a service, and of rules that drop or delay messages.
+fn network_faults(kernel: &Kernel) -> [usize; 3] {
+    [kernel.network.cut_count as usize, kernel.site_cut_count(), kernel.drop_filters.len() + kernel.delay_filters.len()]
 }
 
 /// The outcome of the action that has just run, and whose events start at `first_event`.
-fn latest_action(sim: &dyn Simulation, first_event: EventId, network_faults_before: usize) -> LineOutcome {
+fn latest_action(sim: &dyn Simulation, first_event: EventId, network_faults_before: [usize; 3]) -> LineOutcome {
     let (history, kernel) = (sim.history(), sim.kernel());
     let Some(action) = history.actions.last() else { return LineOutcome::default() };
     let events = || (first_event..sim.event_count()).filter_map(|id| history.event(id));

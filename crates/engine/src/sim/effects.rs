@@ -5,15 +5,7 @@ use super::request::{RequestId, Response};
 use super::rng::Pcg;
 use super::rule::{Reason, Rule};
 use super::time::Micros;
-use super::{ProcessId, Topology};
-
-/// A notable protocol event other than a message or role change, such as `("committed", [index, term, 0])`. `id`
-/// selects its text in the catalog, and `numbers` holds the values for that text.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Note {
-    pub id: &'static str,
-    pub numbers: [u64; 3],
-}
+use super::{Note, ProcessId, Topology};
 
 /// A side effect requested by a process. The world applies effects in order.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -150,8 +142,8 @@ impl<'a, P: Protocol> Effects<'a, P> {
         WriteId(*self.write_count - new_writes as u32)
     }
 
-    pub fn note(&mut self, id: &'static str, numbers: [u64; 3]) {
-        self.push(|| Effect::Note(Note { id, numbers }));
+    pub fn note(&mut self, note: Note) {
+        self.push(|| Effect::Note(note));
     }
 
     pub fn respond(&mut self, id: RequestId, response: Response) {

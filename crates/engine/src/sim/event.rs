@@ -1,8 +1,8 @@
 //! The events that a run records in its history.
 
 use super::cluster::term_and_role::RoleState;
-use super::effects::Note;
 use super::network::message::FieldValues;
+use super::note::Note;
 use super::request::{RequestId, Response};
 use super::rule::{Reason, Rule};
 use super::time::Micros;
@@ -104,4 +104,10 @@ pub struct Event {
     pub rule: Option<Rule>,
     /// Why the process ignored this event or, for a failed action, why the action could not be applied.
     pub reason: Option<Reason>,
+}
+
+impl Event {
+    pub fn note(&self) -> Option<Note> {
+        if let EventKind::Note(note) = self.kind { Some(note) } else { None }
+    }
 }

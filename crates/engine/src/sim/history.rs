@@ -131,7 +131,10 @@ fn digest_parts(kind: &EventKind) -> (u64, u64) {
         EventKind::Persisted { write_id } => (11, u64::from(*write_id)),
         EventKind::LinkChanged { peer, up } => (12, u64::from(peer.code()) << 1 | u64::from(*up)),
         EventKind::RoleChanged(state) => (13, (state.role as u64) << 48 ^ state.term.map_or(0, |term| term.number)),
-        EventKind::Note(note) => (14, note.numbers[0] ^ note.numbers[1] << 24),
+        EventKind::Note(note) => {
+            let [first, second, _] = note.numbers();
+            (14, first ^ second << 24)
+        }
         EventKind::ClientRequest { id, .. } => (15, u64::from(*id)),
         EventKind::ClientResponse { id, .. } => (16, u64::from(*id)),
         EventKind::Action { index } => (17, u64::from(*index)),

@@ -6,6 +6,7 @@ use super::cluster::term_and_role::{Role, RoleState};
 use super::dirty_flags::Changes;
 use super::event::{Event, EventId, EventKind};
 use super::event_queue::EventQueue;
+use super::facts::Facts;
 use super::fencing::workload::LeaderWorker;
 use super::history::History;
 use super::network::delay_and_loss::Network;
@@ -16,8 +17,8 @@ use super::service_placement::MemberFaults;
 use super::time::{END_OF_TIME, Micros};
 use super::timers::Timers;
 use super::{
-    CandidacyAnswer, ClientHistory, ClusterLabels, DiskConfig, Flight, Members, MessageCounts, Metrics, NetworkConfig,
-    NodeSet, PauseConfig, ProcessId, STORE_KINDS, Status, Store, StoreMessage, Topology, WorkloadConfig,
+    ClientHistory, ClusterLabels, DiskConfig, Flight, Members, MessageCounts, Metrics, NetworkConfig, NodeSet,
+    PauseConfig, ProcessId, STORE_KINDS, Status, Store, StoreMessage, Topology, WorkloadConfig,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -47,8 +48,6 @@ pub struct ProcessRuntime {
     pub status_since: Micros,
     /// The role at the time of the last crash or pause.
     pub role_when_stopped: Role,
-    /// How the process answered the latest candidate that asked it. Only for display.
-    pub last_answer: Option<CandidacyAnswer>,
     clock: LocalClock,
 }
 
@@ -74,6 +73,7 @@ pub struct Kernel {
     pub role_states: Vec<RoleState>,
     pub metrics: Metrics,
     pub history: History,
+    pub facts: Facts,
     pub flights: Vec<Flight>,
     pub recently_lost: VecDeque<Flight>,
     pub counts_by_kind: Vec<MessageCounts>,
@@ -101,8 +101,6 @@ pub struct Kernel {
     /// Simulated time of the latest injected action that succeeded and was not a client request.
     pub last_fault_at: Micros,
     rule: Option<Rule>,
-    /// The reason that was last given for ignoring an event.
-    pub(super) last_reason: Option<Reason>,
 }
 
 impl Kernel {
@@ -126,6 +124,7 @@ impl Kernel {
             role_states: Vec::new(),
             metrics: Metrics::default(),
             history: History::new(0),
+            facts: Facts::default(),
             flights: Vec::new(),
             recently_lost: VecDeque::new(),
             counts_by_kind: vec![MessageCounts::default(); kinds + STORE_KINDS.len()],
@@ -146,7 +145,6 @@ impl Kernel {
             last_step_at: 0,
             last_fault_at: 0,
             rule: None,
-            last_reason: None,
         };
         kernel.reset(seed);
         kernel
@@ -181,7 +179,6 @@ impl Kernel {
                 suspends_work: false,
                 status_since: 0,
                 role_when_stopped: Role::Follower,
-                last_answer: None,
                 clock: LocalClock::default(),
             }
         }));
@@ -195,6 +192,10 @@ impl Kernel {
         self.role_states.resize(topology.slot_count(), RoleState::default());
         self.metrics.reset();
         self.history = History::new(self.history.capacity());
+        if self.history.is_enabled() {
+            self.facts = Facts::default();
+            self.facts.availability.begin();
+        }
         self.flights.clear();
         self.recently_lost.clear();
         self.counts_by_kind.fill(MessageCounts::default());
@@ -234,6 +235,12 @@ impl Kernel {
     /// Whether a node's application runs, even if the agent that takes part in elections is frozen.
     pub fn is_working(&self, slot: usize) -> bool {
         self.statuses[slot] == Status::Up || self.runtimes[slot].is_agent_frozen
+    }
+
+    /// The running or paused nodes that consider themselves leader, unless they have suspended their work.
+    pub fn leaders(&self) -> NodeSet {
+        let leads = |&slot: &usize| self.role_states[slot].role == Role::Leader && !self.runtimes[slot].suspends_work;
+        self.topology.node_slots().filter(leads).map(|slot| self.topology.process_at(slot)).collect()
     }
 
     /// The running nodes that `node` can exchange messages with, including itself. Empty if it isn't running.
@@ -300,6 +307,7 @@ impl Kernel {
     #[inline]
     fn push(&mut self, process: ProcessId, kind: EventKind, starts_step: bool) {
         if self.history.is_enabled() {
+            self.facts.step.observe(process, &kind, starts_step);
             self.history.push(Event {
                 id: self.event_count,
                 at: self.now,
@@ -331,9 +339,9 @@ impl Kernel {
     }
 
     pub fn ignore(&mut self, reason: Reason) {
-        self.last_reason = Some(reason);
         if self.history.is_enabled() {
             self.history.set_reason(self.step_event, reason);
+            self.facts.step.reason.get_or_insert(reason);
         }
     }
 

@@ -29,6 +29,8 @@ pub trait Timer: Copy + Eq + Hash + Debug {
     const NAMES: &'static [&'static str];
     /// IDs of the timers that fire regularly in normal operation.
     const ROUTINE: &'static [&'static str];
+    /// IDs of the timers with which a node detects a missing leader, starting with the one that a follower uses.
+    const FAILURE_DETECTORS: &'static [&'static str] = &["election"];
     fn number(self) -> u8;
     /// The timer with this number. Only called with values returned by `number`.
     fn from_number(number: u8) -> Self;

@@ -1,10 +1,7 @@
-//! What a node reveals about its replicated log, its latest vote and its voter lists, for the board on the stage.
+//! What a node reveals about its replicated log and its voter lists, for the board on the stage.
 
 use super::cluster::term_and_role::Term;
-use super::network::message::FieldValues;
-use super::rule::Reason;
-use super::time::Micros;
-use super::{NodeSet, ProcessId, ShortText};
+use super::{NodeSet, ShortText};
 
 /// A node's whole copy of the replicated log, from index 1.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,16 +46,4 @@ impl LogEntry {
 pub struct VoterChange {
     pub old: NodeSet,
     pub new: NodeSet,
-}
-
-/// How a node answered a request to accept the sender as leader.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct CandidacyAnswer {
-    pub candidate: ProcessId,
-    pub term: Option<Term>,
-    /// The fields of the request.
-    pub fields: FieldValues,
-    pub at: Micros,
-    /// Why the node refused, if it did.
-    pub refusal: Option<Reason>,
 }

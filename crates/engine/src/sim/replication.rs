@@ -56,6 +56,8 @@ pub struct Replication<'a> {
     /// The node that holds the leader key, or held it last.
     pub primary: Option<ProcessId>,
     pub is_synchronous: bool,
+    /// Whether failsafe mode is enabled.
+    pub has_failsafe: bool,
     /// Whether the primary can't reach the service, and keeps running because all replicas answer it.
     pub is_in_failsafe: bool,
     /// Every node, including the primary.

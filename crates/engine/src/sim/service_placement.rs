@@ -63,6 +63,19 @@ impl Kernel {
         node.is_node() && self.member_faults.stranded.contains(node)
     }
 
+    /// The number of pairs of sites between which a single server's members are cut off.
+    pub(crate) fn site_cut_count(&self) -> usize {
+        self.member_faults.cuts.len()
+    }
+
+    /// Whether any process or member of the service is stopped, or any link is cut.
+    pub fn is_degraded(&self) -> bool {
+        self.network.cut_count > 0
+            || self.site_cut_count() > 0
+            || !self.member_faults.down.is_empty()
+            || self.topology.processes().any(|process| !self.is_up(process))
+    }
+
     pub fn is_region_down(&self, region: &Region) -> bool {
         let is_down = |process| self.statuses[self.topology.slot(process)] == Status::Down;
         let has_servers = self.topology.servers > 1;

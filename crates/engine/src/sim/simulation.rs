@@ -2,6 +2,7 @@
 
 use super::dirty_flags::Changes;
 use super::event::EventId;
+use super::facts::Facts;
 use super::faults::{Fault, Initiator};
 use super::history::History;
 use super::inspection::Inspection;
@@ -39,7 +40,9 @@ pub trait Simulation: std::any::Any {
     fn timer_names(&self) -> &'static [&'static str];
     /// IDs of the timers that fire regularly in normal operation.
     fn routine_timers(&self) -> &'static [&'static str];
-    /// Text that a user's script produced. The ID is the last number of a `Note`, a `Violation` or a message's
+    /// See `Timer::FAILURE_DETECTORS`.
+    fn failure_detectors(&self) -> &'static [&'static str];
+    /// Text that a user's script produced. The ID is in a `Note`, or is the last number of a `Violation` or a message's
     /// `FieldValues`. Always `None` for a built-in algorithm. The text has no control characters, but is untrusted.
     fn text(&self, id: u64) -> Option<String>;
     fn setting_fields(&self) -> &'static [Field];
@@ -51,6 +54,8 @@ pub trait Simulation: std::any::Any {
     fn election_requirements(&self, process: ProcessId) -> ElectionRequirements;
     /// Whether the `available` nodes are enough to elect a leader, according to `process`. True if it has crashed.
     fn has_election_quorum(&self, process: ProcessId, available: NodeSet) -> bool;
+    /// Whether `nodes` are a quorum for `leader`, by its own membership if it keeps one.
+    fn is_quorum(&self, leader: ProcessId, nodes: NodeSet) -> bool;
     /// Replaces the set of disabled rules (bit `i` stands for `switches()[i]`) without logging an event or notifying
     /// the processes. This is for what-if analysis. A recorded run uses `Fault::ChangeSetting` instead.
     fn override_disabled_rules(&mut self, mask: u64);
@@ -68,6 +73,10 @@ pub trait Simulation: std::any::Any {
 
     fn history(&self) -> &History {
         &self.kernel().history
+    }
+    /// What has happened in the run so far. Kept up to date only while the history is enabled.
+    fn facts(&self) -> &Facts {
+        &self.kernel().facts
     }
     /// Whether the nodes themselves form quorums, rather than relying on a service or on no quorum at all.
     fn has_node_quorums(&self) -> bool {

@@ -58,7 +58,7 @@ fn format_event(event: &Event, world: &dyn Simulation) -> String {
             let follows = role_state.leader.map_or("nobody".to_string(), |process| process.to_string());
             format!("is {} in reign {term}, follows {follows}", role_state.label_id)
         }
-        EventKind::Note(note) => format!("tells {} {:?}", note.id, note.numbers),
+        EventKind::Note(note) => format!("tells {} {:?}", note.id(), note.numbers()),
         EventKind::ClientRequest { id, is_read: read, value } => {
             let verb = if read { "to read" } else { "to write" };
             format!("is asked {verb} \"{}\", request {id}", ShortText::from_u64(value))

@@ -2,6 +2,7 @@
 
 mod bounded_seek;
 mod builtin_scenarios;
+mod facts;
 mod fast_forward;
 mod fencing_scenarios;
 mod job_scheduler;

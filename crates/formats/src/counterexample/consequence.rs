@@ -5,8 +5,8 @@ use super::{Counterexample, Harm};
 use conclave_engine::search::{Goal, reported_violation};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
-    EventKind, Kernel, MILLISECOND, Micros, ProcessId, RequestOutcome, SECOND, ShortText, Simulation, Status, Verdict,
-    check_linearizability,
+    EventKind, Kernel, MILLISECOND, Micros, Note, ProcessId, RequestOutcome, SECOND, ShortText, Simulation, Status,
+    Verdict, check_linearizability,
 };
 use conclave_text::{Words, describe_stale_read, format_duration, format_nodes, t, with_names};
 
@@ -150,9 +150,7 @@ fn conflicting_writes(kernel: &Kernel) -> Option<String> {
 fn conflicting_decisions(sim: &dyn Simulation) -> Option<String> {
     // The numbers of a "chosen" note are the slot, the ballot and the value, which is 0 for a no-op.
     let decisions = sim.history().events().filter_map(|event| match event.kind {
-        EventKind::Note(note) if note.id == "chosen" && note.numbers[2] != 0 => {
-            Some((note.numbers[0], note.numbers[2], event.process))
-        }
+        EventKind::Note(Note::Chosen { slot, value, .. }) if value != 0 => Some((slot, value, event.process)),
         _ => None,
     });
     let ((slot, first_value, first), (_, second_value, second)) =

@@ -9,7 +9,9 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::search::{Goal, reported_violation};
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{DEFAULT_CAPACITY, Event, EventKind, MILLISECOND, Micros, ProcessId, Simulation, Status};
+use conclave_engine::sim::{
+    DEFAULT_CAPACITY, Event, EventKind, MILLISECOND, Micros, Note, ProcessId, Simulation, Status,
+};
 use conclave_text::headline::{describe_violation, headline};
 use conclave_text::messages::search;
 use conclave_text::{EventLine, Topic, Words, describe_event, message_kind, t, with_names};
@@ -180,9 +182,9 @@ fn list_steps(
         let is_relevant = match event.kind {
             // The line for the action or the role change already says this.
             EventKind::ClientRequest { .. } | EventKind::Started { .. } => false,
-            EventKind::Note(note) if note.id == "leads" => false,
+            EventKind::Note(Note::StartedLeading { .. }) => false,
             // Each node reports a commit when it learns of it, so keep only the first report.
-            EventKind::Note(note) => seen_notes.insert((note.id, note.numbers)),
+            EventKind::Note(note) => seen_notes.insert(note),
             EventKind::Sent { .. } => is_binding_vote(sim, event),
             _ => !line.routine && matches!(line.topic, Topic::Actions | Topic::Leadership | Topic::Clients),
         };

@@ -190,9 +190,9 @@ fn event_details(kind: EventKind, simulation: &dyn Simulation, algorithm: Algori
         EventKind::LinkChanged { peer, up } => EventDetails::Link { peer: ProcessJson(peer), up },
         EventKind::RoleChanged(role_state) => EventDetails::RoleChanged(role_state.into()),
         EventKind::Note(note) => EventDetails::ProtocolEvent {
-            id: note.id,
-            numbers: note.numbers.map(NumberOrText),
-            text: simulation.text(note.numbers[2]),
+            id: note.id(),
+            numbers: note.numbers().map(NumberOrText),
+            text: note.script_text().and_then(|id| simulation.text(id)),
         },
         EventKind::WorkloadStep { number, .. } => EventDetails::WorkloadStep { number },
         EventKind::ClientRequest { id, is_read, value } => {

@@ -1,6 +1,5 @@
 //! Replays a recording to export its full event history, as JSON Lines or as a ShiViz log.
 
-use super::elections::{Election, ElectionCounter};
 use super::event_lines::{DisabledRulesLine, EventLine};
 use super::shiviz::{MAX_SHIVIZ_EVENTS, ShivizWriter};
 use crate::syntax::append_json_line;
@@ -57,7 +56,7 @@ pub fn replay_events(
 }
 
 /// Replays a recording up to `until` and returns the simulation, faster than `replay_events`. The history keeps
-/// `capacity` events, and computes no digest (hash of the events) if that is 0.
+/// `capacity` events, and the run has neither facts nor a digest (hash of the events) if that is 0.
 ///
 /// # Errors
 /// Fails if the scenario is invalid.
@@ -69,26 +68,6 @@ pub fn replay_to(recording: &Recording, until: Moment, capacity: usize) -> Resul
         _ => run_to(simulation.as_mut(), &mut scheduler, &recording.actions, until, |_| true),
     };
     Ok(simulation)
-}
-
-/// Like `replay_to`, but also returns the run's elections.
-///
-/// # Errors
-/// Fails if the scenario is invalid.
-pub fn replay_elections(
-    recording: &Recording,
-    until: Moment,
-    capacity: usize,
-) -> Result<(Box<dyn Simulation>, Vec<Election>), ScenarioError> {
-    let mut simulation = recording.scenario.open_with_history(capacity)?;
-    let mut counter = ElectionCounter::default();
-    counter.observe(simulation.as_ref());
-    run_to(simulation.as_mut(), &mut Scheduler::new(recording), &recording.actions, until, |simulation| {
-        counter.observe(simulation);
-        true
-    });
-    let elections = counter.finish(simulation.as_ref());
-    Ok((simulation, elections))
 }
 
 /// Exports one JSON object per event, in the format of `conclave-cli run --events`, up to `MAX_EXPORTED_EVENTS`.

@@ -1,28 +1,20 @@
 //! Output that describes runs and experiments: JSON summaries, event logs, lab results and counterexample reports.
 
-mod campaigns;
 mod counterexample;
-mod election_rows;
-mod elections;
 mod event_lines;
 mod event_log;
+mod facts_json;
 mod json_types;
 mod lab_csv;
 mod lab_json;
-mod quorum_gaps;
 pub mod run_summary;
 mod run_text;
 mod shiviz;
-mod single_decree;
 mod spreadsheet;
-mod uncommitted;
 
 pub use counterexample::CounterexampleReport;
-pub use elections::{Election, ElectionCounter};
 pub use event_lines::{DisabledRulesLine, EventLine};
-pub use event_log::{
-    EventLog, export_json_lines, export_json_lines_up_to, export_shiviz, replay_elections, replay_events, replay_to,
-};
+pub use event_log::{EventLog, export_json_lines, export_json_lines_up_to, export_shiviz, replay_events, replay_to};
 pub use lab_csv::{csv_header, decode_csv, parse_csv, write_csv_rows};
 pub use lab_json::LabSummaryLine;
 pub use run_text::{describe_controls, describe_run, story_end};

@@ -1,6 +1,6 @@
 //! Summarizes a run as one JSON object: leaders, availability, message counts, violations and each process's state.
 
-use super::elections::Election;
+use super::facts_json::FactsJson;
 use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, TermJson, read_result};
 use crate::syntax::OrderedMap;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -43,8 +43,8 @@ pub struct RunSummary {
     /// The leaders' writes to the store, counted by outcome. All zero if there is no workload.
     store: Counts,
     messages: OrderedMap<&'static str, MessageCounts>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    elections: Option<Vec<ElectionJson>>,
+    #[serde(flatten)]
+    facts: FactsJson,
     #[serde(rename = "broken")]
     violations: Vec<ViolatedInvariant>,
     withdrawn: Vec<WithdrawnInvariant>,
@@ -58,7 +58,7 @@ pub struct RunSummary {
 }
 
 impl RunSummary {
-    /// Summarizes a run whose clock has been advanced to its end time. `wall_ms` is the real time that it took.
+    /// Summarizes a run with a history, whose clock has been advanced to its end time. `wall_ms` is the real time that it took.
     pub fn new(simulation: &dyn Simulation, algorithm: Algorithm, wall_ms: Option<u64>) -> RunSummary {
         let kernel = simulation.kernel();
         let (metrics, clients) = (&kernel.metrics, &kernel.clients);
@@ -112,7 +112,7 @@ impl RunSummary {
             tokens: issued_tokens(kernel),
             store: store_counts(kernel.store.stats),
             messages: message_counts(kernel, algorithm),
-            elections: None,
+            facts: FactsJson::new(simulation),
             violations,
             withdrawn,
             suspended,
@@ -122,28 +122,6 @@ impl RunSummary {
             wall_ms,
         }
     }
-
-    /// Adds the `elections` that were counted while `simulation` ran.
-    #[must_use]
-    pub fn with_elections(mut self, simulation: &dyn Simulation, elections: Vec<Election>) -> RunSummary {
-        let tenures = &simulation.kernel().metrics.tenures;
-        let to_json = |election: Election| ElectionJson {
-            from_us: election.from,
-            until_us: election.until,
-            winners: tenures[election.winners].iter().map(|tenure| ProcessJson(tenure.process)).collect(),
-            messages: OrderedMap(election.messages),
-        };
-        self.elections = Some(elections.into_iter().map(to_json).collect());
-        self
-    }
-}
-
-#[derive(Serialize)]
-struct ElectionJson {
-    from_us: Micros,
-    until_us: Option<Micros>,
-    winners: Vec<ProcessJson>,
-    messages: Counts,
 }
 
 #[derive(Serialize)]

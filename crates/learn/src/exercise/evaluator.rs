@@ -125,7 +125,9 @@ impl GoalEvaluator {
             Criterion::Failovers(count) => permanent(stats.leaders_replaced >= *count),
             Criterion::LeaderChanges(count) => permanent(stats.leader_changes >= *count),
             Criterion::Unavailable(duration) => {
-                permanent(stats.longest_unavailability.is_some_and(|longest| longest >= *duration))
+                // The wait for the first leader doesn't count.
+                let mut outages = self.simulation.facts().availability.without_majority.all().iter().skip(1);
+                permanent(outages.any(|outage| outage.length(now) >= *duration))
             }
             Criterion::UnavailableAtEnd => provisional(!stats.is_available),
             Criterion::CrashedNodes(count) => provisional(stats.disruptions.crashed_nodes() >= *count),

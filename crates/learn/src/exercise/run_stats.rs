@@ -29,10 +29,6 @@ pub struct RunStats {
     previous_leader: Option<ProcessId>,
     /// Number of times since the first fault that a majority followed a different leader than before.
     pub leader_changes: u64,
-    /// Start of the current period in which `is_available` is false. The first election does not count.
-    unavailable_since: Option<Micros>,
-    /// Duration of the longest such period, if there has been one.
-    pub longest_unavailability: Option<Micros>,
     incumbent: Option<Incumbent>,
     /// Start of the current period without a healthy leader that a majority follows. The first election does not count.
     outage_since: Option<Micros>,
@@ -62,9 +58,7 @@ impl RunStats {
         let was_rejected = self.process_events(simulation);
         self.process_actions(simulation, was_rejected, caused_events);
         self.disruptions.observe_step(simulation.kernel());
-        let was_available = self.is_available;
         self.update_established_leader(simulation);
-        self.update_unavailability(was_available, now);
         self.update_incumbent(simulation, now);
         if simulation.kernel().metrics.has_quorum_leader()
             && self.incumbent.is_some_and(|incumbent| incumbent.unhealthy_since.is_none())
@@ -123,9 +117,7 @@ impl RunStats {
         let state = |process| kernel.role_states[kernel.topology.slot(process)];
         let leaders = kernel.topology.nodes().filter(|&node| state(node).role == Role::Leader);
         let healthy = leaders.filter(|&node| is_healthy(simulation, node)).max_by_key(|&node| state(node).term);
-        // Paused and isolated nodes still believe in their leader, so their support alone isn't enough. With a
-        // coordination service, a leader needs no majority and can keep working while the service is down.
-        self.is_available = kernel.metrics.has_quorum_leader() && (healthy.is_some() || kernel.topology.servers > 0);
+        self.is_available = !simulation.facts().availability.without_majority.is_ongoing();
         if let Some(leader) = healthy.filter(|_| self.is_available) {
             let is_successor = self
                 .established_leader
@@ -137,16 +129,6 @@ impl RunStats {
             }
         } else if let Some((leader, has_failed)) = &mut self.established_leader {
             *has_failed |= !is_healthy(simulation, *leader);
-        }
-    }
-
-    fn update_unavailability(&mut self, was_available: bool, now: Micros) {
-        if was_available && !self.is_available {
-            self.unavailable_since = Some(now);
-        }
-        self.longest_unavailability = self.longest_unavailability.max(self.unavailable_since.map(|since| now - since));
-        if self.is_available {
-            self.unavailable_since = None;
         }
     }
 

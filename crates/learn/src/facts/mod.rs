@@ -79,7 +79,7 @@ pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
             sim,
             |kind| matches!(kind, EventKind::ClientResponse { response, .. } if response_id(response) == id),
         ),
-        ("told", id) => count_events(sim, |kind| matches!(kind, EventKind::Note(note) if note.id == id)),
+        ("told", id) => count_events(sim, |kind| matches!(kind, EventKind::Note(note) if note.id() == id)),
         ("sent", kind) => message_count(sim, kind, |counts| counts.sent),
         ("lost", kind) => message_count(sim, kind, |counts| counts.lost),
         ("delivered", kind) => message_count(sim, kind, |counts| counts.delivered),
@@ -222,7 +222,6 @@ fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let history = sim.history();
     let first = history.event(sim.kernel().step_event())?;
     let mut events = (first.id..history.end()).filter_map(|id| history.event(id));
-    let note = |event: &Event| if let EventKind::Note(note) = event.kind { Some(note) } else { None };
     let response = |event: &Event| match event.kind {
         EventKind::ClientResponse { response, .. } => Some(response_id(&response)),
         _ => None,
@@ -237,8 +236,8 @@ fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
         ("delivered" | "from" | "timer", _) => Fact::Empty,
         ("rule", _) => first.rule.map_or(Fact::Empty, |rule| Fact::Text(rule.to_string())),
         ("reason", _) => first.reason.map_or(Fact::Empty, |Reason(id)| Fact::Text(id.into())),
-        ("told", _) => events.find_map(note).map_or(Fact::Empty, |note| Fact::Text(note.id.into())),
-        ("number", _) => events.find_map(note).map_or(Fact::Empty, |note| Fact::Number(note.numbers[0])),
+        ("told", _) => events.find_map(Event::note).map_or(Fact::Empty, |note| Fact::Text(note.id().into())),
+        ("number", _) => events.find_map(Event::note).map_or(Fact::Empty, |note| Fact::Number(note.numbers()[0])),
         ("answered", _) => events.find_map(response).map_or(Fact::Empty, |id| Fact::Text(id.into())),
         _ => return None,
     })

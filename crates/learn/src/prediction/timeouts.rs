@@ -5,8 +5,6 @@ use crate::facts::status;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{EventKind, Micros, ProcessId, Simulation, Status};
 
-/// Timers that detect a missing leader, in order of preference, across all algorithms.
-const FAILURE_DETECTORS: [&str; 4] = ["window", "silence", "patience", "election"];
 /// Settings that exist only in algorithms where the first node to time out usually wins.
 const RACE_SETTINGS: [&str; 2] = ["election_timeout", "window"];
 
@@ -27,7 +25,7 @@ pub fn running_timeouts(sim: &dyn Simulation) -> Vec<Timeout> {
         if status(sim, node) != Status::Up || kernel.role_states[slot].role == Role::Leader {
             return None;
         }
-        FAILURE_DETECTORS.iter().find_map(|name| {
+        sim.failure_detectors().iter().find_map(|name| {
             let timer = sim.timer_names().iter().position(|other| other == name)? as u8;
             let remaining = kernel.timers.state(slot, timer)?.due.saturating_sub(sim.now());
             Some(Timeout { node, timer, remaining })

@@ -19,8 +19,8 @@ pub(super) enum Condition {
     Reason(&'static str),
     /// The process neither ignored nor rejected the event.
     NoReason,
-    /// The protocol recorded a `Note` (a notable event, such as a commit) with this ID.
-    Note(&'static str),
+    /// The protocol recorded a `Note` (a notable event, such as a commit) of one of these kinds.
+    Noted(&'static [sim::NoteKind]),
     /// The process sent a message of this kind without waiting for its disk.
     Sent(&'static str),
     /// The process entered the role with this label.
@@ -40,7 +40,7 @@ impl Condition {
             Condition::Rule(ids) => step.rules().any(|rule| ids.split(' ').any(|id| is_rule(rule, id))),
             Condition::Reason(reasons) => step.reason().is_some_and(|reason| lists(reasons, reason)),
             Condition::NoReason => step.reason().is_none(),
-            Condition::Note(ids) => step.notes().any(|(id, _)| lists(ids, id)),
+            Condition::Noted(kinds) => kinds.iter().any(|&kind| step.has_note(kind)),
             Condition::Sent(kinds) => step.sent().any(|(kind, _)| lists(kinds, kind.id)),
             Condition::Became(labels) => {
                 let (old, new) = (step.before.role().label_id, step.after.role().label_id);

@@ -4,8 +4,8 @@ use super::requirement::Configuration;
 use conclave_engine::sim::cluster::term_and_role::RoleState;
 use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::{
-    DisplayValue, Event, EventKind, Fault, Inspection, MILLISECOND, MessageRef, Micros, ProcessId, Rule, Simulation,
-    Value, VoterStatus,
+    DisplayValue, Event, EventKind, Fault, Inspection, MILLISECOND, MessageRef, Micros, Note, NoteKind, ProcessId,
+    Rule, Simulation, Value, VoterStatus,
 };
 
 /// A process's state at one moment. Values are looked up by the IDs of the inspector's rows.
@@ -178,16 +178,12 @@ impl Step<'_> {
         self.trigger().reason.map(|reason| reason.0)
     }
 
-    pub fn notes(&self) -> impl Iterator<Item = (&'static str, [u64; 3])> {
-        self.events.iter().filter_map(|event| match &event.kind {
-            EventKind::Note(note) => Some((note.id, note.numbers)),
-            _ => None,
-        })
+    pub fn notes(&self) -> impl Iterator<Item = Note> {
+        self.events.iter().filter_map(|event| event.note())
     }
 
-    /// The values attached to the step's first `Note` (a notable protocol event, such as a commit) with this ID.
-    pub fn note(&self, id: &str) -> Option<[u64; 3]> {
-        self.notes().find(|(noted, _)| *noted == id).map(|(_, numbers)| numbers)
+    pub fn has_note(&self, kind: NoteKind) -> bool {
+        self.notes().any(|note| note.kind() == kind)
     }
 
     /// The process's state before the step. `None` if a disk write may have been pending, so that the values on disk
@@ -225,3 +221,11 @@ fn read_field((kind, message): (&MessageKind, &MessageRef), name: &str) -> Optio
     let position = kind.fields.iter().position(|field| *field == name)?;
     Some(message.values[position]).filter(|&value| value != ABSENT)
 }
+
+/// Evaluates an expression for the first of a step's notes that matches a pattern. `None` if no note does.
+macro_rules! from_note {
+    ($step:expr, $pattern:pat => $value:expr) => {
+        $step.notes().find_map(|note| if let $pattern = note { Some($value) } else { None })
+    };
+}
+pub(super) use from_note;

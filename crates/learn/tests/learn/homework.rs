@@ -11,6 +11,8 @@ use conclave_learn::homework::{Homework, HomeworkError};
 use conclave_learn::scenes::Scene;
 use conclave_render::export::BUNDLED_STYLESHEETS;
 use conclave_test_support::repo;
+use conclave_text::Words;
+use conclave_text::headline::headline;
 
 fn problem() -> String {
     repo::read("docs/examples/homework.yaml")
@@ -106,4 +108,26 @@ fn a_fault_limit_survives_the_file_and_the_link_and_fails_an_answer_that_exceeds
         assert_eq!(exercise.grade(&one).failure, None);
         assert!(exercise.grade(&two).failure.is_some_and(|reason| reason.contains("only one fault")));
     }
+}
+
+/// At 190 ms, N2 refuses N1's request and also receives a vote.
+const CLOSE_RACE: &str = "{algorithm: raft, network: {latency: 10ms},
+  initial: {1: {election_timeout: 150ms}, 2: {election_timeout: 170ms}, 3: {election_timeout: 300ms},
+    4: {election_timeout: 320ms}, 5: {election_timeout: 340ms}},
+  links: [{from: 1, to: 2, latency: 40ms}, {from: 1, to: 4, latency: 50ms}, {from: 1, to: 5, latency: 60ms},
+    {from: 2, to: 5, latency: 25ms}]}";
+
+#[test]
+fn each_message_has_its_own_row_and_reason() {
+    let timeline = homework(CLOSE_RACE).timeline;
+    let rows: Vec<&str> = timeline.iter().filter(|(time, _)| time == "190 ms").map(|(_, text)| text.as_str()).collect();
+    assert!(rows.iter().any(|row| row.contains("N4's vote") && !row.contains("Reason")), "{rows:?}");
+    assert!(rows.iter().any(|row| row.contains("N1") && row.contains("Reason: it has already voted")), "{rows:?}");
+}
+
+#[test]
+fn the_headline_follows_the_candidate_that_can_still_win() {
+    let mut sim = parse_scenario(CLOSE_RACE).expect("a scenario").scenario.open_with_history(1).expect("a run");
+    sim.run_until(217_000);
+    assert_eq!(headline(&Words::for_algorithm("raft"), sim.as_ref()).title, "N2 is asking for votes");
 }

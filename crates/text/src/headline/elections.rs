@@ -51,8 +51,7 @@ impl ClusterView<'_> {
         let mut counts = Vec::new();
         for &node in contenders {
             let tally = self.inspection(node).quorum.as_ref().filter(|tally| tally.binding)?;
-            let possible = tally.voters.iter().filter(|&&(voter, vote)| self.may_still_vote(voter, vote, node, term));
-            if possible.count() >= usize::from(tally.needed) {
+            if self.may_still_win(node, Some(term)) {
                 return None;
             }
             counts.push((granted_votes(tally), tally.needed));
@@ -70,6 +69,14 @@ impl ClusterView<'_> {
         Some(normal_headline(&t!("headline-split-vote", in_term = self.in_term(Some(term))), &details))
     }
 
+    /// False if too many voters have refused `node`, have voted for a rival or are down.
+    fn may_still_win(&self, node: ProcessId, term: Option<Term>) -> bool {
+        let tally = self.inspection(node).quorum.as_ref().filter(|tally| tally.binding);
+        let (Some(tally), Some(term)) = (tally, term) else { return true };
+        let possible = tally.voters.iter().filter(|&&(voter, vote)| self.may_still_vote(voter, vote, node, term));
+        possible.count() >= usize::from(tally.needed)
+    }
+
     fn may_still_vote(&self, voter: ProcessId, vote: VoterStatus, candidate: ProcessId, term: Term) -> bool {
         match vote {
             VoterStatus::Counted => true,
@@ -84,7 +91,10 @@ impl ClusterView<'_> {
 
     fn vote_progress(&self, term: Option<Term>, contenders: &[ProcessId]) -> Option<Headline> {
         let votes = |node: ProcessId| self.inspection(node).quorum.as_ref().map_or(0, granted_votes);
-        let front_runner = contenders.iter().copied().max_by_key(|&node| (votes(node), std::cmp::Reverse(node)))?;
+        let front_runner = contenders
+            .iter()
+            .copied()
+            .max_by_key(|&node| (self.may_still_win(node, term), votes(node), std::cmp::Reverse(node)))?;
         let inspection = self.inspection(front_runner);
         let title = match &inspection.quorum {
             Some(tally) if tally.kind == QuorumKind::PreVotes => t!("headline-pre-vote", node = front_runner),

@@ -1,7 +1,8 @@
-//! The headline's sentences about faults: cut links, restarts and the duration of a failover.
+//! The headline's sentences about faults: cut links, restarts, step-downs and the duration of a failover.
 
 use super::{ClusterView, append_sentence};
 use crate::formatting::{format_duration, format_list, format_nodes};
+use crate::step_down::describe_step_down;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Action, Fault, Micros, ProcessId, Status};
@@ -13,10 +14,28 @@ impl ClusterView<'_> {
     pub(super) fn fault_notes(&self) -> String {
         let failover = self.failover_time().map(|time| t!("headline-failover", time = format_duration(time)));
         let mut text = failover.unwrap_or_default();
-        for note in [self.describe_restart(), self.describe_cut_links(), self.describe_lost_service()] {
-            append_sentence(&mut text, &note.unwrap_or_default());
-        }
+        append_sentence(&mut text, &self.describe_restart().unwrap_or_default());
+        append_sentence(&mut text, &self.network_notes());
         text
+    }
+
+    pub(super) fn network_notes(&self) -> String {
+        let mut text = self.describe_cut_links().unwrap_or_default();
+        append_sentence(&mut text, &self.describe_lost_service().unwrap_or_default());
+        text
+    }
+
+    /// Why the last leader stepped down. This stays through the election that follows, until a fault after its result.
+    pub(super) fn recent_step_down(&self) -> Option<String> {
+        let (kernel, step_down) = (self.sim.kernel(), self.sim.facts().step_downs.last()?);
+        let (earlier, later) = kernel.metrics.tenures.split_at_checked(step_down.tenures)?;
+        let has_successor = earlier.iter().any(|tenure| tenure.until.is_none_or(|until| until > step_down.at));
+        let is_news = match later {
+            [] => !has_successor || kernel.last_fault_at <= step_down.at,
+            [next] => !has_successor && next.until.is_none() && kernel.last_fault_at <= next.from,
+            _ => false,
+        };
+        is_news.then(|| describe_step_down(self.words, self.sim, step_down))
     }
 
     /// The time from the fault that hit the previous leader until the current one took over. `None` after another fault.
@@ -85,23 +104,29 @@ impl ClusterView<'_> {
             };
             links.extend(processes[index + 1..].iter().filter(is_listed).map(|&b| (a, b)));
         }
-        let name = |process: ProcessId| {
-            if process == ProcessId::Store { t!("headline-the-store").into() } else { process.to_string() }
-        };
-        Some(match links[..] {
-            [] => return None,
-            [(a, b)] => match (network.is_cut(a, b), network.is_cut(b, a)) {
-                (true, true) => t!("headline-link-cut", a = name(a), b = name(b)),
-                (true, false) => t!("headline-link-cut-one-way", from = name(a), to = name(b)),
-                _ => t!("headline-link-cut-one-way", from = name(b), to = name(a)),
-            },
-            _ if links.len() > MAX_NAMED_LINKS => t!("headline-many-links-cut", count = links.len()),
+        let (full, one_way): (Vec<_>, Vec<_>) =
+            links.into_iter().partition(|&(a, b)| network.is_cut(a, b) && network.is_cut(b, a));
+        let mut text = match full[..] {
+            [] => String::new(),
+            [(a, b)] => t!("headline-link-cut", a = name(a), b = name(b)),
+            _ if full.len() > MAX_NAMED_LINKS => t!("headline-many-links-cut", count = full.len()),
             _ => {
-                let names: Vec<String> =
-                    links.iter().map(|&(a, b)| format!("{}\u{2013}{}", name(a), name(b))).collect();
+                let names: Vec<String> = full.iter().map(|&(a, b)| format!("{}\u{2013}{}", name(a), name(b))).collect();
                 t!("headline-links-cut", links = format_list(&names))
             }
-        })
+        };
+        let direction = |&(a, b): &(ProcessId, ProcessId)| {
+            let (from, to) = if network.is_cut(a, b) { (a, b) } else { (b, a) };
+            t!("headline-direction", from = name(from), to = name(to))
+        };
+        let count = one_way.len();
+        if count > MAX_NAMED_LINKS {
+            append_sentence(&mut text, &t!("headline-many-links-cut-one-way", count));
+        } else if count > 0 {
+            let directions = format_list(&one_way.iter().map(direction).collect::<Vec<_>>());
+            append_sentence(&mut text, &t!("headline-link-cut-one-way", directions, count));
+        }
+        Some(text)
     }
 
     /// Names the running nodes that can reach no server of the coordination service.
@@ -139,4 +164,8 @@ impl ClusterView<'_> {
             nodes => t!("headline-followers-unreached", nodes = format_nodes(nodes), count = nodes.len()),
         }
     }
+}
+
+fn name(process: ProcessId) -> String {
+    if process == ProcessId::Store { t!("headline-the-store").into() } else { process.to_string() }
 }

@@ -6,19 +6,18 @@ pub mod notes;
 mod refusals;
 mod regions;
 mod store;
+mod violations;
 
 pub use regions::describe_region_failures;
+pub use violations::describe_violation;
 
-use crate::event_text::numbered_argument;
 use crate::formatting::{format_duration, format_nodes, spell_count};
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
 use crate::narrators::win_reason;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{
-    Inspection, InvariantStatus, Micros, ProcessId, Simulation, Status, Target, Verdict, Violation,
-};
+use conclave_engine::sim::{Inspection, Micros, ProcessId, Simulation, Status, Target};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Severity {
@@ -50,16 +49,7 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
         return result;
     }
-    let mut reports_no_quorum = false;
-    let mut result = key_moment
-        .or_else(|| cluster.all_nodes_down())
-        .or_else(|| cluster.multiple_leaders())
-        .or_else(|| (words.narrator()?.election)(sim))
-        .or_else(|| cluster.election())
-        .or_else(|| cluster.single_leader())
-        .or_else(|| cluster.no_quorum().inspect(|_| reports_no_quorum = true))
-        .or_else(|| cluster.conceded_election())
-        .unwrap_or_else(|| cluster.no_leader());
+    let (mut result, reports_no_quorum) = key_moment.map_or_else(|| cluster.leadership(), |moment| (moment, false));
     if result.severity < Severity::Corruption
         && let Some(mut failures) = regions::describe_failures(sim, !reports_no_quorum)
     {
@@ -68,6 +58,10 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         result.details = failures;
     }
     if !is_key_moment {
+        if let Some(mut step_down) = cluster.recent_step_down() {
+            append_sentence(&mut step_down, &result.details);
+            result.details = step_down;
+        }
         if let Some(rejection) = cluster.recent_rejection() {
             result.details = format!("{rejection} {}", result.details);
         }
@@ -87,6 +81,15 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     }
     let names = Names::from_sim(sim);
     Headline { title: names.apply(result.title), details: names.apply(result.details), ..result }
+}
+
+/// Says who leads, or why no node does, and which links are cut. Unlike `headline`, it leaves out the past and any damage.
+/// Pass its text through `with_names`.
+pub fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
+    let cluster = ClusterView::new(words, sim);
+    let (mut result, _) = cluster.leadership();
+    append_sentence(&mut result.details, &cluster.network_notes());
+    result
 }
 
 /// Adds a sentence to a text, with a space between them. Either may be empty.
@@ -152,16 +155,19 @@ impl<'a> ClusterView<'a> {
         self.words.in_term(term)
     }
 
-    fn invariant_violation(&self) -> Option<Headline> {
-        let violated =
-            self.sim.invariants().iter().find(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))?;
-        let title = match self.words.find(&["headline.", violated.invariant.id].concat()) {
-            Some(title) => title.into(),
-            None => t!("headline-violation", property = self.words.name("property", violated.invariant.id)),
-        };
-        let details = violation_details(self.words, self.sim, violated, find_violation(violated)?);
-        let details = details.unwrap_or_else(|| t!("headline-violation-no-details").into());
-        Some(Headline { severity: Severity::Violation, title, details })
+    /// The headline about who leads, and whether it says that there is no quorum.
+    fn leadership(&self) -> (Headline, bool) {
+        let mut reports_no_quorum = false;
+        let headline = self
+            .all_nodes_down()
+            .or_else(|| self.multiple_leaders())
+            .or_else(|| (self.words.narrator()?.election)(self.sim))
+            .or_else(|| self.election())
+            .or_else(|| self.single_leader())
+            .or_else(|| self.no_quorum().inspect(|_| reports_no_quorum = true))
+            .or_else(|| self.conceded_election())
+            .unwrap_or_else(|| self.no_leader());
+        (headline, reports_no_quorum)
     }
 
     fn all_nodes_down(&self) -> Option<Headline> {
@@ -170,7 +176,7 @@ impl<'a> ClusterView<'a> {
     }
 
     fn multiple_leaders(&self) -> Option<Headline> {
-        let leaders = self.live_nodes_with_role(Role::Leader);
+        let leaders: Vec<ProcessId> = self.sim.kernel().leaders().nodes().collect();
         if leaders.len() < 2 {
             return None;
         }
@@ -213,7 +219,7 @@ impl<'a> ClusterView<'a> {
     }
 
     fn single_leader(&self) -> Option<Headline> {
-        let leader = *self.live_nodes_with_role(Role::Leader).first()?;
+        let leader = self.sim.kernel().leaders().nodes().next()?;
         let role_state = self.inspection(leader).role_state;
         let default_title = self.words.describe_leader(leader, role_state.term);
         if self.status(leader) == Status::Paused {
@@ -372,41 +378,6 @@ fn count_connected(sim: &dyn Simulation, node: ProcessId, [outbound, inbound]: [
 pub fn is_isolated_candidate(sim: &dyn Simulation, node: ProcessId) -> bool {
     sim.kernel().metrics.has_quorum_leader()
         && count_connected(sim, node, [true, false]) < sim.kernel().members.quorum()
-}
-
-/// Names a violated invariant and describes the violation. `None` if the invariant has not been violated.
-pub fn describe_violation(words: &Words, sim: &dyn Simulation, invariant: &InvariantStatus) -> Option<String> {
-    let details = violation_details(words, sim, invariant, find_violation(invariant)?);
-    let property = words.name("property", invariant.invariant.id);
-    Some(match details {
-        Some(details) => with_names(sim, t!("headline-violation-line", property, details)),
-        None => t!("headline-violation", property) + ".",
-    })
-}
-
-fn find_violation(invariant: &InvariantStatus) -> Option<Violation> {
-    match invariant.verdict {
-        Verdict::Violated(violation) => Some(violation),
-        Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation,
-        Verdict::Holds | Verdict::NotGuaranteed => None,
-    }
-}
-
-fn violation_details(
-    words: &Words,
-    sim: &dyn Simulation,
-    invariant: &InvariantStatus,
-    violation: Violation,
-) -> Option<String> {
-    let process = |index: usize| violation.processes[index].map(|process| process.to_string());
-    let message = words.message(&format!("property.{}.violated", invariant.invariant.id))?;
-    Some(message.format(|key| match key {
-        "a" => process(0),
-        "b" => process(1),
-        "text" => sim.text(violation.numbers[2]),
-        "nodes" => Some(if process(0) == process(1) { "1" } else { "2" }.into()),
-        _ => numbered_argument(violation.processes[0].unwrap_or(ProcessId::Store), &violation.numbers, key),
-    }))
 }
 
 pub(crate) fn normal_headline(title: &str, details: &str) -> Headline {

@@ -2,7 +2,7 @@
 
 use super::append_sentence;
 use crate::client_reads::{describe_stale_read, read_value};
-use crate::formatting::format_nodes;
+use crate::formatting::{format_node_set, format_nodes};
 use crate::lookup::Words;
 use crate::t;
 use conclave_engine::sim::{
@@ -55,22 +55,24 @@ pub(crate) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
 pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String {
     let kernel = sim.kernel();
     let members = kernel.members;
-    let format_set = |nodes: NodeSet| format_nodes(&nodes.nodes().collect::<Vec<ProcessId>>());
     let mut text = String::new();
     if !members.outgoing_voters.is_empty() {
         let [(old_quorum, old_nodes), (new_quorum, new_nodes)] =
-            [members.outgoing_voters, members.voters].map(|all| (all.len() / 2 + 1, format_set(all)));
+            [members.outgoing_voters, members.voters].map(|all| (all.len() / 2 + 1, format_node_set(all)));
         append_sentence(&mut text, &t!("headline-joint-consensus", old_quorum, old_nodes, new_quorum, new_nodes));
     }
     let learners = members.learners;
     if !learners.is_empty() {
-        append_sentence(&mut text, &t!("headline-non-voting", nodes = format_set(learners), count = learners.len()));
+        append_sentence(
+            &mut text,
+            &t!("headline-non-voting", nodes = format_node_set(learners), count = learners.len()),
+        );
     }
     let non_members = NodeSet::up_to(kernel.topology.nodes) - members.all_nodes();
     if !non_members.is_empty() {
         append_sentence(
             &mut text,
-            &t!("headline-non-members", nodes = format_set(non_members), count = non_members.len()),
+            &t!("headline-non-members", nodes = format_node_set(non_members), count = non_members.len()),
         );
     }
     let is_loading = |node: &ProcessId| inspections[kernel.topology.slot(*node)].is_installing_snapshot;

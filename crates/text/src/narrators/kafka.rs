@@ -1,11 +1,13 @@
 //! Says why the Kafka controller appointed a broker, or why it can't appoint one.
 
 use super::state::{SERVICE, has_yet_to_lead, status};
-use super::win::note;
 use super::{Narrator, Win};
-use crate::formatting::format_list;
+use crate::formatting::{format_list, format_node_set};
+use crate::headline::append_sentence;
 use crate::t;
-use conclave_engine::sim::{CoordinationState, Event, EventKind, ProcessId, Simulation, Status, Value, field_by_id};
+use conclave_engine::sim::{
+    CoordinationState, Event, EventKind, NodeSet, Note, Simulation, Status, Value, field_by_id,
+};
 
 pub fn narrator() -> Narrator {
     Narrator { handover, ..Narrator::new(win_reason) }
@@ -13,23 +15,26 @@ pub fn narrator() -> Narrator {
 
 fn win_reason(win: &Win<'_>) -> Option<String> {
     let node = win.node;
-    let numbers = [node.number().into(), win.term?.number, 0];
-    let has_note = |event: &Event, id| note(event, id) == Some(numbers);
+    let (leader, epoch) = (node, win.term?.number);
+    let has_note = |event: &Event, note| event.note() == Some(note);
     let mut earlier = win.earlier_events();
-    let appointment = earlier.find(|event| has_note(event, "appointed"))?;
+    let appointment = earlier.find(|event| has_note(event, Note::Appointed { leader, epoch }))?;
     let trigger = win.cause_of(appointment)?;
-    if win.earlier_events().any(|event| has_note(event, "appointed_uncleanly")) {
+    if win.earlier_events().any(|event| has_note(event, Note::AppointedUncleanly { leader, epoch })) {
         return Some(t!("appointed-won-unclean", node));
     }
-    if win.earlier_events().any(|event| has_note(event, "appointed_from_elr")) {
+    if win.earlier_events().any(|event| has_note(event, Note::AppointedFromElr { leader, epoch })) {
         return Some(t!("appointed-won-from_elr", node));
     }
-    if win.earlier_events().any(|event| has_note(event, "appointed_last_known")) {
+    if win.earlier_events().any(|event| has_note(event, Note::AppointedLastKnown { leader, epoch })) {
         return Some(t!("appointed-won-last_known", node));
     }
     // A broker may have been appointed and replaced without ever acting as leader.
-    let appointed_before = earlier.find_map(|event| note(event, "appointed"));
-    let previous = appointed_before.map(|[broker, ..]| ProcessId::Node(broker as u8)).or(win.predecessor);
+    let appointed_before = earlier.find_map(|event| match event.note()? {
+        Note::Appointed { leader, .. } => Some(leader),
+        _ => None,
+    });
+    let previous = appointed_before.or(win.predecessor);
     Some(match previous {
         _ if matches!(trigger.kind, EventKind::Action { .. }) && win.predecessor.is_some() => {
             t!("appointed-won-on-request", node)
@@ -48,14 +53,27 @@ fn handover(sim: &dyn Simulation) -> Option<String> {
         return has_yet_to_lead(sim, node, epoch).then(|| t!("appointed-handover", node, epoch));
     }
     let unclean = field_by_id(sim.setting_fields(), "unclean")?;
-    Some(match (last_leader, &elr[..]) {
+    let mut text = match (last_leader, &elr[..]) {
         _ if epoch == 0 => return None,
-        _ if sim.setting(SERVICE, unclean.key) == Value::Bool(true) => t!("appointed-offline-no_broker").into(),
+        _ if sim.setting(SERVICE, unclean.key) == Value::Bool(true) => {
+            return Some(t!("appointed-offline-no_broker").into());
+        }
         (None, _) => t!("appointed-offline-isr", node = *in_sync.first()?),
         (Some(node), []) => t!("appointed-offline-last_known", node),
         (Some(_), members) => {
             let names: Vec<String> = members.iter().map(ToString::to_string).collect();
             t!("appointed-offline-elr", nodes = format_list(&names))
         }
-    })
+    };
+    let is_excluded = |&node: &_| {
+        status(sim, node) == Status::Up && !in_sync.contains(&node) && !elr.contains(&node) && last_leader != Some(node)
+    };
+    let excluded: NodeSet = sim.kernel().topology.nodes().filter(is_excluded).collect();
+    if !excluded.is_empty() {
+        append_sentence(
+            &mut text,
+            &t!("appointed-offline-excluded", nodes = format_node_set(excluded), count = excluded.len()),
+        );
+    }
+    Some(text)
 }

@@ -1,15 +1,15 @@
 //! Describes an attempt to acquire the lease, and says why a candidate acquired it.
 
 use super::state::{SERVICE, has_yet_to_lead, recent_events, status};
-use super::win::note;
 use super::{Narrator, Win, patroni};
 use crate::headline::{Headline, normal_headline};
 use crate::t;
-use conclave_engine::sim::{CoordinationState, EventKind, ProcessId, Simulation, Status, Target};
+use conclave_engine::sim::{CoordinationState, EventKind, Note, ProcessId, Simulation, Status, Target};
 
 pub fn narrator() -> Narrator {
     let election = |sim: &dyn Simulation| jeopardy(sim).or_else(|| patroni::headline(sim));
-    Narrator { handover, election, split_brain: patroni::split_brain, ..Narrator::new(win_reason) }
+    let aftermath = |win: &Win<'_>| patroni::promotion_of(win).map(patroni::describe_cost);
+    Narrator { aftermath, handover, election, split_brain: patroni::split_brain, ..Narrator::new(win_reason) }
 }
 
 fn jeopardy(sim: &dyn Simulation) -> Option<Headline> {
@@ -20,8 +20,8 @@ fn jeopardy(sim: &dyn Simulation) -> Option<Headline> {
 }
 
 fn win_reason(win: &Win<'_>) -> Option<String> {
-    if win.sim.replication().is_some() {
-        return patroni::win_reason(win);
+    if let Some(promotion) = patroni::promotion_of(win) {
+        return Some(patroni::describe_choice(promotion));
     }
     let node = win.node;
     let written = win.delivered(win.cause_of(win.event)?, "done")?;
@@ -32,10 +32,13 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
     let read = win.delivered(win.cause_of(write)?, "record");
     let previous_holder = match read.map_or(node.number().into(), |record| record.values[0]) {
         // The service may have cleared the record when the lease expired.
-        0 => win.earlier_events().find_map(|event| note(event, "ended_lease")).map(|[holder, ..]| holder),
-        holder => Some(holder),
+        0 => win.earlier_events().find_map(|event| match event.note()? {
+            Note::LeaseExpired { holder } => Some(holder),
+            _ => None,
+        }),
+        holder => Some(ProcessId::Node(holder as u8)),
     };
-    Some(match previous_holder.map(|holder| ProcessId::Node(holder as u8)) {
+    Some(match previous_holder {
         None => t!("lease-won-free", node),
         Some(previous) if previous == node => t!("lease-won-again", node),
         Some(previous) => t!("lease-won-expired", node, previous),

@@ -17,7 +17,7 @@ mod win;
 pub mod zab;
 pub mod zookeeper;
 
-use crate::headline::Headline;
+use crate::headline::{Headline, append_sentence};
 use crate::lookup::Words;
 use conclave_engine::sim::{ProcessId, Simulation};
 use std::sync::OnceLock;
@@ -28,6 +28,8 @@ use win::Win;
 pub struct Narrator {
     /// Says why a node won. `None` if the retained history does not show it.
     win_reason: fn(&Win<'_>) -> Option<String>,
+    /// Says what has come of the win so far.
+    aftermath: fn(&Win<'_>) -> Option<String>,
     /// Builds the headline for an election in progress, if the generic headline with a vote count would not explain it.
     pub(crate) election: fn(&dyn Simulation) -> Option<Headline>,
     /// Builds the headline of a run that elects no leader. It already has the nodes' own names.
@@ -46,6 +48,7 @@ impl Narrator {
     fn new(win_reason: fn(&Win<'_>) -> Option<String>) -> Narrator {
         Narrator {
             win_reason,
+            aftermath: |_| None,
             election: |_| None,
             leaderless: |_| None,
             queue: |_, _| None,
@@ -91,5 +94,13 @@ pub fn register(algorithm: &str, narrator: Narrator) {
 /// `None` if a fault or command has been injected since, if the election is no longer in the retained history, or if a
 /// rule has been disabled, because the usual reason may then be false.
 pub fn win_reason(words: &Words, sim: &dyn Simulation, leader: ProcessId) -> Option<String> {
+    let (narrator, win) = (words.narrator()?, Win::latest(sim).filter(|win| win.node == leader)?);
+    let mut text = (narrator.win_reason)(&win)?;
+    append_sentence(&mut text, &(narrator.aftermath)(&win).unwrap_or_default());
+    Some(text)
+}
+
+/// The part of `win_reason` that later events can't outdate.
+pub fn lasting_win_reason(words: &Words, sim: &dyn Simulation, leader: ProcessId) -> Option<String> {
     (words.narrator()?.win_reason)(&Win::latest(sim).filter(|win| win.node == leader)?)
 }

@@ -51,10 +51,10 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
     Some(normal_headline(&title, &details))
 }
 
-/// Why the primary was promoted. `None` for a cluster's first primary.
-pub(super) fn win_reason(win: &Win<'_>) -> Option<String> {
+/// The promotion that `win` was. `None` for a cluster's first primary.
+pub(super) fn promotion_of<'a>(win: &Win<'a>) -> Option<&'a Promotion> {
     let promotion = win.sim.replication()?.promotions.last()?;
-    (promotion.winner.node == win.node && win.predecessor != Some(win.node)).then(|| describe_promotion(promotion))
+    (promotion.winner.node == win.node && win.predecessor != Some(win.node)).then_some(promotion)
 }
 
 /// Explains two primaries, if the old one's agent is frozen.
@@ -75,11 +75,15 @@ pub fn report_rows(sim: &dyn Simulation) -> Vec<(&'static str, String)> {
     let mut rows = Vec::from_iter((omitted > 0).then(|| ("Earlier promotions", omitted.to_string())));
     let row = |one: &Promotion| ("Promotion", format!("At {}: {}", format_duration(one.at), describe_promotion(one)));
     rows.extend(state.promotions[omitted..].iter().map(row));
-    if sim.kernel().resolve(Target::Leader).is_none() {
-        rows.extend(describe_obstacle(sim, &state).map(|text| ("Why", text)));
-    } else if state.is_synchronous {
+    if sim.kernel().resolve(Target::Leader).is_some() && state.is_synchronous {
         rows.push(("Replication", describe_replication(sim, &state)));
     }
+    rows.extend(
+        state
+            .primary
+            .filter(|&node| state.is_in_failsafe && status(sim, node) == Status::Up)
+            .map(|node| ("Failsafe mode", t!("lease-patroni-failsafe", node))),
+    );
     let has_lost = state.promotions.iter().any(Promotion::loses_writes);
     rows.push(("Acknowledged writes", if has_lost { "some were lost in a failover" } else { "none lost" }.into()));
     rows
@@ -113,10 +117,13 @@ fn describe_replication(sim: &dyn Simulation, state: &Replication<'_>) -> String
 
 /// Why the winner won, and what that cost.
 fn describe_promotion(promotion: &Promotion) -> String {
-    let Promotion { winner, previous, .. } = *promotion;
-    let node = winner.node;
+    format!("{} {}", describe_choice(promotion), describe_cost(promotion))
+}
+
+pub(super) fn describe_choice(promotion: &Promotion) -> String {
+    let (winner, node) = (promotion.winner, promotion.winner.node);
     let has_competed = |other: &&DatabaseReplica| promotion.answered.contains(other.node) && other.priority > 0;
-    let mut text = match promotion.others.iter().filter(has_competed).max_by_key(|other| other.rank()) {
+    match promotion.others.iter().filter(has_competed).max_by_key(|other| other.rank()) {
         _ if winner.is_synchronous => t!("lease-patroni-won-synchronous", node),
         None => t!("lease-patroni-won-alone", node),
         Some(rival) if rival.lag > winner.lag => {
@@ -124,7 +131,12 @@ fn describe_promotion(promotion: &Promotion) -> String {
         }
         Some(rival) if rival.priority < winner.priority => t!("lease-patroni-won-priority", node, rival = rival.node),
         Some(rival) => t!("lease-patroni-won-race", node, rival = rival.node),
-    };
+    }
+}
+
+pub(super) fn describe_cost(promotion: &Promotion) -> String {
+    let Promotion { winner, previous, .. } = *promotion;
+    let node = winner.node;
     let passed_over = promotion.others.iter().filter(|other| other.lag < winner.lag).min_by_key(|other| other.lag);
     let sentences = [
         passed_over.map(|other| match other.exclusion {
@@ -138,8 +150,7 @@ fn describe_promotion(promotion: &Promotion) -> String {
         (!promotion.loses_writes()).then(|| t!("lease-patroni-lost-nothing").into()),
         (!promotion.loses_writes() && !winner.is_synchronous).then(|| t!("lease-patroni-not-guaranteed").into()),
     ];
-    sentences.iter().flatten().for_each(|sentence| append_sentence(&mut text, sentence));
-    text
+    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
 /// Why no node can become the primary until something changes. `None` if one can.

@@ -9,7 +9,6 @@ pub fn narrator() -> Narrator {
 }
 
 fn win_reason(win: &Win<'_>) -> Option<String> {
-    let granted_in_term = [win.term?.number, 1];
-    let VoteCount { first_candidate, start, count, total } = VoteCount::of(win, "vote", granted_in_term, "election")?;
+    let VoteCount { first_candidate, start, count, total } = VoteCount::of(win)?;
     Some(t!("raft-won", start, node = win.node, rival = first_candidate, count, total))
 }

@@ -85,14 +85,6 @@ impl<'a> Win<'a> {
     }
 }
 
-/// The values attached to `event` if it is a `Note` (a notable protocol event, such as a commit) with this id.
-pub(super) fn note(event: &Event, id: &str) -> Option<[u64; 3]> {
-    match event.kind {
-        EventKind::Note(note) if note.id == id => Some(note.numbers),
-        _ => None,
-    }
-}
-
 /// The ID of the first retained event later than `at`, or else the end of the history.
 fn first_event_after(sim: &dyn Simulation, at: Micros) -> EventId {
     let history = sim.history();

@@ -3,9 +3,9 @@
 use super::{Narrator, Win};
 use crate::headline::{Headline, append_sentence, normal_headline, reachable_voters};
 use crate::inspector::granted_votes;
-use crate::t;
+use crate::{format_node_set, t};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Inspection, ProcessId, QuorumKind, ServerRank, Simulation, Status, Value};
+use conclave_engine::sim::{Inspection, NodeSet, ProcessId, QuorumKind, ServerRank, Simulation, Status, Value};
 use std::collections::BTreeMap;
 
 pub fn narrator() -> Narrator {
@@ -94,11 +94,25 @@ fn election(sim: &dyn Simulation) -> Option<Headline> {
     }
     let ranks = ranking(sim, &inspections);
     let best = ranks.first()?;
+    if let Some(headline) = stalled_election(sim, &inspections) {
+        return Some(headline);
+    }
     let mut details = describe_support(sim, &inspections, best.server).unwrap_or_else(|| t!("zab-voting").into());
     if let Some(runner_up) = ranks.get(1) {
         append_sentence(&mut details, &compare(best, runner_up));
     }
     Some(normal_headline(t!("zab-phase-election"), &details))
+}
+
+/// The headline while all the servers that could win back a running server that can't.
+fn stalled_election(sim: &dyn Simulation, inspections: &[Inspection]) -> Option<Headline> {
+    let choice = |server: &Inspection| server.proposed_leader.map(|vote| vote.candidate);
+    let node = choice(connected(sim, inspections).next()?.1)?;
+    let voters: NodeSet = connected(sim, inspections).map(|(voter, _)| voter).collect();
+    let is_unanimous = connected(sim, inspections).all(|(_, server)| choice(server) == Some(node));
+    let is_heard = !(sim.kernel().connected_nodes(node) & voters).is_empty();
+    let details = || t!("zab-stalled-details", nodes = format_node_set(voters), node);
+    (is_unanimous && is_heard && !voters.contains(node)).then(|| normal_headline(t!("zab-stalled"), &details()))
 }
 
 /// Says who has counted a quorum for `node`, if any server has. Each server counts only the votes that have reached it.

@@ -1,11 +1,10 @@
 //! Says why a client of the ZooKeeper recipe leads, which clients are queued behind it, and how one takes over.
 
 use super::state::{recent_events, status};
-use super::win::note;
 use super::{Narrator, Win};
 use crate::headline::append_sentence;
 use crate::t;
-use conclave_engine::sim::{CoordinationState, Inspection, ProcessId, Simulation, Status};
+use conclave_engine::sim::{CoordinationState, Inspection, Note, ProcessId, Simulation, Status};
 
 pub fn narrator() -> Narrator {
     Narrator { queue: queued_behind, handover, split_brain, ..Narrator::new(win_reason) }
@@ -18,9 +17,14 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
     };
     let own_events = win.earlier_events().filter(|event| event.process == node);
     let deleted =
-        own_events.take_while(|event| note(event, "entered").is_none()).find_map(|event| note(event, "watch_fired"));
+        own_events.take_while(|event| !matches!(event.note(), Some(Note::JoinedQueue { .. }))).find_map(|event| {
+            match event.note()? {
+                Note::WatchFired { sequence } => Some(sequence),
+                _ => None,
+            }
+        });
     let mut text = match deleted {
-        Some([deleted, ..]) => t!("zookeeper-won-after-watch", node, sequence, deleted),
+        Some(deleted) => t!("zookeeper-won-after-watch", node, sequence, deleted),
         None => t!("zookeeper-won", node, sequence),
     };
     append_sentence(&mut text, &t!("zookeeper-token", token = win.term?));
@@ -55,8 +59,10 @@ fn handover(sim: &dyn Simulation) -> Option<String> {
         return None;
     }
     let is_watching = !sim.inspect(node).waits_for.is_empty();
-    let was_notified = || recent_events(sim).any(|event| event.process == node && note(event, "watch_fired").is_some());
-    let has_expired = || recent_events(sim).any(|event| note(event, "session_expired").is_some());
+    let was_notified = || {
+        recent_events(sim).any(|event| event.process == node && matches!(event.note(), Some(Note::WatchFired { .. })))
+    };
+    let has_expired = || recent_events(sim).any(|event| matches!(event.note(), Some(Note::SessionExpired { .. })));
     Some(match is_watching {
         true if status(sim, previous) != Status::Up && has_expired() => {
             t!("zookeeper-handover-expired", node, previous)

@@ -7,7 +7,7 @@ use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{Event, EventKind, ProcessId, Simulation, Status};
+use conclave_engine::sim::{Event, EventKind, Note, ProcessId, Simulation, Status};
 
 /// The chosen value, and the ballot in which a quorum first accepted it.
 pub(super) fn chosen_value(sim: &dyn Simulation) -> Option<(Term, String)> {
@@ -26,7 +26,7 @@ impl Explainer<'_> {
         let proposer = message_of(accepted).map(|message| message.from);
         let Some(trigger) = self.cause_of(accepted).and_then(|sent| self.trigger_of(sent)) else { return };
         let is_adoption = |event: &Event| {
-            Some(event.process) == proposer && matches!(event.kind, EventKind::Note(note) if note.id == "adopted")
+            Some(event.process) == proposer && matches!(event.kind, EventKind::Note(Note::Adopted { .. }))
         };
         let Some(adoption) = self.events_between(trigger.id, accepted.id).find(|event| is_adoption(event)) else {
             return self.trace_causes(Some(trigger.id));

@@ -9,7 +9,7 @@ use conclave_text::headline::headline;
 use conclave_text::{Words, format_duration};
 
 /// A settled cluster, its leader and its other nodes.
-fn settled(algorithm: Algorithm) -> (Player, ProcessId, Vec<ProcessId>) {
+pub fn settled(algorithm: Algorithm) -> (Player, ProcessId, Vec<ProcessId>) {
     let mut player = Player::new(Recording::new(Scenario::default_view(algorithm))).expect("a valid scenario");
     player.advance(10 * SECOND);
     let kernel = player.sim().kernel();
@@ -18,11 +18,11 @@ fn settled(algorithm: Algorithm) -> (Player, ProcessId, Vec<ProcessId>) {
     (player, leader, others)
 }
 
-fn details(player: &Player) -> String {
+pub fn details(player: &Player) -> String {
     headline(&Words::for_algorithm(player.recording().scenario.algorithm.id()), player.sim()).details
 }
 
-fn cut(player: &mut Player, from: ProcessId, to: ProcessId, both: bool) {
+pub fn cut(player: &mut Player, from: ProcessId, to: ProcessId, both: bool) {
     player.apply_action(Fault::CutLink { from: Target::Process(from), to: Target::Process(to), both });
 }
 
@@ -32,12 +32,19 @@ fn cut_links_are_named_until_they_heal() {
         let (mut player, _, others) = settled(algorithm);
         let [a, b, c, d] = others[..] else { panic!("five nodes") };
         cut(&mut player, b, a, false);
-        assert!(details(&player).contains(&format!("The link from {b} to {a} is cut.")), "{}", details(&player));
+        assert!(
+            details(&player).contains(&format!("The link from {b} to {a} is cut in that direction only.")),
+            "{}",
+            details(&player)
+        );
         cut(&mut player, a, b, true);
         player.advance(SECOND);
         assert!(details(&player).contains(&format!("The link between {a} and {b} is cut.")), "{}", details(&player));
         cut(&mut player, c, d, true);
         assert!(details(&player).contains(&format!("The links {a}–{b} and {c}–{d} are cut.")), "{}", details(&player));
+        cut(&mut player, a, c, false);
+        let mixed = format!("{c}–{d} are cut. The link from {a} to {c} is cut in that direction only.");
+        assert!(details(&player).contains(&mixed), "{}", details(&player));
         player.apply_action(Fault::Heal);
         assert!(!details(&player).contains("cut"), "{}", details(&player));
     }

@@ -5,6 +5,7 @@ mod glossary;
 mod handover;
 mod headline;
 mod routine_events;
+mod step_downs;
 mod why {
     mod helpers;
     mod leadership;

@@ -13,10 +13,12 @@ pub fn region_facts(sim: &dyn Simulation) -> Vec<DetailRow> {
         let count = region.nodes.len();
         let verdict = match region_loss(sim, region) {
             RegionLoss::Tolerated => Some(t!("panel-region-survived", count)),
-            RegionLoss::TooFewReplicas(_) => None,
+            RegionLoss::TooFewReplicas(_) | RegionLoss::NoFailover => None,
             _ => Some(t!("panel-region-needed", count)),
         };
-        let sentences: Vec<String> = verdict.into_iter().chain(explain_region_loss(sim, region)).collect();
+        let condition = sim.kernel().is_degraded().then(|| t!("region-loss-once-healthy").into());
+        let sentences: Vec<String> =
+            condition.into_iter().chain(verdict).chain(explain_region_loss(sim, region)).collect();
         rows.push((region.name.clone(), with_names(sim, sentences.join(" ")), false));
     }
     rows.extend(

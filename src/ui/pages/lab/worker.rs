@@ -44,7 +44,7 @@ fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Res
         let Some(state) = state else { return Ok(Vec::new()) };
         let runner = match state.runners.get_mut(case).ok_or(t!("lab-error-no-case"))? {
             Some(runner) => runner,
-            slot => slot.insert(TrialRunner::new(&state.experiment.cases[case])?),
+            slot => slot.insert(TrialRunner::for_metrics(&state.experiment.cases[case], &state.experiment.metrics)?),
         };
         let values = run_seeds(runner, &state.experiment, first_seed, count);
         Ok(values.into_iter().map(encode_value).collect())

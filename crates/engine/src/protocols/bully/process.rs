@@ -68,6 +68,7 @@ pub enum BullyTimer {
 
 impl Timer for BullyTimer {
     const NAMES: &'static [&'static str] = &["answer", "coordinator", "heartbeat", "silence", "settling", "quorum"];
+    const FAILURE_DETECTORS: &'static [&'static str] = &["silence"];
     const ROUTINE: &'static [&'static str] = &["heartbeat", "quorum"];
 
     fn number(self) -> u8 {

@@ -2,7 +2,7 @@
 
 use super::message::Attempt;
 use super::process::{Bully, BullyTimer, Fx, State, rule};
-use crate::sim::{Micros, NodeSet, ProcessId, Reason};
+use crate::sim::{Micros, NodeSet, Note, ProcessId, Reason};
 
 impl Bully {
     /// Whether the nodes that have replied, plus this one, reach the configured quorum. Always true if none is
@@ -46,7 +46,7 @@ impl Bully {
             self.responders = self.responders.nodes().filter(|&node| self.time_left(node, fx) > 0).collect();
         }
         if !self.has_quorum(fx) {
-            fx.note("too_few", [self.responders.len() as u64 + 1, fx.settings.quorum, 0]);
+            fx.note(Note::TooFewPresent { present: self.responders.len() as u64 + 1, quorum: fx.settings.quorum });
             return self.start_election(fx);
         }
         match self.responders.nodes().map(|node| self.time_left(node, fx)).min() {

@@ -3,7 +3,7 @@
 
 use super::message::{Attempt, BullyMessage};
 use super::process::{Bully, BullyTimer, Fx, State, rule};
-use crate::sim::{NodeSet, ProcessId, Reason};
+use crate::sim::{NodeSet, Note, ProcessId, Reason};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -125,7 +125,7 @@ impl Bully {
                 return fx.ignore(Reason("older_cluster_state"));
             }
             // The pings tell this node's followers to look for a coordinator too.
-            fx.note("found_rival", [from.number().into(), 0, 0]);
+            fx.note(Note::RivalFound { rival: from });
             return self.start_election(fx);
         }
         if self.coordinator().is_some_and(|current| current != from) {

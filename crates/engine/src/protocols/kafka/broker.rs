@@ -6,7 +6,7 @@ use super::message::Message;
 use super::process::{Fx, Timer, rule};
 use super::shutdown::Lifecycle;
 use crate::sim::protocol::{Disk as _, WriteId};
-use crate::sim::{Micros, ProcessId, Reason};
+use crate::sim::{Micros, Note, ProcessId, Reason};
 use std::collections::VecDeque;
 
 pub(super) const CONTROLLER: ProcessId = ProcessId::Server(1);
@@ -120,7 +120,7 @@ impl Broker {
                     return fx.ignore(Reason("not_asked_for"));
                 }
                 fx.because(rule(10));
-                fx.note("truncated", [(self.log_end_offset() - truncate_to).into(), 0, 0]);
+                fx.note(Note::RecordsTruncated { count: (self.log_end_offset() - truncate_to).into() });
                 self.disk.apply(&Record::Truncate(truncate_to));
                 self.high_watermark = self.high_watermark.min(truncate_to);
                 self.pending_writes.clear();

@@ -6,7 +6,7 @@ use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
 use super::settings::KafkaSettings;
 use crate::sim::protocol::WriteId;
-use crate::sim::{MILLISECOND, Micros, ProcessId, Reason, SECOND};
+use crate::sim::{MILLISECOND, Micros, Note, ProcessId, Reason, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Controller {
@@ -298,27 +298,30 @@ impl Controller {
                 self.partition.set_isr(self.partition.isr & !(1 << old_leader));
             }
         } else if fallback_choice.is_some() {
-            let numbers = [next.into(), self.partition.leader_epoch.into(), 0];
+            let (leader, epoch) = (ProcessId::Node(next), self.partition.leader_epoch.into());
             if self.partition.is_in_elr(next) {
                 fx.because(rule(12));
-                fx.note("appointed_from_elr", numbers);
+                fx.note(Note::AppointedFromElr { leader, epoch });
             } else {
                 fx.because(rule(13));
-                fx.note("appointed_last_known", numbers);
+                fx.note(Note::AppointedLastKnown { leader, epoch });
             }
             self.partition.set_isr(1 << next);
         } else if next != 0 {
             fx.because(rule(4));
             (self.partition.isr, self.partition.elr) = (1 << next, 0);
             self.partition.unclean_elections += 1;
-            fx.note("appointed_uncleanly", [next.into(), self.partition.leader_epoch.into(), 0]);
+            fx.note(Note::AppointedUncleanly {
+                leader: ProcessId::Node(next),
+                epoch: self.partition.leader_epoch.into(),
+            });
         } else {
             fx.because(rule(5));
         }
         let epoch = self.partition.leader_epoch.into();
         match next {
-            0 => fx.note("appointed_nobody", [epoch, 0, 0]),
-            _ => fx.note("appointed", [next.into(), epoch, 0]),
+            0 => fx.note(Note::AppointedNobody { epoch }),
+            _ => fx.note(Note::Appointed { leader: ProcessId::Node(next), epoch }),
         }
         self.publish(fx);
     }
@@ -337,7 +340,7 @@ impl Controller {
         fx.because(rule(3));
         self.partition.leader = next;
         self.partition.leader_epoch += 1;
-        fx.note("appointed", [next.into(), self.partition.leader_epoch.into(), 0]);
+        fx.note(Note::Appointed { leader: ProcessId::Node(next), epoch: self.partition.leader_epoch.into() });
         self.publish(fx);
     }
 }

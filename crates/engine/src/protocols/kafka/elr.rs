@@ -2,6 +2,7 @@
 
 use super::disk::PartitionState;
 use super::process::{Fx, rule};
+use crate::sim::{Note, ProcessId};
 
 impl PartitionState {
     pub fn tracks_elr(&self) -> bool {
@@ -31,7 +32,7 @@ impl PartitionState {
         if was_member {
             self.elr &= !(1 << broker);
             fx.because(rule(13));
-            fx.note("left_elr", [broker.into(), 0, 0]);
+            fx.note(Note::LeftElr { broker: ProcessId::Node(broker) });
         }
         was_member
     }

@@ -5,7 +5,7 @@ use super::disk::{Entry, Record};
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
-use crate::sim::{Micros, ProcessId, Reason, RequestId, Response};
+use crate::sim::{Micros, Note, ProcessId, Reason, RequestId, Response};
 use std::collections::BTreeMap;
 
 /// Maximum number of records in one fetch response.
@@ -64,7 +64,7 @@ impl Broker {
         let others = (1..=fx.topology.nodes).filter(|&broker| broker != self.me);
         let follower = Follower { end_offset: 0, caught_up_at: fx.now, last_fetch: None, delayed_fetch: None };
         let followers = others.map(|broker| (broker, follower)).collect();
-        fx.note("leads", [self.partition.leader_epoch.into(), 0, 0]);
+        fx.note(Note::StartedLeading { term: self.partition.leader_epoch.into() });
         self.leader_state = Some(LeaderState {
             durable_end: durable_len as u32,
             epoch_start_offset: self.log_end_offset(),
@@ -80,7 +80,7 @@ impl Broker {
         for id in leader.pending_requests.into_values() {
             fx.respond(id, Response::Unknown(Reason("outcome_unknown")));
         }
-        fx.note("leads_no_more", [0; 3]);
+        fx.note(Note::StoppedLeading);
     }
 
     /// Rejects the fetches that are waiting for records, because their leader epoch has ended.

@@ -3,7 +3,7 @@
 use super::broker::Broker;
 use super::disk::Record;
 use super::process::{Fx, Timer, rule};
-use crate::sim::Reason;
+use crate::sim::{Note, Reason};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Lifecycle {
@@ -21,7 +21,7 @@ impl Broker {
             return fx.ignore(Reason("is_shutting_down"));
         }
         self.lifecycle = Lifecycle::ShuttingDown;
-        fx.note("requested_shutdown", [0; 3]);
+        fx.note(Note::ShutdownRequested);
         self.send_heartbeat(fx);
     }
 
@@ -31,7 +31,7 @@ impl Broker {
             return;
         }
         fx.because(rule(11));
-        fx.note("shut_down", [0; 3]);
+        fx.note(Note::ShutDown);
         self.lifecycle = Lifecycle::Stopped;
         self.write_checkpoint(fx);
         if self.partition.tracks_elr() {
@@ -45,7 +45,7 @@ impl Broker {
     /// Sends the next heartbeat. A stopped broker first starts again, as a new incarnation.
     pub(super) fn on_heartbeat_timer(&mut self, fx: &mut Fx<'_>) {
         if self.lifecycle == Lifecycle::Stopped {
-            fx.note("started_again", [0; 3]);
+            fx.note(Note::StartedAgain);
             self.lifecycle = Lifecycle::Running;
             self.incarnation = fx.now;
             self.fetch(fx);

@@ -6,7 +6,7 @@ use super::patroni::{Agent, Answer};
 use super::pending_requests::PendingRequests;
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
-use crate::sim::{Micros, ProcessId, Reason};
+use crate::sim::{Micros, Note, ProcessId, Reason};
 
 const SERVICE: ProcessId = ProcessId::Server(1);
 
@@ -257,7 +257,7 @@ impl Candidate {
             fx.set_timer(Timer::Poll, timing.retry_period);
         }
         if is_new_holder {
-            fx.note("took_lease", [lease.transitions, 0, 0]);
+            fx.note(Note::LeaseAcquired { transitions: lease.transitions });
         }
         self.on_renewed(fx);
     }
@@ -313,7 +313,7 @@ impl Candidate {
         if fx.settings.grace_period > 0 && !self.in_jeopardy {
             fx.because(rule(8));
             (self.in_jeopardy, self.suspends_work) = (true, fx.settings.pause_in_jeopardy);
-            fx.note("in_jeopardy", [0; 3]);
+            fx.note(Note::InJeopardy);
             return self.set_deadline(fx.settings.grace_period, fx);
         }
         fx.because(rule(5));
@@ -328,7 +328,7 @@ impl Candidate {
         self.agent.is_in_failsafe = false;
         self.cancel_survey(fx);
         fx.cancel_timer(Timer::Deadline);
-        fx.note("lost_lease", [0; 3]);
+        fx.note(Note::LeaseLost);
         fx.ignore(reason);
         if reason != Reason("ordered_to") {
             // A Kubernetes controller manager that loses its lease exits and restarts with a new identity.

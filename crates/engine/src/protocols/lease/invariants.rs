@@ -31,7 +31,8 @@ impl InvariantChecker<Process> for Invariants {
         if !process_id.is_node() {
             return self.check_record(view, process_id, verdicts);
         }
-        let is_leader = |process: &Process| matches!(process, Process::Candidate(candidate) if candidate.is_leader());
+        // A Chubby client in jeopardy has stopped working, so it is no second holder.
+        let is_leader = |process: &Process| matches!(process, Process::Candidate(candidate) if candidate.is_leader() && !candidate.suspends_work);
         let mut leaders = view.topology.nodes().filter(|&node| view.process(node).is_some_and(is_leader));
         let holders = [leaders.next(), leaders.next()];
         let overlapping = holders[1].is_some();

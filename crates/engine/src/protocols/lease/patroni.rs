@@ -5,7 +5,7 @@ use super::candidate::Candidate;
 use super::disk::Lease;
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
-use crate::sim::{Exclusion, Micros, NodeSet, ProcessId, Reason};
+use crate::sim::{Exclusion, Micros, NodeSet, Note, ProcessId, Reason};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Agent {
@@ -150,7 +150,7 @@ impl Candidate {
                     return self.step_down(Reason("failsafe_failed"), fx);
                 }
                 if !std::mem::replace(&mut self.agent.is_in_failsafe, true) {
-                    fx.note("in_failsafe", [0; 3]);
+                    fx.note(Note::InFailsafe);
                 }
                 self.set_deadline(fx.settings.timing().validity.saturating_sub(fx.now - sent_at).max(1), fx);
             }
@@ -185,8 +185,8 @@ impl Candidate {
         if std::mem::replace(&mut self.agent.standby, standby) != standby {
             fx.because(rule(12));
             match standby {
-                0 => fx.note("has_no_standby", [0; 3]),
-                _ => fx.note("chose_standby", [standby.into(), 0, 0]),
+                0 => fx.note(Note::StandbyDropped),
+                _ => fx.note(Note::StandbyChosen { standby: ProcessId::Node(standby) }),
             }
             self.poll(fx);
         }

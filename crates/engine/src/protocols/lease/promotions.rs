@@ -82,6 +82,7 @@ impl Promotions {
         view.settings[0].compare_wal.then(|| Replication {
             primary,
             is_synchronous: lease.standby.is_some(),
+            has_failsafe: view.settings[0].is_failsafe(),
             is_in_failsafe: primary.and_then(|node| leader(view, node)).is_some_and(|one| one.agent.is_in_failsafe),
             replicas: replicas(view, &lease),
             promotions: &self.list,

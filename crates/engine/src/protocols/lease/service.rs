@@ -5,7 +5,7 @@ use super::message::{Message, WATCH_ID};
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
 use crate::sim::protocol::{Disk as _, WriteId};
-use crate::sim::{Micros, ProcessId, Reason};
+use crate::sim::{Micros, Note, ProcessId, Reason};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Service {
@@ -87,7 +87,7 @@ impl Service {
     pub(super) fn expire(&mut self, fx: &mut Fx<'_>) {
         let lease = self.disk.lease;
         fx.because(rule(9));
-        fx.note("ended_lease", [lease.holder.into(), 0, 0]);
+        fx.note(Note::LeaseExpired { holder: ProcessId::Node(lease.holder) });
         self.lock_delay_until = fx.now + fx.settings.lock_delay;
         self.write(Lease { version: lease.version + 1, holder: 0, ..lease }, fx);
         self.notify_watchers(None, fx);

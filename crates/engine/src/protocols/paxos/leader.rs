@@ -6,7 +6,7 @@ use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::rule_switches::Switch;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::{Micros, NodeSet, ProcessId, Reason, RequestId, Response};
+use crate::sim::{Micros, NodeSet, Note, ProcessId, Reason, RequestId, Response};
 use std::collections::{BTreeMap, VecDeque};
 
 /// How many unconfirmed heartbeats are tracked. Replies to older ones don't count toward a quorum.
@@ -109,12 +109,12 @@ impl Paxos {
         for slot in first_slot.max(self.chosen_up_to() + 1)..=last_slot {
             match reports.get(&slot) {
                 Some(acceptance) => {
-                    fx.note("adopted", [slot, acceptance.value.number(), acceptance.ballot.number]);
+                    fx.note(Note::Adopted { slot, value: acceptance.value.number(), round: acceptance.ballot.number });
                     self.propose(slot, acceptance.value, fx);
                 }
                 None if fx.settings.switches.contains(Switch::LeaveGaps) => {}
                 None => {
-                    fx.note("hole_filled", [slot, 0, 0]);
+                    fx.note(Note::GapFilled { slot });
                     self.propose(slot, Value::NoOp, fx);
                 }
             }
@@ -167,7 +167,7 @@ impl Paxos {
             }
             let Phase::Leading(leader) = &mut self.phase else { return };
             let Some(Proposal { slot, value, .. }) = leader.proposals.remove(index) else { return };
-            fx.note("chosen", [slot, ballot.number, value.number()]);
+            fx.note(Note::Chosen { slot, round: ballot.number, value: value.number() });
             self.learn(slot, value, fx);
             self.respond_to_clients(fx);
             if self.voters != old_voters {

@@ -7,7 +7,7 @@ use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::{ProcessId, Reason, Response};
+use crate::sim::{Note, ProcessId, Reason, Response};
 
 impl Paxos {
     pub(super) fn on_accepted(&mut self, from: ProcessId, ballot: Ballot, slot: Slot, value: Value, fx: &mut Fx<'_>) {
@@ -47,7 +47,7 @@ impl Paxos {
     }
 
     fn decide(&mut self, vote: Acceptance, fx: &mut Fx<'_>) {
-        fx.note("chosen", [SINGLE_DECREE_SLOT, vote.ballot.number, vote.value.number()]);
+        fx.note(Note::Chosen { slot: SINGLE_DECREE_SLOT, round: vote.ballot.number, value: vote.value.number() });
         self.learn(SINGLE_DECREE_SLOT, vote.value, fx);
         self.step_down(fx);
         if let Some((id, requested)) = self.pending_write.take() {

@@ -3,7 +3,7 @@
 use super::Ballot;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::rule_switches::Switch;
-use crate::sim::{ProcessId, RequestId, Response};
+use crate::sim::{Note, ProcessId, RequestId, Response};
 
 impl Paxos {
     /// After a restart, withholds promises for one lease duration, since any lease granted earlier is forgotten.
@@ -43,7 +43,7 @@ impl Paxos {
         if fx.settings.switches.contains(Switch::StartLeaseOnReply) {
             start = fx.now;
             if leader.lease_start.is_some() && leader.lease_end <= fx.now {
-                fx.note("lease_from_answer", [0; 3]);
+                fx.note(Note::ReadLeaseRenewedLate);
             }
         }
         if fx.settings.uses_leases() {

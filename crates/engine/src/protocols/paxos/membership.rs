@@ -6,7 +6,7 @@ use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
-use crate::sim::{Members, MembershipChange, NodeSet, Reason, Topology};
+use crate::sim::{Members, MembershipChange, NodeSet, Note, Reason, Topology};
 
 /// The nodes that vote until a membership change in the log replaces them.
 pub(super) fn initial_voters(settings: &PaxosSettings, topology: Topology) -> NodeSet {
@@ -57,7 +57,7 @@ impl Paxos {
             Phase::Leading(_) if next == self.voters => "same_voters",
             Phase::Leading(_) if next.is_empty() => "nobody_left",
             Phase::Leading(_) => {
-                fx.note("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
+                fx.note(Note::VotersProposed { voters: next.len() as u64, quorum: next.len() as u64 / 2 + 1 });
                 return self.propose_next(Value::Voters(next), fx);
             }
             _ => "not_the_leader",

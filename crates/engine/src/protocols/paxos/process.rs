@@ -13,8 +13,8 @@ use super::{Ballot, Slot};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
 use crate::sim::protocol::{Protocol, Timer, WriteId};
 use crate::sim::{
-    AdminCommand, Effects, Members, MembershipChange, NodeSet, ProcessId, Reason, Request, RequestId, Response, Rule,
-    WriteDigest,
+    AdminCommand, Effects, Members, MembershipChange, NodeSet, Note, ProcessId, Reason, Request, RequestId, Response,
+    Rule, WriteDigest,
 };
 use std::collections::BTreeMap;
 
@@ -106,6 +106,7 @@ pub enum PaxosTimer {
 
 impl Timer for PaxosTimer {
     const NAMES: &'static [&'static str] = &["heartbeat", "window", "round", "back_off", "lease", "grant", "election"];
+    const FAILURE_DETECTORS: &'static [&'static str] = &["window", "election"];
     const ROUTINE: &'static [&'static str] = &["heartbeat"];
 
     fn number(self) -> u8 {
@@ -231,7 +232,7 @@ impl Protocol for Paxos {
             PaxosTimer::LeaderTimeout => self.on_leader_timeout(fx),
             PaxosTimer::Round => self.on_round_timeout(fx),
             PaxosTimer::Backoff => self.on_backoff_timer(fx),
-            PaxosTimer::Lease => fx.note("lease_ended", [0; 3]),
+            PaxosTimer::Lease => fx.note(Note::ReadLeaseEnded),
             PaxosTimer::GrantedLease => self.lease_holder = None,
             PaxosTimer::Election => self.start_round(fx),
         }

@@ -7,7 +7,7 @@ use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::{MILLISECOND, NodeSet, ProcessId, Reason, RequestId, Response};
+use crate::sim::{MILLISECOND, NodeSet, Note, ProcessId, Reason, RequestId, Response};
 use std::collections::BTreeMap;
 
 pub(super) const SINGLE_DECREE_SLOT: Slot = 1;
@@ -112,7 +112,7 @@ impl Paxos {
             return fx.ignore(Reason("nothing_to_propose"));
         };
         if adopted.is_some() {
-            fx.note("adopted", [SINGLE_DECREE_SLOT, value.number(), 0]);
+            fx.note(Note::Adopted { slot: SINGLE_DECREE_SLOT, value: value.number(), round: 0 });
         }
         self.send_accept(ballot, value, fx);
     }

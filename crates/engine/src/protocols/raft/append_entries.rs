@@ -7,7 +7,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft, UnsavedWrite};
 use super::vote::restart_stickiness;
-use crate::sim::ProcessId;
+use crate::sim::{Note, ProcessId};
 
 /// Sends an AppendEntries reply that confirms the log up to `index`, once every write so far is durable. `round` echoes
 /// the request's heartbeat round number, which the leader uses to confirm reads.
@@ -113,7 +113,7 @@ impl Raft {
             return;
         }
         if truncates {
-            fx.note("truncated", [keep_up_to + 1, self.log.last_index(), 0]);
+            fx.note(Note::EntriesTruncated { first: keep_up_to + 1, last: self.log.last_index() });
             self.truncate_log(keep_up_to);
         }
         for &entry in missing {

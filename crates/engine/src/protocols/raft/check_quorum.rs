@@ -5,7 +5,7 @@ use super::role::{Progress, Role};
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::{MILLISECOND, Micros, NodeSet};
+use crate::sim::{MILLISECOND, Micros, NodeSet, Note};
 
 /// The shortest time between two checks of the leader lease (hashicorp/raft, raft.go, minCheckInterval).
 const MIN_LEASE_CHECK_INTERVAL: Micros = 10 * MILLISECOND;
@@ -48,7 +48,7 @@ impl Raft {
             return fx.ignore(reason::QUORUM_ACTIVE);
         }
         let members = self.members();
-        fx.note("quorum_lost", [(active & members.voters).len() as u64, members.quorum() as u64, 0]);
+        fx.note(Note::QuorumLost { heard: (active & members.voters).len() as u64, quorum: members.quorum() as u64 });
         self.become_follower(None, fx);
     }
 }

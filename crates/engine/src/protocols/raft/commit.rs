@@ -6,7 +6,7 @@ use super::role::Role;
 use super::rule_switches::Switch;
 use super::rules;
 use super::server::{Fx, Raft};
-use crate::sim::{Response, Rule};
+use crate::sim::{Note, Response, Rule};
 
 impl Raft {
     /// commits the highest entry that a quorum has persisted, provided that it is from the current term.
@@ -80,7 +80,7 @@ impl Raft {
     /// the event log cites for the caller's subsequent actions.
     fn commit_to(&mut self, index: u64, resume_rule: Rule, fx: &mut Fx<'_>) {
         let old_commit = std::mem::replace(&mut self.commit_index, index);
-        fx.note("committed", [index, self.log.term_at(index).unwrap_or(0), 0]);
+        fx.note(Note::Committed { index, term: self.log.term_at(index).unwrap_or(0) });
         self.refresh_membership(fx);
         if persists_commit(fx.settings) && self.has_committed_config_since(old_commit) {
             // Otherwise, the commit index reaches the disk only with the next change to the log.

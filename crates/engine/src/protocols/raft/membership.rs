@@ -8,7 +8,7 @@ use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
 use super::timer::Timer;
-use crate::sim::{Members, MembershipChange, NodeSet, ProcessId, Reason, Topology};
+use crate::sim::{Members, MembershipChange, NodeSet, Note, ProcessId, Reason, Topology};
 
 /// One server's view of the cluster configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -146,7 +146,7 @@ impl Raft {
         }
         self.membership.forced = Some(Members { voters, ..Members::default() });
         self.membership.was_forced = true;
-        fx.note("members_forced", [0, voters.len() as u64, voters.len() as u64 / 2 + 1]);
+        fx.note(Note::MembersForced { voters: voters.len() as u64, quorum: voters.len() as u64 / 2 + 1 });
         self.refresh_membership(fx);
         self.campaign(true, fx);
     }
@@ -234,7 +234,7 @@ impl Raft {
     fn propose_members(&mut self, step: MembershipChange, nodes: NodeSet, next: Members, fx: &mut Fx<'_>) {
         if fx.settings.apply_changes_on_commit {
             fx.because(rules::APPLIED_CONFIG);
-            fx.note("change_proposed", [self.log.last_index() + 1, 0, 0]);
+            fx.note(Note::ChangeProposed { index: self.log.last_index() + 1 });
         } else {
             fx.because(if step == MembershipChange::Replace { rules::JOINT_CONSENSUS } else { rules::LATEST_CONFIG });
             note_change(step, nodes, self.configuration(), next, fx);
@@ -293,7 +293,7 @@ impl Raft {
         (removed - self.me.into()).nodes().for_each(|node| self.send_append(node, fx));
         if !members.voters.contains(self.me) {
             fx.because(rules::REMOVED_LEADER);
-            fx.note("removed_itself", [self.current_term, 0, 0]);
+            fx.note(Note::RemovedItself { term: self.current_term });
             self.broadcast_append(fx);
             self.become_follower(None, fx);
         }
@@ -309,17 +309,17 @@ impl Raft {
 
 /// Adds the event for a change that takes effect, replacing the configuration `old` with `new`, to the history.
 pub(super) fn note_change(step: MembershipChange, nodes: NodeSet, old: Members, new: Members, fx: &mut Fx<'_>) {
-    let node = nodes.nodes().next().map_or(0, ProcessId::number);
-    let (event, node) = match step {
-        MembershipChange::AddLearner if !(nodes & old.voters).is_empty() => ("member_listens", node),
-        MembershipChange::Add => ("member_joins", node),
-        MembershipChange::AddLearner => ("learner_joins", node),
-        MembershipChange::Promote => ("learner_votes", node),
-        MembershipChange::Remove => ("member_leaves", node),
-        _ if new.outgoing_voters.is_empty() => ("one_majority", 0),
-        _ => ("two_majorities", node),
-    };
-    fx.note(event, [node.into(), new.voters.len() as u64, new.quorum() as u64]);
+    let node = nodes.nodes().next().unwrap_or(ProcessId::Node(0));
+    let (voters, quorum) = (new.voters.len() as u64, new.quorum() as u64);
+    fx.note(match step {
+        MembershipChange::AddLearner if !(nodes & old.voters).is_empty() => Note::VoterDemoted { node, voters, quorum },
+        MembershipChange::Add => Note::VoterAdded { node, voters, quorum },
+        MembershipChange::AddLearner => Note::LearnerAdded { node, voters, quorum },
+        MembershipChange::Promote => Note::LearnerPromoted { node, voters, quorum },
+        MembershipChange::Remove => Note::MemberRemoved { node, voters, quorum },
+        _ if new.outgoing_voters.is_empty() => Note::JointConsensusLeft { voters, quorum },
+        _ => Note::JointConsensusEntered { node, voters, quorum },
+    });
 }
 
 /// Returns the configuration that results from applying `step` (such as add, promote or remove) to `nodes`, or the

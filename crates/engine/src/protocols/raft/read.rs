@@ -6,7 +6,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
-use crate::sim::{Micros, ProcessId, RequestId, Response, Rule, Verdicts};
+use crate::sim::{Micros, Note, ProcessId, RequestId, Response, Rule, Verdicts};
 
 const LEASE_READ: Rule = Rule::with_suffix('R', 16, 'b');
 const LOCAL_READ: Rule = Rule::with_suffix('R', 16, 'c');
@@ -160,7 +160,7 @@ impl Raft {
     pub(super) fn reject_as_follower(&self, id: RequestId, fx: &mut Fx<'_>) {
         let reason = match self.leader() {
             Some(leader) => {
-                fx.note("leader_is", [u64::from(leader.number()), 0, 0]);
+                fx.note(Note::Redirected { leader });
                 reason::NOT_LEADER
             }
             None => reason::NO_LEADER_KNOWN,

@@ -5,6 +5,7 @@ use super::role::Role;
 use super::rules::reason;
 use super::server::{Fx, Raft};
 use super::timer::Timer;
+use crate::sim::Note;
 use crate::sim::cluster::term_and_role::FencingToken;
 
 impl Raft {
@@ -13,7 +14,7 @@ impl Raft {
         if !self.is_leader() {
             return fx.ignore(reason::NOT_LEADER);
         }
-        fx.note("resigned", [self.current_term, 0, 0]);
+        fx.note(Note::Resigned { term: self.current_term });
         self.become_follower(None, fx);
     }
 
@@ -35,7 +36,7 @@ impl Raft {
         if !self.is_leader() || token.number <= self.current_term {
             return fx.ignore(reason::NOTHING_TO_DO);
         }
-        fx.note("fenced", [token.number, 0, 0]);
+        fx.note(Note::Fenced { token: token.number });
         self.become_follower(None, fx);
     }
 }

@@ -8,7 +8,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::{Micros, ProcessId, Rule, SECOND};
+use crate::sim::{Micros, Note, ProcessId, Rule, SECOND};
 
 /// How long a snapshot may be in transit before the leader considers it lost (R-31c). This is etcd's timeout for a
 /// stalled connection (server/etcdserver/api/rafthttp/peer.go, DefaultConnReadTimeout).
@@ -40,7 +40,11 @@ impl Raft {
     fn compact_log(&mut self, index: u64, keep: u64, fx: &mut Fx<'_>) {
         self.log.compact(index, keep);
         self.persist_log(self.log.last_index(), Vec::new(), 0, fx);
-        fx.note("log_cut", [index, self.log.term_at(index).unwrap_or(0), self.log.trailing_entries]);
+        fx.note(Note::LogCompacted {
+            index,
+            term: self.log.term_at(index).unwrap_or(0),
+            retained: self.log.trailing_entries,
+        });
     }
 
     /// sends the snapshot, with its last index and term, to a follower that needs compacted entries.
@@ -103,7 +107,7 @@ impl Raft {
             fx.ignore(reason::NOTHING_TO_DO);
             return self.report_progress(from, snapshot.round, fx);
         }
-        fx.note("loads_snapshot", [snapshot.prev_index, snapshot.prev_term, 0]);
+        fx.note(Note::InstallingSnapshot { index: snapshot.prev_index, term: snapshot.prev_term });
         self.pending_snapshot = Some(PendingSnapshot { from, snapshot });
         match fx.settings.snapshot_time {
             0 => self.finish_snapshot_install(fx),

@@ -6,7 +6,7 @@ use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::ProcessId;
+use crate::sim::{Note, ProcessId};
 
 /// What a leader does once it has sent TimeoutNow, which may still arrive after the transfer is aborted (R-24b).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -51,7 +51,7 @@ impl Raft {
             // The libraries use one tick counter for both timeouts (raft-rs, src/raft.rs, handle_transfer_leader).
             fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
         }
-        fx.note("handing_over", [u64::from(target.number()), 0, 0]);
+        fx.note(Note::TransferStarted { target });
         if !self.maybe_send_timeout_now(target, fx) {
             self.send_append(target, fx);
         }
@@ -91,7 +91,7 @@ impl Raft {
         fx.because(rules::TRANSFER_TIMEOUT);
         let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
         if let Some(target) = leader.transfer_target.take() {
-            fx.note("handover_failed", [u64::from(target.number()), 0, 0]);
+            fx.note(Note::TransferFailed { target });
         }
     }
 

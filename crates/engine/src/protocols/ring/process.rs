@@ -48,6 +48,7 @@ pub enum RingTimer {
 
 impl Timer for RingTimer {
     const NAMES: &'static [&'static str] = &["patience", "election", "answer", "heartbeat"];
+    const FAILURE_DETECTORS: &'static [&'static str] = &["patience", "election"];
     const ROUTINE: &'static [&'static str] = &["heartbeat"];
 
     fn number(self) -> u8 {

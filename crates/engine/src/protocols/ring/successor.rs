@@ -4,7 +4,7 @@ use super::message::RingMessage;
 use super::process::{Fx, Ring, RingTimer, State, rule};
 use super::rule_switches::Switch;
 use super::settings::Direction;
-use crate::sim::ProcessId;
+use crate::sim::{Note, ProcessId};
 
 impl Ring {
     /// All other nodes in ring order, nearest first.
@@ -69,7 +69,7 @@ impl Ring {
         }
         fx.because(rule(7));
         self.skipped |= 1 << silent.number();
-        fx.note("skips", [silent.number().into(), 0, 0]);
+        fx.note(Note::Skipped { node: silent });
         for message in unacked {
             self.forward(message, fx);
         }

@@ -6,7 +6,7 @@ use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::zxid::Zxid;
 use crate::sim::protocol::Disk as _;
-use crate::sim::{ProcessId, Reason, RequestId, Response};
+use crate::sim::{Note, ProcessId, Reason, RequestId, Response};
 
 impl Zab {
     /// Handles a client write: the leader proposes it, and a follower forwards it to the leader.
@@ -113,7 +113,11 @@ impl Zab {
             }
             fx.because(rule(22));
             let zxid = txn.zxid;
-            fx.note("committed", [committed as u64 + 1, zxid.epoch.into(), zxid.counter.into()]);
+            fx.note(Note::TransactionCommitted {
+                position: committed as u64 + 1,
+                epoch: zxid.epoch.into(),
+                counter: zxid.counter.into(),
+            });
             for (&server, learner) in &leading.learners {
                 if learner.progress >= Progress::Synchronizing {
                     let packet = match self.receives_proposals(server, fx.settings) {
@@ -163,7 +167,7 @@ impl Zab {
         let retained = fx.settings.log_retention;
         let log_len = self.delivered as u32 - self.disk.snapshot_len.min(self.delivered as u32);
         if log_len >= retained.saturating_mul(2) && self.delivered == self.disk.history.len() {
-            fx.note("snapshot_taken", [u64::from(log_len - retained), 0, 0]);
+            fx.note(Note::SnapshotTaken { count: u64::from(log_len - retained) });
             let record = Record::Purge(retained);
             self.disk.apply(&record);
             fx.persist(record);

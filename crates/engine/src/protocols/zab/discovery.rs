@@ -7,7 +7,7 @@ use super::role::{Following, Leading, Learner, Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
-use crate::sim::{NodeSet, ProcessId, Reason};
+use crate::sim::{NodeSet, Note, ProcessId, Reason};
 use std::collections::BTreeMap;
 
 impl Leading {
@@ -182,7 +182,7 @@ impl Zab {
             ZabPhase::Discovery => {
                 fx.because(rule(12));
                 let epoch = leading.epoch;
-                fx.note("epoch_proposed", [epoch.into(), 0, 0]);
+                fx.note(Note::EpochProposed { epoch: epoch.into() });
                 for (&server, learner) in &leading.learners {
                     let packet = Packet::LeaderInfo { epoch };
                     fx.send(ProcessId::Node(server), Message::Zab { connection: learner.connection, packet });

@@ -5,7 +5,7 @@ use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
-use crate::sim::Reason;
+use crate::sim::{Note, ProcessId, Reason};
 
 impl Zab {
     // Leader side.
@@ -55,7 +55,7 @@ impl Zab {
                 ticks > learner.deadline || learner.oldest_unacked.is_some_and(|(_, since)| ticks > since + limit)
             });
             let Some((&server, _)) = lagging else { return };
-            fx.note("closed_on", [server.into(), 0, 0]);
+            fx.note(Note::FollowerDropped { follower: ProcessId::Node(server) });
             self.disconnect_learner(server, fx);
         }
     }
@@ -83,7 +83,7 @@ impl Zab {
     /// Leaves LEADING, in any phase, and starts a new election.
     pub(super) fn step_down(&mut self, reason: Reason, fx: &mut Fx<'_>) {
         let ServerRole::Leading(leading) = &self.role else { return };
-        fx.note("gave_up", [leading.epoch.into(), leading.phase as u64, 0]);
+        fx.note(Note::LeadershipAbandoned { epoch: leading.epoch.into(), phase: leading.phase as u64 });
         fx.ignore(reason);
         self.start_looking(fx);
     }
@@ -121,7 +121,7 @@ impl Zab {
     /// Leaves FOLLOWING and starts a new election.
     pub(super) fn abandon_leader(&mut self, fx: &mut Fx<'_>) {
         let ServerRole::Following(following) = &self.role else { return };
-        fx.note("lost_leader", [following.leader.into(), 0, 0]);
+        fx.note(Note::LeaderLost { leader: ProcessId::Node(following.leader) });
         self.start_looking(fx);
     }
 }

@@ -7,7 +7,7 @@ use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, check_leader, quorum_agrees};
 use super::zxid::Zxid;
-use crate::sim::{ProcessId, Reason};
+use crate::sim::{Note, ProcessId, Reason};
 
 impl Looking {
     pub(super) fn new(initial_vote: Vote, resend_interval: u64) -> Looking {
@@ -176,7 +176,7 @@ impl Zab {
         fx.because(rule(4));
         fx.cancel_timer(Timer::Resend);
         fx.cancel_timer(Timer::FinalizeWait);
-        fx.note("settled", [self.vote.leader.into(), self.round.into(), 0]);
+        fx.note(Note::VoteSettled { leader: ProcessId::Node(self.vote.leader), round: self.round.into() });
         if self.vote.leader == self.me {
             self.role = ServerRole::Leading(Leading::new(self.disk.last_zxid()));
             self.start_leading(fx);

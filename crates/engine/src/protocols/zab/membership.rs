@@ -8,7 +8,7 @@ use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::settings::ZabSettings;
-use crate::sim::{Members, MembershipChange, NodeSet, ProcessId, Reason, Topology};
+use crate::sim::{Members, MembershipChange, NodeSet, Note, ProcessId, Reason, Topology};
 
 /// A voter set. `version` is the zxid of the reconfiguration that created it, or 0 for the initial set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -113,7 +113,7 @@ impl Zab {
         if !fx.settings.is_quorum([next; 2], leading.servers_with(Progress::Synced, self.me)) {
             return fx.ignore(Reason("new_voters_not_in_sync"));
         }
-        fx.note("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
+        fx.note(Note::VotersProposed { voters: next.len() as u64, quorum: next.len() as u64 / 2 + 1 });
         // Promoted observers haven't received the uncommitted transactions yet.
         let is_new = |server: u8| (next - current).contains(ProcessId::Node(server));
         let uncommitted = &self.disk.history[self.delivered..];

@@ -7,8 +7,8 @@ use super::role::{Following, Progress, ServerRole, ZabPhase};
 use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
-use crate::sim::ProcessId;
 use crate::sim::protocol::Disk as _;
+use crate::sim::{Note, ProcessId};
 
 /// How the leader brings a follower up to date.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -157,7 +157,7 @@ impl Zab {
         self.vote.epoch = epoch;
         fx.cancel_timer(Timer::InitLimit);
         fx.set_timer(Timer::HalfTick, fx.settings.tick_time / 2);
-        fx.note("established", [epoch.into(), synced.len() as u64 + 1, 0]);
+        fx.note(Note::EpochEstablished { epoch: epoch.into(), synced: synced.len() as u64 + 1 });
         for (server, connection) in synced {
             self.send(server, connection, Packet::UpToDate, fx);
         }
@@ -194,7 +194,11 @@ impl Zab {
 
     fn truncate(&mut self, to: Zxid, fx: &mut Fx<'_>) {
         let retained = self.disk.count_up_to(to);
-        fx.note("truncated", [(self.disk.history.len() - retained) as u64, to.epoch.into(), to.counter.into()]);
+        fx.note(Note::TransactionsTruncated {
+            count: (self.disk.history.len() - retained) as u64,
+            epoch: to.epoch.into(),
+            counter: to.counter.into(),
+        });
         self.disk.apply(&Record::Truncate(to));
         self.pending_writes.retain(|&(_, zxid)| zxid <= to);
         self.delivered = self.delivered.min(retained);

@@ -27,6 +27,7 @@ pub(super) const ALL_TIMERS: [Timer; 7] = {
 
 impl protocol::Timer for Timer {
     const NAMES: &'static [&'static str] = &["resend", "settle", "tick", "silence", "limit", "retry", "open"];
+    const FAILURE_DETECTORS: &'static [&'static str] = &["silence"];
     const ROUTINE: &'static [&'static str] = &["tick"];
 
     fn number(self) -> u8 {

@@ -6,8 +6,8 @@ use super::ensemble_election::{Leading, MAJORITY, ServerState};
 use super::message::PeerMessage;
 use super::process::Fx;
 use super::server::{PendingWrite, Server};
-use crate::sim::Reason;
 use crate::sim::protocol::WriteId;
+use crate::sim::{Note, Reason};
 
 impl Server {
     /// Proposes an operation as the leader, or forwards it to the leader as a follower.
@@ -91,7 +91,7 @@ impl Server {
                 return;
             }
             leading.established = true;
-            fx.note("service_established", [leading.epoch.into(), 0, 0]);
+            fx.note(Note::EnsembleEstablished { epoch: leading.epoch.into() });
             let deferred = std::mem::take(&mut leading.deferred);
             self.extend_all_sessions(fx);
             for (from, message) in deferred {

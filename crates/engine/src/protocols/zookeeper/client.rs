@@ -8,7 +8,7 @@ use super::rule_switches::{Switch, Switches};
 use super::server::rule;
 use super::settings::ENSEMBLE_SIZE;
 use super::timer::Timer;
-use crate::sim::{Micros, ProcessId, Reason, SECOND};
+use crate::sim::{Micros, Note, ProcessId, Reason, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Client {
@@ -155,7 +155,12 @@ impl Client {
         }
         self.reset_read_timers(fx);
         fx.set_timer(Timer::Ping, (self.timeout / 3).min(10 * SECOND));
-        fx.note(if same_session { "reconnected" } else { "session_opened" }, [session, self.server.into(), 0]);
+        let server = ProcessId::Server(self.server);
+        fx.note(if same_session {
+            Note::Reconnected { session, server }
+        } else {
+            Note::SessionOpened { session, server }
+        });
         self.resume_recipe(same_session, fx);
     }
 
@@ -174,7 +179,7 @@ impl Client {
     pub(super) fn disconnect(&mut self, fx: &mut Fx<'_>) {
         if self.connection_state == ConnectionState::Connected {
             fx.because(rule(6));
-            fx.note("disconnected", [self.server.into(), 0, 0]);
+            fx.note(Note::Disconnected { server: ProcessId::Server(self.server) });
             if fx.settings.lead_until_lost {
                 // Curator treats the session as lost after a full timeout without a connection
                 // (`ConnectionStateManager.checkSessionExpiration`), unless the client expires it first.
@@ -208,7 +213,7 @@ impl Client {
     /// Opens a new session after a server reports that the old one expired, along with its ephemeral znode (K-8).
     pub(super) fn on_expired(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(8));
-        fx.note("lost_session", [self.session.unwrap_or(0), 0, 0]);
+        fx.note(Note::SessionLost { session: self.session.unwrap_or(0) });
         self.clear_session(fx);
         self.connect(fx);
     }
@@ -216,7 +221,7 @@ impl Client {
     /// Opens a new session after being disconnected for longer than the old one could have survived.
     pub(super) fn expire_session_locally(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(6));
-        fx.note("gave_up_session", [self.session.unwrap_or(0), 0, 0]);
+        fx.note(Note::SessionAbandoned { session: self.session.unwrap_or(0) });
         // The new session starts from scratch, so any serving server is recent enough.
         self.last_seen = (0, 0);
         self.clear_session(fx);

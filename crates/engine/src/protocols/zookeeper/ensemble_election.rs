@@ -12,7 +12,7 @@ use super::server::{PendingWrite, Server};
 use super::settings::ENSEMBLE_SIZE;
 use super::timer::Timer;
 use crate::sim::protocol::{Disk as _, WriteId};
-use crate::sim::{Micros, ProcessId, Reason};
+use crate::sim::{Micros, Note, ProcessId, Reason};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -69,7 +69,7 @@ impl Server {
             fx.cancel_timer(timer);
         }
         if self.is_serving() {
-            fx.note("service_lost", [0; 3]);
+            fx.note(Note::EnsembleLost);
         }
         fx.ignore(reason);
         self.close_all_connections(fx);

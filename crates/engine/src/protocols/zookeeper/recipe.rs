@@ -6,7 +6,7 @@ use super::message::ClientRequest;
 use super::process::Fx;
 use super::rule_switches::Switch;
 use super::server::rule;
-use crate::sim::Reason;
+use crate::sim::{Note, Reason};
 
 /// A client's current step in ZooKeeper's leader election recipe.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -73,7 +73,7 @@ impl Client {
             return fx.ignore(Reason("not_asked_for"));
         }
         self.own_znode = Some(znode);
-        fx.note("entered", [znode.sequence.into(), znode.czxid, 0]);
+        fx.note(Note::JoinedQueue { sequence: znode.sequence.into(), czxid: znode.czxid });
         match self.step {
             Step::Resigning => self.delete_znode(znode, fx),
             _ => self.get_children(fx),
@@ -107,7 +107,7 @@ impl Client {
             if self.own_znode.is_none() {
                 return self.create_znode(fx);
             }
-            fx.note("found_own", [0; 3]);
+            fx.note(Note::OwnZnodeFound);
         }
         let Some(own) = self.own_znode else { return };
         if !znodes.contains(&own) {
@@ -165,7 +165,7 @@ impl Client {
             return fx.ignore(Reason("waits_for_another"));
         }
         fx.because(rule(4));
-        fx.note("watch_fired", [sequence.into(), 0, 0]);
+        fx.note(Note::WatchFired { sequence: sequence.into() });
         if fx.settings.switches.contains(Switch::LeadOnWatchEvent) {
             return self.become_leader(fx);
         }
@@ -178,14 +178,14 @@ impl Client {
         self.watched_znode = None;
         if !self.is_leader {
             self.is_leader = true;
-            fx.note("leads", [self.own_znode.map_or(0, |own| own.czxid), 0, 0]);
+            fx.note(Note::StartedLeading { term: self.own_znode.map_or(0, |own| own.czxid) });
         }
     }
 
     pub(super) fn stop_leading(&mut self, reason: Reason, fx: &mut Fx<'_>) {
         if self.is_leader {
             self.is_leader = false;
-            fx.note("leads_no_more", [0; 3]);
+            fx.note(Note::StoppedLeading);
             fx.ignore(reason);
         }
     }
@@ -231,7 +231,7 @@ impl Client {
 
     pub(super) fn finish_resigning(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(7));
-        fx.note("resigned", [0; 3]);
+        fx.note(Note::LeftQueue);
         self.own_znode = None;
         self.guid = None;
         if fx.settings.requeue {

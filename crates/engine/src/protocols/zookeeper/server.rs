@@ -8,7 +8,7 @@ use super::process::Fx;
 use super::rule_switches::Switch;
 use super::settings::ENSEMBLE_SIZE;
 use crate::sim::protocol::WriteId;
-use crate::sim::{ProcessId, Reason, Rule};
+use crate::sim::{Note, ProcessId, Reason, Rule};
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -162,7 +162,7 @@ impl Server {
         }
         if let Operation::CloseSession { session, expired } = txn.operation {
             if expired {
-                fx.note("session_expired", [session, 0, 0]);
+                fx.note(Note::SessionExpired { session });
             }
             self.close_session_connections(session, fx);
         }

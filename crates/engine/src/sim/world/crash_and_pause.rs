@@ -3,7 +3,7 @@
 use super::World;
 use crate::sim::event_queue::QueueItem;
 use crate::sim::protocol::{LinkChange, Protocol, ProtocolSettings, Transport};
-use crate::sim::{Effects, EventKind, FlightState, LossReason, ProcessId, ResumeOrder, Status};
+use crate::sim::{Effects, EventKind, FlightState, LossReason, ProcessId, ResumeOrder, Simulation, Status};
 
 impl<P: Protocol> World<P> {
     pub(super) fn boot(&mut self, slot: usize) {
@@ -51,6 +51,10 @@ impl<P: Protocol> World<P> {
     pub(super) fn crash(&mut self, slot: usize) {
         let process = self.kernel.topology.process_at(slot);
         self.kernel.record(process, EventKind::Crashed);
+        if self.kernel.history.is_enabled() {
+            let replica = Simulation::inspect(self, process).replica;
+            self.kernel.facts.commits.remember(replica.as_ref());
+        }
         self.processes[slot] = None;
         self.pending_io[slot].clear();
         self.kernel.timers.cancel_all(slot);

@@ -182,6 +182,7 @@ impl<P: Protocol> World<P> {
                 self.boot(slot);
                 self.kernel.changes.steps += 1;
                 self.after_event(slot);
+                self.update_facts();
             }
         }
         self.drop_stale_entries();
@@ -331,7 +332,17 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    #[inline]
+    fn update_facts(&mut self) {
+        if self.kernel.history.is_enabled() {
+            let mut facts = std::mem::take(&mut self.kernel.facts);
+            facts.update(self);
+            self.kernel.facts = facts;
+        }
+    }
+
     fn finish_step(&mut self) -> Changes {
+        self.update_facts();
         self.drop_stale_entries();
         let mut changes = std::mem::take(&mut self.kernel.changes);
         changes.steps = 1;

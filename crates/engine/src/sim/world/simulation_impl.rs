@@ -117,6 +117,10 @@ impl<P: Protocol> Simulation for World<P> {
         self.config.settings.script_names().map_or(P::Timer::ROUTINE, |names| names.routine_timers)
     }
 
+    fn failure_detectors(&self) -> &'static [&'static str] {
+        P::Timer::FAILURE_DETECTORS
+    }
+
     fn text(&self, id: u64) -> Option<String> {
         self.config.settings.text(id)
     }
@@ -142,6 +146,13 @@ impl<P: Protocol> Simulation for World<P> {
         let slot = self.kernel.topology.slot(process);
         let instance = self.processes[slot].as_ref();
         instance.is_none_or(|instance| instance.has_election_quorum(available, &self.settings[slot]))
+    }
+
+    fn is_quorum(&self, leader: ProcessId, nodes: NodeSet) -> bool {
+        match self.process(leader).and_then(P::members) {
+            Some(_) => self.has_election_quorum(leader, nodes),
+            None => self.kernel.members.is_majority(nodes),
+        }
     }
 
     fn override_disabled_rules(&mut self, mask: u64) {

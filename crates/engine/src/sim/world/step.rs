@@ -3,11 +3,10 @@
 use super::{HeldMessage, World};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
 use crate::sim::event_queue::QueueItem;
-use crate::sim::network::message::{Message, Purpose};
+use crate::sim::network::message::Message;
 use crate::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use crate::sim::{
-    AdminCommand, CandidacyAnswer, Effect, EventKind, Flight, FlightState, InvariantChecker, LossReason, ProcessId,
-    Status, StoreMessage,
+    AdminCommand, Effect, EventKind, FlightState, InvariantChecker, LossReason, ProcessId, Status, StoreMessage,
 };
 
 impl<P: Protocol> World<P> {
@@ -62,26 +61,13 @@ impl<P: Protocol> World<P> {
                     return;
                 }
                 if let Some(payload) = self.payloads[index as usize].take() {
-                    self.kernel.last_reason = None;
+                    if self.kernel.history.is_enabled() {
+                        self.kernel.facts.step.delivery = Some(flight);
+                    }
                     self.dispatch(slot, |instance, fx| instance.on_message(message.from, payload, fx));
-                    self.record_answer(slot, &flight);
                 }
                 self.after_event(slot);
             }
-        }
-    }
-
-    /// Remembers how the process at `slot` answered the message that it has just handled, if that came from a candidate.
-    fn record_answer(&mut self, slot: usize, flight: &Flight) {
-        let kind = <P::Message as Message>::KINDS.get(usize::from(flight.message.kind));
-        if kind.is_some_and(|kind| kind.has_purpose(Purpose::Candidacy)) {
-            self.kernel.runtimes[slot].last_answer = Some(CandidacyAnswer {
-                candidate: flight.message.from,
-                term: flight.term,
-                fields: flight.message.values,
-                at: self.kernel.now,
-                refusal: self.kernel.last_reason,
-            });
         }
     }
 

@@ -1,7 +1,7 @@
 //! Raft log replication and commitment.
 
 use conclave_engine::protocols::raft::{AppendEntriesReply, Command, Message, Raft, Role, Settings};
-use conclave_engine::sim::{EventKind, Fault, MessageSelector, Reason, Request, Response, ShortText, Simulation};
+use conclave_engine::sim::{EventKind, Fault, MessageSelector, Note, Reason, Request, Response, ShortText, Simulation};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, vote};
@@ -140,7 +140,7 @@ fn commit_event_names_its_rule() {
     let mut cluster = manual_raft(3, manual_settings(), &[]);
     cluster.campaign(1).write(1, "x").send_heartbeats(1);
     let rules = |node: u8| -> Vec<String> {
-        let committed = |kind: &EventKind| matches!(kind, EventKind::Note(note) if note.id == "committed");
+        let committed = |kind: &EventKind| matches!(kind, EventKind::Note(Note::Committed { .. }));
         let of_node = cluster.events().filter(|event| event.process == n(node) && committed(&event.kind));
         of_node.map(|event| event.rule.expect("decided by a rule").to_string()).collect()
     };

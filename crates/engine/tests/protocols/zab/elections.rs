@@ -207,7 +207,7 @@ fn leader_without_quorum_steps_down_after_init_limit() {
 
 /// The rule ID of each recorded note named `id`.
 fn rules_of(servers: &ZabEnsemble, id: &str) -> Vec<String> {
-    let notes = servers.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id));
+    let notes = servers.events().filter(|event| matches!(event.kind, EventKind::Note(note) if note.id() == id));
     notes.map(|event| event.rule.map_or_else(String::new, |rule| rule.to_string())).collect()
 }
 

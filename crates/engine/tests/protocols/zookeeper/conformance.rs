@@ -14,7 +14,7 @@ use conclave_test_support::scenario_run::ScenarioRun;
 /// The IDs of the notes that `client` has recorded, in order.
 fn notes(contenders: &Contenders, client: u8) -> Vec<&'static str> {
     let as_note = |event: &Event| match event.kind {
-        EventKind::Note(note) if event.process == n(client) => Some(note.id),
+        EventKind::Note(note) if event.process == n(client) => Some(note.id()),
         _ => None,
     };
     contenders.events().filter_map(as_note).collect()
@@ -23,7 +23,7 @@ fn notes(contenders: &Contenders, client: u8) -> Vec<&'static str> {
 /// The time at which `client` first recorded the note `id`.
 fn first_note_time(contenders: &Contenders, client: u8, id: &str) -> Micros {
     let is_match =
-        |event: &&Event| matches!(event.kind, EventKind::Note(note) if note.id == id) && event.process == n(client);
+        |event: &&Event| matches!(event.kind, EventKind::Note(note) if note.id() == id) && event.process == n(client);
     contenders.events().find(is_match).unwrap_or_else(|| panic!("N{client} never recorded {id}")).at
 }
 

@@ -4,7 +4,7 @@ use conclave_engine::protocols::zab::{
     Ballot, Ballots, State, Switch, Switches, Vote, ZabSettings, Zxid, check_leader, quorum_agrees,
 };
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{EventKind, NodeSet};
+use conclave_engine::sim::{EventKind, NodeSet, Note};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::zab_ensemble::{ZabEnsemble, ensemble_with};
 
@@ -147,7 +147,7 @@ fn keeping_the_old_vote_delays_the_next_election() {
 /// The epochs that leaders proposed, in order.
 fn proposed_epochs(servers: &ZabEnsemble) -> Vec<u64> {
     let proposed_epoch = |kind: &EventKind| match kind {
-        EventKind::Note(note) if note.id == "epoch_proposed" => Some(note.numbers[0]),
+        EventKind::Note(Note::EpochProposed { epoch }) => Some(*epoch),
         _ => None,
     };
     servers.events().filter_map(|event| proposed_epoch(&event.kind)).collect()

@@ -4,7 +4,8 @@
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::{self, *};
-use crate::pseudocode::step::{Step, list};
+use crate::pseudocode::step::{Step, from_note, list};
+use conclave_engine::sim::{Note, NoteKind};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "bully", lines: LINES };
 
@@ -207,8 +208,8 @@ const LINES: &[Line] = &[
         .requires(QUORUM)
         .rules("B-10")
         .when(&[Timer("quorum")])
-        .routine_unless(|s| s.note("too_few").is_some())
-        .shows(|s| s.note("too_few").map(|[present, quorum, _]| format!("present {present} < quorum {quorum}"))),
+        .routine_unless(|s| s.has_note(NoteKind::TooFewPresent))
+        .shows(|s| from_note!(s, Note::TooFewPresent { present, quorum } => format!("present {present} < quorum {quorum}"))),
 ];
 
 /// The message kinds (and, in `RETRIES`, the timers) whose handlers have their own pseudocode lines for starting an

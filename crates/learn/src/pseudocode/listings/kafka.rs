@@ -6,7 +6,8 @@
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::{self, *};
-use crate::pseudocode::step::{Step, list};
+use crate::pseudocode::step::{Step, from_note, list};
+use conclave_engine::sim::{Note, NoteKind};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "appointed", lines: LINES };
 
@@ -15,8 +16,8 @@ const ELR: Requirement = On("elr");
 const LINES: &[Line] = &[
     line("controller, on its first start: register all brokers; ISR ← all brokers; elect a leader")
         .rules("A-3")
-        .when(&[Started, Note(ELECTED)]),
-    line("controller, on restart:").when(&[Started, If(|s| !s.me.is_node()), Not(&Note(ELECTED))]),
+        .when(&[Started, Noted(ELECTED)]),
+    line("controller, on restart:").when(&[Started, If(|s| !s.me.is_node()), Not(&Noted(ELECTED))]),
     line("  load the partition state; controllerEpoch += 1; version += 1; write the state to disk").rules("A-1"),
     line("  take every broker to be alive for one session timeout")
         .wordings(&[(
@@ -32,11 +33,11 @@ const LINES: &[Line] = &[
     line("  if it restarted after a crash and is in the ELR: remove it; version += 1; write the state to disk")
         .requires(ELR)
         .rules("A-13")
-        .when(&[Note("left_elr")])
+        .when(&[Noted(&[NoteKind::LeftElr])])
         .shows(|s| Some(format!("{} leaves the ELR", s.sender()?))),
     line("    real Kafka doesn't wait for the disk, so it trades availability for safety here")
         .rules("A-13")
-        .when(&[Note("left_elr")]),
+        .when(&[Noted(&[NoteKind::LeftElr])]),
     line("  if it wants to shut down: end its session now, as if it had expired")
         .requires(On("controlled_shutdown"))
         .rules("A-11")
@@ -49,7 +50,7 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("{} is alive", s.sender()?))),
     line("  if the partition is offline: elect a leader")
         .rules("A-5")
-        .when(&[Note(ELECTED)])
+        .when(&[Noted(ELECTED)])
         .or(&[Reason("nobody_in_sync_lives")])
         .routine(),
     line("controller, for each broker that it hears from: keep resending the partition state on disk (leader, leaderEpoch, ISR, version)")
@@ -65,16 +66,16 @@ const LINES: &[Line] = &[
         .wordings(&[(ELR, "remove dead brokers from the ISR one at a time, even its last member")])
         .rules("A-2")
         .routine_unless(isr_changed),
-    line("  if the leader is dead: elect a new one").rules("A-2").when(&[Note(ELECTED)]).shows(expired_leader),
+    line("  if the leader is dead: elect a new one").rules("A-2").when(&[Noted(ELECTED)]).shows(expired_leader),
     line("  else if the ISR changed: version += 1; write the state to disk; then send it to all brokers")
         .rules("A-2")
-        .when(&[If(isr_changed), Not(&Note(ELECTED))]),
+        .when(&[If(isr_changed), Not(&Noted(ELECTED))]),
     line("  write to disk that those sessions have ended").requires(On("durable_registrations")).rules("A-2").routine(),
     line("controller, periodically: if the first replica is alive and in the ISR but doesn't lead, elect a leader")
         .requires(On("preferred"))
         .rules("A-3")
         .when(&[Timer("balance")])
-        .routine_unless(|s| s.note("appointed").is_some()),
+        .routine_unless(|s| s.has_note(NoteKind::Appointed)),
     line("controller, as part of every change to the ISR:")
         .requires(ELR)
         .when(&[If(|s| !s.me.is_node() && !s.has_started() && isr_changed(s))]),
@@ -86,49 +87,49 @@ const LINES: &[Line] = &[
         .rules("A-12")
         .when(&[Not(&If(has_min_isr))])
         .shows(|s| Some(format!("ELR ← {{{}}}", list(s.after.processes("elr"))))),
-    line("controller, to elect a leader:").when(&[Note(ELECTED)]).or(&[Reason("nobody_in_sync_lives")]),
+    line("controller, to elect a leader:").when(&[Noted(ELECTED)]).or(&[Reason("nobody_in_sync_lives")]),
     line("  leader ← the first live broker in the replica list, or the target of a transfer")
         .rules("A-3")
-        .when(&[Note("appointed"), Not(&Note(OUTSIDE_ISR))])
+        .when(&[Noted(&[NoteKind::Appointed]), Not(&Noted(OUTSIDE_ISR))])
         .begins_election()
         .shows(new_leader),
     line("    consider only members of the ISR")
         .rules("A-3")
         .switch("anybody_is_in_sync")
-        .when(&[Note("appointed"), Not(&Note(OUTSIDE_ISR))])
+        .when(&[Noted(&[NoteKind::Appointed]), Not(&Noted(OUTSIDE_ISR))])
         .shows(isr),
     line("  if the ISR is empty and an ELR member is alive: leader ← the first one; ISR ← {leader}")
         .requires(ELR)
         .rules("A-12")
-        .when(&[Note("appointed_from_elr")])
+        .when(&[Noted(&[NoteKind::AppointedFromElr])])
         .begins_election()
         .shows(new_leader),
     line("  if the ISR and ELR are empty and the last known leader is alive: leader ← that broker; ISR ← {leader}")
         .requires(ELR)
         .rules("A-13")
-        .when(&[Note("appointed_last_known")])
+        .when(&[Noted(&[NoteKind::AppointedLastKnown])])
         .begins_election()
         .shows(new_leader),
     line("  if there is none, hold an unclean election:")
         .requires(On("unclean"))
         .rules("A-4")
-        .when(&[Note("appointed_uncleanly")])
+        .when(&[Noted(&[NoteKind::AppointedUncleanly])])
         .shows(isr),
     line("    leader ← any live broker; ISR ← {leader}")
         .wordings(&[(ELR, "leader ← any live broker; ISR ← {leader}; ELR ← {}")])
         .rules("A-4")
-        .when(&[Note("appointed_uncleanly")])
+        .when(&[Noted(&[NoteKind::AppointedUncleanly])])
         .begins_election()
         .shows(new_leader),
     line("  if there is no leader: the partition is offline")
         .wordings(&[(ELR, "if there is no leader: the partition is offline; its state keeps the last known leader")])
         .rules("A-5")
-        .when(&[Note("appointed_nobody")])
+        .when(&[Noted(&[NoteKind::AppointedNobody])])
         .or(&[Reason("nobody_in_sync_lives"), Received("beat")])
         .routine_unless(|s| s.reason().is_none())
         .shows(isr),
-    line("  leaderEpoch += 1").rules("A-3").switch("same_epoch").when(&[Note(ELECTED)]).shows(new_epoch),
-    line("  version += 1; write the state to disk; then send it to all brokers").rules("A-3").when(&[Note(ELECTED)]),
+    line("  leaderEpoch += 1").rules("A-3").switch("same_epoch").when(&[Noted(ELECTED)]).shows(new_epoch),
+    line("  version += 1; write the state to disk; then send it to all brokers").rules("A-3").when(&[Noted(ELECTED)]),
     line("controller, on AlterPartition(leaderEpoch, version, isr):").when(&[Received("alter_isr")]),
     line("  unless the sender leads, and leaderEpoch and version are current: reject")
         .rules("A-6")
@@ -151,13 +152,13 @@ const LINES: &[Line] = &[
         .routine(),
     line("  if leader = me: lead in leaderEpoch; if the epoch is new, forget the followers' offsets")
         .rules("A-7")
-        .when(&[Note("leads")])
+        .when(&[Noted(&[NoteKind::StartedLeading])])
         .begins_election()
         .shows(|s| Some(format!("leader N{} = {}: lead epoch {}", s.field("leader")?, s.me, s.field("epoch")?))),
     line("  otherwise: stop leading; fetch from the leader")
         .rules("A-7")
         .when(&[NoReason, If(|s| s.field("leader") != Some(s.me.number().into()))])
-        .routine_unless(|s| s.note("leads_no_more").is_some())
+        .routine_unless(|s| s.has_note(NoteKind::StoppedLeading))
         .shows(follow),
     line("broker, on Fetch(leaderEpoch, offset, lastFetchedEpoch):").when(&[Received("fetch")]),
     line("  unless I lead in leaderEpoch: reject")
@@ -235,15 +236,16 @@ const LINES: &[Line] = &[
     line("broker, to shut down: say so in every heartbeat; stop once I have no session and don't lead")
         .requires(On("controlled_shutdown"))
         .rules("A-11")
-        .when(&[Note("requested_shutdown shut_down")]),
+        .when(&[Noted(&[NoteKind::ShutdownRequested, NoteKind::ShutDown])]),
 ];
 
 /// The space-separated IDs of the protocol events (`Note`s) with which the controller records the result of an
 /// election.
-const ELECTED: &str = "appointed appointed_nobody";
+const ELECTED: &[NoteKind] = &[NoteKind::Appointed, NoteKind::AppointedNobody];
 
 /// The IDs of the protocol events that accompany `appointed` if the new leader wasn't in the ISR.
-const OUTSIDE_ISR: &str = "appointed_uncleanly appointed_from_elr appointed_last_known";
+const OUTSIDE_ISR: &[NoteKind] =
+    &[NoteKind::AppointedUncleanly, NoteKind::AppointedFromElr, NoteKind::AppointedLastKnown];
 
 fn isr_changed(s: &Step<'_>) -> bool {
     s.before.processes("in_sync") != s.after.processes("in_sync")
@@ -254,7 +256,7 @@ fn has_min_isr(s: &Step<'_>) -> bool {
 }
 
 fn new_leader(s: &Step<'_>) -> Option<String> {
-    s.note("appointed").map(|[leader, ..]| format!("leader ← N{leader}"))
+    from_note!(s, Note::Appointed { leader, .. } => format!("leader ← {leader}"))
 }
 
 fn appended(s: &Step<'_>) -> bool {
@@ -276,8 +278,7 @@ fn isr(s: &Step<'_>) -> Option<String> {
 }
 
 fn new_epoch(s: &Step<'_>) -> Option<String> {
-    let epoch =
-        s.note("appointed").map(|[_, epoch, _]| epoch).or(s.note("appointed_nobody").map(|[epoch, ..]| epoch))?;
+    let epoch = from_note!(s, Note::Appointed { epoch, .. } | Note::AppointedNobody { epoch } => epoch)?;
     Some(format!("leaderEpoch ← {epoch}"))
 }
 

@@ -4,8 +4,9 @@
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::{self, *};
-use crate::pseudocode::step::{Step, milliseconds};
+use crate::pseudocode::step::{Step, from_note, milliseconds};
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{Note, NoteKind};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "lease", lines: LINES };
 
@@ -24,7 +25,7 @@ const LINES: &[Line] = &[
     line("on start, and on losing the lease: take a new identity")
         .requires(Off("knows_itself"))
         .when(&[Started, If(|s| s.me.is_node())])
-        .or(&[Note("lost_lease"), Not(&Rule("L-6"))])
+        .or(&[Noted(&[NoteKind::LeaseLost]), Not(&Rule("L-6"))])
         .routine(),
     line("every retryPeriod:")
         .wordings(&[
@@ -135,13 +136,13 @@ const LINES: &[Line] = &[
         .when(&[Rule("L-3 L-4")])
         .routine()
         .shows(|s| Some(format!("version {} is mine", s.field("version")?))),
-    line("  if I wasn't the leader: start leading").rules("L-3").when(&[Note("took_lease")]).shows(|s| {
-        s.note("took_lease").map(|[transitions, ..]| format!("{} leads with transitions {transitions}", s.me))
+    line("  if I wasn't the leader: start leading").rules("L-3").when(&[Noted(&[NoteKind::LeaseAcquired])]).shows(|s| {
+        from_note!(s, Note::LeaseAcquired { transitions } => format!("{} leads with transitions {transitions}", s.me))
     }),
     line("  ask the replicas for their Status").requires(SYNCHRONOUS).when(&[Sent("get_status")]).routine(),
     line("if my synchronous standby doesn't answer, or I have none:")
         .requires(SYNCHRONOUS)
-        .when(&[Rule("L-12"), Note("chose_standby has_no_standby")]),
+        .when(&[Rule("L-12"), Noted(&[NoteKind::StandbyChosen, NoteKind::StandbyDropped])]),
     line("  standby ← the replica with the least lag, if any answered; renew to record it").rules("L-12"),
     line("on Conflict, or on a Record while I lead:")
         .wordings(&[(ROUNDS, "on Conflict:")])
@@ -177,7 +178,7 @@ const LINES: &[Line] = &[
         .wordings(&[(On("pause_in_jeopardy"), "first stop working, and keep renewing for the grace period")])
         .requires(On("grace"))
         .rules("L-8")
-        .when(&[Note("in_jeopardy")])
+        .when(&[Noted(&[NoteKind::InJeopardy])])
         .shows(|s| Some(format!("the grace period is {}", s.duration_setting("grace")?))),
     line("  stop leading")
         .wordings(&[
@@ -186,7 +187,7 @@ const LINES: &[Line] = &[
         ])
         .rules("L-5")
         .switch("never_give_up")
-        .when(&[Note("lost_lease")])
+        .when(&[Noted(&[NoteKind::LeaseLost])])
         .shows(missed_deadline),
     line("to resign:").when(&[Rule("L-6")]),
     line("  stop leading; let the lease expire")
@@ -212,7 +213,7 @@ const LINES: &[Line] = &[
     line("lease service, after leaseDuration without a Put:").requires(SERVICE_EXPIRES).when(&[Rule("L-9")]),
     line("  holder ← none; version += 1; write the record to disk; send it to all")
         .rules("L-9")
-        .shows(|s| s.note("ended_lease").map(|[holder, ..]| format!("N{holder} didn't renew"))),
+        .shows(|s| from_note!(s, Note::LeaseExpired { holder } => format!("{holder} didn't renew"))),
 ];
 
 fn leads(s: &Step<'_>) -> bool {

@@ -3,9 +3,9 @@
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::{self, *};
-use crate::pseudocode::step::{State, Step};
-use conclave_engine::sim::DisplayValue;
+use crate::pseudocode::step::{State, Step, from_note};
 use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::{DisplayValue, Note, NoteKind};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "paxos", lines: LINES };
 
@@ -68,19 +68,19 @@ const LINES: &[Line] = &[
         .wordings(&[(SINGLE, "if any values were reported, propose one of them")])
         .rules("P-3 P-9")
         .switch("nothing_adopted")
-        .when(&[Note("adopted")])
-        .shows(|s| slots(s, "adopted")),
-    line("      pick the one with the highest ballot").rules("P-3").switch("lowest_adopted").when(&[Note("adopted")]),
+        .when(&[Noted(&[NoteKind::Adopted])])
+        .shows(|s| slots(s, NoteKind::Adopted)),
+    line("      pick the one with the highest ballot").rules("P-3").switch("lowest_adopted").when(&[Noted(&[NoteKind::Adopted])]),
     line("    propose no-ops in every other slot from first up to the last reported one")
         .requires(MULTI)
         .rules("P-9")
         .switch("holes_left")
-        .when(&[Note("hole_filled")])
-        .shows(|s| slots(s, "hole_filled")),
+        .when(&[Noted(&[NoteKind::GapFilled])])
+        .shows(|s| slots(s, NoteKind::GapFilled)),
     line("    propose my own values in consecutive slots, starting after the last reported or chosen one")
         .wordings(&[(SINGLE, "if none was reported, propose my own value")])
         .rules("P-3 P-9")
-        .when(&[If(won_phase_one), If(|s| !is_single_decree(s) || s.note("adopted").is_none())]),
+        .when(&[If(won_phase_one), If(|s| !is_single_decree(s) || !s.has_note(NoteKind::Adopted))]),
     line("on Accept(n, slot, v), phase 2:")
         .wordings(&[(SINGLE, "on Accept(n, v), phase 2:")])
         .when(&[Received("accept")]),
@@ -101,7 +101,7 @@ const LINES: &[Line] = &[
     line("on Accepted(n, slot, v):")
         .wordings(&[(SINGLE, "on Accepted(n, v):")])
         .when(&[Received("accepted")])
-        .or(&[Note("chosen")]),
+        .or(&[Noted(&[NoteKind::Chosen])]),
     line("  count the sender once for this slot, separately for each ballot")
         .wordings(&[(SINGLE, "count the sender once, separately for each ballot")])
         .rules("P-5")
@@ -109,9 +109,9 @@ const LINES: &[Line] = &[
         .routine(),
     line("  once that count is a majority: v is chosen")
         .rules("P-5")
-        .when(&[Note("chosen")])
+        .when(&[Noted(&[NoteKind::Chosen])])
         .routine_unless(is_single_decree)
-        .shows(|s| s.note("chosen").map(|[slot, round, _]| format!("slot {slot} is chosen in round {round}"))),
+        .shows(|s| from_note!(s, Note::Chosen { slot, round, .. } => format!("slot {slot} is chosen in round {round}"))),
     line("on Heartbeat(n):").requires(MULTI).when(&[Received("heartbeat")]),
     line("  if n < promised: reject with Nack(promised)")
         .rules("P-11")
@@ -215,7 +215,7 @@ fn won_phase_one(s: &Step<'_>) -> bool {
 }
 
 fn gave_up(s: &Step<'_>) -> bool {
-    let has_finished = is_single_decree(s) && s.note("chosen").is_some();
+    let has_finished = is_single_decree(s) && s.has_note(NoteKind::Chosen);
     !has_finished && ballot(s.before, "ballot").is_some_and(|old| Some(old) != ballot(s.after, "ballot"))
 }
 
@@ -250,10 +250,14 @@ fn count_promise(s: &Step<'_>) -> Option<String> {
     Some(format!("promises from {}", s.before.tally(&[s.sender().unwrap_or(s.me)])?))
 }
 
-/// Formats the Paxos log slots named in the step's protocol events with the ID `note`, such as `slot 3` or `2 slots
+/// Formats the Paxos log slots named in the step's notes of this kind, such as `slot 3` or `2 slots
 /// from slot 3 on`.
-fn slots(s: &Step<'_>, note: &str) -> Option<String> {
-    let slots: Vec<u64> = s.notes().filter(|(id, _)| *id == note).map(|(_, [slot, ..])| slot).collect();
+fn slots(s: &Step<'_>, kind: NoteKind) -> Option<String> {
+    let slot = |note| match note {
+        Note::Adopted { slot, .. } | Note::GapFilled { slot } if note.kind() == kind => Some(slot),
+        _ => None,
+    };
+    let slots: Vec<u64> = s.notes().filter_map(slot).collect();
     Some(match slots[..] {
         [slot] => format!("slot {slot}"),
         _ => format!("{} slots from slot {} on", slots.len(), slots.first()?),

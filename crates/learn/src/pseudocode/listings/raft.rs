@@ -3,8 +3,8 @@
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::{self, *};
-use crate::pseudocode::step::Step;
-use conclave_engine::sim::ProcessId;
+use crate::pseudocode::step::{Step, from_note};
+use conclave_engine::sim::{Note, NoteKind, ProcessId};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "raft", lines: LINES };
 
@@ -197,12 +197,12 @@ const LINES: &[Line] = &[
         .when(&[Rule("R-21")]),
     line("  unless a majority, counting me, replied in that time: become follower; reset the election timer")
         .rules("R-21")
-        .routine_unless(|s| s.note("quorum_lost").is_some())
+        .routine_unless(|s| s.has_note(NoteKind::QuorumLost))
         .shows(lost_quorum),
     line("as leader, at all times (the leader lease):").requires(On("leader_lease_timeout")).when(&[Rule("R-21b")]),
     line("  unless a majority, counting me, replied within leaderLeaseTimeout: become follower; reset the timer")
         .rules("R-21b")
-        .routine_unless(|s| s.note("quorum_lost").is_some())
+        .routine_unless(|s| s.has_note(NoteKind::QuorumLost))
         .shows(lost_quorum),
     line("on AppendEntries(term):").when(&[Received("heartbeat append snapshot")]),
     line("  if term < currentTerm: reject")
@@ -224,17 +224,17 @@ const LINES: &[Line] = &[
     line("as leader, to transfer leadership:").requires(Transfers),
     line("  refuse writes; once the target has my whole log, send it TimeoutNow(currentTerm)")
         .rules("R-24")
-        .when(&[Note("handing_over")])
+        .when(&[Noted(&[NoteKind::TransferStarted])])
         .or(&[Sent("timeout_now")])
         .shows(|s| Some(format!("the target is {}", s.after.process("transfer")?))),
     line("  then become follower; reset the election timer")
         .requires(Is("after_timeout_now", "step_down"))
         .rules("R-24b")
-        .when(&[Rule("R-24b"), Note("resigned")]),
+        .when(&[Rule("R-24b"), Noted(&[NoteKind::Resigned])]),
     line("  if I still lead after the minimum election timeout: abort the transfer")
         .rules("R-25")
-        .when(&[Note("handover_failed")])
-        .shows(|s| s.note("handover_failed").map(|[target, ..]| format!("N{target} didn't take over in time"))),
+        .when(&[Noted(&[NoteKind::TransferFailed])])
+        .shows(|s| from_note!(s, Note::TransferFailed { target } => format!("{target} didn't take over in time"))),
     line("as follower, on TimeoutNow with term = currentTerm: start an election, marked as a leadership transfer")
         .requires(Transfers)
         .rules("R-24")
@@ -260,7 +260,7 @@ fn adopted_term(s: &Step<'_>) -> bool {
 }
 
 fn lost_quorum(s: &Step<'_>) -> Option<String> {
-    s.note("quorum_lost").map(|[heard, quorum, _]| format!("heard from {heard}, quorum is {quorum}"))
+    from_note!(s, Note::QuorumLost { heard, quorum } => format!("heard from {heard}, quorum is {quorum}"))
 }
 
 fn stale_term(s: &Step<'_>) -> Option<String> {

@@ -2,7 +2,8 @@
 
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
-use crate::pseudocode::step::Step;
+use crate::pseudocode::step::{Step, from_note};
+use conclave_engine::sim::{Note, NoteKind};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "ring", lines: LINES };
 
@@ -76,8 +77,8 @@ const LINES: &[Line] = &[
     line("  skip it until I hear from it or see its ID in an Election; resend to the next node")
         .rules("C-7")
         .switch("no_skipping")
-        .when(&[Note("skips")])
-        .shows(|s| s.note("skips").map(|[silent, ..]| format!("skip N{silent}"))),
+        .when(&[Noted(&[NoteKind::Skipped])])
+        .shows(|s| from_note!(s, Note::Skipped { node } => format!("skip {node}"))),
     line("as leader:").when(&[Timer("heartbeat"), Rule("C-8")]),
     line("  send Alive(my ID) at a fixed interval").rules("C-8").routine(),
     line("on Alive(id):").when(&[Received("alive")]),

@@ -3,8 +3,8 @@
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::*;
-use crate::pseudocode::step::{State, Step, list};
-use conclave_engine::sim::{DisplayValue, ProcessId, Value};
+use crate::pseudocode::step::{State, Step, from_note, list};
+use conclave_engine::sim::{DisplayValue, Note, NoteKind, ProcessId, Value};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "zab", lines: LINES };
 
@@ -54,23 +54,26 @@ const LINES: &[Line] = &[
         .when(&[If(is_finalizing), Rule("Z-4 Z-10")])
         .routine_unless(|s| s.reason().is_none())
         .shows(quorum_of_votes),
-    line("  enter LEADING if sid is myid, else FOLLOWING").rules("Z-4").when(&[Note("settled")]).shows(settle),
+    line("  enter LEADING if sid is myid, else FOLLOWING")
+        .rules("Z-4")
+        .when(&[Noted(&[NoteKind::VoteSettled])])
+        .shows(settle),
     line("while LOOKING, on a FOLLOWING or LEADING peer's vote:").when(&[Received("following_vote leading_vote")]),
     line("  record it, once per peer; match such votes by sid and epoch only")
         .rules("Z-5 Z-7")
         .clause_switch("settled_by_every_field", "by sid and epoch only")
         .when(&[Reason("no_settled_quorum_yet")])
-        .or(&[Note("settled")])
+        .or(&[Noted(&[NoteKind::VoteSettled])])
         .routine()
         .shows(|s| Some(format!("{} says that N{} leads", s.sender()?, s.field("leader")?))),
     line("  if a quorum matches: adopt that vote and round; enter FOLLOWING or LEADING")
         .rules("Z-5 Z-6")
-        .when(&[Note("settled")])
+        .when(&[Noted(&[NoteKind::VoteSettled])])
         .shows(|s| Some(format!("a quorum has elected N{}", s.field("leader")?))),
     line("    but only if that leader says LEADING")
         .rules("Z-6")
         .switch("no_leader_check")
-        .when(&[Note("settled"), Not(&Became("leading"))]),
+        .when(&[Noted(&[NoteKind::VoteSettled]), Not(&Became("leading"))]),
     line("    or if it is me, elected in my current round")
         .rules("Z-6")
         .clause_switch("no_round_check", "elected in my current round")
@@ -99,8 +102,10 @@ const LINES: &[Line] = &[
     line("  on TRUNC: drop what the leader doesn't have")
         .rules("Z-16")
         .switch("no_truncation")
-        .when(&[Note("truncated")])
-        .shows(|s| s.note("truncated").map(|[count, ..]| format!("transactions dropped: {count}"))),
+        .when(&[Noted(&[NoteKind::TransactionsTruncated])])
+        .shows(
+            |s| from_note!(s, Note::TransactionsTruncated { count, .. } => format!("transactions dropped: {count}")),
+        ),
     line("  on NEWLEADER(e): write the leader's history to disk; only then write currentEpoch ← e; then ack")
         .rules("Z-18")
         .clause_switch("epoch_before_history", "only then")
@@ -109,8 +114,8 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("currentEpoch ← {}", s.field("epoch")?))),
     line("  if I lose the leader: enter LOOKING")
         .rules("Z-11 Z-23")
-        .when(&[Note("lost_leader")])
-        .shows(|s| s.note("lost_leader").map(|[leader, ..]| format!("lost N{leader}"))),
+        .when(&[Noted(&[NoteKind::LeaderLost])])
+        .shows(|s| from_note!(s, Note::LeaderLost { leader } => format!("lost {leader}"))),
     line("while LEADING:"),
     line("  wait for FOLLOWERINFO from a quorum, counting me")
         .rules("Z-12")
@@ -120,12 +125,12 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("connected: {}", list(s.after.processes("connected"))))),
     line("  e ← that quorum's highest acceptedEpoch + 1; acceptedEpoch ← e; send LEADERINFO(e)")
         .rules("Z-12")
-        .when(&[Note("epoch_proposed")])
-        .shows(|s| s.note("epoch_proposed").map(|[epoch, ..]| format!("e ← {epoch}"))),
+        .when(&[Noted(&[NoteKind::EpochProposed])])
+        .shows(|s| from_note!(s, Note::EpochProposed { epoch } => format!("e ← {epoch}"))),
     line("    every server writes a new epoch to disk before it sends anything")
         .rules("Z-12")
         .switch("epochs_not_durable")
-        .when(&[Note("epoch_proposed")]),
+        .when(&[Noted(&[NoteKind::EpochProposed])]),
     line("  on ACKEPOCH: drop a follower whose (currentEpoch, lastZxid) is ahead of mine")
         .rules("Z-14")
         .switch("never_yields")
@@ -144,8 +149,8 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("in sync: {}", s.after.tally(&[])?))),
     line("  commit my history; send UPTODATE; start serving")
         .rules("Z-19")
-        .when(&[Note("established")])
-        .shows(|s| s.note("established").map(|[epoch, ..]| format!("{} leads epoch {epoch}", s.me))),
+        .when(&[Noted(&[NoteKind::EpochEstablished])])
+        .shows(|s| from_note!(s, Note::EpochEstablished { epoch, .. } => format!("{} leads epoch {epoch}", s.me))),
     line("  if discovery or synchronization takes over initLimit: enter LOOKING")
         .rules("Z-12 Z-19")
         .when(&[Reason("no_quorum_in_time")]),
@@ -256,7 +261,7 @@ fn quorum_of_votes(s: &Step<'_>) -> Option<String> {
 }
 
 fn settle(s: &Step<'_>) -> Option<String> {
-    let ([sid, ..], myid) = (s.note("settled")?, s.me.number());
+    let (sid, myid) = (from_note!(s, Note::VoteSettled { leader, .. } => u64::from(leader.number()))?, s.me.number());
     Some(match s.after.role().label_id {
         "leading" => format!("sid {sid} = myid {myid}: LEADING"),
         _ => format!("sid {sid} ≠ myid {myid}: FOLLOWING"),

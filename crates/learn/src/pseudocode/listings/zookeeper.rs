@@ -3,7 +3,8 @@
 use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::*;
-use crate::pseudocode::step::{State, Step, list};
+use crate::pseudocode::step::{State, Step, from_note, list};
+use conclave_engine::sim::{Note, NoteKind};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "zookeeper", lines: LINES };
 
@@ -14,7 +15,7 @@ const LINES: &[Line] = &[
         .rules("K-1")
         .switch("no_guid")
         .when(&[Sent("sync"), Rule("K-1")])
-        .or(&[Note("found_own")]),
+        .or(&[Noted(&[NoteKind::OwnZnodeFound])]),
     line("  once it exists: getChildren")
         .rules("K-2")
         .when(&[Received("created synced"), Sent("get_children")])
@@ -55,11 +56,11 @@ const LINES: &[Line] = &[
         .when(&[Not(&Sent("get_children"))])
         .routine()
         .shows(|s| Some(format!("waiting for n_{}", s.field("sequence")?))),
-    line("when the watched znode is deleted:").when(&[Note("watch_fired")]),
+    line("when the watched znode is deleted:").when(&[Noted(&[NoteKind::WatchFired])]),
     line("  wake up")
         .rules("K-4")
         .begins_election()
-        .shows(|s| s.note("watch_fired").map(|[sequence, ..]| format!("n_{sequence} was deleted"))),
+        .shows(|s| from_note!(s, Note::WatchFired { sequence } => format!("n_{sequence} was deleted"))),
     line("  getChildren, because I may still not be first").rules("K-2 K-4").switch("lead_on_event"),
     line("when my connection or session changes:"),
     line("  Disconnected, or 2/3 of the timeout without a reply: stop acting as leader; reconnect")
@@ -69,26 +70,26 @@ const LINES: &[Line] = &[
         )])
         .rules("K-6")
         .clause_switch("ignore_disconnect", "stop acting as leader")
-        .when(&[Note("disconnected")])
-        .routine_unless(|s| s.note("leads_no_more").is_some())
+        .when(&[Noted(&[NoteKind::Disconnected])])
+        .routine_unless(|s| s.has_note(NoteKind::StoppedLeading))
         .shows(disconnected),
     line("  reconnected: getChildren and watch again")
         .rules("K-2 K-9")
         .switch("no_rearm")
-        .when(&[Note("reconnected"), Sent("get_children")]),
+        .when(&[Noted(&[NoteKind::Reconnected]), Sent("get_children")]),
     line("  still disconnected after the session timeout: treat the session as Expired")
         .wordings(&[(On("give_up_alone"), "4/3 of the timeout without a reply: treat the session as Expired")])
         .requires(AnyOf(&[On("lead_until_lost"), On("give_up_alone")]))
         .rules("K-6")
-        .when(&[Note("gave_up_session")]),
+        .when(&[Noted(&[NoteKind::SessionAbandoned])]),
     line("  Expired: stop leading; open a new session; join again")
         .rules("K-6 K-8")
-        .when(&[Note("lost_session gave_up_session")])
+        .when(&[Noted(&[NoteKind::SessionLost, NoteKind::SessionAbandoned])])
         .shows(|s| Some(format!("session {} is over", s.before.number("session")?))),
     line("    and disown the old session's znode")
         .rules("K-6")
         .switch("no_owner_test")
-        .when(&[Note("lost_session gave_up_session")]),
+        .when(&[Noted(&[NoteKind::SessionLost, NoteKind::SessionAbandoned])]),
     line("to resign:").when(&[Rule("K-7")]),
     line("  stop leading; then delete my znode")
         .wordings(&[(On("requeue"), "stop leading; then delete my znode; join again")])
@@ -102,8 +103,8 @@ const LINES: &[Line] = &[
     line("  every tick: look for sessions that have timed out").rules("K-8").when(&[Timer("expire")]).routine(),
     line("  expire such a session and delete its znodes")
         .rules("K-8")
-        .when(&[Note("session_expired")])
-        .shows(|s| s.note("session_expired").map(|[session, ..]| format!("session {session} expired"))),
+        .when(&[Noted(&[NoteKind::SessionExpired])])
+        .shows(|s| from_note!(s, Note::SessionExpired { session } => format!("session {session} expired"))),
     line("  when a znode is deleted: fire its watches once").rules("K-9").when(&[Sent("event")]).shows(fire_watches),
 ];
 
@@ -126,7 +127,7 @@ fn watch(s: &Step<'_>) -> Option<String> {
 }
 
 fn disconnected(s: &Step<'_>) -> Option<String> {
-    let [server, ..] = s.note("disconnected")?;
+    let server = from_note!(s, Note::Disconnected { server } => server.number())?;
     let exception = if s.after.role().leader == Some(s.me) { ", but I keep leading" } else { "" };
     Some(format!("lost S{server}{exception}"))
 }

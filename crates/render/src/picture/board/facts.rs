@@ -1,7 +1,8 @@
 //! Captures what the board needs to know about a node, without interpreting it.
 
+use conclave_engine::sim::facts::CandidacyAnswer;
 use conclave_engine::sim::{
-    AcceptorState, CandidacyAnswer, Inspection, Kernel, MILLISECOND, Members, Micros, Replica, ServerRank, VoterChange,
+    AcceptorState, Inspection, Kernel, MILLISECOND, Members, Micros, Replica, ServerRank, VoterChange,
 };
 
 /// The longest time for which a vote stays on the board after its candidate has won.
@@ -10,6 +11,8 @@ const RECENT_VOTE: Micros = 500 * MILLISECOND;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(in crate::picture) struct BoardFacts {
     pub replica: Option<Replica>,
+    /// The index of the node's last committed entry, even if the node that knew of the commit has crashed.
+    pub committed: usize,
     pub members: Option<Members>,
     pub voter_change: Option<VoterChange>,
     pub acceptor: Option<AcceptorState>,
@@ -20,8 +23,12 @@ pub(in crate::picture) struct BoardFacts {
 
 impl BoardFacts {
     pub fn new(kernel: &Kernel, slot: usize, inspection: &Inspection) -> BoardFacts {
-        let answer = kernel.runtimes[slot].last_answer.filter(|_| inspection.replica.is_some());
+        let answer = kernel.facts.candidacies.last_answer(slot).filter(|_| inspection.replica.is_some());
+        let last_committed = inspection.replica.as_ref().and_then(|log| {
+            (0..log.entries.len()).rfind(|&at| log.entries[at].is_committed || kernel.facts.commits.contains(log, at))
+        });
         BoardFacts {
+            committed: last_committed.map_or(0, |position| position + 1),
             replica: inspection.replica.clone(),
             members: inspection.members,
             voter_change: inspection.voter_change,

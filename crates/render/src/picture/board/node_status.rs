@@ -7,7 +7,8 @@ use crate::model::{Membership, role_label};
 use crate::picture::state::ServiceKind;
 use crate::picture::{Context, StageLayer};
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{CandidacyAnswer, LogKind, ProcessId, Reason, Status};
+use conclave_engine::sim::facts::CandidacyAnswer;
+use conclave_engine::sim::{LogKind, ProcessId, Reason, Status};
 use conclave_text::t;
 
 const LOG_NOT_UP_TO_DATE: Reason = Reason("log_not_up_to_date");

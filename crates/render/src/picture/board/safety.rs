@@ -37,7 +37,7 @@ impl Outlook {
         })?;
         let could_win =
             |node: &&Node| !holders.contains(node.process) && is_majority(supporters(nodes, voters, **node));
-        let is_committed = voting().any(|node| holders.contains(node.process) && node.log()[index - 1].is_committed);
+        let is_committed = voting().any(|node| holders.contains(node.process) && node.facts.committed >= index);
         let rivals: NodeSet = voting().filter(could_win).map(|node| node.process).collect();
         // A committed entry has rivals only after a disk was wiped, which is another story.
         (rivals.is_empty() || !is_committed).then_some(Outlook { index, holders, rivals, voters, is_committed })

@@ -49,8 +49,8 @@ fn chosen_value(acceptors: &[(ProcessId, AcceptorState)]) -> Option<(Term, Strin
     acceptors.first()?.1.truly_chosen.clone()
 }
 
-/// The outcome's rows: the chosen value, what each acceptor holds, and the messages sent.
-pub(super) fn decree_rows(words: &Words, simulation: &dyn Simulation) -> Vec<(&'static str, String)> {
+/// The outcome's rows: the chosen value, and what each acceptor holds.
+pub(super) fn decree_rows(simulation: &dyn Simulation) -> Vec<(&'static str, String)> {
     let acceptors = acceptors(simulation);
     let chosen = chosen_value(&acceptors);
     let chosen = chosen.map_or("none".into(), |(ballot, value)| format!("\"{value}\", in ballot {ballot}"));
@@ -63,9 +63,13 @@ pub(super) fn decree_rows(words: &Words, simulation: &dyn Simulation) -> Vec<(&'
     let accepted = holders.into_iter().map(|((ballot, value), nodes)| {
         ("Last accepted", format!("\"{value}\" in ballot {ballot}, by {}", format_nodes(&nodes)))
     });
+    [("Chosen value", chosen)].into_iter().chain(accepted).collect()
+}
+
+/// Counts the messages of the whole run. `None` if there were none.
+pub(super) fn describe_messages(words: &Words, simulation: &dyn Simulation) -> Option<String> {
     let kinds = (0..).zip(simulation.message_kinds());
     let counts = kinds.map(|(number, kind)| (kind.id, simulation.kernel().message_counts(number).sent));
     let counts: Vec<_> = counts.filter(|&(_, sent)| sent > 0).collect();
-    let messages = (!counts.is_empty()).then(|| ("Sent", describe_counts(words, &counts)));
-    [("Chosen value", chosen)].into_iter().chain(accepted).chain(messages).collect()
+    (!counts.is_empty()).then(|| describe_counts(words, &counts))
 }

@@ -1,0 +1,193 @@
+//! Divides a run into elections, each with at most one winner, and counts their messages.
+
+use super::step::{Step, has_purpose};
+use super::{Candidacies, Candidacy};
+use crate::sim::cluster::term_and_role::{Role, Term};
+use crate::sim::network::message::Purpose;
+use crate::sim::{FlightState, Kernel, Micros, NodeSet, ProcessId, Simulation};
+
+/// The search for one leader, including any rounds that failed.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Election {
+    pub from: Micros,
+    /// The time of the win. Without one, when the last candidate gave up or another election took over.
+    pub decided_at: Option<Micros>,
+    /// When its last message had arrived as well, such as a late vote or the announcement of the winner.
+    pub settled_at: Option<Micros>,
+    /// Empty where a service elects the leader.
+    pub candidates: NodeSet,
+    /// The first node that became a candidate, and the timer that made it one.
+    pub first_candidate: Option<(ProcessId, Option<u8>)>,
+    pub winner: Option<Winner>,
+    /// How many messages of each kind were sent.
+    pub messages: Vec<(&'static str, u64)>,
+    began_in_outage: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Winner {
+    pub node: ProcessId,
+    pub term: Option<Term>,
+    /// The votes that it had when it won, including its own. Empty in an algorithm without vote requests.
+    pub votes: NodeSet,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Elections {
+    settled: Vec<Election>,
+    open: Option<Election>,
+    tenure_count: usize,
+}
+
+impl Elections {
+    /// The elections in order. Single-decree Paxos has none.
+    pub fn all(&self) -> impl DoubleEndedIterator<Item = &Election> {
+        self.settled.iter().chain(self.open.iter().filter(|open| open.is_contested()))
+    }
+
+    pub fn latest_won(&self) -> Option<&Election> {
+        self.all().rfind(|election| election.winner.is_some())
+    }
+
+    pub(super) fn update(&mut self, sim: &dyn Simulation, step: &Step, candidacies: &Candidacies, is_outage: bool) {
+        let kernel = sim.kernel();
+        let candidacy = candidacies.recent().last().filter(|one| one.step == kernel.step_event());
+        let has_new_tenure = self.tenure_count < kernel.metrics.tenures.len();
+        let has_message = step.sent.iter().any(|&message| is_election_message(sim, message));
+        if self.open.is_none() && candidacy.is_none() && !has_new_tenure && !has_message || !sim.elects_leader() {
+            return;
+        }
+        if let Some(candidacy) = candidacy {
+            if self.open.as_ref().is_some_and(|open| !open.includes(kernel, step, candidacy)) {
+                self.settle(kernel);
+            }
+            let election = self.begin(kernel.now, is_outage);
+            if election.winner.is_none() {
+                election.decided_at = None;
+                election.candidates.insert(candidacy.node);
+                election.first_candidate.get_or_insert((candidacy.node, candidacy.timer));
+            }
+        }
+        for index in std::mem::replace(&mut self.tenure_count, kernel.metrics.tenures.len())..self.tenure_count {
+            self.record_win(kernel, index, candidacies);
+        }
+        if has_message {
+            self.begin(kernel.now, is_outage);
+        }
+        let Some(election) = &mut self.open else { return };
+        election.count_messages(sim, step);
+        if election.is_undecided(kernel, is_outage) {
+            return;
+        }
+        election.decided_at.get_or_insert(kernel.now);
+        let mut in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+        if !in_flight.any(|one| is_election_message(sim, (one.message.kind, one.message.from, one.message.to))) {
+            self.settle(kernel);
+        }
+    }
+
+    /// The open election, which begins at `from` if there is none.
+    fn begin(&mut self, from: Micros, began_in_outage: bool) -> &mut Election {
+        self.open.get_or_insert_with(|| Election { from, began_in_outage, ..Election::default() })
+    }
+
+    fn record_win(&mut self, kernel: &Kernel, tenure: usize, candidacies: &Candidacies) {
+        let (earlier, tenure) = (&kernel.metrics.tenures[..tenure], kernel.metrics.tenures[tenure]);
+        let (node, term) = (tenure.process, tenure.term);
+        // A service can give a leader a new lease or epoch without interrupting it.
+        let continues = earlier.last().is_some_and(|last| (last.process, last.until) == (node, Some(tenure.from)));
+        if continues && kernel.topology.servers > 0 {
+            return;
+        }
+        if self.open.as_ref().is_some_and(|open| open.winner.is_some()) {
+            self.settle(kernel);
+        }
+        let candidacy = candidacies.latest_of(node);
+        let previous_end = self.settled.last().and_then(|previous| previous.decided_at).unwrap_or(0);
+        let election = self.begin(candidacy.map_or(kernel.now, |one| one.from.max(previous_end)), false);
+        let votes = candidacy.filter(|one| one.asks_for.is_some()).map(|one| one.votes).unwrap_or_default();
+        (election.winner, election.decided_at) = (Some(Winner { node, term, votes }), Some(kernel.now));
+        if candidacy.is_some() {
+            election.candidates.insert(node);
+        }
+    }
+
+    fn settle(&mut self, kernel: &Kernel) {
+        let Some(mut election) = self.open.take() else { return };
+        election.decided_at.get_or_insert(kernel.now);
+        election.settled_at = Some(kernel.now);
+        if election.is_contested() {
+            return self.settled.push(election);
+        }
+        // These are late messages of the previous election or, with a service, a node that joins the queue.
+        if let Some(previous) = self.settled.last_mut().filter(|_| kernel.topology.servers == 0) {
+            election.messages.into_iter().for_each(|(id, count)| previous.add(id, count));
+            if previous.settled_at >= Some(kernel.last_fault_at) {
+                previous.settled_at = election.settled_at;
+            }
+        }
+    }
+}
+
+impl Election {
+    fn is_contested(&self) -> bool {
+        self.winner.is_some() || !self.candidates.is_empty() || self.began_in_outage
+    }
+
+    /// Whether a candidacy that has just begun is part of this election.
+    fn includes(&self, kernel: &Kernel, step: &Step, candidacy: &Candidacy) -> bool {
+        if self.winner.is_some() {
+            // Without terms, an election's remaining messages still draw in other nodes.
+            let is_prompted = step.timer().is_none() && !step.is_action();
+            return is_prompted && candidacy.term.is_none() && self.decided_at >= Some(kernel.last_fault_at);
+        }
+        // A node that is cut off can campaign for hours beside a working leader, which has no bearing on a later failover.
+        let is_unrelated =
+            !self.began_in_outage && kernel.last_fault_at > self.from && !self.candidates.contains(candidacy.node);
+        self.decided_at.is_none() && !is_unrelated
+    }
+
+    /// Whether the cluster still lacks a leader, or a candidate has yet to hear of it.
+    fn is_undecided(&self, kernel: &Kernel, is_outage: bool) -> bool {
+        let is_candidate = |node| kernel.is_up(node) && role(kernel, node) == Role::Candidate;
+        match self.winner {
+            Some(Winner { node, .. }) => {
+                role(kernel, node) == Role::Leader && kernel.connected_nodes(node).nodes().any(is_candidate)
+            }
+            None => self.is_contested() && is_outage || self.candidates.nodes().any(is_candidate),
+        }
+    }
+
+    fn count_messages(&mut self, sim: &dyn Simulation, step: &Step) {
+        for &(kind, from, to) in &step.sent {
+            // Rejections also answer other requests, so they never begin or prolong an election.
+            let is_rejection = sim.has_node_quorums() && has_purpose(sim, kind, Purpose::Rejection);
+            if is_rejection || is_election_message(sim, (kind, from, to)) {
+                self.add(sim.message_kinds()[usize::from(kind)].id, 1);
+                if self.decided_at.is_none() && role(sim.kernel(), from) == Role::Candidate {
+                    self.candidates.insert(from);
+                }
+            }
+        }
+    }
+
+    fn add(&mut self, id: &'static str, count: u64) {
+        match self.messages.iter_mut().find(|(other, _)| *other == id) {
+            Some((_, sum)) => *sum += count,
+            None => self.messages.push((id, count)),
+        }
+    }
+}
+
+fn role(kernel: &Kernel, process: ProcessId) -> Role {
+    kernel.role_states[kernel.topology.slot(process)].role
+}
+
+fn is_election_message(sim: &dyn Simulation, (kind, from, to): (u8, ProcessId, ProcessId)) -> bool {
+    if !has_purpose(sim, kind, Purpose::Election) || has_purpose(sim, kind, Purpose::Routine) {
+        return false;
+    }
+    // A lease is renewed with the same messages with which it is acquired, and its holder may crash before the reply.
+    let (kernel, client) = (sim.kernel(), if from.is_node() { from } else { to });
+    kernel.topology.servers == 0 || role(kernel, client) != Role::Leader && kernel.is_up(client)
+}

@@ -1,0 +1,76 @@
+//! What happened in a run, worked out once for every summary: elections, step-downs, outages, overlapping leaders and
+//! the fate of each write.
+//!
+//! Facts are part of the kernel, so they rewind with it and outlast the bounded history. A run without a history skips
+//! them, and they never affect a run.
+
+mod availability;
+mod candidacies;
+mod commits;
+mod elections;
+mod periods;
+mod step;
+mod step_downs;
+mod writes;
+
+pub use availability::Availability;
+pub use candidacies::{Candidacies, Candidacy, CandidacyAnswer, Motive};
+pub use commits::Commits;
+pub use elections::{Election, Elections, Winner};
+pub use periods::{Period, Periods};
+pub use step_downs::{StepDown, StepDownCause};
+pub use writes::{Fate, UncommittedEntry, Write, Writes};
+
+use super::cluster::term_and_role::{Role, RoleState};
+use super::{Event, Simulation, Status};
+use step::Step;
+
+#[derive(Clone, Debug, Default)]
+pub struct Facts {
+    pub availability: Availability,
+    pub elections: Elections,
+    pub candidacies: Candidacies,
+    pub step_downs: Vec<StepDown>,
+    pub commits: Commits,
+    pub(super) step: Step,
+    /// Each node's role before the current step.
+    roles: Vec<RoleState>,
+}
+
+impl Facts {
+    /// The step-down that the role change `event` stands for, if it is one.
+    pub fn step_down_in(&self, event: &Event) -> Option<&StepDown> {
+        let latest = self.step_downs.iter().rfind(|one| one.node == event.process && one.step <= event.id);
+        latest.filter(|one| Some(one.step) == event.cause)
+    }
+
+    /// Accounts for the step or action that `sim` has just finished.
+    pub(super) fn update(&mut self, sim: &dyn Simulation) {
+        let kernel = sim.kernel();
+        self.candidacies.record_delivery(sim, &self.step);
+        if kernel.changes.role_states || self.step.is_action() || self.step.asks_for_votes(sim) {
+            self.update_roles(sim);
+            self.availability.update(sim);
+        }
+        if let Some(request) = self.step.acknowledged {
+            self.availability.record_acknowledgment(sim, request);
+        }
+        self.elections.update(sim, &self.step, &self.candidacies, self.availability.outages.is_ongoing());
+    }
+
+    fn update_roles(&mut self, sim: &dyn Simulation) {
+        let kernel = sim.kernel();
+        self.roles.resize(kernel.topology.nodes.into(), RoleState::default());
+        for (slot, node) in kernel.topology.nodes().enumerate() {
+            let after = kernel.role_states[slot];
+            let before = std::mem::replace(&mut self.roles[slot], after);
+            if before.role == Role::Leader && after.role != Role::Leader && kernel.statuses[slot] != Status::Down {
+                self.step_downs.push(StepDown::new(sim, &self.step, node, before.term, &self.candidacies));
+                self.commits.remember(sim.inspect(node).replica.as_ref());
+            }
+            if before != after || self.step.process == Some(node) {
+                self.candidacies.record_role(sim, &self.step, node, before, after);
+            }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! What has become of each client write, and which log entries are stored but not committed.
+
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::{LogKind, NodeSet, ProcessId, Replica, RequestId, RequestOutcome, ShortText, Simulation};
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Fate {
+    Committed,
+    /// It was acknowledged or committed, but the cluster no longer has it.
+    Lost,
+    /// A node stores it, so it may still commit.
+    Stored,
+    /// No node stores it, because it was discarded or hasn't reached a log.
+    Absent,
+    Rejected,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Write {
+    pub id: RequestId,
+    pub value: ShortText,
+    /// What the client was told.
+    pub outcome: RequestOutcome,
+    pub fate: Fate,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct UncommittedEntry {
+    /// Counted from 1, like the index in an acknowledgment.
+    pub index: u64,
+    pub term: Term,
+    pub value: Option<ShortText>,
+    pub holders: NodeSet,
+}
+
+#[derive(Clone, Debug)]
+pub struct Writes {
+    /// `None` if the algorithm keeps no log.
+    pub log_kind: Option<LogKind>,
+    /// Every write that reached a node, in order.
+    pub requests: Vec<Write>,
+    /// In log order.
+    pub uncommitted: Vec<UncommittedEntry>,
+}
+
+impl Writes {
+    /// Reads every node's log, so don't call it after each step.
+    pub fn of(sim: &dyn Simulation) -> Writes {
+        let nodes = sim.kernel().topology.nodes();
+        let replicas: Vec<(ProcessId, Replica)> =
+            nodes.filter_map(|node| Some((node, sim.inspect(node).replica?))).collect();
+        let log_kind = replicas.first().map(|(_, replica)| replica.kind);
+        let mut commits = sim.facts().commits.clone();
+        replicas.iter().for_each(|(_, replica)| commits.remember(Some(replica)));
+        let holders = |position: usize, term: Option<Term>, value| -> NodeSet {
+            let holds = |(_, replica): &&(ProcessId, Replica)| {
+                let entry = replica.entries.get(position).filter(|entry| entry.term.is_some());
+                entry.is_some_and(|entry| entry.value == value && (term.is_none() || entry.term == term))
+            };
+            replicas.iter().filter(holds).map(|&(node, _)| node).collect()
+        };
+        let (mut uncommitted, mut stored) = (BTreeSet::new(), BTreeSet::new());
+        for (_, replica) in &replicas {
+            for (position, entry) in replica.entries.iter().enumerate() {
+                stored.extend(entry.value);
+                let Some(term) = entry.term.filter(|_| !commits.contains(replica, position)) else { continue };
+                // In Paxos, a majority can have chosen a value although no node has heard of it.
+                if replica.kind != LogKind::Slots
+                    || !sim.kernel().members.is_majority(holders(position, None, entry.value))
+                {
+                    let holders = holders(position, entry.term, entry.value);
+                    uncommitted.insert(UncommittedEntry {
+                        index: position as u64 + 1,
+                        term,
+                        value: entry.value,
+                        holders,
+                    });
+                }
+            }
+        }
+        Writes {
+            log_kind,
+            requests: find_fates(sim, commits.values(), &stored),
+            uncommitted: Vec::from_iter(uncommitted),
+        }
+    }
+}
+
+/// Logs identify a write only by its value. Among equal values, the acknowledged writes account for the commits first.
+fn find_fates(
+    sim: &dyn Simulation,
+    committed: impl Iterator<Item = ShortText>,
+    stored: &BTreeSet<ShortText>,
+) -> Vec<Write> {
+    let mut unclaimed: BTreeMap<ShortText, usize> = BTreeMap::new();
+    committed.for_each(|value| *unclaimed.entry(value).or_default() += 1);
+    let requests = sim.kernel().clients.all().filter(|(_, request)| !request.is_read);
+    let mut writes: Vec<Write> = requests
+        .map(|(id, request)| Write {
+            id,
+            value: ShortText::from_u64(request.value),
+            outcome: request.outcome,
+            fate: Fate::Rejected,
+        })
+        .collect();
+    let accepted = writes.iter_mut().filter(|write| write.outcome != RequestOutcome::Rejected);
+    let (acknowledged, others): (Vec<_>, Vec<_>) =
+        accepted.partition(|write| matches!(write.outcome, RequestOutcome::Written { .. }));
+    for write in acknowledged.into_iter().chain(others) {
+        let commits = unclaimed.entry(write.value).or_default();
+        write.fate = match (write.outcome, *commits > 0, stored.contains(&write.value)) {
+            (RequestOutcome::Written { is_lost: true, .. }, ..) | (_, true, false) => Fate::Lost,
+            (_, true, true) => Fate::Committed,
+            (_, false, true) => Fate::Stored,
+            (_, false, false) => Fate::Absent,
+        };
+        *commits = commits.saturating_sub(1);
+    }
+    writes
+}

@@ -1,0 +1,59 @@
+//! The fields of a run's JSON summary that list its elections, outages and overlapping leaders.
+
+use super::json_types::ProcessJson;
+use crate::syntax::OrderedMap;
+use conclave_engine::sim::facts::{Election, Periods};
+use conclave_engine::sim::{Micros, Simulation};
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub(super) struct FactsJson {
+    elections: Vec<ElectionJson>,
+    unavailable_us: Micros,
+    outages: Vec<PeriodJson>,
+    overlaps: Vec<PeriodJson>,
+}
+
+impl FactsJson {
+    pub fn new(simulation: &dyn Simulation) -> FactsJson {
+        let facts = simulation.facts();
+        let list = |periods: &Periods| {
+            periods.lasting().map(|period| PeriodJson { from_us: period.from, until_us: period.until }).collect()
+        };
+        FactsJson {
+            elections: facts.elections.all().map(ElectionJson::new).collect(),
+            unavailable_us: facts.availability.outages.total_between(0, simulation.now()),
+            outages: list(&facts.availability.outages),
+            overlaps: list(&facts.availability.overlaps),
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct PeriodJson {
+    from_us: Micros,
+    until_us: Option<Micros>,
+}
+
+#[derive(Serialize)]
+struct ElectionJson {
+    from_us: Micros,
+    decided_us: Option<Micros>,
+    until_us: Option<Micros>,
+    candidates: Vec<ProcessJson>,
+    winners: Vec<ProcessJson>,
+    messages: OrderedMap<&'static str, u64>,
+}
+
+impl ElectionJson {
+    fn new(election: &Election) -> ElectionJson {
+        ElectionJson {
+            from_us: election.from,
+            decided_us: election.decided_at,
+            until_us: election.settled_at,
+            candidates: election.candidates.nodes().map(ProcessJson).collect(),
+            winners: election.winner.iter().map(|winner| ProcessJson(winner.node)).collect(),
+            messages: OrderedMap(election.messages.clone()),
+        }
+    }
+}

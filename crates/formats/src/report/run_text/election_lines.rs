@@ -1,0 +1,140 @@
+//! The timeline's lines about candidates: who campaigned, how the voters answered, and whom the losers went on to follow.
+
+use super::lines::Lines;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::facts::Candidacy;
+use conclave_engine::sim::{Event, EventId, EventKind, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation};
+use conclave_text::{Words, format_instant, format_node_set};
+use std::collections::BTreeMap;
+
+/// After this many candidacies without a win or a fault, further ones share a line.
+const MAX_DETAILED: usize = 5;
+
+#[derive(Default)]
+pub(super) struct ElectionLines {
+    /// The line of each candidacy that has its own, by its first event. Answers are added as they are given.
+    detailed: BTreeMap<EventId, u64>,
+    /// The number of tenures and the time of the last fault, and the number of candidacies since either changed.
+    streak: ((usize, Micros), usize),
+    group: Option<Group>,
+    /// The nodes that were last mentioned without a leader.
+    unsettled: NodeSet,
+}
+
+/// A line about several nodes that do the same, one after another.
+struct Group {
+    line: u64,
+    from: Micros,
+    /// The leader that they follow. `None` if they campaign.
+    leader: Option<ProcessId>,
+    nodes: NodeSet,
+    repeaters: NodeSet,
+}
+
+impl ElectionLines {
+    /// Lists the candidacies that began in the step of `last_event`, and the answer that was given in it.
+    pub fn record_step(&mut self, words: &Words, simulation: &dyn Simulation, last_event: &Event, lines: &mut Lines) {
+        let (kernel, candidacies) = (simulation.kernel(), &simulation.facts().candidacies);
+        let step = if last_event.starts_step { Some(last_event.id) } else { last_event.cause };
+        let newest = candidacies.recent().iter().rev().take_while(|one| Some(one.step) >= step);
+        for candidacy in newest.filter(|one| Some(one.step) == step && one.is_open) {
+            self.record_candidacy(words, simulation, candidacy, lines);
+        }
+        let answer = candidacies.last_answer(kernel.topology.slot(last_event.process));
+        let Some(answer) = answer.filter(|answer| answer.at == last_event.at) else { return };
+        for one in
+            candidacies.recent().iter().filter(|one| (one.node, one.proposed_term()) == (answer.candidate, answer.term))
+        {
+            if let Some(&line) = self.detailed.get(&one.step) {
+                lines.rewrite(line, describe_candidacy(words, one));
+            }
+        }
+    }
+
+    fn record_candidacy(
+        &mut self,
+        words: &Words,
+        simulation: &dyn Simulation,
+        candidacy: &Candidacy,
+        lines: &mut Lines,
+    ) {
+        let situation = (simulation.kernel().metrics.tenures.len(), simulation.kernel().last_fault_at);
+        self.streak = (situation, if self.streak.0 == situation { self.streak.1 + 1 } else { 1 });
+        self.unsettled = self.unsettled | candidacy.node.into();
+        if candidacy.asks_for.is_some() && self.streak.1 <= MAX_DETAILED {
+            lines.push(candidacy.from, &describe_candidacy(words, candidacy));
+            self.detailed.insert(candidacy.step, lines.count());
+        } else {
+            self.add_to_group(candidacy.from, candidacy.node, None, lines);
+        }
+    }
+
+    /// Says when a node that campaigned, restarted or stepped down has found a leader.
+    pub fn record_event(&mut self, simulation: &dyn Simulation, event: &Event, lines: &mut Lines) {
+        let node = event.process;
+        if !node.is_node() || simulation.kernel().topology.servers > 0 {
+            return;
+        }
+        match event.kind {
+            EventKind::Started { .. } if event.at > 0 => self.unsettled = self.unsettled | node.into(),
+            EventKind::RoleChanged(state) => match (state.role, state.leader) {
+                (Role::Leader, _) => self.unsettled = self.unsettled - node.into(),
+                (Role::Follower, Some(_)) if self.unsettled.contains(node) => {
+                    self.unsettled = self.unsettled - node.into();
+                    self.add_to_group(event.at, node, state.leader, lines);
+                }
+                (_, None) if simulation.facts().step_down_in(event).is_some() => {
+                    self.unsettled = self.unsettled | node.into()
+                }
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+
+    fn add_to_group(&mut self, at: Micros, node: ProcessId, leader: Option<ProcessId>, lines: &mut Lines) {
+        self.group.take_if(|group| (group.line, group.leader) != (lines.count(), leader));
+        let group = self.group.get_or_insert_with(|| {
+            lines.push(at, "");
+            Group { line: lines.count(), from: at, leader, nodes: NodeSet::default(), repeaters: NodeSet::default() }
+        });
+        group.repeaters = group.repeaters | group.nodes & node.into();
+        group.nodes = group.nodes | node.into();
+        lines.rewrite(group.line, group.describe(at));
+    }
+}
+
+impl Group {
+    fn describe(&self, until: Micros) -> String {
+        let ending = if self.nodes.len() == 1 { "s" } else { "" };
+        let action = match self.leader {
+            Some(leader) => format!("start{ending} following {leader}"),
+            None if self.repeaters.is_empty() => format!("campaign{ending} for leadership"),
+            None if self.repeaters == self.nodes => format!("campaign{ending} for leadership repeatedly"),
+            None => format!("campaign for leadership ({} more than once)", format_node_set(self.repeaters)),
+        };
+        let (nodes, until) = (format_node_set(self.nodes), format_instant(until));
+        match until == format_instant(self.from) {
+            true => format!("{nodes} {action}."),
+            false => format!("Between now and {until} ms, {nodes} {action}."),
+        }
+    }
+}
+
+fn describe_candidacy(words: &Words, candidacy: &Candidacy) -> String {
+    let unit = words.name("bench", candidacy.asks_for.unwrap_or(QuorumKind::Votes).id());
+    let mut text = format!("{} asks for {unit} to lead{}.", candidacy.node, words.in_term(candidacy.proposed_term()));
+    if !candidacy.granted.is_empty() {
+        text += &format!(" {} will agree.", format_node_set(candidacy.granted));
+    }
+    let mut refusers: BTreeMap<Reason, NodeSet> = BTreeMap::new();
+    for &(voter, reason) in &candidacy.refusals {
+        let voters = refusers.entry(reason).or_default();
+        *voters = *voters | voter.into();
+    }
+    for (reason, voters) in refusers {
+        let each = if voters.len() > 1 { ", each" } else { "" };
+        text += &format!(" {} will refuse{each} because {}.", format_node_set(voters), words.name("reason", reason.0));
+    }
+    text
+}

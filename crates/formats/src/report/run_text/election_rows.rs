@@ -1,0 +1,51 @@
+//! The rows of `run --text` that count each election's messages.
+
+use super::describe_period;
+use conclave_engine::sim::Simulation;
+use conclave_engine::sim::facts::{Election, Period};
+use conclave_text::{Words, format_list, format_node_set, format_number};
+
+/// Number of elections that a long list keeps from its start, and again from its end.
+const ROWS_PER_END: usize = 3;
+
+/// The label and the text of each row. Empty if elections take no messages, as in Kafka.
+pub(super) fn election_rows(words: &Words, simulation: &dyn Simulation) -> Vec<(String, String)> {
+    let elections = || simulation.facts().elections.all();
+    if elections().all(|election| election.messages.is_empty()) {
+        return Vec::new();
+    }
+    let numbered = (1..).zip(elections());
+    let mut rows: Vec<(String, String)> = numbered
+        .map(|(number, election)| (format!("Election {}", format_number(number)), describe(words, election)))
+        .collect();
+    if rows.len() > 2 * ROWS_PER_END + 1 {
+        let middle = ROWS_PER_END..rows.len() - ROWS_PER_END;
+        let note = format!("{} left out; the JSON summary lists them all", format_number(middle.len() as u64));
+        rows.splice(middle, [("More elections".into(), note)]);
+    }
+    rows
+}
+
+/// For example, `2,000 to 2,140 ms, won by N5: 10 Election and 4 OK messages`.
+fn describe(words: &Words, election: &Election) -> String {
+    let result = match election.winner {
+        Some(winner) => format!("won by {}{}", winner.node, words.in_term(winner.term)),
+        None if election.candidates.is_empty() => "no new leader".into(),
+        None => format!("{} campaigned, no new leader", format_node_set(election.candidates)),
+    };
+    let span = describe_period(Period { from: election.from, until: election.decided_at });
+    if election.messages.is_empty() {
+        return format!("{span}, {result}");
+    }
+    let stragglers = if election.settled_at == election.decided_at { "" } else { ", counting late ones" };
+    format!("{span}, {result}: {}{stragglers}", describe_counts(words, &election.messages))
+}
+
+/// For example, `10 Election and 4 OK messages`.
+pub(super) fn describe_counts(words: &Words, counts: &[(&str, u64)]) -> String {
+    let describe = |&(id, count): &(&str, u64)| {
+        format!("{} {}", format_number(count), words.name("message", id).trim_end_matches(" message"))
+    };
+    let noun = if matches!(counts, [(_, 1)]) { "message" } else { "messages" };
+    format!("{} {noun}", format_list(&counts.iter().map(describe).collect::<Vec<_>>()))
+}

@@ -1,0 +1,171 @@
+//! The rows with which `run --text` begins: who leads and why, the outages, what was lost, and the safety verdicts.
+
+use super::single_decree::decree_rows;
+use super::write_rows::write_rows;
+use super::{Row, describe_period};
+use conclave_engine::lab::{commit_round_trip, survives_region_failures};
+use conclave_engine::sim::facts::{Period, Periods};
+use conclave_engine::sim::{Job, Micros, NodeSet, ProcessId, Simulation, Target, Verdict, check_linearizability};
+use conclave_text::headline::{describe_region_failures, describe_violation, headline, leadership_headline};
+use conclave_text::narrators::patroni::report_rows;
+use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
+use conclave_text::step_down::describe_step_down;
+use conclave_text::{
+    Words, describe_stale_read, format_duration, format_instant, format_list, format_node_set, format_number,
+    format_range,
+};
+use std::collections::BTreeMap;
+
+/// Of more periods than this, only the longest and the current one are listed.
+const MAX_PERIODS: usize = 3;
+
+/// `win_reasons` says when and why each node last won.
+pub(super) fn outcome_rows(
+    words: &Words,
+    simulation: &dyn Simulation,
+    win_reasons: &BTreeMap<ProcessId, String>,
+) -> Vec<Row> {
+    let mut rows = Vec::new();
+    if simulation.elects_leader() {
+        rows.extend(leadership(words, simulation, win_reasons));
+        rows.extend(availability(simulation));
+        rows.extend(write_rows(words, simulation));
+    } else {
+        rows.push(("At the end", headline(words, simulation).title));
+        rows.extend(decree_rows(simulation));
+    }
+    rows.extend(report_rows(simulation));
+    rows.extend(safety(words, simulation));
+    rows.extend(placement(simulation));
+    rows
+}
+
+fn leadership(words: &Words, simulation: &dyn Simulation, win_reasons: &BTreeMap<ProcessId, String>) -> Vec<Row> {
+    let (kernel, facts) = (simulation.kernel(), simulation.facts());
+    let (leaders, state) = (kernel.leaders(), leadership_headline(words, simulation));
+    let mut rows = Vec::new();
+    let explanation = |title: &str| match state.title == title {
+        true => state.details.clone(),
+        false => format!("{}. {}", state.title, state.details),
+    };
+    let title = match leaders.nodes().collect::<Vec<_>>()[..] {
+        [] => "No leader".into(),
+        [leader] if simulation.replication().is_none() => {
+            words.describe_leader(leader, kernel.role_states[kernel.topology.slot(leader)].term)
+        }
+        _ => state.title.clone(),
+    };
+    let reasons = leaders.nodes().filter_map(|leader| win_reasons.get(&leader).cloned());
+    if leaders.len() == 1 {
+        rows.extend(reasons.map(|reason| ("Why", reason)));
+        if facts.availability.outages.is_ongoing() || state.title != title {
+            rows.push(("Current state", explanation(&title)));
+        }
+    } else {
+        rows.push(("Why", explanation(&title)));
+        rows.extend(reasons.map(|reason| ("Leader", reason)));
+    }
+    rows.insert(0, ("At the end", title));
+    if let Some(step_down) = facts.step_downs.last() {
+        let text = describe_step_down(words, simulation, step_down);
+        rows.push(("Last step-down", format!("At {} ms, {text}", format_instant(step_down.at))));
+    }
+    let wins = facts.elections.all().filter(|election| election.winner.is_some()).count();
+    rows.push(("Leaders elected", format_number(wins as u64)));
+    rows.retain(|(_, text)| !text.is_empty());
+    rows
+}
+
+fn availability(simulation: &dyn Simulation) -> Vec<Row> {
+    let (availability, now) = (&simulation.facts().availability, simulation.now());
+    let problem = if simulation.has_node_quorums() { "No leader had a quorum" } else { "No node acted as leader" };
+    let outages = describe_periods(&availability.outages, now, &|_| String::new());
+    let mut rows = vec![("Unavailable", outages.map_or("never".into(), |text| format!("{problem} for {text}.")))];
+    let name_leaders = |period: Period| {
+        let tenures = simulation.kernel().metrics.tenures.iter().filter(|tenure| {
+            period.until.is_none_or(|until| tenure.from < until) && tenure.until.is_none_or(|until| until > period.from)
+        });
+        format!(" ({})", format_node_set(tenures.map(|tenure| tenure.process).collect::<NodeSet>()))
+    };
+    rows.extend(
+        describe_periods(&availability.overlaps, now, &name_leaders).map(|text| ("With several leaders", text)),
+    );
+    rows
+}
+
+/// The total length of `periods`, and when they were. `None` if there is none.
+fn describe_periods(periods: &Periods, now: Micros, remark: &dyn Fn(Period) -> String) -> Option<String> {
+    let total = format_duration(periods.total_between(0, now));
+    let describe = |period: Period| {
+        format!("{} from {}{}", format_duration(period.length(now)), describe_period(period), remark(period))
+    };
+    let longest = periods.lasting().max_by_key(|period| period.length(now))?;
+    Some(match periods.lasting().count() {
+        1 => describe(longest),
+        ..=MAX_PERIODS => {
+            format!("{total} in total: {}", periods.lasting().map(describe).collect::<Vec<_>>().join("; "))
+        }
+        count => {
+            let current = periods.lasting().last().filter(|&last| last.until.is_none() && last != longest);
+            let current = current.map(|period| format!("; the last, {}", describe(period))).unwrap_or_default();
+            format!("{total} in {} periods: the longest, {}{current}", format_number(count as u64), describe(longest))
+        }
+    })
+}
+
+fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
+    let kernel = simulation.kernel();
+    let mut rows = Vec::new();
+    let mut add = |label, value: String| rows.push((label, value));
+    if kernel.workload.job != Job::None {
+        let stats = kernel.store.stats;
+        let [accepted, rejected, corrupted] = [stats.accepted, stats.rejected, stats.corrupted].map(format_number);
+        add("Store writes", format!("{accepted} accepted, {rejected} fenced, {corrupted} corrupting"));
+    }
+    if let Some(read) = check_linearizability(&kernel.clients).stale_reads.first() {
+        add("Stale read", describe_stale_read(&kernel.clients, read));
+    }
+    let mut violations =
+        simulation.invariants().iter().filter_map(|status| describe_violation(words, simulation, status));
+    add("Protocol safety", violations.next().unwrap_or_else(|| "no violations".into()));
+    violations.for_each(|violation| add("Protocol safety", violation));
+    if kernel.store.stats.rejected > 0 && kernel.store.stats.corrupted == 0 {
+        add("Fencing", "The store rejected the stale writes, so no data was corrupted.".into());
+    }
+    for status in simulation.invariants() {
+        if let Verdict::Voided { process, violation: None, .. } = status.verdict {
+            let property = words.name("property", status.invariant.id);
+            add("Not guaranteed", format!("{property}, because {process} lost its disk"));
+        }
+    }
+    rows
+}
+
+/// What the regions mean for availability and commit latency. Empty if the cluster has none.
+fn placement(simulation: &dyn Simulation) -> Vec<Row> {
+    let outcomes = survives_region_failures(simulation);
+    let mut rows: Vec<_> = describe_region_failures(simulation).map(|text| ("Regions", text)).into_iter().collect();
+    let condition = if simulation.kernel().is_degraded() { ", once all regions are healthy" } else { "" };
+    for (label, survives) in [("Tolerates losing", true), ("Can't tolerate losing", false)] {
+        let regions = outcomes.iter().filter(|outcome| outcome.1 == survives).map(|(region, _)| region.name.clone());
+        match regions.collect::<Vec<_>>().as_slice() {
+            [] => {}
+            [region] => rows.push((label, format!("{region}{condition}"))),
+            regions => rows.push((label, format!("any one of {}{condition}", format_list(regions)))),
+        }
+    }
+    for (region, _) in &outcomes {
+        rows.extend(
+            explain_region_loss(simulation, region)
+                .map(|text| ("If a region fails", format!("{}{condition}: {text}", region.name))),
+        );
+    }
+    rows.extend(describe_service_placement(simulation).map(|text| ("Service", text)));
+    if let Some(leader) = simulation.kernel().resolve(Target::Leader).filter(|_| !outcomes.is_empty())
+        && let Some(trip) = commit_round_trip(simulation, leader)
+    {
+        let time = format_range((trip.shortest, trip.longest));
+        rows.push(("Commit round trip", format!("{time}, from {leader} to {} and back", trip.last_to_reply)));
+    }
+    rows
+}

@@ -1,0 +1,58 @@
+//! The timeline's lines for the protocol events that explain a run, such as an expired session or a change of the ISR.
+
+use conclave_engine::sim::{CoordinationState, Event, EventKind, NodeSet, Note, ProcessId, Simulation};
+use conclave_text::{Words, describe_event, format_node_set};
+use std::collections::BTreeMap;
+
+#[derive(Default)]
+pub(super) struct ProtocolLines {
+    session_owners: BTreeMap<u64, ProcessId>,
+    in_sync: Option<NodeSet>,
+    is_in_failsafe: bool,
+    /// Only the first error in custom code is listed.
+    has_code_failed: bool,
+}
+
+impl ProtocolLines {
+    /// The line for the note in `event`, if it deserves one.
+    pub fn describe_note(&mut self, words: &Words, simulation: &dyn Simulation, event: &Event) -> Option<String> {
+        let is_listed = match event.note()? {
+            Note::SessionOpened { session, .. } => {
+                self.session_owners.insert(session, event.process);
+                false
+            }
+            Note::SessionExpired { session } => {
+                let owner = self.session_owners.remove(&session)?;
+                return Some(format!("{} expires {owner}'s session (ID {session}).", event.process));
+            }
+            Note::ScriptFailed { .. } => !std::mem::replace(&mut self.has_code_failed, true),
+            Note::InFailsafe => !std::mem::replace(&mut self.is_in_failsafe, true),
+            Note::LeaseExpired { .. }
+            | Note::StandbyChosen { .. }
+            | Note::StandbyDropped
+            | Note::AppointedNobody { .. }
+            | Note::AppointedUncleanly { .. }
+            | Note::LeftElr { .. }
+            | Note::TransferFailed { .. } => true,
+            _ => false,
+        };
+        is_listed.then(|| describe_event(words, simulation, event).text)
+    }
+
+    /// The line for a change of Kafka's in-sync replicas in the step of `last_event`.
+    pub fn describe_step(&mut self, simulation: &dyn Simulation, last_event: &Event) -> Option<String> {
+        self.is_in_failsafe = self.is_in_failsafe && simulation.replication().is_some_and(|state| state.is_in_failsafe);
+        let topology = simulation.kernel().topology;
+        if topology.servers != 1 || last_event.process != ProcessId::Server(1) || last_event.kind == EventKind::Crashed
+        {
+            return None;
+        }
+        let CoordinationState::Partition { in_sync, .. } = simulation.inspect(last_event.process).coordination? else {
+            return None;
+        };
+        let in_sync = NodeSet::from_iter(in_sync);
+        self.in_sync.replace(in_sync).filter(|&previous| previous != in_sync)?;
+        let members = if in_sync.is_empty() { "empty".into() } else { format_node_set(in_sync) };
+        Some(format!("The controller changes the set of in-sync replicas (ISR), which is now {members}."))
+    }
+}

@@ -1,0 +1,65 @@
+//! The headline and the sentence for a violated invariant.
+
+use super::{ClusterView, Headline, Severity};
+use crate::event_text::numbered_argument;
+use crate::{Words, t, with_names};
+use conclave_engine::sim::{InvariantStatus, ProcessId, Simulation, Verdict, Violation};
+
+impl ClusterView<'_> {
+    pub(super) fn invariant_violation(&self) -> Option<Headline> {
+        let violated =
+            self.sim.invariants().iter().find(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))?;
+        let title = match own_title(self.words, violated) {
+            Some(title) => title.into(),
+            None => t!("headline-violation", property = self.words.name("property", violated.invariant.id)),
+        };
+        let details = violation_details(self.words, self.sim, violated, find_violation(violated)?);
+        let details = details.unwrap_or_else(|| t!("headline-violation-no-details").into());
+        Some(Headline { severity: Severity::Violation, title, details })
+    }
+}
+
+/// Names a violated invariant and describes the violation. `None` if the invariant has not been violated.
+pub fn describe_violation(words: &Words, sim: &dyn Simulation, invariant: &InvariantStatus) -> Option<String> {
+    let details = violation_details(words, sim, invariant, find_violation(invariant)?);
+    let property = words.name("property", invariant.invariant.id);
+    Some(match details {
+        Some(details) if own_title(words, invariant).is_some() => {
+            with_names(sim, t!("headline-violation-line-quoted", property, details))
+        }
+        Some(details) => with_names(sim, t!("headline-violation-line", property, details)),
+        None => t!("headline-violation", property) + ".",
+    })
+}
+
+fn find_violation(invariant: &InvariantStatus) -> Option<Violation> {
+    match invariant.verdict {
+        Verdict::Violated(violation) => Some(violation),
+        Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation,
+        Verdict::Holds | Verdict::NotGuaranteed => None,
+    }
+}
+
+fn violation_details(
+    words: &Words,
+    sim: &dyn Simulation,
+    invariant: &InvariantStatus,
+    violation: Violation,
+) -> Option<String> {
+    let process = |index: usize| violation.processes[index].map(|process| process.to_string());
+    let id = format!("property.{}.violated", invariant.invariant.id);
+    let for_database = sim.replication().and_then(|_| words.message(&format!("{id}.database")));
+    let message = for_database.or_else(|| words.message(&id))?;
+    Some(message.format(|key| match key {
+        "a" => process(0),
+        "b" => process(1),
+        "text" => sim.text(violation.numbers[2]),
+        "nodes" => Some(if process(0) == process(1) { "1" } else { "2" }.into()),
+        _ => numbered_argument(violation.processes[0].unwrap_or(ProcessId::Store), &violation.numbers, key),
+    }))
+}
+
+/// The title for a violation of an invariant whose name is a statement, which "violated" can't follow.
+fn own_title(words: &Words, invariant: &InvariantStatus) -> Option<&'static str> {
+    words.find(&["headline.", invariant.invariant.id].concat())
+}

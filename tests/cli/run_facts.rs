@@ -1,0 +1,147 @@
+//! `run --text` agrees with the events in runs that are easy to summarize wrongly.
+
+use crate::run_check_link::{cli, stdout_lines};
+use crate::run_reports::{assert_in_order, row, summary, text};
+use serde_json::json;
+
+#[test]
+fn an_outage_begins_when_the_leader_is_isolated() {
+    for system in ["zab, settings: {preset: zookeeper}", "raft, settings: {preset: etcd}", "paxos"] {
+        let scenario = format!("{{algorithm: {system}, nodes: 3, until: 40s, script: [{{at: 10s, isolate: leader}}]}}");
+        let summary = summary(&scenario, &[]);
+        assert_eq!(summary["outages"][1]["from_us"], 10_000_000, "{system}");
+        assert!(summary["outages"][1]["until_us"].as_u64() >= summary["leaders"][1]["from_us"].as_u64(), "{system}");
+        assert_in_order(&text(&scenario), &["Unavailable:", "from 10,000 to"]);
+    }
+    let blip = "{algorithm: zab, settings: {preset: zookeeper}, until: 30s, script: [{at: 10s, isolate: leader}, {at: 18s, heal: true}]}";
+    assert_in_order(&text(blip), &["8,000 ms from 10,000 to 18,000 ms"]);
+}
+
+#[test]
+fn an_offline_partition_is_explained_and_keeps_its_committed_record() {
+    let run = |unclean: bool| {
+        text(&format!("{{algorithm: kafka, nodes: 2, settings: {{preset: kraft, unclean: {unclean}}}, until: 60s,
+              script: [{{at: 2s, crash: 2}}, {{at: 20s, request: a=1}}, {{at: 30s, crash: 1}}, {{at: 45s, restart: 2}}]}}"))
+    };
+    let (offline, unclean) = (run(false), run(true));
+    assert_in_order(
+        &offline,
+        &["No leader", "N2 is outside the ISR, and unclean election is off.", "(ISR), which is now N1."],
+    );
+    assert_eq!(row(&unclean, "Lost writes"), Some("1 of 1 acknowledged: \"a=1\""));
+    assert_eq!((row(&offline, "Not committed"), row(&unclean, "Not committed")), (None, None));
+}
+
+#[test]
+fn each_term_has_its_own_line_with_votes_and_refusals() {
+    let text = text("{algorithm: raft, nodes: 3, until: 1s, script: [{at: 5ms, timeout_now: 1}],
+          initial: {1: {term: 2, log: [1]}, 2: {term: 2, log: [1, 2], election_timeout: 100ms}, 3: {term: 2, log: [1, 2]}}}");
+    let refused = " 5 ms  N1 asks for votes to lead in term 3. N2 and N3 will refuse, each because the candidate's log";
+    assert_in_order(&text, &[refused, "100 ms  N2 asks for votes to lead in term 4. N1 and N3 will agree."]);
+}
+
+#[test]
+fn figure_8_has_one_winner_per_election() {
+    let text = stdout_lines(&cli(&["run", "raft-figure-8", "--text"], "")).join("\n");
+    assert_in_order(
+        &text,
+        &["won by S1 in term 2", "won by S5 in term 3", "won by S1 in term 4", "won by S5 in term 5"],
+    );
+}
+
+#[test]
+fn each_join_ends_when_the_server_follows() {
+    let scenario = "{algorithm: zab, until: 70s, initial: {1: {down: true}, 2: {down: true}},
+      script: [{at: 5s, restart: 1}, {at: 65s, restart: 2}]}";
+    let elections = &summary(scenario, &[])["elections"];
+    for (node, at) in [(1, 5_000_000), (2, 65_000_000)] {
+        assert_eq!((&elections[node]["from_us"], &elections[node]["candidates"]), (&json!(at), &json!([node])));
+        assert!(elections[node]["until_us"].as_u64().is_some_and(|until| until < at + 100_000), "{elections}");
+    }
+    assert_in_order(&text(scenario), &["N1 starts following N5.", "N2 starts following N5."]);
+}
+
+#[test]
+fn a_stalled_zab_election_is_explained() {
+    let cuts = [(2, 3), (2, 4), (2, 5), (3, 4), (3, 5), (4, 5)]
+        .map(|(a, b)| format!("{{at: 2s, cut: {{from: {a}, to: {b}}}}}"));
+    let text = text(&format!("{{algorithm: zab, until: 60s, script: [{}]}}", cuts.join(", ")));
+    assert_in_order(&text, &["No leader", "stalled", "(N1) votes for N5", "from 2,000 ms to the end"]);
+}
+
+#[test]
+fn zookeeper_names_the_expired_session_and_both_leaders() {
+    let run = |fields: &str, faults: &str| {
+        text(&format!("{{algorithm: zookeeper, nodes: 3, network: {{latency: [1ms, 5ms]}}, until: 116s, {fields},
+              initial: {{2: {{down: true}}, 3: {{down: true}}}}, script: [{{at: 6s, restart: 2}}, {{at: 10s, restart: 3}}, {faults}]}}"))
+    };
+    let cut_off = run(
+        "seed: 10, settings: {preset: curator, session_timeout: 4s}",
+        "{at: 21s, partition: [[2, 3, S2, S3], [1, S1]]}",
+    );
+    assert_in_order(
+        &cut_off,
+        &["(N1 and N2)", "expires N1's session", "N2 becomes the leader", "N1 steps down: it lost"],
+    );
+    let unchecked = run(
+        "without: [no_owner_test], settings: {preset: curator, session_timeout: 18s}",
+        "{at: 23s, crash: S2}, {at: 23s, crash: S3}, {at: 68s, restart: S2}, {at: 68s, restart: S3}",
+    );
+    assert_in_order(&unchecked, &["Two leaders: N1 and N", "“The leader's session owns its znode” was violated"]);
+}
+
+fn patroni(settings: &str, fields: &str) -> String {
+    format!(
+        "{{algorithm: lease, nodes: 3, settings: {{preset: patroni, {settings}}}, names: {{service: etcd}}, until: 150s, {fields}}}"
+    )
+}
+
+#[test]
+fn a_primary_with_a_frozen_agent_still_acts() {
+    let scenario = patroni("failsafe_mode: false", "script: [{at: 15s, freeze_agent: leader}]");
+    assert_in_order(&text(&scenario), &["both acted as primary"]);
+    let summary = summary(&scenario, &[]);
+    assert_eq!(summary["unavailable_us"], summary["leaders"][0]["from_us"]);
+}
+
+#[test]
+fn a_primary_in_failsafe_mode_is_elected_once() {
+    let text = text(&patroni(
+        "failsafe_mode: true",
+        "script: [{at: 15s, cut: {from: leader, to: S1}}, {at: 90s, heal: true}]",
+    ));
+    assert_eq!((row(&text, "Leaders elected"), text.matches("becomes the leader").count()), (Some("1"), 1), "{text}");
+    assert_in_order(&text, &["in failsafe mode", "continues as the leader with lease 2"]);
+}
+
+#[test]
+fn a_holder_in_jeopardy_is_no_second_leader() {
+    let text = text(
+        "{algorithm: lease, settings: {preset: chubby, lock_delay: 0s}, until: 100s, script: [{at: 10s, cut: {from: leader, to: S1}}]}",
+    );
+    assert_eq!(row(&text, "Leaders elected"), Some("2"));
+    assert_eq!((row(&text, "Protocol safety"), row(&text, "With several leaders")), (Some("no violations"), None));
+}
+
+#[test]
+fn region_verdicts_allow_for_current_faults_and_failsafe_mode() {
+    let isolated = text(&patroni(
+        "failsafe_mode: false",
+        "regions: {a: [1, etcd-1], b: [2, etcd-2], c: [3, etcd-3]}, script: [{at: 35s, isolate: a}]",
+    ));
+    assert_eq!(row(&isolated, "Tolerates losing"), Some("any one of a, b and c, once all regions are healthy"));
+    let witness = text(&patroni("failsafe_mode: true", "regions: {a: [1, 2, 3, etcd-1], b: [etcd-2, etcd-3]}"));
+    assert_eq!(row(&witness, "Tolerates losing"), Some("b"));
+    assert_in_order(&witness, &["The primary continues in failsafe mode, but can't fail over."]);
+}
+
+#[test]
+fn isolating_a_witness_has_an_effect_the_first_time() {
+    let scenario = patroni(
+        "failsafe_mode: false",
+        "regions: {north: [1, 2, etcd-1], south: [3, etcd-2], witness: [etcd-3]},
+         script: [{at: 40s, isolate: witness}, {at: 45s, isolate: witness}, {at: 50s, heal: true}]",
+    );
+    let warnings = String::from_utf8(cli(&["run", "-"], &scenario).stderr).expect("text");
+    assert!(warnings.matches("no effect").count() == 1 && warnings.contains("at 45s"), "{warnings}");
+}
