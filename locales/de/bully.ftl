@@ -47,7 +47,7 @@ bully-unanswered =
         [one] { $nodes } hat noch kein OK.
        *[other] { $nodes } haben noch kein OK.
     }
-bully-headline-during = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet.
+bully-how-to-win = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet.
 bully-won-highest = { $node } hat gewonnen, weil er die höchste ID im Cluster hat.
 bully-won-highest-running =
     { $count ->
@@ -55,6 +55,7 @@ bully-won-highest-running =
        *[other] { $node } hat die höchste ID unter den laufenden Knoten. { $higher } sind ausgefallen und haben nicht geantwortet.
     }
 bully-won-unanswered = { $node } hat gewonnen, weil kein Knoten mit höherer ID ({ $higher }) rechtzeitig auf Election geantwortet hat.
+bully-won-discovery = { $node } hatte den höchsten Rang unter den Knoten, die sich in einer Ping-Runde fanden.
 bully-won-listed-first = { $node } ist der Primary, weil der Knoten an erster Stelle steht.
 bully-won-silence = { $node } hat sich selbst zum Primary ernannt, ohne einen anderen Knoten zu fragen.
 

@@ -80,6 +80,11 @@ headline-link-cut-one-way =
        *[other] Die Verbindungen { $directions } sind nur in dieser Richtung getrennt.
     }
 headline-many-links-cut-one-way = { $count } Verbindungen sind nur in einer Richtung getrennt.
+headline-service-stopped =
+    { $count ->
+        [one] Kein Knoten kann übernehmen, solange { $servers } nicht läuft.
+       *[other] Kein Knoten kann übernehmen, solange { $servers } nicht laufen.
+    }
 headline-service-unreachable =
     { $count ->
         [one] { $nodes } erreicht den Dienst nicht.

@@ -47,7 +47,7 @@ bully-unanswered =
         [one] { $nodes } has no OK yet.
        *[other] { $nodes } have no OK yet.
     }
-bully-headline-during = A candidate wins if no higher ID answers with OK.
+bully-how-to-win = A candidate wins if no higher ID answers with OK.
 bully-won-highest = { $node } won because it has the highest ID in the cluster.
 bully-won-highest-running =
     { $count ->
@@ -55,6 +55,7 @@ bully-won-highest-running =
        *[other] { $node } won because it has the highest ID among the live nodes. { $higher } are down and didn't answer.
     }
 bully-won-unanswered = { $node } won because no node with a higher ID ({ $higher }) answered its Election message in time.
+bully-won-discovery = { $node } ranked highest among the nodes that found each other in a round of pings.
 bully-won-listed-first = { $node } is the primary because it is listed first.
 bully-won-silence = { $node } appointed itself primary without asking any other node.
 

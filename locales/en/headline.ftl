@@ -84,6 +84,11 @@ headline-link-cut-one-way =
        *[other] The links { $directions } are cut in that direction only.
     }
 headline-many-links-cut-one-way = { $count } links are cut in one direction only.
+headline-service-stopped =
+    { $count ->
+        [one] No node can take over while { $servers } isn't running.
+       *[other] No node can take over while { $servers } aren't running.
+    }
 headline-service-unreachable =
     { $count ->
         [one] { $nodes } is cut off from the service.

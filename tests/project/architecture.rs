@@ -212,6 +212,7 @@ const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "crates/logs/src/parse/symptoms",
     "crates/logs/src/parse/unsupported.rs",
     "crates/logs/src/split/prefixes.rs",
+    "crates/engine/src/sim/note.rs",
     "crates/text/src/catalog.rs",
     "crates/text/src/messages",
     "crates/text/src/narrators",

@@ -186,7 +186,7 @@ fn outages_and_overlaps_follow_their_definitions() {
             let mut earlier = outages.lasting().filter(|outage| outage.from < request.invoked.0);
             assert!(earlier.all(|outage| outage.until.is_some_and(|end| end <= committed)), "{run}: {request:?}");
         }
-        outages.lasting().count() - 1
+        outages.lasting().skip(1).count()
     });
 }
 

@@ -303,3 +303,12 @@ fn parse_errors_include_the_path_and_line() {
         assert!(messages.iter().any(|line| line == expected), "{messages:#?}\nexpected {expected}");
     }
 }
+
+#[test]
+fn an_isolated_leader_is_unavailable_before_its_followers_notice() {
+    let text = r#"{ "base": { "algorithm": "raft", "script": [ { "at": "2s", "isolate": "leader" } ] },
+        "points": [ { "name": "isolated" } ], "since": 0, "limit": "50ms", "metrics": ["unavailable", "leaderless"] }"#;
+    let experiment = parse_experiment(text).expect("valid experiment");
+    assert_eq!(metric_values(&experiment, "isolated", Metric::Unavailable, 5), [50_000; 5]);
+    assert_eq!(metric_values(&experiment, "isolated", Metric::Leaderless, 5), [0; 5]);
+}

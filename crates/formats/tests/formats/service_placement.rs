@@ -52,7 +52,10 @@ fn losing_the_site_with_the_majority_stops_failover() {
         assert!(leader(&system, WITNESS, crash) > Some(2), "{algorithm}");
         assert_eq!(leader(&system, WITNESS, &format!("{{ at: 9s, crash: witness }}, {crash}")), None, "{algorithm}");
         let (report, sim) = play(&system, MAJORITY_IN_NORTH, crash);
-        assert_eq!((row(&report, "Tolerates losing"), row(&report, "Can't tolerate losing")), ("south", "north"));
+        assert_eq!(
+            (row(&report, "Tolerates losing"), row(&report, "Can't tolerate losing")),
+            ("south, once all regions are healthy", "north, once all regions are healthy")
+        );
         let details = headline(&Words::for_algorithm(algorithm), sim.as_ref()).details;
         assert!(details.starts_with("north is down. etcd has lost its majority (1 of 3 members)"), "{details}");
     }

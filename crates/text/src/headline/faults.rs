@@ -30,9 +30,12 @@ impl ClusterView<'_> {
         let (kernel, step_down) = (self.sim.kernel(), self.sim.facts().step_downs.last()?);
         let (earlier, later) = kernel.metrics.tenures.split_at_checked(step_down.tenures)?;
         let has_successor = earlier.iter().any(|tenure| tenure.until.is_none_or(|until| until > step_down.at));
+        if has_successor && kernel.last_fault_at > step_down.at {
+            return None;
+        }
         let is_news = match later {
-            [] => !has_successor || kernel.last_fault_at <= step_down.at,
-            [next] => !has_successor && next.until.is_none() && kernel.last_fault_at <= next.from,
+            [] => true,
+            [next] => next.until.is_none() && kernel.last_fault_at <= next.from,
             _ => false,
         };
         is_news.then(|| describe_step_down(self.words, self.sim, step_down))

@@ -17,7 +17,7 @@ use crate::names::{Names, with_names};
 use crate::narrators::win_reason;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{Inspection, Micros, ProcessId, Simulation, Status, Target};
+use conclave_engine::sim::{Inspection, Micros, ProcessId, QuorumKind, Simulation, Status, Target};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Severity {
@@ -245,8 +245,9 @@ impl<'a> ClusterView<'a> {
         let mut details = win_reason(self.words, self.sim, leader).unwrap_or_else(|| self.describe_followers(leader));
         append_sentence(&mut details, &self.describe_unreached_followers(leader));
         // A failed PreVote round changes nothing else that the headline reports.
-        let is_in_pre_vote =
-            |&node: &ProcessId| self.inspection(node).quorum.as_ref().is_some_and(|tally| !tally.binding);
+        let is_in_pre_vote = |&node: &ProcessId| {
+            self.inspection(node).quorum.as_ref().is_some_and(|tally| tally.kind == QuorumKind::PreVotes)
+        };
         for node in self.live_nodes_with_role(Role::Candidate).into_iter().filter(is_in_pre_vote) {
             let refusals = self.describe_refusals(node);
             let is_connected = reachable_voters(self.sim, node) >= self.quorum() && self.status(node) == Status::Up;
@@ -330,8 +331,14 @@ impl<'a> ClusterView<'a> {
         (self.words.narrator()?.handover)(self.sim)
     }
 
-    /// Describes the next timeout among the running nodes. Empty if no timer is pending.
+    /// Describes the next timeout among the running nodes, or why no timeout can help. Empty if no timer is pending.
     fn next_timeout(&self) -> String {
+        let servers = self.sim.kernel().topology.servers;
+        let stopped: Vec<ProcessId> =
+            (1..=servers).map(ProcessId::Server).filter(|&server| self.status(server) != Status::Up).collect();
+        if servers > 0 && 2 * stopped.len() >= servers.into() {
+            return t!("headline-service-stopped", servers = format_nodes(&stopped), count = stopped.len());
+        }
         let now = self.sim.now();
         let waiting = self.nodes.iter().copied().filter(|&node| self.status(node) == Status::Up);
         let deadlines =

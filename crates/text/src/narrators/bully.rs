@@ -11,26 +11,29 @@ pub fn narrator() -> Narrator {
 
 fn win_reason(win: &Win<'_>) -> String {
     let (node, (higher, all_down)) = (win.node, win.higher_nodes());
-    let standby = field_by_id(win.sim.setting_fields(), "standby");
-    if standby.is_some_and(|field| win.sim.setting(node, field.key) == Value::Bool(true)) {
+    if is_enabled(win.sim, node, "standby") {
         let is_first = win.predecessor.is_none() && node.number() == 1 && win.sim.kernel().metrics.tenures.len() == 1;
         return if is_first { t!("bully-won-listed-first", node) } else { t!("bully-won-silence", node) };
     }
     match (higher.len(), all_down) {
         (0, _) => t!("bully-won-highest", node),
+        _ if is_enabled(win.sim, node, "zen_discovery") => t!("bully-won-discovery", node),
         (count, true) => t!("bully-won-highest-running", node, higher = format_nodes(&higher), count),
         (_, false) => t!("bully-won-unanswered", node, higher = format_nodes(&higher)),
     }
 }
 
-/// Separates the candidates that have received an OK from those that can still win. `None` until the first OK arrives,
-/// and in Zen discovery, which has no OK.
+/// Separates the candidates that have received an OK from those that can still win. `None` in Zen discovery,
+/// which has no OK.
 fn candidates(sim: &dyn Simulation, nodes: &[ProcessId]) -> Option<String> {
     let (unanswered, answered): (Vec<ProcessId>, Vec<ProcessId>) =
         nodes.iter().partition(|&&node| sim.inspect(node).waits_for.is_empty());
-    let zen_discovery = field_by_id(sim.setting_fields(), "zen_discovery")?.key;
-    if sim.setting(*answered.first()?, zen_discovery) == Value::Bool(true) {
+    if is_enabled(sim, *nodes.first()?, "zen_discovery") {
         return None;
+    }
+    if answered.is_empty() {
+        let candidates = t!("headline-candidates", nodes = format_nodes(nodes), count = nodes.len());
+        return Some(format!("{candidates} {}", t!("bully-how-to-win")));
     }
     let mut text = t!("bully-answered", nodes = format_nodes(&answered), count = answered.len());
     if !unanswered.is_empty() {
@@ -39,5 +42,10 @@ fn candidates(sim: &dyn Simulation, nodes: &[ProcessId]) -> Option<String> {
             &t!("bully-unanswered", nodes = format_nodes(&unanswered), count = unanswered.len()),
         );
     }
+    append_sentence(&mut text, t!("bully-how-to-win"));
     Some(text)
+}
+
+fn is_enabled(sim: &dyn Simulation, node: ProcessId, setting: &str) -> bool {
+    field_by_id(sim.setting_fields(), setting).is_some_and(|field| sim.setting(node, field.key) == Value::Bool(true))
 }

@@ -92,11 +92,11 @@ fn election(sim: &dyn Simulation) -> Option<Headline> {
             _ => normal_headline(t!("zab-phase-discovery"), &t!("zab-discovering", node, count, needed)),
         });
     }
-    let ranks = ranking(sim, &inspections);
-    let best = ranks.first()?;
     if let Some(headline) = stalled_election(sim, &inspections) {
         return Some(headline);
     }
+    let ranks = ranking(sim, &inspections);
+    let best = ranks.first()?;
     let mut details = describe_support(sim, &inspections, best.server).unwrap_or_else(|| t!("zab-voting").into());
     if let Some(runner_up) = ranks.get(1) {
         append_sentence(&mut details, &compare(best, runner_up));
@@ -112,7 +112,8 @@ fn stalled_election(sim: &dyn Simulation, inspections: &[Inspection]) -> Option<
     let is_unanimous = connected(sim, inspections).all(|(_, server)| choice(server) == Some(node));
     let is_heard = !(sim.kernel().connected_nodes(node) & voters).is_empty();
     let details = || t!("zab-stalled-details", nodes = format_node_set(voters), node);
-    (is_unanimous && is_heard && !voters.contains(node)).then(|| normal_headline(t!("zab-stalled"), &details()))
+    (is_unanimous && is_heard && sim.kernel().leaders().is_empty() && !voters.contains(node))
+        .then(|| normal_headline(t!("zab-stalled"), &details()))
 }
 
 /// Says who has counted a quorum for `node`, if any server has. Each server counts only the votes that have reached it.

@@ -54,9 +54,13 @@ fn queued_behind(sim: &dyn Simulation, leader: ProcessId) -> Option<Vec<ProcessI
 /// Describes the steps between the deletion of the last leader's znode and its successor taking over.
 fn handover(sim: &dyn Simulation) -> Option<String> {
     let (tenure, server) = (sim.kernel().metrics.tenures.last()?, newest_server(sim)?);
-    let (previous, node) = (tenure.process, *queue(&server)?.first()?);
-    if server.log.iter().any(|znode| Some(znode.term) == tenure.term) || status(sim, node) != Status::Up {
+    let previous = tenure.process;
+    if server.log.iter().any(|znode| Some(znode.term) == tenure.term) {
         return None;
+    }
+    let Some(&node) = queue(&server)?.first() else { return Some(t!("zookeeper-handover-empty").into()) };
+    if status(sim, node) != Status::Up {
+        return Some(t!("zookeeper-handover-stopped", node));
     }
     let is_watching = !sim.inspect(node).waits_for.is_empty();
     let was_notified = || {

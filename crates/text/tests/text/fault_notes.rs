@@ -102,3 +102,25 @@ fn a_restart_is_reported() {
         assert!(details(&player).contains(&format!("{} has restarted.", others[0])), "{}", details(&player));
     }
 }
+
+#[test]
+fn no_successor_is_promised_while_the_service_is_down() {
+    for algorithm in Algorithm::all().filter(|&algorithm| Scenario::new(algorithm).topology().servers > 0) {
+        let (mut player, ..) = settled(algorithm);
+        for server in 1..=player.sim().kernel().topology.servers {
+            player.apply_action(Fault::Crash(Target::Process(ProcessId::Server(server))));
+        }
+        player.apply_action(Fault::Crash(Target::Leader));
+        assert!(details(&player).contains("No node can take over while S1"), "{}", details(&player));
+    }
+}
+
+#[test]
+fn a_rejoining_node_asks_for_no_pre_votes_without_pre_vote() {
+    for algorithm in Algorithm::all() {
+        let (mut player, _, others) = settled(algorithm);
+        player.apply_action(Fault::Crash(Target::Process(others[0])));
+        player.apply_action(Fault::Restart(Target::Process(others[0])));
+        assert!(!details(&player).contains("pre-votes"), "{}", details(&player));
+    }
+}

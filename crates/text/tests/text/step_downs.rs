@@ -3,7 +3,7 @@
 use crate::fault_notes::{cut, details, settled};
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{Fault, MINUTE, ProcessId, SECOND, Target};
+use conclave_engine::sim::{Fault, MINUTE, ProcessId, ResumeOrder, SECOND, Target};
 use conclave_text::{Words, describe_event};
 
 fn cluster(id: &str) -> (Player, ProcessId, Vec<ProcessId>) {
@@ -33,18 +33,24 @@ fn assert_steps_down(player: &mut Player, leader: ProcessId, reason: &str) {
 
 #[test]
 fn a_follower_that_cannot_hear_the_leader_deposes_it() {
-    for algorithm in ["raft", "paxos"] {
-        let (mut player, leader, others) = cluster(algorithm);
-        let node = others[0];
-        cut(&mut player, leader, node, false);
-        let term = if algorithm == "raft" { "term 2".into() } else { format!("ballot 2·{node}") };
-        let reason =
-            format!("it learned of {term} from {node}. {node} had timed out because the link from {leader} was cut.");
-        assert_steps_down(&mut player, leader, &reason);
-        player.advance(1);
-        player.apply_action(Fault::Crash(Target::Leader));
-        assert!(!details(&player).contains("stepped down"), "{}", details(&player));
-    }
+    let (mut player, leader, others) = cluster("raft");
+    let node = others[0];
+    cut(&mut player, leader, node, false);
+    let reason =
+        format!("it learned of term 2 from {node}. {node} had timed out because the link from {leader} was cut.");
+    assert_steps_down(&mut player, leader, &reason);
+    player.apply_action(Fault::Crash(Target::Leader));
+    assert!(!details(&player).contains("stepped down"), "{}", details(&player));
+}
+
+#[test]
+fn a_proposer_that_resumes_learns_of_the_higher_ballot() {
+    let (mut player, leader, _) = cluster("paxos");
+    player.apply_action(Fault::Pause(Target::Leader));
+    player.advance(5 * SECOND);
+    player.apply_action(Fault::Resume(Target::Process(leader), ResumeOrder::InboxFirst));
+    assert_steps_down(&mut player, leader, "it learned of ballot ");
+    assert!(details(&player).contains(&format!("had timed out waiting for {leader}.")), "{}", details(&player));
 }
 
 #[test]
@@ -65,23 +71,20 @@ fn an_isolated_leader_says_what_it_lost() {
 fn a_broker_that_the_controller_cannot_hear_is_replaced() {
     let (mut player, leader, others) = cluster("appointed");
     cut(&mut player, leader, ProcessId::Server(1), false);
-    player.advance(10 * SECOND);
-    player.apply_action(Fault::Heal);
     assert_steps_down(&mut player, leader, &format!("the controller had appointed {}.", others[0]));
 }
 
 #[test]
 fn a_higher_node_that_returns_deposes_the_leader() {
-    for algorithm in ["bully", "ring"] {
+    for (algorithm, motive) in [("bully", "begun an election on startup"), ("ring", "been forced to time out")] {
         let (mut player, highest, others) = cluster(algorithm);
         player.apply_action(Fault::Crash(Target::Leader));
         player.advance(10 * SECOND);
         player.apply_action(Fault::Restart(Target::Process(highest)));
+        if algorithm == "ring" {
+            player.apply_action(Fault::TimeoutNow(Target::Process(highest)));
+        }
         assert_steps_down(&mut player, others[3], "it received a");
-        assert!(
-            details(&player).contains(&format!("{highest} had begun an election on startup.")),
-            "{}",
-            details(&player)
-        );
+        assert!(details(&player).contains(&format!("{highest} had {motive}.")), "{}", details(&player));
     }
 }

@@ -212,7 +212,11 @@ fn find_motive(
         return Some(Motive::Ordered);
     }
     if step.timer().is_none() {
-        return earlier.or(step.delivery.filter(|_| begins).map(|flight| Motive::Prompted(flight.message.from)));
+        // The replies to a PreVote round or a probe only continue what a timeout began.
+        let continues =
+            before.role == Role::Candidate || matches!(earlier, Some(Motive::MissedLeader { .. } | Motive::TimedOut));
+        let prompt = step.delivery.filter(|_| begins && !continues);
+        return prompt.map(|flight| Motive::Prompted(flight.message.from)).or(earlier);
     }
     match (before.leader.filter(|&leader| leader != node), earlier) {
         (Some(leader), _) => Some(Motive::MissedLeader { leader, is_cut: sim.kernel().network.is_cut(leader, node) }),

@@ -1,7 +1,7 @@
 //! Divides a run into elections, each with at most one winner, and counts their messages.
 
 use super::step::{Step, has_purpose};
-use super::{Candidacies, Candidacy};
+use super::{Candidacies, Candidacy, Periods};
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::network::message::Purpose;
 use crate::sim::{FlightState, Kernel, Micros, NodeSet, ProcessId, Simulation};
@@ -49,8 +49,8 @@ impl Elections {
         self.all().rfind(|election| election.winner.is_some())
     }
 
-    pub(super) fn update(&mut self, sim: &dyn Simulation, step: &Step, candidacies: &Candidacies, is_outage: bool) {
-        let kernel = sim.kernel();
+    pub(super) fn update(&mut self, sim: &dyn Simulation, step: &Step, candidacies: &Candidacies, outages: &Periods) {
+        let (kernel, is_outage) = (sim.kernel(), outages.is_ongoing());
         let candidacy = candidacies.recent().last().filter(|one| one.step == kernel.step_event());
         let has_new_tenure = self.tenure_count < kernel.metrics.tenures.len();
         let has_message = step.sent.iter().any(|&message| is_election_message(sim, message));
@@ -58,7 +58,7 @@ impl Elections {
             return;
         }
         if let Some(candidacy) = candidacy {
-            if self.open.as_ref().is_some_and(|open| !open.includes(kernel, step, candidacy)) {
+            if self.open.as_ref().is_some_and(|open| !open.includes(kernel, step, candidacy, outages)) {
                 self.settle(kernel);
             }
             let election = self.begin(kernel.now, is_outage);
@@ -119,12 +119,13 @@ impl Elections {
         if election.is_contested() {
             return self.settled.push(election);
         }
-        // These are late messages of the previous election or, with a service, a node that joins the queue.
-        if let Some(previous) = self.settled.last_mut().filter(|_| kernel.topology.servers == 0) {
+        // Messages without a candidate are late ones, unless a fault caused them or they are for a service.
+        if let Some(previous) = self.settled.last_mut()
+            && previous.settled_at >= Some(kernel.last_fault_at)
+            && kernel.topology.servers == 0
+        {
+            previous.settled_at = election.settled_at;
             election.messages.into_iter().for_each(|(id, count)| previous.add(id, count));
-            if previous.settled_at >= Some(kernel.last_fault_at) {
-                previous.settled_at = election.settled_at;
-            }
         }
     }
 }
@@ -135,16 +136,19 @@ impl Election {
     }
 
     /// Whether a candidacy that has just begun is part of this election.
-    fn includes(&self, kernel: &Kernel, step: &Step, candidacy: &Candidacy) -> bool {
+    fn includes(&self, kernel: &Kernel, step: &Step, candidacy: &Candidacy, outages: &Periods) -> bool {
         if self.winner.is_some() {
             // Without terms, an election's remaining messages still draw in other nodes.
             let is_prompted = step.timer().is_none() && !step.is_action();
             return is_prompted && candidacy.term.is_none() && self.decided_at >= Some(kernel.last_fault_at);
         }
         // A node that is cut off can campaign for hours beside a working leader, which has no bearing on a later failover.
-        let is_unrelated =
-            !self.began_in_outage && kernel.last_fault_at > self.from && !self.candidates.contains(candidacy.node);
-        self.decided_at.is_none() && !is_unrelated
+        let follows_new_fault = match outages.ongoing_since() {
+            Some(since) => since >= kernel.last_fault_at,
+            None => !self.candidates.contains(candidacy.node),
+        };
+        let is_unrelated = !self.began_in_outage && kernel.last_fault_at > self.from && follows_new_fault;
+        (self.decided_at.is_none() || !self.is_contested()) && !is_unrelated
     }
 
     /// Whether the cluster still lacks a leader, or a candidate has yet to hear of it.

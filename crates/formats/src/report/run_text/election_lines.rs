@@ -8,7 +8,7 @@ use conclave_text::{Words, format_instant, format_node_set};
 use std::collections::BTreeMap;
 
 /// After this many candidacies without a win or a fault, further ones share a line.
-const MAX_DETAILED: usize = 5;
+const MAX_DETAILED: usize = 4;
 
 #[derive(Default)]
 pub(super) struct ElectionLines {

@@ -4,7 +4,7 @@ use conclave_engine::sim::Micros;
 use conclave_text::{Names, format_instant, format_number, printable};
 
 /// Number of lines that a long timeline keeps from its start, and again from its end. Of the middle, only captions stay.
-const LINES_PER_END: u64 = 24;
+const LINES_PER_END: u64 = 22;
 
 #[derive(Default)]
 pub(super) struct Lines {

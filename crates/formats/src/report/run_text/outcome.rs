@@ -17,7 +17,7 @@ use conclave_text::{
 use std::collections::BTreeMap;
 
 /// Of more periods than this, only the longest and the current one are listed.
-const MAX_PERIODS: usize = 3;
+const MAX_PERIODS: usize = 4;
 
 /// `win_reasons` says when and why each node last won.
 pub(super) fn outcome_rows(

@@ -139,9 +139,8 @@ impl Timeline {
         let recent =
             simulation.facts().elections.all().rev().take_while(|one| one.decided_at.is_none_or(|at| at == event.at));
         if let Some(winner) = recent.filter_map(|election| election.winner).find(|winner| winner.node == node) {
-            let reason = lasting_win_reason(words, simulation, node).unwrap_or_default();
-            let text = format!("{node} took over at {} ms. {reason}", format_instant(event.at));
-            self.win_reasons.insert(node, text.trim_end().into());
+            let reason = lasting_win_reason(words, simulation, node).map_or(".".into(), |reason| format!(": {reason}"));
+            self.win_reasons.insert(node, format!("{node} took over at {} ms{reason}", format_instant(event.at)));
             if winner.votes.len() > 1 {
                 line += &format!(" Its quorum is {}.", format_node_set(winner.votes));
             }

@@ -83,6 +83,9 @@ fn describe_entries(words: &Words, kind: LogKind, entries: &[UncommittedEntry]) 
 }
 
 fn quote_values(values: &[ShortText]) -> String {
+    if values.is_empty() {
+        return String::new();
+    }
     let more = values.len().saturating_sub(MAX_VALUES);
     let quoted = values.iter().take(MAX_VALUES).map(|value| format!("\"{value}\""));
     format_list(&quoted.chain((more > 0).then(|| format!("{} more", format_number(more as u64)))).collect::<Vec<_>>())
