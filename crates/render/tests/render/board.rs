@@ -185,7 +185,11 @@ fn only_algorithms_with_a_log_have_a_board_and_it_leaves_room_for_the_store() {
 
 #[test]
 fn an_entry_stays_committed_when_the_only_node_that_knows_it_crashes() {
-    let scenario = "{algorithm: raft, nodes: 3, network: {latency: 10ms},
-      script: [{at: 1s, isolate: follower}, {at: 1s, request: x}, {at: 1021ms, crash: leader}]}";
-    assert_says(&board(run(scenario, ms(1_022)).sim.as_ref()), "Entries up to 2 are committed");
+    let awaits_commit = |crash_ms: u64| {
+        let script = format!("[{{at: 1s, request: x}}, {{at: {crash_ms}ms, crash: leader}}]");
+        let scenario = format!("{{algorithm: raft, nodes: 3, network: {{latency: 10ms}}, script: {script}}}");
+        texts(&board(run(&scenario, ms(1_022)).sim.as_ref()).board).join(" ").contains("majority")
+    };
+    // The leader commits at 1,020 ms.
+    assert_eq!([1_019, 1_021].map(awaits_commit), [true, false]);
 }

@@ -50,6 +50,10 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         return result;
     }
     let (mut result, reports_no_quorum) = key_moment.map_or_else(|| cluster.leadership(), |moment| (moment, false));
+    if !is_key_moment && let Some(mut step_down) = cluster.recent_step_down() {
+        append_sentence(&mut step_down, &result.details);
+        result.details = step_down;
+    }
     if result.severity < Severity::Corruption
         && let Some(mut failures) = regions::describe_failures(sim, !reports_no_quorum)
     {
@@ -58,10 +62,6 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         result.details = failures;
     }
     if !is_key_moment {
-        if let Some(mut step_down) = cluster.recent_step_down() {
-            append_sentence(&mut step_down, &result.details);
-            result.details = step_down;
-        }
         if let Some(rejection) = cluster.recent_rejection() {
             result.details = format!("{rejection} {}", result.details);
         }
