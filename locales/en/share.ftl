@@ -246,7 +246,7 @@ compare-nothing-to-heal = This run has no links to heal, so the action was skipp
 ## Results table
 
 compare-results-heading = Results so far
-compare-metric-leaderless = Time without a majority-backed leader
+compare-metric-leaderless = Time without a working leader
 compare-metric-messages = Election messages sent
 compare-metric-two-leaders = Time with two leaders
 compare-metric-rejected = Stale writes rejected by the store

@@ -6,19 +6,18 @@ pub mod notes;
 mod refusals;
 mod regions;
 mod store;
+mod violations;
 
 pub use regions::describe_region_failures;
+pub use violations::describe_violation;
 
-use crate::event_text::numbered_argument;
 use crate::formatting::{format_duration, format_nodes, spell_count};
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
 use crate::narrators::win_reason;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{
-    Inspection, InvariantStatus, Micros, ProcessId, Simulation, Status, Target, Verdict, Violation,
-};
+use conclave_engine::sim::{Inspection, Micros, ProcessId, QuorumKind, Simulation, Status, Target};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Severity {
@@ -50,16 +49,11 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
         return result;
     }
-    let mut reports_no_quorum = false;
-    let mut result = key_moment
-        .or_else(|| cluster.all_nodes_down())
-        .or_else(|| cluster.multiple_leaders())
-        .or_else(|| (words.narrator()?.election)(sim))
-        .or_else(|| cluster.election())
-        .or_else(|| cluster.single_leader())
-        .or_else(|| cluster.no_quorum().inspect(|_| reports_no_quorum = true))
-        .or_else(|| cluster.conceded_election())
-        .unwrap_or_else(|| cluster.no_leader());
+    let (mut result, reports_no_quorum) = key_moment.map_or_else(|| cluster.leadership(), |moment| (moment, false));
+    if !is_key_moment && let Some(mut step_down) = cluster.recent_step_down() {
+        append_sentence(&mut step_down, &result.details);
+        result.details = step_down;
+    }
     if result.severity < Severity::Corruption
         && let Some(mut failures) = regions::describe_failures(sim, !reports_no_quorum)
     {
@@ -88,6 +82,15 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     }
     let names = Names::from_sim(sim);
     Headline { title: names.apply(result.title), details: names.apply(result.details), ..result }
+}
+
+/// Says who leads, or why no node does, and which links are cut. Unlike `headline`, it leaves out the past and any damage.
+/// Pass its text through `with_names`.
+pub fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
+    let cluster = ClusterView::new(words, sim);
+    let (mut result, _) = cluster.leadership();
+    append_sentence(&mut result.details, &cluster.network_notes());
+    result
 }
 
 /// Adds a sentence to a text, with a space between them. Either may be empty.
@@ -153,16 +156,19 @@ impl<'a> ClusterView<'a> {
         self.words.in_term(term)
     }
 
-    fn invariant_violation(&self) -> Option<Headline> {
-        let violated =
-            self.sim.invariants().iter().find(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))?;
-        let title = match self.words.find(&["headline.", violated.invariant.id].concat()) {
-            Some(title) => title.into(),
-            None => t!("headline-violation", property = self.words.name("property", violated.invariant.id)),
-        };
-        let details = violation_details(self.words, self.sim, violated, find_violation(violated)?);
-        let details = details.unwrap_or_else(|| t!("headline-violation-no-details").into());
-        Some(Headline { severity: Severity::Violation, title, details })
+    /// The headline about who leads, and whether it says that there is no quorum.
+    fn leadership(&self) -> (Headline, bool) {
+        let mut reports_no_quorum = false;
+        let headline = self
+            .all_nodes_down()
+            .or_else(|| self.multiple_leaders())
+            .or_else(|| (self.words.narrator()?.election)(self.sim))
+            .or_else(|| self.election())
+            .or_else(|| self.single_leader())
+            .or_else(|| self.no_quorum().inspect(|_| reports_no_quorum = true))
+            .or_else(|| self.conceded_election())
+            .unwrap_or_else(|| self.no_leader());
+        (headline, reports_no_quorum)
     }
 
     fn all_nodes_down(&self) -> Option<Headline> {
@@ -171,7 +177,7 @@ impl<'a> ClusterView<'a> {
     }
 
     fn multiple_leaders(&self) -> Option<Headline> {
-        let leaders = self.live_nodes_with_role(Role::Leader);
+        let leaders: Vec<ProcessId> = self.sim.kernel().leaders().nodes().collect();
         if leaders.len() < 2 {
             return None;
         }
@@ -214,7 +220,7 @@ impl<'a> ClusterView<'a> {
     }
 
     fn single_leader(&self) -> Option<Headline> {
-        let leader = *self.live_nodes_with_role(Role::Leader).first()?;
+        let leader = self.sim.kernel().leaders().nodes().next()?;
         let role_state = self.inspection(leader).role_state;
         let default_title = self.words.describe_leader(leader, role_state.term);
         if self.status(leader) == Status::Paused {
@@ -240,8 +246,9 @@ impl<'a> ClusterView<'a> {
         let mut details = win_reason(self.words, self.sim, leader).unwrap_or_else(|| self.describe_followers(leader));
         append_sentence(&mut details, &self.describe_unreached_followers(leader));
         // A failed PreVote round changes nothing else that the headline reports.
-        let is_in_pre_vote =
-            |&node: &ProcessId| self.inspection(node).quorum.as_ref().is_some_and(|tally| !tally.binding);
+        let is_in_pre_vote = |&node: &ProcessId| {
+            self.inspection(node).quorum.as_ref().is_some_and(|tally| tally.kind == QuorumKind::PreVotes)
+        };
         for node in self.live_nodes_with_role(Role::Candidate).into_iter().filter(is_in_pre_vote) {
             let refusals = self.describe_refusals(node);
             let is_connected = reachable_voters(self.sim, node) >= self.quorum() && self.status(node) == Status::Up;
@@ -325,8 +332,14 @@ impl<'a> ClusterView<'a> {
         (self.words.narrator()?.handover)(self.sim)
     }
 
-    /// Describes the next timeout among the running nodes. Empty if no timer is pending.
+    /// Describes the next timeout among the running nodes, or why no timeout can help. Empty if no timer is pending.
     fn next_timeout(&self) -> String {
+        let servers = self.sim.kernel().topology.servers;
+        let stopped: Vec<ProcessId> =
+            (1..=servers).map(ProcessId::Server).filter(|&server| self.status(server) != Status::Up).collect();
+        if servers > 0 && 2 * stopped.len() >= servers.into() {
+            return t!("headline-service-stopped", servers = format_nodes(&stopped), count = stopped.len());
+        }
         let now = self.sim.now();
         let waiting = self.nodes.iter().copied().filter(|&node| self.status(node) == Status::Up);
         let deadlines =
@@ -373,41 +386,6 @@ fn count_connected(sim: &dyn Simulation, node: ProcessId, [outbound, inbound]: [
 pub fn is_isolated_candidate(sim: &dyn Simulation, node: ProcessId) -> bool {
     sim.kernel().metrics.has_quorum_leader()
         && count_connected(sim, node, [true, false]) < sim.kernel().members.quorum()
-}
-
-/// Names a violated invariant and describes the violation. `None` if the invariant has not been violated.
-pub fn describe_violation(words: &Words, sim: &dyn Simulation, invariant: &InvariantStatus) -> Option<String> {
-    let details = violation_details(words, sim, invariant, find_violation(invariant)?);
-    let property = words.name("property", invariant.invariant.id);
-    Some(match details {
-        Some(details) => with_names(sim, t!("headline-violation-line", property, details)),
-        None => t!("headline-violation", property) + ".",
-    })
-}
-
-fn find_violation(invariant: &InvariantStatus) -> Option<Violation> {
-    match invariant.verdict {
-        Verdict::Violated(violation) => Some(violation),
-        Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation,
-        Verdict::Holds | Verdict::NotGuaranteed => None,
-    }
-}
-
-fn violation_details(
-    words: &Words,
-    sim: &dyn Simulation,
-    invariant: &InvariantStatus,
-    violation: Violation,
-) -> Option<String> {
-    let process = |index: usize| violation.processes[index].map(|process| process.to_string());
-    let message = words.message(&format!("property.{}.violated", invariant.invariant.id))?;
-    Some(message.format(|key| match key {
-        "a" => process(0),
-        "b" => process(1),
-        "text" => sim.text(violation.numbers[2]),
-        "nodes" => Some(if process(0) == process(1) { "1" } else { "2" }.into()),
-        _ => numbered_argument(violation.processes[0].unwrap_or(ProcessId::Store), &violation.numbers, key),
-    }))
 }
 
 pub(crate) fn normal_headline(title: &str, details: &str) -> Headline {
