@@ -96,14 +96,10 @@ fn nodes_in(group: &[ProcessId]) -> NodeSet {
 /// Titles such as "Majority: 3 of 5". `has_majority` is whether any side has one.
 fn quorum_titles(members: Members, nodes: NodeSet, crashed: NodeSet, has_majority: bool) -> Vec<String> {
     let voters = members.voters | members.outgoing_voters;
-    if members.is_majority(nodes) && !members.is_majority(nodes - crashed) {
-        let side = t!("stage-side-no-majority");
-        let share = t!("stage-side-running", count = ((nodes - crashed) & voters).len());
-        return vec![t!("stage-side-title", side, share), side.to_owned(), share];
-    }
-    let is_majority_of = |voters: NodeSet| 2 * (nodes & voters).len() > voters.len();
+    let running = nodes - crashed;
+    let is_majority_of = |voters: NodeSet| 2 * (running & voters).len() > voters.len();
     let side = match () {
-        () if members.is_majority(nodes) => t!("stage-side-majority"),
+        () if members.is_majority(running) => t!("stage-side-majority"),
         () if is_majority_of(members.outgoing_voters) => {
             return vec![t!("stage-side-old-majority").into(), t!("stage-side-old-majority-short").into()];
         }
@@ -114,6 +110,10 @@ fn quorum_titles(members: Members, nodes: NodeSet, crashed: NodeSet, has_majorit
         () if has_majority => t!("stage-side-minority"),
         () => t!("stage-side-no-majority"),
     };
+    if !(nodes & voters & crashed).is_empty() {
+        let share = t!("stage-side-running", count = (running & voters).len());
+        return vec![t!("stage-side-title", side, share), side.to_owned(), share];
+    }
     let share = t!("stage-side-share", count = (nodes & voters).len(), total = voters.len());
     // The count leaves out the side's other nodes, so it says what it counts.
     let of_voters = (!(nodes - voters).is_empty()).then(|| t!("stage-side-title-voters", side, share));

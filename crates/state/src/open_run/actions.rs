@@ -62,7 +62,7 @@ impl OpenRun {
         self.finish_jump();
         self.apply_action(Fault::Pause(Target::Process(node)));
         if is_about_to_write {
-            self.show_notice(with_names(self.sim(), t!("controls-paused-before-write", node)));
+            self.announce(with_names(self.sim(), t!("controls-paused-before-write", node)));
         }
     }
 
