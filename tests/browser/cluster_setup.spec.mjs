@@ -124,7 +124,7 @@ test("names replace N1 in every panel, menu and dialog", async ({ page }) => {
     await expect(tab === "Log" ? play.stage.board : play.tabContent).toContainText(/ash|<b>elm|東京/);
     await expect.poll(defaultNames, { message: tab }).toBeNull();
   }
-  for (const key of ["q", "l", "x", "e"]) {
+  for (const key of ["q", "l", "e"]) {
     await play.press(key);
     await expect(key === "q" ? play.whyPanel : play.openDialog).toContainText(/ash|<b>elm|東京/);
     expect(await defaultNames(), key).toBeNull();

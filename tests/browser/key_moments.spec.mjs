@@ -67,6 +67,7 @@ test("the replay still reaches the rejection after the run went on and the Fenci
   await store.open();
   await store.fencingSwitch.check();
   await expect(play.hint).toContainText("Fencing can't undo the damage");
+  await expect(play.hint.getByRole("button", { name: /^Replay/ })).toBeVisible();
   await follow(play, "Replay with store-issued tokens");
   await expectHold(play, "Fencing stopped the double sale");
   await expect(store.corruptedLedger).toHaveCount(0);

@@ -45,7 +45,7 @@ test("the page adapts to low windows, 400% zoom and wide letter spacing", async 
   await play.open(undefined, { firstVisit: true });
 
   await test.step("a low window leaves most of its height to the stage", async () => {
-    await expect(play.hint).toContainText("if the leader crashes");
+    await expect(play.hint).toContainText("Which node takes over?");
     for (const [viewport, share] of Object.entries({ embed: 0.7, narrowEmbed: 0.5 })) {
       await showOn(page, viewport);
       const stageShare = async () => (await play.stage.view.boundingBox()).height / VIEWPORTS[viewport].height;

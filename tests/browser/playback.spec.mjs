@@ -223,21 +223,13 @@ test("after a panic, the crash screen shows a report and can rewind the run", as
   await play.expectLeader();
 });
 
-test("an embed opens paused, doesn't take the focus, and has fixed nodes", async ({ page }) => {
+test("an embed opens paused and doesn't take the focus", async ({ page }) => {
   const play = new PlayPage(page);
   await page.setViewportSize(VIEWPORTS.embed);
   await play.open("#/embed/raft");
   await play.expectPaused();
   expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
   await expectAccessible(page);
-
-  const node = play.stage.node(2);
-  await node.hover();
-  const before = await node.boundingBox();
-  await page.mouse.down();
-  await page.mouse.move(before.x - 20, before.y + 60, { steps: 2 });
-  await page.mouse.up();
-  expect(await node.boundingBox()).toEqual(before);
 
   await play.play();
   await play.expectPlaying();

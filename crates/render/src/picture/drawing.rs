@@ -13,9 +13,9 @@ use std::f64::consts::TAU;
 pub enum PartKey {
     Backdrop,
     Links,
+    Timing,
     /// The empty place in the drawing order where the caller puts the sprites.
     Messages,
-    Timing,
     Ranking,
     Hub,
     Countdown,
@@ -110,7 +110,7 @@ impl Picture {
             part(PartKey::Board, render_marks(&self.board)),
         ];
         if !self.options.is_figure {
-            parts.insert(3, part(PartKey::Timing, render_marks(&self.timing)));
+            parts.insert(2, part(PartKey::Timing, render_marks(&self.timing)));
         }
         parts.extend(self.nodes.iter().flat_map(|node| node.parts(now)));
         parts

@@ -5,6 +5,7 @@ use super::loader::has_workload;
 use super::sequencer::SequencerSwitch;
 use super::workload_picker::start_with_workload;
 use crate::ui::browser::dom;
+use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::sim::Job;
 use conclave_text::messages::store_writes::{workload_description, workload_name};
@@ -23,13 +24,14 @@ pub fn FencingTab(session: Session, locked: bool, can_restart: bool, name: &'sta
             panel.set_scroll_top(0);
         }
     });
+    let hint_has_replay = Overlays::from_context().hint_has_replay;
     let controls = move || {
         view! {
             <FencingSwitch session model/>
             <p class="hint">{t!("store-fencing-about")}</p>
             <SequencerSwitch session/>
             <IssueTokensSwitch session model/>
-            <ReplayButton session/>
+            <Show when=move || !hint_has_replay.get()><ReplayButton session/></Show>
         }
     };
     let content = move || match has_store.get() {

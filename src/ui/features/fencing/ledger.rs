@@ -6,6 +6,7 @@ use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
 use conclave_engine::sim::{FencingMode, Job, LedgerEntry, ProcessId};
+use conclave_learn::fencing_replay::FencingChange;
 use conclave_render::model::{Point, WorkStatus, job_icon, render_seal, render_work_item, seal_overflow_text};
 use conclave_text::messages::{store_panel, store_writes};
 use conclave_text::{WriteStatus, display_number, format_number, t};
@@ -75,14 +76,15 @@ pub fn Ledger(session: Session, model: Memo<Option<LedgerModel>>, name: &'static
     }
 }
 
-/// Offers to replay the run with different fencing after a corrupting or rejected write.
+/// Offers to replay the run with different fencing after a corrupting or rejected write. It is highlighted when
+/// that is the next step.
 #[component]
-pub fn ReplayButton(session: Session, #[prop(optional)] is_primary: bool) -> impl IntoView {
+pub fn ReplayButton(session: Session) -> impl IntoView {
     let change = Memo::new(move |_| offered_replay(session));
     move || {
         let change = change.get()?;
-        let on_click = move |_| start_replay(session, change);
-        Some(view! { <button class="btn" class:primary=is_primary on:click=on_click>{replay_label(change)}</button> })
+        let (is_next_step, on_click) = (change != FencingChange::TurnOff, move |_| start_replay(session, change));
+        Some(view! { <button class="btn" class:primary=is_next_step on:click=on_click>{replay_label(change)}</button> })
     }
 }
 

@@ -39,7 +39,7 @@ pub fn LazyFencingTab(
 
 chunk! { store:
     fn load_replay_button(session: Session) -> ViewFn {
-        ViewFn::from(move || view! { <ReplayButton session is_primary=true/> })
+        ViewFn::from(move || view! { <ReplayButton session/> })
     }
 }
 

@@ -1,6 +1,7 @@
 //! The hint's button, which takes the suggested step or continues the run.
 
 use super::focus::{focus_next_step, is_following_tour};
+use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::features::faults::node_actions::action_for;
 use crate::ui::features::faults::split_vote::force_split_vote;
@@ -11,6 +12,7 @@ use crate::ui::session::Session;
 use conclave_engine::sim::{Fault, Target};
 use conclave_learn::suggestion::Suggestion;
 use conclave_text::t;
+use leptos::html;
 use leptos::prelude::*;
 
 /// `is_held` is true while playback has stopped at a key moment, and `is_finished` once the hints have shown fencing.
@@ -46,8 +48,16 @@ pub fn NextStep(
             focus_next_step();
         }
     });
+    // A small window hides the hint while the side panel is open.
+    let (element, is_shown) = (NodeRef::<html::Div>::new(), RwSignal::new(false));
+    Effect::new(move |_| {
+        if let Some(element) = element.get() {
+            observe_size(&element, move |entry| is_shown.set(entry.content_rect().width() > 0.0));
+        }
+    });
+    Effect::new(move |_| overlays.hint_has_replay.set(offers_replay() && is_shown.get()));
     view! {
-        <div class="next-step" on:click:capture=|_| focus_next_step()>
+        <div node_ref=element class="next-step" on:click:capture=|_| focus_next_step()>
             <span class="held" hidden=move || !offers_replay()>
                 <LazyReplayButton session/>
             </span>

@@ -39,6 +39,8 @@ pub struct Overlays {
     pub menu: RwSignal<Option<Menu>>,
     pub stage_menu: RwSignal<Option<StageMenu>>,
     pub panels: OpenPanels,
+    /// Whether the hint shows the fencing replay, which the Fencing tab then leaves out.
+    pub hint_has_replay: RwSignal<bool>,
     /// The "Why?" question whose explanation covers the side panel, if any.
     pub question: RwSignal<Option<Question>>,
     /// What the code editor shows in the side panel's Result tab, if anything.
@@ -68,6 +70,7 @@ impl Overlays {
             menu: RwSignal::new(None),
             stage_menu: RwSignal::new(None),
             panels: OpenPanels::load(),
+            hint_has_replay: closed(),
             question: RwSignal::new(None),
             code_result: RwSignal::new(None),
             lesson_caption: StoredValue::new(None),

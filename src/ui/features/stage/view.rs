@@ -81,6 +81,7 @@ pub(super) fn Stage(ctx: StageContext) -> impl IntoView {
                 <PartGroup signals part=PartKey::Backdrop/>
                 <Lazy when=signals.needs_boxes load=move || load_boxes(ctx)/>
                 <PartGroup signals part=PartKey::Links/>
+                <PartGroup signals part=PartKey::Timing/>
                 <LineControls ctx/>
                 <g
                     node_ref=message_layer
@@ -89,7 +90,6 @@ pub(super) fn Stage(ctx: StageContext) -> impl IntoView {
                     on:pointerover=move |event| signals.point_at_message(|painter| painter.message_at(&target_element(&event)?))
                     on:pointerout=move |_| signals.point_at_message(|_| None)
                 />
-                <PartGroup signals part=PartKey::Timing/>
                 <g
                     role="img"
                     aria-hidden=move || signals.description.with(String::is_empty).to_string()

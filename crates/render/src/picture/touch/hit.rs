@@ -1,8 +1,9 @@
 //! Finds what a pointer is on. Targets are larger than their drawings, and the nearest one wins.
 
 use super::LineTarget;
-use crate::model::Point;
 use crate::model::motion::VisibleMessage;
+use crate::model::{Point, Rect};
+use crate::picture::layout::TITLE_PX;
 use crate::picture::{Picture, Route, Sprite};
 use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{MessageId, Micros, NodeSet, ProcessId};
@@ -74,6 +75,11 @@ impl Picture {
                 return Some(Hit::Process(place.process));
             }
             offer(Hit::Process(place.process), distance, place.outer_radius, touch_reach);
+        }
+        // The links between regions, and the messages on them, end at the regions' titles.
+        let is_on_title = |area: &Rect| Rect { h: TITLE_PX, ..*area }.intersects_circle(at, 1.0);
+        if self.layout.arrangement.has_regions && self.layout.areas.iter().any(is_on_title) {
+            return self.box_at(at, false);
         }
         let radius = touch_reach + if is_playing { MOTION_ALLOWANCE_PX } else { 0.0 };
         for message in messages {
