@@ -1,5 +1,6 @@
 // Measures the frame rate while a node is dragged around a nine-node cluster, beside that of the paused page.
 // Usage: make build && node scripts/bench-drag.mjs
+/* global PointerEvent, requestAnimationFrame */
 import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { chromiumOptions } from "./chromium.mjs";

@@ -6,7 +6,6 @@ pub mod autosave;
 pub mod file_saving;
 pub mod frame_clock;
 pub mod frame_loop;
-mod gestures;
 pub mod open_run;
 pub mod panic_report;
 pub mod setup_changes;

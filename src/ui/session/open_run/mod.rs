@@ -3,18 +3,19 @@
 //! `conclave_state::open_run` makes the decisions, and documents the commands that are only passed on here.
 
 mod commands;
+mod gestures;
 mod playback;
 mod queries;
 mod signals;
 pub mod story;
 
 use super::announcer::Announcer;
-use super::gestures::GestureState;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::scope::Scope;
 use conclave_engine::sim::{Changes, Simulation};
 use conclave_formats::Setup;
 use conclave_state::open_run::{OpenRun, Outcome, Pacer};
+use gestures::GestureState;
 use leptos::prelude::*;
 use signals::Signals;
 use std::cell::{Cell, RefCell};
@@ -36,7 +37,7 @@ pub(super) struct SessionState {
     pacer: Cell<Option<StoredValue<Pacer, LocalStorage>>>,
     /// Whether the page suggests what the user should do next.
     pub is_guiding: Cell<bool>,
-    pub gestures: GestureState,
+    gestures: GestureState,
     /// The parameters, such as `&theme=dark`, that autosave appends to every URL fragment.
     pub kept_query: RefCell<String>,
 }
