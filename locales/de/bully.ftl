@@ -51,8 +51,8 @@ bully-how-to-win = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet.
 bully-won-highest = { $node } hat gewonnen, weil er die höchste ID im Cluster hat.
 bully-won-highest-running =
     { $count ->
-        [one] { $node } hat die höchste ID unter den laufenden Knoten. { $higher } ist ausgefallen und hat nicht geantwortet.
-       *[other] { $node } hat die höchste ID unter den laufenden Knoten. { $higher } sind ausgefallen und haben nicht geantwortet.
+        [one] { $node } hatte die höchste ID unter den laufenden Knoten. { $higher } war ausgefallen und hat nicht geantwortet.
+       *[other] { $node } hatte die höchste ID unter den laufenden Knoten. { $higher } waren ausgefallen und haben nicht geantwortet.
     }
 bully-won-unanswered = { $node } hat gewonnen, weil kein Knoten mit höherer ID ({ $higher }) rechtzeitig auf Election geantwortet hat.
 bully-won-discovery = { $node } hatte den höchsten Rang unter den Knoten, die sich in einer Ping-Runde fanden.

@@ -18,19 +18,11 @@ headline-same-term =
         [true] Beide beanspruchen { $term_word } { $term }.
        *[false] Alle beanspruchen { $term_word } { $term }.
     }
-headline-no-quorum-required =
-    { $two ->
-        [true] Ein Leader weiß noch nicht, dass der andere übernommen hat, also können beide handeln (Split Brain).
-       *[false] Leader brauchen hier kein Quorum, also können alle handeln (Split Brain).
-    }
+headline-no-quorum-required = Jeder von ihnen hält sich für den Leader (Split Brain).
 headline-neither-has-quorum = Keiner der beiden erreicht ein Quorum.
 headline-none-has-quorum = Keiner von ihnen erreicht ein Quorum.
 headline-only-one-has-quorum = Nur { $node } erreicht ein Quorum.
-headline-highest-term-wins =
-    { $two ->
-        [true] { $node } ist der neuere Leader (laut { $term_word }). Der veraltete Leader wird es bald erfahren.
-       *[false] { $node } ist der neueste Leader (laut { $term_word }). Die veralteten Leader werden es bald erfahren.
-    }
+headline-highest-term-wins = { $node } ist der neueste Leader (laut { $term_word }). Ein veralteter Leader tritt zurück, sobald er das erfährt.
 headline-both-writing = Beide schreiben in den Store.
 headline-several-writing = Mehrere schreiben in den Store.
 headline-damage-seat = Platz { $number } wurde doppelt verkauft
@@ -94,8 +86,8 @@ headline-service-unreachable =
     }
 headline-followers-unreached =
     { $count ->
-        [one] { $nodes } hört nichts mehr vom Leader und läuft in den Timeout.
-       *[other] { $nodes } hören nichts mehr vom Leader und laufen in den Timeout.
+        [one] { $nodes } hört nichts mehr vom Leader, daher droht ein Timeout.
+       *[other] { $nodes } hören nichts mehr vom Leader, daher droht ein Timeout.
     }
 headline-followers-cut-off =
     { $count ->
@@ -112,12 +104,19 @@ headline-leader-paused = Der Leader pausiert, ohne es zu merken. { $next }
 headline-no-followers = Der Leader hat keine Follower.
 headline-followers =
     { $count ->
-        [one] Der einzige Follower ist { $nodes }.
+        [one] { $nodes } folgt dem Leader.
        *[other] Die Follower sind { $nodes }.
     }
+headline-late-write = Ein Schreibvorgang des alten Leaders { $node } ist unterwegs zum Store.
+headline-not-running = Es gibt einen Ausfall bei { $names }.
+headline-not-following = Noch ohne diesen Leader: { $nodes }.
 headline-isolated-candidate = { $node } hat{ $in_term } eine Wahl gestartet, erreicht aber kein Quorum.
-headline-leader-unreachable = Kein Knoten hört von { $leader }
-headline-leader-receives-nothing = { $leader } empfängt keine Nachrichten
+headline-leader-unreachable =
+    { $all_vote ->
+        [true] Kein Knoten hört von { $leader }
+       *[false] Kein Stimmberechtigter hört von { $leader }
+    }
+headline-leader-receives-nothing = { $leader } hört keinen Stimmberechtigten
 headline-leader-lacks-quorum =
     { $inbound ->
         [true] Der Leader hört { $count } von { $total } { $members }, sich selbst eingeschlossen. Das Quorum ist { $quorum }, also kann er nichts committen.
@@ -131,7 +130,7 @@ headline-too-few-up =
         [one] Nur { $up } von { $total } { $members } läuft. Für eine Wahl sind { $quorum } nötig.
        *[other] Nur { $up } von { $total } { $members } laufen. Für eine Wahl sind { $quorum } nötig.
     }
-headline-too-few-connected = Kein Knoten erreicht mehr als { $count } von { $total }, sich selbst eingeschlossen. Für eine Wahl sind { $quorum } nötig.
+headline-too-few-connected = Kein Knoten erreicht mehr als { $count } von { $total } { $members }, sich selbst eingeschlossen. Für eine Wahl sind { $quorum } nötig.
 headline-regions-down =
     { $count ->
         [one] { $regions } ist ausgefallen.
@@ -156,7 +155,7 @@ headline-leader-crashed = Leader { $leader } ist abgestürzt
 headline-crash-undetected = Die anderen Knoten haben es noch nicht bemerkt. { $next }
 headline-no-leader = Kein Leader
 headline-no-leader-yet = { $count } Knoten, noch kein Leader
-headline-no-timers = Es läuft kein Timeout.
+headline-no-timers = Kein Knoten handelt als Leader.
 headline-scripted-timeout = Das Szenario löst bei einem Knoten einen Timeout aus.
 headline-election = Wahl
 headline-election-in-term = Wahl{ $in_term }

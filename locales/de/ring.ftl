@@ -37,7 +37,7 @@ ring-participants =
     }
 ring-headline-during = Die höchste ID wird weitergegeben, bis sie zu ihrem Knoten zurückkehrt.
 ring-won-highest = { $node } hat die höchste ID, deshalb lief sie einmal um den ganzen Ring.
-ring-won-highest-running = Nach dem Ausfall von { $higher } hat { $node } die höchste ID, deshalb lief sie einmal um den ganzen Ring.
+ring-won-highest-running = Nach dem Ausfall von { $higher } hatte { $node } die höchste ID, deshalb lief sie einmal um den ganzen Ring.
 ring-won-skipped = Die ID von { $node } lief um den ganzen Ring, weil alle höheren IDs ({ $higher }) übersprungen wurden.
 ring-won-alone = { $node } erreichte keinen anderen Knoten und hat sich deshalb selbst gewählt.
 

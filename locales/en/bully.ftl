@@ -51,8 +51,8 @@ bully-how-to-win = A candidate wins if no higher ID answers with OK.
 bully-won-highest = { $node } won because it has the highest ID in the cluster.
 bully-won-highest-running =
     { $count ->
-        [one] { $node } won because it has the highest ID among the live nodes. { $higher } is down and didn't answer.
-       *[other] { $node } won because it has the highest ID among the live nodes. { $higher } are down and didn't answer.
+        [one] { $node } won because it had the highest ID among the live nodes. { $higher } was down and didn't answer.
+       *[other] { $node } won because it had the highest ID among the live nodes. { $higher } were down and didn't answer.
     }
 bully-won-unanswered = { $node } won because no node with a higher ID ({ $higher }) answered its Election message in time.
 bully-won-discovery = { $node } ranked highest among the nodes that found each other in a round of pings.

@@ -21,19 +21,11 @@ headline-same-term =
         [true] Both claim { $term_word } { $term }.
        *[false] They all claim { $term_word } { $term }.
     }
-headline-no-quorum-required =
-    { $two ->
-        [true] One leader hasn't learned that the other has taken over, so both can act (split brain).
-       *[false] No quorum is required, so all leaders can act (split brain).
-    }
+headline-no-quorum-required = Each of them considers itself the leader (split brain).
 headline-neither-has-quorum = Neither can reach a quorum.
 headline-none-has-quorum = None of them can reach a quorum.
 headline-only-one-has-quorum = Only { $node } can reach a quorum.
-headline-highest-term-wins =
-    { $two ->
-        [true] { $node } has the higher { $term_word }, so the stale leader will soon learn that it has been replaced.
-       *[false] { $node } has the highest { $term_word }, so the stale leaders will soon learn that they have been replaced.
-    }
+headline-highest-term-wins = { $node } has the newest { $term_word }. A stale leader steps down once it learns of that.
 headline-both-writing = Both are writing to the store.
 headline-several-writing = Several leaders are writing to the store.
 headline-damage-seat = Seat { $number } was sold twice
@@ -98,8 +90,8 @@ headline-service-unreachable =
     }
 headline-followers-unreached =
     { $count ->
-        [one] { $nodes } no longer hears from the leader and will time out.
-       *[other] { $nodes } no longer hear from the leader and will time out.
+        [one] { $nodes } no longer hears from the leader and will time out if that lasts.
+       *[other] { $nodes } no longer hear from the leader and will time out if that lasts.
     }
 headline-followers-cut-off =
     { $count ->
@@ -116,12 +108,19 @@ headline-leader-paused = The leader is paused and doesn't know it. { $next }
 headline-no-followers = The leader has no followers.
 headline-followers =
     { $count ->
-        [one] The only follower is { $nodes }.
+        [one] { $nodes } follows the leader.
        *[other] The followers are { $nodes }.
     }
+headline-late-write = A write from the old leader, { $node }, is on its way to the store.
+headline-not-running = Not running: { $names }.
+headline-not-following = Not following yet: { $nodes }.
 headline-isolated-candidate = { $node } has started an election{ $in_term } but can't reach a quorum.
-headline-leader-unreachable = No node hears from { $leader }
-headline-leader-receives-nothing = { $leader } receives no messages
+headline-leader-unreachable =
+    { $all_vote ->
+        [true] No node hears from { $leader }
+       *[false] No other voter hears from { $leader }
+    }
+headline-leader-receives-nothing = { $leader } hears from no other voter
 # $members is one of the next two messages.
 headline-leader-lacks-quorum =
     { $inbound ->
@@ -136,7 +135,7 @@ headline-too-few-up =
         [one] Only { $up } of { $total } { $members } is up. An election requires { $quorum }.
        *[other] Only { $up } of { $total } { $members } are up. An election requires { $quorum }.
     }
-headline-too-few-connected = Counting itself, each node can reach at most { $count } of { $total } nodes. An election requires { $quorum }.
+headline-too-few-connected = Counting itself, each node can reach at most { $count } of { $total } { $members }. An election requires { $quorum }.
 headline-regions-down =
     { $count ->
         [one] { $regions } is down.
@@ -163,7 +162,7 @@ headline-leader-crashed = Leader { $leader } crashed
 headline-crash-undetected = The other nodes haven't noticed yet. { $next }
 headline-no-leader = No leader
 headline-no-leader-yet = { $count } nodes, no leader yet
-headline-no-timers = No timeout is pending.
+headline-no-timers = No node is acting as leader.
 headline-scripted-timeout = The scenario will make a node time out.
 headline-election = Election
 headline-election-in-term = Election{ $in_term }

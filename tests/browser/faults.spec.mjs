@@ -78,7 +78,7 @@ test("a paused leader and a partitioned leader both become stale", async ({ page
     await play.play("1");
     await expect(play.title).toHaveText(/^Two leaders/);
     await play.pause();
-    await expect(play.explanation).toHaveText(/^Only N[2-5] can reach a quorum\. The failover took [\d,]+ ms\. Why\?$/);
+    await expect(play.explanation).toHaveText(/^Only N[2-5] can reach a quorum\.( The failover took [\d,]+ ms\.)? Why\?$/);
     await expect(play.alarms).toHaveText(/Warning: Two leaders/);
     await expect(play.warningBadge).toBeVisible();
     await expect(play.violatedProperties).toHaveCount(0);

@@ -80,7 +80,7 @@ test("the story names a cut link, and Heal stays while any link is cut", async (
   await play.press("l");
   await play.linkAction(play.linkRows.first(), /^Cut both ways/).click();
   await play.press("Escape");
-  await expect(play.explanation).toContainText("N2 no longer hears from the leader and will time out.");
+  await expect(play.explanation).toContainText("N2 no longer hears from the leader and will time out if that lasts.");
   await expect(play.explanation).toContainText("The link between N1 and N2 is cut.");
   await play.nextChangeButton.click();
   await expect(play.title).toHaveText("N2 is asking for votes");

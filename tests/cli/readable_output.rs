@@ -21,7 +21,7 @@ fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
         "Why:",
         "Unavailable:",
         "5 corrupting",
-        "partitioned",
+        "ms  The scenario partitioned",
         "N5 becomes the leader in term 2",
         "sold twice",
         "RequestVote",

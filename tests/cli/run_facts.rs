@@ -145,3 +145,76 @@ fn isolating_a_witness_has_an_effect_the_first_time() {
     let warnings = String::from_utf8(cli(&["run", "-"], &scenario).stderr).expect("text");
     assert!(warnings.matches("no effect").count() == 1 && warnings.contains("at 45s"), "{warnings}");
 }
+
+#[test]
+fn a_violation_stays_after_the_cluster_recovers() {
+    let text = text("{algorithm: bully, until: 10s, script: [{at: 2s, cut: {from: 5, to: 4}}, {at: 3s, heal: true}]}");
+    assert_in_order(&text, &["Protocol safety:", "was violated", "(First at 2,"]);
+}
+
+#[test]
+fn an_expired_lease_has_a_lock_delay_and_no_other_holder() {
+    let run = |until: &str| {
+        text(&format!(
+            "{{algorithm: lease, settings: {{preset: chubby}}, nodes: 3, until: {until},
+              script: [{{at: 10s, pause: S1}}, {{at: 35s, resume: S1}}]}}"
+        ))
+    };
+    assert_in_order(&run("11s"), &["Current state:", "Not running: S1."]);
+    assert_in_order(&run("40s"), &["lock delay of 60 s", "stepped down: it no longer holds the lease"]);
+    assert_in_order(&run("120s"), &["The lock delay had blocked", "Recent actions:", "paused S1 (10,000 ms)"]);
+}
+
+#[test]
+fn no_successor_is_promised_while_the_session_may_survive() {
+    let text = text(
+        "{algorithm: zookeeper, nodes: 3, until: 6300ms,
+          script: [{at: 2s, crash: S1}, {at: 2500ms, crash: S2}, {at: 6s, restart: S1}]}",
+    );
+    assert_in_order(&text, &["can take over if the old leader's session expires"]);
+}
+
+#[test]
+fn a_participant_that_missed_the_result_starts_a_new_election() {
+    let text = text(
+        "{algorithm: ring, settings: {preset: lan}, nodes: 4, until: 13s, network: {loss: 5%},
+          work: {job: scheduler}, script: [{at: 5s, pause: leader}, {at: 10s, resume: leader}]}",
+    );
+    assert_in_order(&text, &["10,053 ms, won by N4: 4 Election", "12,212 to 12,276 ms, won by N3: 5 Election"]);
+}
+
+#[test]
+fn observers_still_hear_from_a_leader_without_voters() {
+    let text = text(
+        "{algorithm: zab, settings: {preset: zookeeper, members: 3}, until: 6s,
+          script: [{at: 3s, partition: [[1, 2], [3, 4, 5]]}]}",
+    );
+    assert_in_order(&text, &["No other voter hears from N3"]);
+}
+
+#[test]
+fn outages_add_up_as_printed() {
+    let text = text(&conclave_test_support::repo::read("docs/examples/failover.yaml"));
+    assert_in_order(&text, &["441 ms in total: 193 ms from 0 to 193 ms; 248 ms from 2,000 to 2,248 ms"]);
+}
+
+#[test]
+fn a_voter_that_is_cut_off_cannot_break_a_tie() {
+    let text = text(
+        "{algorithm: raft, until: 100ms, script: [{at: 1ms, crash: 5}, {at: 1ms, isolate: 4},
+          {at: 5ms, timeout_now: 1}, {at: 5ms, timeout_now: 2}]}",
+    );
+    assert_in_order(&text, &["Split vote", "No candidate can get 3 votes"]);
+}
+
+#[test]
+fn a_new_bully_leader_lists_the_nodes_that_do_not_follow_yet() {
+    let text = text("{algorithm: bully, until: 1ms, script: [{at: 0ms, partition: [[1, 2], [3, 4, 5]]}]}");
+    assert_eq!(row(&text, "Current state"), Some("Not following yet: N1, N2, N3 and N4."));
+}
+
+#[test]
+fn a_wiped_node_recovers_nothing() {
+    let text = text("{algorithm: raft, until: 2s, script: [{at: 1s, wipe: 1}, {at: 1500ms, restart: 1}]}");
+    assert!(text.contains("N1 starts.") && !text.contains("recovers"), "{text}");
+}

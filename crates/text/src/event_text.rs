@@ -11,8 +11,8 @@ use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::network::message::{ABSENT, MessageKind, Purpose};
 use conclave_engine::sim::{
-    Event, EventId, EventKind, FIRST_STORE_KIND, LossReason, MessageRef, Micros, ProcessId, Response, STORE_KINDS,
-    ShortText, Simulation, WorkerStage,
+    Event, EventId, EventKind, FIRST_STORE_KIND, Fault, LossReason, MessageRef, Micros, ProcessId, Response,
+    STORE_KINDS, ShortText, Simulation, WorkerStage,
 };
 
 /// The category of an event, used to filter the event log.
@@ -52,7 +52,8 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
     let request = |id: &str, value: u64| (Topic::Clients, false, describe_request(words, process, id, value));
     match event.kind {
         EventKind::Started { incarnation } => {
-            (Topic::Actions, incarnation <= 1, simple(if incarnation > 1 { "booted_again" } else { "booted" }))
+            let has_state = incarnation > 1 && !follows_wipe(sim, event);
+            (Topic::Actions, incarnation <= 1, simple(if has_state { "booted_again" } else { "booted" }))
         }
         EventKind::Crashed => (Topic::Actions, is_caused_by_action(sim, event), simple("crashed")),
         EventKind::Wiped => (Topic::Actions, is_caused_by_action(sim, event), simple("wiped")),
@@ -130,6 +131,16 @@ fn is_leader(sim: &dyn Simulation, process: ProcessId) -> bool {
 fn is_caused_by_action(sim: &dyn Simulation, event: &Event) -> bool {
     let cause = event.cause.and_then(|cause| sim.history().event(cause));
     cause.is_some_and(|cause| matches!(cause.kind, EventKind::Action { .. }) && cause.process == event.process)
+}
+
+/// Whether the process last went down with the loss of its disk.
+fn follows_wipe(sim: &dyn Simulation, event: &Event) -> bool {
+    let last_stop = sim.history().actions.iter().rfind(|action| {
+        matches!(action.fault, Fault::Crash(_) | Fault::Wipe(_))
+            && action.at <= event.at
+            && action.applies_to(event.process)
+    });
+    last_stop.is_some_and(|action| matches!(action.fault, Fault::Wipe(_)))
 }
 
 /// Whether a message is background traffic: a heartbeat, or another periodic message that carries no log entries.

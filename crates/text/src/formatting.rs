@@ -34,6 +34,11 @@ pub fn format_instant(at: Micros) -> String {
     format_number(at / MILLISECOND)
 }
 
+/// The time between two instants as `format_instant` prints them, so that the figures add up.
+pub fn printed_span(from: Micros, until: Micros) -> Micros {
+    (until / MILLISECOND - from / MILLISECOND) * MILLISECOND
+}
+
 /// Formats a duration with its unit: `96 ms`, `12.5 s`, `250 µs`.
 pub fn format_duration(duration: Micros) -> String {
     if duration == 0 {

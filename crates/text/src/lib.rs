@@ -36,7 +36,7 @@ pub use comparison::{ComparisonStats, Side, conclusion, summarize_comparison, ve
 pub use event_text::{EventLine, Topic, describe_event, format_field_value, loss_id, message_kind, role_title};
 pub use formatting::{
     format_bytes, format_duration, format_exact_range, format_instant, format_list, format_node_set, format_nodes,
-    format_number, format_percent,
+    format_number, format_percent, printed_span,
 };
 pub use glossary::{Entry, Glossary};
 pub use lookup::{Words, fallback_name, fill_template, sentence_case};

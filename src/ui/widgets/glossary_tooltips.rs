@@ -104,9 +104,15 @@ fn underline_terms(text: &str, limit: usize, attributes: &str) -> Option<String>
     let mut done = 0;
     let mut markup = String::new();
     for (range, _) in glossary()?.mentions(text).into_iter().take(limit) {
-        markup += &escape_xml(&text[done..range.start]);
-        done = range.end;
-        markup += &format!("<button class=\"word\"{attributes}>{}</button>", escape_xml(&text[range]));
+        // A line can break on either side of a button, which would strand the punctuation around it.
+        let before = text[done..range.start].trim_end_matches('(');
+        let opening = &text[done + before.len()..range.start];
+        done = text.len() - text[range.end..].trim_start_matches([')', '.', ',']).len();
+        let (closing, term) = (&text[range.end..done], escape_xml(&text[range]));
+        markup += &escape_xml(before);
+        markup += &format!(
+            "<span class=\"word-group\">{opening}<button class=\"word\"{attributes}>{term}</button>{closing}</span>"
+        );
     }
     (done > 0).then(|| markup + &escape_xml(&text[done..]))
 }

@@ -138,8 +138,8 @@ fn link_actions_apply_to_every_link_between_regions() {
 fn the_headline_gives_the_failover_time_and_the_write_latency() {
     for script in ["{ at: 1s, crash: east }", "{ at: 1s, isolate: east }"] {
         let sim = run(&with_script(script), 4_000);
-        let elected_at = sim.kernel().metrics.tenures[1].from;
-        let (details, failover) = (details(sim.as_ref()), elected_at / MILLISECOND - 1_000);
+        let ended_at = sim.facts().availability.outages.all()[1].until.expect("a failover");
+        let (details, failover) = (details(sim.as_ref()), ended_at / MILLISECOND - 1_000);
         assert!(details.contains(&format!("The failover took {failover} ms.")), "{script}: {details}");
         assert!(details.contains("Write latency is now 140 ms."), "{script}: {details}");
     }

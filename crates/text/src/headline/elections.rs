@@ -69,7 +69,7 @@ impl ClusterView<'_> {
         Some(normal_headline(&t!("headline-split-vote", in_term = self.in_term(Some(term))), &details))
     }
 
-    /// False if too many voters have refused `node`, have voted for a rival or are down.
+    /// False if too many voters have refused `node`, have voted for a rival, or are down or cut off.
     fn may_still_win(&self, node: ProcessId, term: Option<Term>) -> bool {
         let tally = self.inspection(node).quorum.as_ref().filter(|tally| tally.binding);
         let (Some(tally), Some(term)) = (tally, term) else { return true };
@@ -83,8 +83,13 @@ impl ClusterView<'_> {
             VoterStatus::Rejected => false,
             VoterStatus::Pending => {
                 let cast = self.inspection(voter).vote.filter(|cast| cast.binding && cast.term >= term);
-                self.status(voter) != Status::Down
-                    && cast.is_none_or(|cast| cast.candidate == candidate && cast.term == term)
+                let network = &self.sim.kernel().network;
+                let is_willing = match cast {
+                    Some(cast) => cast.candidate == candidate && cast.term == term,
+                    None => !network.is_cut(candidate, voter),
+                };
+                let can_reply = self.status(voter) != Status::Down && !network.is_cut(voter, candidate);
+                is_willing && (can_reply || self.grants_in_flight(candidate).contains(&voter))
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The headline's sentences about faults: cut links, restarts, step-downs and the duration of a failover.
 
 use super::{ClusterView, append_sentence};
-use crate::formatting::{format_duration, format_list, format_nodes};
+use crate::formatting::{format_duration, format_list, format_nodes, printed_span};
 use crate::step_down::describe_step_down;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
@@ -41,34 +41,24 @@ impl ClusterView<'_> {
         is_news.then(|| describe_step_down(self.words, self.sim, step_down))
     }
 
-    /// The time from the fault that hit the previous leader until the current one took over. `None` after another fault.
+    /// The length of the outage in which the current leader replaced another. `None` after another fault.
     fn failover_time(&self) -> Option<Micros> {
         let kernel = self.sim.kernel();
         let [.., old, new] = kernel.metrics.tenures[..] else { return None };
+        let [_, .., outage] = self.sim.facts().availability.outages.all() else { return None };
         let mut faults = kernel.history.actions.iter().filter(|action| !action.fault.is_client_request());
         if old.process == new.process || new.until.is_some() || faults.any(|action| action.at >= new.from) {
             return None;
         }
-        let stopped_at = old.until.filter(|&until| until <= new.from);
-        let tenure = old.from..=stopped_at.unwrap_or(new.from);
-        let actions = || kernel.history.actions.iter().rev().filter(|action| tenure.contains(&action.at));
-        let is_outage = |action: &&Action| {
-            use Fault::{Crash, FreezeAgent, Isolate, Pause, Resign, Transfer, Wipe};
-            matches!(
-                action.fault,
-                Crash(_) | Wipe(_) | Pause(_) | FreezeAgent(_) | Isolate(_) | Resign(_) | Transfer { .. }
-            )
-        };
-        let is_about_old = |action: &&Action| action.applies_to(old.process) && !action.fault.is_client_request();
-        let outage = actions().filter(is_about_old).take_while(is_outage).last();
-        let is_cut_off = kernel.topology.all().any(|other| {
-            (other == new.process || matches!(other, ProcessId::Server(_)))
-                && self.is_cut_either_way(old.process, other)
-        });
-        let cut =
-            actions().find(|action| is_cut_off && matches!(action.fault, Fault::Partition(_) | Fault::CutLink { .. }));
-        let start = outage.into_iter().chain(cut).map(|action| action.at).chain(stopped_at).min()?;
-        Some(new.from - start).filter(|&time| time > 0)
+        let until = outage.until.filter(|&until| (outage.from..=until).contains(&new.from))?;
+        Some(printed_span(outage.from, until)).filter(|&time| time > 0)
+    }
+
+    /// Names the servers and the store if they are down or paused.
+    pub(super) fn describe_stopped_services(&self) -> String {
+        let is_stopped = |&process: &ProcessId| !process.is_node() && self.status(process) != Status::Up;
+        let names: Vec<String> = self.sim.kernel().topology.all().filter(is_stopped).map(name).collect();
+        if names.is_empty() { String::new() } else { t!("headline-not-running", names = format_list(&names)) }
     }
 
     fn describe_restart(&self) -> Option<String> {

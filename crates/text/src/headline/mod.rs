@@ -93,6 +93,12 @@ pub fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
     result
 }
 
+/// Whether the headline is about an election among the nodes, even if an old leader has yet to step down.
+pub(crate) fn reports_election(words: &Words, sim: &dyn Simulation) -> bool {
+    let has_own_headline = || words.narrator().is_some_and(|narrator| (narrator.election)(sim).is_some());
+    sim.has_node_quorums() && (has_own_headline() || ClusterView::new(words, sim).election().is_some())
+}
+
 /// Adds a sentence to a text, with a space between them. Either may be empty.
 pub(crate) fn append_sentence(text: &mut String, sentence: &str) {
     if !text.is_empty() && !sentence.is_empty() {
@@ -141,6 +147,15 @@ impl<'a> ClusterView<'a> {
         let has_role =
             |&node: &ProcessId| self.status(node) != Status::Down && self.inspection(node).role_state.role == role;
         self.nodes.iter().copied().filter(has_role).collect()
+    }
+
+    fn is_running_voter(&self, node: ProcessId) -> bool {
+        self.status(node) == Status::Up && self.sim.kernel().members.may_vote(node)
+    }
+
+    /// With voting weights, a minority of the nodes can be enough.
+    fn reaches_quorum(&self, node: ProcessId) -> bool {
+        self.is_running_voter(node) && self.sim.is_quorum(node, self.sim.kernel().connected_nodes(node))
     }
 
     fn running_voters(&self) -> usize {
@@ -200,7 +215,7 @@ impl<'a> ClusterView<'a> {
             _ => String::new(),
         };
         if !self.sim.requires_majority() {
-            append_sentence(&mut text, &t!("headline-no-quorum-required", two));
+            append_sentence(&mut text, t!("headline-no-quorum-required"));
             return text;
         }
         let has_quorum = |node| self.status(node) == Status::Up && reachable_voters(self.sim, node) >= self.quorum();
@@ -211,8 +226,8 @@ impl<'a> ClusterView<'a> {
             [one] => t!("headline-only-one-has-quorum", node = one),
             _ => {
                 // Several leaders can reach a quorum, but the highest term wins as soon as its messages arrive.
-                let newest = self.sim.kernel().resolve(Target::Leader);
-                newest.map_or_else(String::new, |node| t!("headline-highest-term-wins", node, term_word, two))
+                let newest = self.sim.kernel().resolve(Target::Leader).filter(|_| text.is_empty());
+                newest.map_or_else(String::new, |node| t!("headline-highest-term-wins", node, term_word))
             }
         };
         append_sentence(&mut text, &quorum_note);
@@ -230,20 +245,29 @@ impl<'a> ClusterView<'a> {
         let reachable = reachable_voters(self.sim, leader);
         // During joint consensus, a separate note explains both quorums.
         let has_single_config = self.sim.kernel().members.outgoing_voters.is_empty();
-        if self.sim.requires_majority() && has_single_config && reachable < self.quorum() {
+        if self.sim.requires_majority()
+            && has_single_config
+            && !self.reaches_quorum(leader)
+            && reachable < self.quorum()
+        {
             let outbound_count = count_connected(self.sim, leader, [true, false]);
             let inbound_count = count_connected(self.sim, leader, [false, true]);
             let (total, members, quorum) = (self.voter_count(), self.voter_noun(), self.quorum());
-            let inbound = outbound_count > inbound_count;
+            let inbound = outbound_count > inbound_count && inbound_count == reachable;
             let details = t!("headline-leader-lacks-quorum", inbound, count = reachable, total, members, quorum);
             let title = match (outbound_count, inbound_count) {
-                (1, _) => t!("headline-leader-unreachable", leader),
+                _ if !self.sim.kernel().members.voters.contains(leader) => default_title,
+                (1, _) => t!("headline-leader-unreachable", leader, all_vote = total == self.nodes.len()),
                 (_, 1) => t!("headline-leader-receives-nothing", leader),
                 _ => default_title,
             };
             return Some(normal_headline(&title, &details));
         }
-        let mut details = win_reason(self.words, self.sim, leader).unwrap_or_else(|| self.describe_followers(leader));
+        let mut details = self
+            .describe_late_write(leader)
+            .or_else(|| win_reason(self.words, self.sim, leader))
+            .unwrap_or_else(|| self.describe_followers(leader));
+        append_sentence(&mut details, &self.describe_stopped_services());
         append_sentence(&mut details, &self.describe_unreached_followers(leader));
         // A failed PreVote round changes nothing else that the headline reports.
         let is_in_pre_vote = |&node: &ProcessId| {
@@ -273,15 +297,17 @@ impl<'a> ClusterView<'a> {
         if !self.unreached_followers(leader).is_empty() {
             return String::new();
         }
-        let follows = |&node: &ProcessId| {
-            let kernel = self.sim.kernel();
-            let is_reachable = self.status(node) == Status::Up && !kernel.network.is_cut(leader, node);
-            // Learners get a note of their own.
-            let is_voter = kernel.members.may_vote(node);
-            node != leader && is_reachable && is_voter && self.inspection(node).role_state.leader == Some(leader)
-        };
+        let has_service = self.sim.kernel().topology.servers > 0;
+        // Learners get a note of their own.
+        let others = self.nodes.iter().filter(|&&node| node != leader && self.is_running_voter(node));
+        let (following, pending): (Vec<ProcessId>, Vec<ProcessId>) =
+            others.partition(|&&node| self.inspection(node).role_state.leader == Some(leader));
+        // Without quorums, a node leads before the others know of it.
+        if !has_service && !self.sim.requires_majority() && !pending.is_empty() {
+            return t!("headline-not-following", nodes = format_nodes(&pending));
+        }
         let queue = self.words.narrator().and_then(|narrator| (narrator.queue)(self.sim, leader));
-        let followers = queue.unwrap_or_else(|| self.nodes.iter().copied().filter(follows).collect());
+        let followers = queue.unwrap_or(following);
         if followers.is_empty() {
             // A new leader has no followers until its first messages arrive, which is not worth reporting.
             let is_alone = count_connected(self.sim, leader, [true, false]) <= 1;
@@ -295,7 +321,7 @@ impl<'a> ClusterView<'a> {
     }
 
     fn no_quorum(&self) -> Option<Headline> {
-        if !self.sim.requires_majority() {
+        if !self.sim.requires_majority() || self.nodes.iter().any(|&node| self.reaches_quorum(node)) {
             return None;
         }
         let (total, quorum, up) = (self.voter_count(), self.quorum(), self.running_voters());
@@ -304,7 +330,7 @@ impl<'a> ClusterView<'a> {
             return Some(normal_headline(t!("headline-no-quorum"), &details));
         }
         let best = self.nodes.iter().map(|&node| reachable_voters(self.sim, node)).max().unwrap_or(0);
-        let details = || t!("headline-too-few-connected", count = best, total, quorum);
+        let details = || t!("headline-too-few-connected", count = best, total, members = self.voter_noun(), quorum);
         (best < quorum).then(|| normal_headline(t!("headline-no-quorum"), &details()))
     }
 
@@ -314,8 +340,13 @@ impl<'a> ClusterView<'a> {
         let last = self.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
         if let Some(crashed) = followed.filter(|&crashed| self.status(crashed) == Status::Down && last == Some(crashed))
         {
-            let details =
-                self.handover().unwrap_or_else(|| t!("headline-crash-undetected", next = self.next_timeout()));
+            let has_noticed = |&node: &ProcessId| {
+                self.status(node) == Status::Up && self.inspection(node).role_state.leader != Some(crashed)
+            };
+            let details = self.handover().unwrap_or_else(|| match self.nodes.iter().any(has_noticed) {
+                true => self.next_timeout(),
+                false => t!("headline-crash-undetected", next = self.next_timeout()),
+            });
             return normal_headline(&t!("headline-leader-crashed", leader = crashed), details.trim_end());
         }
         let had_leader = !self.sim.kernel().metrics.tenures.is_empty();
@@ -341,7 +372,7 @@ impl<'a> ClusterView<'a> {
             return t!("headline-service-stopped", servers = format_nodes(&stopped), count = stopped.len());
         }
         let now = self.sim.now();
-        let waiting = self.nodes.iter().copied().filter(|&node| self.status(node) == Status::Up);
+        let waiting = self.nodes.iter().copied().filter(|&node| self.is_running_voter(node));
         let deadlines =
             waiting.filter_map(|node| self.inspection(node).timer_progress.map(|timer| (timer.due_at, node)));
         match deadlines.filter(|&(due, _)| due >= now).min() {

@@ -1,9 +1,12 @@
 //! Headlines about the store: corruption, rejected writes and concurrent writers.
 
 use super::{ClusterView, Headline, Severity, append_sentence, reachable_voters};
+use crate::event_text::message_kind;
 use crate::messages::store_writes::{compare_tokens, describe_corruption, describe_fencing};
 use crate::{display_number, format_number, store_writes, t};
-use conclave_engine::sim::{FencingMode, Job, LedgerEntry, ProcessId, Status, Target, WorkerStage, WriteOutcome};
+use conclave_engine::sim::{
+    FencingMode, FlightState, Job, LedgerEntry, ProcessId, Status, Target, WorkerStage, WriteOutcome,
+};
 
 impl ClusterView<'_> {
     /// The headline for a write that corrupted the store. Later headlines mention it only in a note.
@@ -90,6 +93,16 @@ impl ClusterView<'_> {
             None if was_free => t!("headline-seat-was-free", node = write.writer, number),
             None => String::new(),
         }
+    }
+
+    /// Mentions a write that a node other than `leader` has sent and the store has yet to receive.
+    pub(super) fn describe_late_write(&self, leader: ProcessId) -> Option<String> {
+        let write = self.sim.kernel().flights.iter().find(|flight| {
+            flight.state == FlightState::InFlight
+                && flight.message.from != leader
+                && message_kind(self.sim, flight.message.kind).is_some_and(|kind| kind.id == "store_write")
+        })?;
+        Some(t!("headline-late-write", node = write.message.from))
     }
 
     /// Names the damage done since the user's last action, once it is no longer the headline.

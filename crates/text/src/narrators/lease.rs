@@ -1,10 +1,12 @@
 //! Describes an attempt to acquire the lease, and says why a candidate acquired it.
 
-use super::state::{SERVICE, has_yet_to_lead, recent_events, status};
+use super::state::{SERVICE, has_yet_to_lead, status};
 use super::{Narrator, Win, patroni};
-use crate::headline::{Headline, normal_headline};
-use crate::t;
-use conclave_engine::sim::{CoordinationState, EventKind, Note, ProcessId, Simulation, Status, Target};
+use crate::headline::{Headline, append_sentence, normal_headline};
+use crate::{format_duration, t};
+use conclave_engine::sim::{
+    CoordinationState, EventKind, FlightState, Note, ProcessId, Reason, Simulation, Status, Target, Value, field_by_id,
+};
 
 pub fn narrator() -> Narrator {
     let election = |sim: &dyn Simulation| jeopardy(sim).or_else(|| patroni::headline(sim));
@@ -38,10 +40,28 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
         }),
         holder => Some(ProcessId::Node(holder as u8)),
     };
-    Some(match previous_holder {
+    let mut text = match previous_holder {
         None => t!("lease-won-free", node),
         Some(previous) if previous == node => t!("lease-won-again", node),
         Some(previous) => t!("lease-won-expired", node, previous),
+    };
+    if win.earlier_events().any(|event| event.reason == Some(Reason("lock_delay"))) {
+        append_sentence(&mut text, t!("lease-won-after-lock-delay"));
+    }
+    Some(text)
+}
+
+/// Describes the lock delay while it lasts. A restart of the service ends it.
+fn lock_delay(sim: &dyn Simulation) -> Option<String> {
+    let field = field_by_id(sim.setting_fields(), "lock_delay")?;
+    let Value::Duration(delay) = sim.setting(SERVICE, field.key) else { return None };
+    let recent = sim.history().events().rev().take_while(|event| event.at + delay > sim.now());
+    let mut own = recent.filter(|event| event.process == SERVICE).take_while(|event| event.kind != EventKind::Crashed);
+    own.find_map(|event| match event.note()? {
+        Note::LeaseExpired { holder } => {
+            Some(t!("lease-handover-lock-delay", previous = holder, delay = format_duration(delay)))
+        }
+        _ => None,
     })
 }
 
@@ -57,13 +77,18 @@ fn handover(sim: &dyn Simulation) -> Option<String> {
         let is_unaware = sim.inspect(node).coordination?.version()? < version;
         return is_unaware.then(|| t!("lease-handover-granted", node));
     }
-    let attempts = recent_events(sim).filter_map(|event| {
-        let EventKind::Sent { message, .. } = event.kind else { return None };
+    if holder.is_none()
+        && let Some(text) = lock_delay(sim)
+    {
+        return Some(text);
+    }
+    let attempts = sim.kernel().flights.iter().filter_map(|flight| {
+        let message = (flight.state == FlightState::InFlight).then_some(flight.message)?;
         let is_write = sim.message_kinds().get(usize::from(message.kind))?.id == "put";
         let acquires = is_write && message.values[1..3] == [version + 1, transitions + 1];
-        (acquires && status(sim, message.from) == Status::Up).then_some(message.from)
+        (acquires && status(sim, message.from) == Status::Up).then_some((flight.sent_event, message.from))
     });
-    let node = attempts.last()?;
+    let (_, node) = attempts.min()?;
     // With a rule disabled, a candidate may not have waited for the lease to expire.
     Some(match holder.filter(|&previous| previous != node && sim.kernel().disabled_rules == 0) {
         Some(previous) => t!("lease-handover-expired", node, previous),

@@ -1,7 +1,7 @@
 //! Says why a Patroni replica was promoted or why none can be, and whether acknowledged writes were lost.
 
 use super::Win;
-use super::state::{SERVICE, status};
+use super::state::{SERVICE, has_yet_to_lead, status};
 use crate::formatting::{format_bytes, format_duration, format_nodes};
 use crate::headline::{Headline, append_sentence, normal_headline};
 use crate::t;
@@ -44,7 +44,10 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
         _ => t!("lease-patroni-no-primary").into(),
     };
     let details = match sim.inspect(SERVICE).coordination? {
-        CoordinationState::Lease { holder: Some(node), .. } if node == last => t!("lease-patroni-waiting", node),
+        CoordinationState::Lease { holder: Some(node), transitions, .. } if has_yet_to_lead(sim, node, transitions) => {
+            t!("lease-handover-granted", node)
+        }
+        CoordinationState::Lease { holder: Some(node), .. } => t!("lease-patroni-waiting", node),
         _ if state.is_synchronous => t!("lease-patroni-racing-synchronous").into(),
         _ => t!("lease-patroni-racing").into(),
     };

@@ -63,6 +63,10 @@ impl<'a> Explainer<'a> {
                 let [vacancy, _, win] = self.win_story(leaders.next_back()?);
                 Some([vacancy, sentences(&win).next()?, first_step()?])
             }
+            Question::NotLeader(node) if self.front_runner() == Some(node) && leaders.next().is_some() => {
+                let [vacancy, start, _] = self.candidacy_story(self.first_candidacy(node, EventId::MAX)?)?;
+                Some([vacancy, start, first_step()?])
+            }
             Question::StartedElection(node) => self.candidacy_story(self.first_candidacy(node, EventId::MAX)?),
             Question::Corruption => self.corruption_story(&store.last_corruption?),
             Question::Fenced(node) => self.rejection_story(

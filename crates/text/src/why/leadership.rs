@@ -4,7 +4,7 @@ use super::causes::is_outage;
 use super::explainer::{Explainer, message_of};
 use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, format_nodes, spell_count};
-use crate::headline::{describe_next_timeout, headline, reachable_voters};
+use crate::headline::{describe_next_timeout, headline, is_isolated_candidate, reachable_voters};
 use crate::inspector::granted_votes;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
@@ -275,8 +275,9 @@ impl<'a> Explainer<'a> {
     }
 
     /// The running candidate with the highest term, and then the highest rank (Zab) or the most votes.
-    fn front_runner(&self) -> Option<ProcessId> {
-        let running = self.nodes().filter(|&node| self.status(node) == Status::Up);
+    pub(super) fn front_runner(&self) -> Option<ProcessId> {
+        let running =
+            self.nodes().filter(|&node| self.status(node) == Status::Up && !is_isolated_candidate(self.sim, node));
         running.filter(|&node| self.role_state(node).role == Role::Candidate).max_by_key(|&node| {
             let inspection = self.sim.inspect(node);
             let granted = inspection.quorum.as_ref().map_or(0, granted_votes);

@@ -4,6 +4,7 @@ use super::decision::chosen_value;
 use super::explainer::{Explainer, Explanation};
 use crate::event_text::describe_event;
 use crate::formatting::format_number;
+use crate::headline::reports_election;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
 use crate::{store_writes, t};
@@ -44,7 +45,7 @@ pub enum Question {
 
 /// Answers a question from the run's history and current state.
 pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Explanation {
-    let question = if question == Question::Headline { headline_question(sim) } else { question };
+    let question = if question == Question::Headline { headline_question(words, sim) } else { question };
     let mut explainer = Explainer::new(words, sim);
     match question {
         Question::Headline => {}
@@ -85,7 +86,7 @@ pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Expla
 /// Phrases a question for display.
 pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) -> String {
     let text = match question {
-        Question::Headline => return question_text(words, sim, headline_question(sim)),
+        Question::Headline => return question_text(words, sim, headline_question(words, sim)),
         Question::Event(id) => match sim.history().event(id) {
             Some(event) => event_question_text(words, sim, event),
             None => t!("why-question-generic").into(),
@@ -184,7 +185,7 @@ pub fn run_question(sim: &dyn Simulation) -> Question {
 
 /// The question that "Why?" answers for the current headline. With one leader and no other problem, it asks about a
 /// lost write or stale read if there is one.
-fn headline_question(sim: &dyn Simulation) -> Question {
+fn headline_question(words: &Words, sim: &dyn Simulation) -> Question {
     let general = run_question(sim);
     let clients = &sim.kernel().clients;
     let is_loss = |event: &Event| matches!(event.kind, EventKind::WriteLost { .. });
@@ -195,6 +196,9 @@ fn headline_question(sim: &dyn Simulation) -> Question {
         store_writes::recent_fenced_write(sim.kernel()).filter(|write| sim.history().event(write.event).is_some());
     match general {
         Question::Leader(_) | Question::MultipleLeaders if let Some(write) = fenced => Question::Fenced(write.writer),
+        Question::Leader(_) if reports_election(words, sim) => {
+            Explainer::new(words, sim).front_runner().map_or(general, Question::NotLeader)
+        }
         Question::Leader(_) => {
             let event_id = lost().map(|event| event.id).or_else(|| stale().map(|(_, event)| event));
             event_id.filter(|&event| sim.history().event(event).is_some()).map_or(general, Question::Event)

@@ -4,9 +4,10 @@ use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{EventKind, Fault, MILLISECOND, ProcessId, SECOND, Target};
+use conclave_engine::sim::{EventKind, Fault, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, Target};
 use conclave_text::headline::headline;
-use conclave_text::{Words, format_duration};
+use conclave_text::why::{Question, explain};
+use conclave_text::{Words, format_duration, printed_span};
 
 /// A settled cluster, its leader and its other nodes.
 pub fn settled(algorithm: Algorithm) -> (Player, ProcessId, Vec<ProcessId>) {
@@ -59,7 +60,7 @@ fn a_follower_that_is_said_to_time_out_does() {
             let node = others[index];
             cut(&mut player, leader, node, true);
             let (text, since) = (details(&player), player.sim().event_count());
-            if !text.contains(&format!("{node} no longer hears from the leader and will time out.")) {
+            if !text.contains(&format!("{node} no longer hears from the leader and will time out if that lasts.")) {
                 continue;
             }
             predictions += 1;
@@ -73,7 +74,7 @@ fn a_follower_that_is_said_to_time_out_does() {
 }
 
 #[test]
-fn the_failover_is_timed_from_the_fault_that_hit_the_leader() {
+fn the_failover_takes_as_long_as_the_outage() {
     let partition = |target| Fault::Partition(vec![Vec::new(), vec![target]]);
     for algorithm in Algorithm::all() {
         for fault in [Fault::Crash, Fault::Pause, Fault::Isolate, partition] {
@@ -83,10 +84,17 @@ fn the_failover_is_timed_from_the_fault_that_hit_the_leader() {
             player.advance(300 * MILLISECOND);
             let (fault_at, tenures) = (player.now(), player.sim().kernel().metrics.tenures.len());
             player.apply_action(fault(Target::Process(leader)));
-            while player.sim().kernel().metrics.tenures.len() == tenures {
+            while player.sim().kernel().metrics.tenures.len() == tenures
+                || player.sim().facts().availability.outages.is_ongoing()
+            {
                 player.step();
             }
-            let expected = format!("The failover took {}.", format_duration(player.now() - fault_at));
+            let outage = *player.sim().facts().availability.outages.all().last().expect("the first election");
+            if outage.from < fault_at {
+                assert!(!details(&player).contains("failover"), "the old leader still leads: {}", details(&player));
+                continue;
+            }
+            let expected = format!("The failover took {}.", format_duration(printed_span(outage.from, player.now())));
             assert!(details(&player).contains(&expected), "{}: {expected} {}", algorithm.id(), details(&player));
         }
     }
@@ -123,4 +131,39 @@ fn a_rejoining_node_asks_for_no_pre_votes_without_pre_vote() {
         player.apply_action(Fault::Restart(Target::Process(others[0])));
         assert!(!details(&player).contains("pre-votes"), "{}", details(&player));
     }
+}
+
+#[test]
+fn why_explains_the_election_beside_a_leader_that_is_cut_off() {
+    let (mut player, ..) = settled(Algorithm::by_id("raft").expect("Raft"));
+    let words = Words::for_algorithm("raft");
+    player.apply_action(Fault::Crash(Target::Leader));
+    player.advance(2 * SECOND);
+    player.apply_action(Fault::Isolate(Target::Leader));
+    while !headline(&words, player.sim()).title.contains("asking for votes") {
+        assert!(player.now() < 20 * SECOND, "no election");
+        player.step();
+    }
+    let answer = explain(&words, player.sim(), Question::Headline);
+    assert!(answer.question.ends_with("the leader yet?"), "{}", answer.question);
+    for (index, part) in ["lost contact", "started an election", "votes"].into_iter().enumerate() {
+        assert!(answer.summary[index].contains(part), "{:?}", answer.summary);
+    }
+}
+
+#[test]
+fn a_resumed_leaders_late_write_is_mentioned() {
+    let mentions_write = |delay: u64| {
+        let mut scenario = Scenario::new(Algorithm::by_id("raft").expect("Raft"));
+        scenario.workload.job = Job::Database;
+        let mut player = Player::new(Recording::new(scenario)).expect("a valid scenario");
+        player.advance(SECOND + delay * MILLISECOND);
+        player.apply_action(Fault::Pause(Target::Leader));
+        player.advance(SECOND);
+        assert!(!details(&player).contains("on its way"));
+        player.apply_action(Fault::Resume(Target::OldLeader, ResumeOrder::TimersFirst));
+        player.advance(MILLISECOND);
+        details(&player).contains("is on its way to the store")
+    };
+    assert!((0..100).step_by(2).any(mentions_write));
 }

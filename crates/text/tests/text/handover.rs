@@ -45,7 +45,10 @@ fn lease_handover_shows_the_write_and_its_reply() {
 #[test]
 fn kafka_handover_shows_the_appointment_before_it_arrives() {
     let (_, new, details) = fail_over("appointed", Fault::Crash);
-    assert_ends_with(&details, &["will appoint", &format!("has appointed {new} for epoch 2."), "controller picked"]);
+    assert_ends_with(
+        &details,
+        &["looks for a successor", &format!("has appointed {new} for epoch 2."), "controller picked"],
+    );
 }
 
 #[test]
@@ -105,5 +108,5 @@ fn bully_separates_answered_candidates() {
 #[test]
 fn ring_candidates_are_called_participants() {
     let (_, _, details) = fail_over("ring", Fault::Crash);
-    assert_ends_with(&details, &["are participants.", "N4 has the highest ID"]);
+    assert_ends_with(&details, &["are participants.", "N4 had the highest ID"]);
 }

@@ -152,7 +152,7 @@ fn isolated_candidate_does_not_displace_the_leader_headline() {
 /// The two directions of a link are evaluated separately.
 #[test]
 fn inbound_and_outbound_link_failures_have_different_headlines() {
-    for (inbound_cut, title) in [(true, "N1 receives no messages"), (false, "No node hears from N1")] {
+    for (inbound_cut, title) in [(true, "N1 hears from no other voter"), (false, "No node hears from N1")] {
         let mut sim = BuiltinScenario::by_id("raft-half-deaf-leader")
             .expect("known built-in scenario")
             .scenario()
@@ -288,7 +288,7 @@ fn three_leaders_are_not_described_as_both() {
     sim.run_until(10 * SECOND);
     let actual = headline(&Words::for_algorithm("bully"), sim.as_ref());
     assert!(actual.title.starts_with("Three leaders: "), "{}", actual.title);
-    assert!(actual.details.ends_with("so all leaders can act (split brain)."), "{}", actual.details);
+    assert!(actual.details.ends_with("considers itself the leader (split brain)."), "{}", actual.details);
 }
 
 #[test]
@@ -319,7 +319,7 @@ fn zookeeper_headline_names_the_next_client_in_the_queue() {
         assert!(actual.details.starts_with("Next in the queue: N"), "{old}: {}", actual.details);
         sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
         let crashed = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
-        assert!(crashed.details.ends_with("when the old leader's session expires."), "{}", crashed.details);
+        assert!(crashed.details.ends_with("if the old leader's session expires."), "{}", crashed.details);
         while leader(sim.as_ref()).is_none_or(|new| new == old) {
             sim.step();
         }

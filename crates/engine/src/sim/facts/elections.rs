@@ -4,7 +4,7 @@ use super::step::{Step, has_purpose};
 use super::{Candidacies, Candidacy, Periods};
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::network::message::Purpose;
-use crate::sim::{FlightState, Kernel, Micros, NodeSet, ProcessId, Simulation};
+use crate::sim::{EventId, FlightState, Kernel, Micros, NodeSet, ProcessId, Simulation};
 
 /// The search for one leader, including any rounds that failed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -22,6 +22,8 @@ pub struct Election {
     /// How many messages of each kind were sent.
     pub messages: Vec<(&'static str, u64)>,
     began_in_outage: bool,
+    /// The time and kind of each message since the win, until the election settles. They may lead to another win.
+    late_messages: Vec<(Micros, &'static str)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -57,6 +59,9 @@ impl Elections {
         if self.open.is_none() && candidacy.is_none() && !has_new_tenure && !has_message || !sim.elects_leader() {
             return;
         }
+        if has_message && self.open.as_ref().is_some_and(|open| open.winner.is_some()) && starts_over(sim, step) {
+            self.settle(kernel);
+        }
         if let Some(candidacy) = candidacy {
             if self.open.as_ref().is_some_and(|open| !open.includes(kernel, step, candidacy, outages)) {
                 self.settle(kernel);
@@ -80,8 +85,7 @@ impl Elections {
             return;
         }
         election.decided_at.get_or_insert(kernel.now);
-        let mut in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
-        if !in_flight.any(|one| is_election_message(sim, (one.message.kind, one.message.from, one.message.to))) {
+        if !has_message_in_flight(sim, EventId::MAX) {
             self.settle(kernel);
         }
     }
@@ -99,12 +103,15 @@ impl Elections {
         if continues && kernel.topology.servers > 0 {
             return;
         }
-        if self.open.as_ref().is_some_and(|open| open.winner.is_some()) {
+        let candidacy = candidacies.latest_of(node);
+        let mut own_messages = Vec::new();
+        if let Some(previous) = self.open.as_mut().filter(|open| open.winner.is_some()) {
+            own_messages = previous.take_late_messages(candidacy.map_or(kernel.now, |one| one.from));
             self.settle(kernel);
         }
-        let candidacy = candidacies.latest_of(node);
         let previous_end = self.settled.last().and_then(|previous| previous.decided_at).unwrap_or(0);
         let election = self.begin(candidacy.map_or(kernel.now, |one| one.from.max(previous_end)), false);
+        own_messages.into_iter().for_each(|(_, id)| election.add(id, 1));
         let votes = candidacy.filter(|one| one.asks_for.is_some()).map(|one| one.votes).unwrap_or_default();
         (election.winner, election.decided_at) = (Some(Winner { node, term, votes }), Some(kernel.now));
         if candidacy.is_some() {
@@ -115,7 +122,7 @@ impl Elections {
     fn settle(&mut self, kernel: &Kernel) {
         let Some(mut election) = self.open.take() else { return };
         election.decided_at.get_or_insert(kernel.now);
-        election.settled_at = Some(kernel.now);
+        (election.settled_at, election.late_messages) = (Some(kernel.now), Vec::new());
         if election.is_contested() {
             return self.settled.push(election);
         }
@@ -167,12 +174,27 @@ impl Election {
             // Rejections also answer other requests, so they never begin or prolong an election.
             let is_rejection = sim.has_node_quorums() && has_purpose(sim, kind, Purpose::Rejection);
             if is_rejection || is_election_message(sim, (kind, from, to)) {
-                self.add(sim.message_kinds()[usize::from(kind)].id, 1);
+                let id = sim.message_kinds()[usize::from(kind)].id;
+                self.add(id, 1);
+                if self.winner.is_some() && self.decided_at < Some(sim.now()) {
+                    self.late_messages.push((sim.now(), id));
+                }
                 if self.decided_at.is_none() && role(sim.kernel(), from) == Role::Candidate {
                     self.candidates.insert(from);
                 }
             }
         }
+    }
+
+    /// Removes the late messages that were sent at `from` or later.
+    fn take_late_messages(&mut self, from: Micros) -> Vec<(Micros, &'static str)> {
+        let mut taken = std::mem::take(&mut self.late_messages);
+        taken.retain(|&(at, _)| at >= from);
+        self.messages.retain_mut(|(id, count)| {
+            *count -= taken.iter().filter(|(_, other)| other == id).count() as u64;
+            *count > 0
+        });
+        taken
     }
 
     fn add(&mut self, id: &'static str, count: u64) {
@@ -181,6 +203,24 @@ impl Election {
             None => self.messages.push((id, count)),
         }
     }
+}
+
+/// Whether a candidate that missed the result has timed out. Without terms, its role doesn't show the new attempt.
+fn starts_over(sim: &dyn Simulation, step: &Step) -> bool {
+    let kernel = sim.kernel();
+    step.timer().is_some()
+        && kernel.topology.servers == 0
+        && !sim.has_node_quorums()
+        && step.process.is_some_and(|node| role(kernel, node) == Role::Candidate)
+        && !has_message_in_flight(sim, kernel.step_event())
+}
+
+fn has_message_in_flight(sim: &dyn Simulation, sent_before: EventId) -> bool {
+    sim.kernel().flights.iter().any(|flight| {
+        flight.state == FlightState::InFlight
+            && flight.sent_event < sent_before
+            && is_election_message(sim, (flight.message.kind, flight.message.from, flight.message.to))
+    })
 }
 
 fn role(kernel: &Kernel, process: ProcessId) -> Role {

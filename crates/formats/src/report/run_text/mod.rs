@@ -5,6 +5,7 @@ mod election_rows;
 mod lines;
 mod outcome;
 mod protocol_lines;
+mod recap;
 mod single_decree;
 mod timeline;
 mod write_rows;
@@ -86,7 +87,7 @@ pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box
     lines.extend((!disabled.is_empty()).then(|| describe_disabled_rules(&words, &disabled)));
     let heading: String = lines.iter().filter(|line| !line.is_empty()).map(|line| printable(line) + "\n").collect();
     let sim = simulation.as_ref();
-    let outcome = format_rows(sim, &outcome_rows(&words, sim, &timeline.win_reasons));
+    let outcome = format_rows(sim, &outcome_rows(&words, sim, &timeline.recap));
     let mut messages = election_rows(&words, sim);
     if !sim.elects_leader() {
         messages.extend(describe_messages(&words, sim).map(|text| ("Sent".into(), text)));

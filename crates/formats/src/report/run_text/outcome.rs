@@ -1,33 +1,30 @@
 //! The rows with which `run --text` begins: who leads and why, the outages, what was lost, and the safety verdicts.
 
+use super::recap::Recap;
 use super::single_decree::decree_rows;
 use super::write_rows::write_rows;
 use super::{Row, describe_period};
 use conclave_engine::lab::{commit_round_trip, survives_region_failures};
 use conclave_engine::sim::facts::{Period, Periods};
-use conclave_engine::sim::{Job, Micros, NodeSet, ProcessId, Simulation, Target, Verdict, check_linearizability};
-use conclave_text::headline::{describe_region_failures, describe_violation, headline, leadership_headline};
+use conclave_engine::sim::{
+    FencingMode, Job, Micros, NodeSet, Simulation, Status, Target, Verdict, check_linearizability,
+};
+use conclave_text::headline::{describe_region_failures, headline, leadership_headline};
+use conclave_text::narrators::lasting_win_reason;
 use conclave_text::narrators::patroni::report_rows;
 use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
 use conclave_text::step_down::describe_step_down;
 use conclave_text::{
-    Words, describe_stale_read, format_duration, format_instant, format_list, format_node_set, format_number,
-    format_range,
+    Words, describe_stale_read, format_instant, format_list, format_node_set, format_number, format_range, printed_span,
 };
-use std::collections::BTreeMap;
 
 /// Of more periods than this, only the longest and the current one are listed.
 const MAX_PERIODS: usize = 4;
 
-/// `win_reasons` says when and why each node last won.
-pub(super) fn outcome_rows(
-    words: &Words,
-    simulation: &dyn Simulation,
-    win_reasons: &BTreeMap<ProcessId, String>,
-) -> Vec<Row> {
+pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let mut rows = Vec::new();
     if simulation.elects_leader() {
-        rows.extend(leadership(words, simulation, win_reasons));
+        rows.extend(leadership(words, simulation, recap));
         rows.extend(availability(simulation));
         rows.extend(write_rows(words, simulation));
     } else {
@@ -35,12 +32,12 @@ pub(super) fn outcome_rows(
         rows.extend(decree_rows(simulation));
     }
     rows.extend(report_rows(simulation));
-    rows.extend(safety(words, simulation));
+    rows.extend(safety(words, simulation, recap));
     rows.extend(placement(simulation));
     rows
 }
 
-fn leadership(words: &Words, simulation: &dyn Simulation, win_reasons: &BTreeMap<ProcessId, String>) -> Vec<Row> {
+fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let (kernel, facts) = (simulation.kernel(), simulation.facts());
     let (leaders, state) = (kernel.leaders(), leadership_headline(words, simulation));
     let mut rows = Vec::new();
@@ -55,17 +52,21 @@ fn leadership(words: &Words, simulation: &dyn Simulation, win_reasons: &BTreeMap
         }
         _ => state.title.clone(),
     };
-    let reasons = leaders.nodes().filter_map(|leader| win_reasons.get(&leader).cloned());
+    let reasons = leaders.nodes().filter_map(|leader| recap.win_reasons.get(&leader).cloned());
     if leaders.len() == 1 {
         rows.extend(reasons.map(|reason| ("Why", reason)));
-        if facts.availability.outages.is_ongoing() || state.title != title {
-            rows.push(("Current state", explanation(&title)));
+        let has_fault = kernel.network.cut_count > 0 || kernel.statuses.iter().any(|&status| status != Status::Up);
+        if facts.availability.outages.is_ongoing() || state.title != title || has_fault {
+            let repeated = leaders.nodes().find_map(|leader| lasting_win_reason(words, simulation, leader));
+            let text = explanation(&title).replacen(&repeated.unwrap_or_default(), "", 1);
+            rows.push(("Current state", text.trim().replace("  ", " ")));
         }
     } else {
         rows.push(("Why", explanation(&title)));
         rows.extend(reasons.map(|reason| ("Leader", reason)));
     }
     rows.insert(0, ("At the end", title));
+    rows.push(recap.action_row(!leaders.is_empty()));
     if let Some(step_down) = facts.step_downs.last() {
         let text = describe_step_down(words, simulation, step_down);
         rows.push(("Last step-down", format!("At {} ms, {text}", format_instant(step_down.at))));
@@ -95,9 +96,10 @@ fn availability(simulation: &dyn Simulation) -> Vec<Row> {
 
 /// The total length of `periods`, and when they were. `None` if there is none.
 fn describe_periods(periods: &Periods, now: Micros, remark: &dyn Fn(Period) -> String) -> Option<String> {
-    let total = format_duration(periods.total_between(0, now));
+    let length = |period: Period| printed_span(period.from, period.until.unwrap_or(now));
+    let total = format_instant(periods.lasting().map(length).sum()) + " ms";
     let describe = |period: Period| {
-        format!("{} from {}{}", format_duration(period.length(now)), describe_period(period), remark(period))
+        format!("{} ms from {}{}", format_instant(length(period)), describe_period(period), remark(period))
     };
     let longest = periods.lasting().max_by_key(|period| period.length(now))?;
     Some(match periods.lasting().count() {
@@ -113,23 +115,26 @@ fn describe_periods(periods: &Periods, now: Micros, remark: &dyn Fn(Period) -> S
     })
 }
 
-fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
+fn safety(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let kernel = simulation.kernel();
     let mut rows = Vec::new();
     let mut add = |label, value: String| rows.push((label, value));
     if kernel.workload.job != Job::None {
         let stats = kernel.store.stats;
         let [accepted, rejected, corrupted] = [stats.accepted, stats.rejected, stats.corrupted].map(format_number);
-        add("Store writes", format!("{accepted} accepted, {rejected} fenced, {corrupted} corrupting"));
+        add("Store writes", format!("{accepted} accepted ({corrupted} corrupting), {rejected} fenced"));
     }
     if let Some(read) = check_linearizability(&kernel.clients).stale_reads.first() {
         add("Stale read", describe_stale_read(&kernel.clients, read));
     }
-    let mut violations =
-        simulation.invariants().iter().filter_map(|status| describe_violation(words, simulation, status));
-    add("Protocol safety", violations.next().unwrap_or_else(|| "no violations".into()));
+    let mut violations = recap.violations.values().cloned();
+    let damage = if kernel.store.stats.corrupted > 0 { ", but the store was corrupted" } else { "" };
+    add("Protocol safety", violations.next().unwrap_or_else(|| format!("no violations{damage}")));
     violations.for_each(|violation| add("Protocol safety", violation));
-    if kernel.store.stats.rejected > 0 && kernel.store.stats.corrupted == 0 {
+    if kernel.store.config.fencing == FencingMode::On
+        && kernel.store.stats.rejected > 0
+        && kernel.store.stats.corrupted == 0
+    {
         add("Fencing", "The store rejected the stale writes, so no data was corrupted.".into());
     }
     for status in simulation.invariants() {

@@ -3,6 +3,7 @@
 use super::election_lines::ElectionLines;
 use super::lines::Lines;
 use super::protocol_lines::ProtocolLines;
+use super::recap::Recap;
 use super::single_decree::Acceptances;
 use crate::report::replay_events;
 use conclave_engine::playback::player::Moment;
@@ -14,12 +15,11 @@ use conclave_text::messages::captions::quote;
 use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
 use conclave_text::narrators::lasting_win_reason;
 use conclave_text::{Names, Topic, Words, describe_event, format_instant, format_node_set};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 #[derive(Default)]
 pub(super) struct Timeline {
-    /// When and why each node last won. By the end of a long run, the history no longer shows it.
-    pub win_reasons: BTreeMap<ProcessId, String>,
+    pub recap: Recap,
     lines: Lines,
     /// The captions that are not listed yet, with their times.
     captions: VecDeque<(Micros, String)>,
@@ -39,19 +39,10 @@ struct PendingAction {
     at: Micros,
     /// The action's name in a scenario file, such as `partition`.
     name: &'static str,
+    is_request: bool,
     text: String,
     /// Why the target ignored the action, if it gave a reason.
     ignored_because: Option<String>,
-}
-
-impl PendingAction {
-    /// The action's line if no event resulted from it.
-    fn text_without_result(&self) -> String {
-        match &self.ignored_because {
-            Some(reason) => format!("{} The action had no effect: {reason}.", self.text),
-            None => self.text.clone(),
-        }
-    }
 }
 
 impl Timeline {
@@ -76,8 +67,13 @@ impl Timeline {
             timeline.record(&words, simulation, event);
             timeline.record_acceptances(simulation, event);
             timeline.record_elections(&words, simulation, event);
+            timeline.recap.record_violations(&words, simulation);
             true
         })?;
+        timeline.recap.record_violations(&words, simulation.as_ref());
+        if let Some(action) = timeline.action.take() {
+            timeline.push_action(&action, false);
+        }
         Ok((timeline, simulation))
     }
 
@@ -93,8 +89,7 @@ impl Timeline {
                         .lines
                         .push(event.at, &text.replacen("action", &format!("\"{}\" action", action.name), 1));
                 }
-                _ if is_result => self.lines.push(action.at, &action.text),
-                _ => self.lines.push(action.at, &action.text_without_result()),
+                _ => self.push_action(&action, is_result),
             }
         }
         self.push_captions_before(event.at);
@@ -118,13 +113,21 @@ impl Timeline {
         match event.kind {
             _ if line.routine || matches!(line.topic, Topic::Messages | Topic::Internal) => {}
             EventKind::Action { index } => {
-                let name = simulation.history().actions.get(index as usize).map_or("", |action| action.fault.id());
+                let action = simulation.history().actions.get(index as usize);
+                let (name, is_request) =
+                    action.map_or(("", false), |one| (one.fault.id(), one.fault.is_client_request()));
                 let ignored_because = event.reason.map(|reason| match reason.0 {
                     "nothing_to_do" => "the target doesn't support it or has nothing to do".to_owned(),
                     id => words.name("reason", id),
                 });
-                self.action =
-                    Some(PendingAction { event: event.id, at: event.at, name, text: line.text, ignored_because });
+                self.action = Some(PendingAction {
+                    event: event.id,
+                    at: event.at,
+                    name,
+                    is_request,
+                    text: line.text,
+                    ignored_because,
+                });
             }
             EventKind::RoleChanged(state) if is_campaign(state.role) => {}
             EventKind::RoleChanged(state) if state.role == Role::Leader => {
@@ -134,13 +137,23 @@ impl Timeline {
         }
     }
 
+    fn push_action(&mut self, action: &PendingAction, has_result: bool) {
+        if let Some(reason) = action.ignored_because.as_ref().filter(|_| !has_result) {
+            return self.lines.push(action.at, &format!("{} The action had no effect: {reason}.", action.text));
+        }
+        self.lines.push(action.at, &action.text);
+        if !action.is_request {
+            self.recap.record_action(action.at, &action.text);
+        }
+    }
+
     fn record_leader(&mut self, words: &Words, simulation: &dyn Simulation, event: &Event, mut line: String) {
         let node = event.process;
         let recent =
             simulation.facts().elections.all().rev().take_while(|one| one.decided_at.is_none_or(|at| at == event.at));
         if let Some(winner) = recent.filter_map(|election| election.winner).find(|winner| winner.node == node) {
             let reason = lasting_win_reason(words, simulation, node).map_or(".".into(), |reason| format!(": {reason}"));
-            self.win_reasons.insert(node, format!("{node} took over at {} ms{reason}", format_instant(event.at)));
+            self.recap.record_win(node, format!("{node} took over at {} ms{reason}", format_instant(event.at)));
             if winner.votes.len() > 1 {
                 line += &format!(" Its quorum is {}.", format_node_set(winner.votes));
             }
@@ -186,9 +199,6 @@ impl Timeline {
     }
 
     pub fn finish(mut self) -> String {
-        if let Some(action) = self.action.take() {
-            self.lines.push(action.at, &action.text_without_result());
-        }
         self.push_captions_before(Micros::MAX);
         self.lines.finish()
     }

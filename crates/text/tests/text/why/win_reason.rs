@@ -77,8 +77,8 @@ fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) ->
         ("zab", _) => {
             format!("{} and {} tied on previous epoch", running[running.len() - 1], running[running.len() - 2])
         }
-        ("bully", _) => format!("{} won because it has the highest ID among the live", running[running.len() - 1]),
-        ("ring", _) => format!("down, {} has the highest ID", running[running.len() - 1]),
+        ("bully", _) => format!("{} won because it had the highest ID among the live", running[running.len() - 1]),
+        ("ring", _) => format!("down, {} had the highest ID", running[running.len() - 1]),
         ("lease", _) => format!("{old}'s lease expired, and {new} was the first to claim it"),
         ("appointed", _) => format!("{old}'s session expired, so the controller picked {}, the first", running[0]),
         ("zookeeper", _) => {
@@ -113,7 +113,8 @@ fn every_failover_is_explained_until_the_next_action() {
                     contested += usize::from(failover.first_candidate != Some(failover.new));
                 }
                 sim.run_until(sim.now() + 2 * SECOND);
-                assert_eq!(details(sim.as_ref(), protocol), actual, "{context}");
+                // The failover time follows once a quorum has heard from the winner.
+                assert!(details(sim.as_ref(), protocol).starts_with(&actual), "{context}");
                 inject(sim.as_mut(), Fault::Heal);
                 assert!(!details(sim.as_ref(), protocol).contains(&expected), "{context}");
             }
