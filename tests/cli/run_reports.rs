@@ -69,10 +69,10 @@ fn a_leader_without_a_quorum_counts_as_an_outage() {
         let script = "[{at: 1s, partition: [[1, 2], [3, 4], [5, 6]]}, {at: 1001ms, request: a=1}]";
         let scenario = format!("{{algorithm: {algorithm}, nodes: 6, until: 60s, script: {script}}}");
         let total = summary(&scenario, &[])["unavailable_us"].as_u64().expect("a time");
-        let (text, total) = (text(&scenario), conclave_text::format_duration(total));
+        let (text, total) = (text(&scenario), conclave_text::format_instant(total));
         assert_in_order(
             &text,
-            &[&format!("No leader had a quorum for {total}"), "to the end", "Not committed:", "a=1"],
+            &[&format!("No leader had a quorum for {total} ms"), "to the end", "Not committed:", "a=1"],
         );
     }
     let split = text(
