@@ -32,6 +32,7 @@ raft-won =
     { $start ->
         [timeout] { $node } hatte den ersten Timeout und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
         [later] { $rival } startete zuerst eine Wahl, aber { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
+        [tie] Mehrere Knoten begannen gleichzeitig eine Wahl, und { $node } gewann mit einer Mehrheit: { $count } von { $total } Stimmen.
        *[other] { $node } war der erste Kandidat und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
     }
 

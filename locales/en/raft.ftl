@@ -32,6 +32,7 @@ raft-won =
     { $start ->
         [timeout] { $node } timed out first and won as soon as it had a majority: { $count } of { $total } votes.
         [later] { $rival } started an election first, but { $node } won as soon as it had a majority: { $count } of { $total } votes.
+        [tie] Several nodes started an election at once, and { $node } won with a majority: { $count } of { $total } votes.
        *[other] { $node } was the first candidate and won as soon as it had a majority: { $count } of { $total } votes.
     }
 

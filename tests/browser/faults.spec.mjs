@@ -77,8 +77,9 @@ test("a paused leader and a partitioned leader both become stale", async ({ page
     await play.partitionLeaderIntoMinority();
     await play.play("1");
     await expect(play.title).toHaveText(/^Two leaders/);
+    await expect(play.explanation).toContainText("The failover took");
     await play.pause();
-    await expect(play.explanation).toHaveText(/^Only N[2-5] can reach a quorum\.( The failover took [\d,]+ ms\.)? Why\?$/);
+    await expect(play.explanation).toHaveText(/^Only N[2-5] can reach a quorum\. The failover took [\d,]+ ms\. Why\?$/);
     await expect(play.alarms).toHaveText(/Warning: Two leaders/);
     await expect(play.warningBadge).toBeVisible();
     await expect(play.violatedProperties).toHaveCount(0);

@@ -218,3 +218,30 @@ fn a_wiped_node_recovers_nothing() {
     let text = text("{algorithm: raft, until: 2s, script: [{at: 1s, wipe: 1}, {at: 1500ms, restart: 1}]}");
     assert!(text.contains("N1 starts.") && !text.contains("recovers"), "{text}");
 }
+
+#[test]
+fn neither_of_two_simultaneous_candidates_was_first() {
+    let text = text("{algorithm: raft, settings: {preset: etcd}, until: 1s}");
+    assert_in_order(&text, &["Several nodes started an election at once", "200 ms  N2 asks", "200 ms  N4 asks"]);
+}
+
+#[test]
+fn a_zab_server_that_still_follows_a_crashed_leader_has_no_backers() {
+    let text = text(
+        "{algorithm: zab, nodes: 3, until: 6.5s, script: [{at: 2s, request: x=1}, {at: 3s, crash: 1},
+          {at: 4s, restart: 1}, {at: 5s, crash: 2}, {at: 6s, restart: 2}, {at: 6.02s, crash: 3}]}",
+    );
+    assert_in_order(&text, &["N2 ranks highest, but hasn't returned to LOOKING"]);
+}
+
+#[test]
+fn the_outcome_names_the_damage_and_the_fault_behind_it_after_later_elections() {
+    let text = text(
+        "{algorithm: bully, work: {job: database}, store: {fencing: off}, until: 9s,
+          script: [{at: 2s, partition: [[1, 2], [3, 4, 5]]}, {at: 4s, heal: true}, {at: 6s, crash: 5}]}",
+    );
+    assert_in_order(
+        &text,
+        &["Recent actions:", "partitioned", "Store damage:", "seats sold twice", "Protocol safety:"],
+    );
+}

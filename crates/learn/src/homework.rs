@@ -6,6 +6,7 @@ use crate::run_setup::random_settings;
 use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::facts::Winner;
 use conclave_engine::sim::{
     DEFAULT_CAPACITY, Event, EventId, EventKind, MINUTE, Micros, ProcessId, Simulation, VoterStatus,
 };
@@ -51,7 +52,7 @@ impl Homework {
         let start = replay_until(run, SeekTarget::At(0))?;
         let end = run_election(run, run.scenario.seed, &mut |sim| record_tallies(sim, &mut tallies))?;
         let (start, end) = (start.sim(), end.as_ref());
-        let tenure = *end.kernel().metrics.tenures.first().ok_or(HomeworkError::NoLeader)?;
+        let (winner, won_at) = first_win(end).ok_or(HomeworkError::NoLeader)?;
         let mut figure = Figure::new(run, start, sheets, Figure::OMITTED_AT_START, run_facts(&words, start));
         figure.picture = export_for_large_print(start, &ExportContext::new(run, "", sheets, Theme::Light));
         figure.add_timing(&words, start);
@@ -59,10 +60,10 @@ impl Homework {
             let fault = describe_fault(&words, end, &action.fault, None);
             Names::from_sim(end).apply(t!("homework-fact-action", time = format_time(action.at), action = fault))
         }));
-        let (node, in_term) = (Names::from_sim(end).of(tenure.process), words.in_term(tenure.term));
+        let (node, in_term) = (Names::from_sim(end).of(winner.node), words.in_term(winner.term));
         Ok(Homework {
             figure,
-            answer: t!("homework-answer", node, in_term, time = format_time(tenure.from)),
+            answer: t!("homework-answer", node, in_term, time = format_time(won_at)),
             timeline: timeline(&words, end, &tallies),
             warning: describe_randomness(&words, run, end).or_else(|| describe_tie(end)),
         })
@@ -107,11 +108,17 @@ fn record_tallies(sim: &dyn Simulation, tallies: &mut Vec<Tally>) {
     let (kernel, step) = (sim.kernel(), sim.kernel().step_event());
     for node in kernel.topology.nodes() {
         let last = tallies.iter().rfind(|tally| tally.node == node).copied();
+        // Zab collects acknowledgments instead of requesting votes, and only its inspection counts those.
+        let candidacy = sim.facts().candidacies.latest_of(node).filter(|one| one.asks_for.is_some());
+        let votes = candidacy.map(|one| one.votes.len());
         let current = match kernel.role_states[kernel.topology.slot(node)].role {
             Role::Follower => None,
-            Role::Leader => last.map(|last| Tally { step, count: last.needed.max(last.count), ..last }),
+            Role::Leader => {
+                last.map(|last| Tally { step, count: votes.unwrap_or(last.needed.max(last.count)), ..last })
+            }
             Role::Candidate => sim.inspect(node).quorum.map(|quorum| {
-                let count = quorum.voters.iter().filter(|voter| voter.1 == VoterStatus::Counted).count();
+                let count = votes
+                    .unwrap_or_else(|| quorum.voters.iter().filter(|voter| voter.1 == VoterStatus::Counted).count());
                 Tally { step, node, kind: quorum.kind.id(), count, needed: usize::from(quorum.needed) }
             }),
         };
@@ -119,8 +126,12 @@ fn record_tallies(sim: &dyn Simulation, tallies: &mut Vec<Tally>) {
     }
 }
 
+fn first_win(sim: &dyn Simulation) -> Option<(Winner, Micros)> {
+    sim.facts().elections.all().find_map(|election| election.winner.zip(election.decided_at))
+}
+
 fn outcome(sim: &dyn Simulation) -> Option<(ProcessId, Micros)> {
-    sim.facts().elections.all().find_map(|election| Some((election.winner?.node, election.decided_at?)))
+    first_win(sim).map(|(winner, at)| (winner.node, at))
 }
 
 /// Says what randomness decides, and which settings cause it. `None` if other seeds give the same answer.

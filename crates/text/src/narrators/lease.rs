@@ -18,7 +18,9 @@ fn jeopardy(sim: &dyn Simulation) -> Option<Headline> {
     let kernel = sim.kernel();
     let node =
         kernel.resolve(Target::Leader).filter(|&node| kernel.runtimes[kernel.topology.slot(node)].suspends_work)?;
-    Some(normal_headline(&t!("lease-jeopardy-title", node), &t!("lease-jeopardy-details", node)))
+    let mut details = t!("lease-jeopardy-details", node);
+    append_sentence(&mut details, &lock_delay(sim).unwrap_or_default());
+    Some(normal_headline(&t!("lease-jeopardy-title", node), &details))
 }
 
 fn win_reason(win: &Win<'_>) -> Option<String> {

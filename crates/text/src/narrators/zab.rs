@@ -97,6 +97,9 @@ fn election(sim: &dyn Simulation) -> Option<Headline> {
     }
     let ranks = ranking(sim, &inspections);
     let best = ranks.first()?;
+    if inspections[sim.kernel().topology.slot(best.server)].role_state.label_id != "looking" {
+        return Some(normal_headline(t!("zab-phase-election"), &t!("zab-not-voting-yet", node = best.server)));
+    }
     let mut details = describe_support(sim, &inspections, best.server).unwrap_or_else(|| t!("zab-voting").into());
     if let Some(runner_up) = ranks.get(1) {
         append_sentence(&mut details, &compare(best, runner_up));

@@ -10,6 +10,7 @@ use conclave_engine::sim::{
     FencingMode, Job, Micros, NodeSet, Simulation, Status, Target, Verdict, check_linearizability,
 };
 use conclave_text::headline::{describe_region_failures, headline, leadership_headline};
+use conclave_text::messages::store_writes::summarize_corruption;
 use conclave_text::narrators::lasting_win_reason;
 use conclave_text::narrators::patroni::report_rows;
 use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
@@ -66,7 +67,7 @@ fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
         rows.extend(reasons.map(|reason| ("Leader", reason)));
     }
     rows.insert(0, ("At the end", title));
-    rows.push(recap.action_row(!leaders.is_empty()));
+    rows.push(recap.action_row());
     if let Some(step_down) = facts.step_downs.last() {
         let text = describe_step_down(words, simulation, step_down);
         rows.push(("Last step-down", format!("At {} ms, {text}", format_instant(step_down.at))));
@@ -123,6 +124,10 @@ fn safety(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row>
         let stats = kernel.store.stats;
         let [accepted, rejected, corrupted] = [stats.accepted, stats.rejected, stats.corrupted].map(format_number);
         add("Store writes", format!("{accepted} accepted ({corrupted} corrupting), {rejected} fenced"));
+        let damage = summarize_corruption(kernel.workload.job, &stats);
+        if stats.conflicts() > 0 {
+            add("Store damage", damage);
+        }
     }
     if let Some(read) = check_linearizability(&kernel.clients).stale_reads.first() {
         add("Stale read", describe_stale_read(&kernel.clients, read));

@@ -7,8 +7,8 @@ use conclave_text::{Words, format_instant, format_number};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-/// This many of the latest actions are listed on each side of a win.
-const MAX_ACTIONS: usize = 3;
+/// This many of the latest actions are listed.
+const MAX_ACTIONS: usize = 6;
 
 #[derive(Default)]
 pub(super) struct Recap {
@@ -16,19 +16,12 @@ pub(super) struct Recap {
     pub win_reasons: BTreeMap<ProcessId, String>,
     /// The first violation of each invariant, by its index. A conditional invariant forgets it once it holds again.
     pub violations: BTreeMap<usize, String>,
-    /// The actions between the last two wins.
-    actions_before_win: Vec<String>,
-    actions_since_win: Vec<String>,
+    actions: Vec<String>,
 }
 
 impl Recap {
     pub fn record_action(&mut self, at: Micros, text: &str) {
-        self.actions_since_win.push(format!("{} ({} ms).", text.trim_end_matches('.'), format_instant(at)));
-    }
-
-    pub fn record_win(&mut self, node: ProcessId, reason: String) {
-        self.win_reasons.insert(node, reason);
-        self.actions_before_win = std::mem::take(&mut self.actions_since_win);
+        self.actions.push(format!("{} ({} ms).", text.trim_end_matches('.'), format_instant(at)));
     }
 
     pub fn record_violations(&mut self, words: &Words, simulation: &dyn Simulation) {
@@ -41,10 +34,9 @@ impl Recap {
         }
     }
 
-    /// The faults and commands that led up to the latest win, if there is still a leader, and those after it.
-    pub fn action_row(&self, has_leader: bool) -> Row {
-        let before = if has_leader { list(&self.actions_before_win) } else { String::new() };
-        ("Recent actions", format!("{before} {}", list(&self.actions_since_win)).trim().into())
+    /// The latest faults and commands.
+    pub fn action_row(&self) -> Row {
+        ("Recent actions", list(&self.actions))
     }
 }
 

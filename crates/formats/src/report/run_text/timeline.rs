@@ -153,7 +153,7 @@ impl Timeline {
             simulation.facts().elections.all().rev().take_while(|one| one.decided_at.is_none_or(|at| at == event.at));
         if let Some(winner) = recent.filter_map(|election| election.winner).find(|winner| winner.node == node) {
             let reason = lasting_win_reason(words, simulation, node).map_or(".".into(), |reason| format!(": {reason}"));
-            self.recap.record_win(node, format!("{node} took over at {} ms{reason}", format_instant(event.at)));
+            self.recap.win_reasons.insert(node, format!("{node} took over at {} ms{reason}", format_instant(event.at)));
             if winner.votes.len() > 1 {
                 line += &format!(" Its quorum is {}.", format_node_set(winner.votes));
             }

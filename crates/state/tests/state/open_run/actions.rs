@@ -63,7 +63,7 @@ fn a_timed_pause_waits_for_the_leaders_next_write() {
     let leader = run.leader().unwrap();
     run.pause_before_write(leader);
     assert_eq!(faults(&run), [Fault::Pause(Target::Process(leader))]);
-    assert_told(&mut run, "");
+    assert_told(&mut run, "just before its next write");
 }
 
 #[test]
