@@ -182,7 +182,7 @@ lease-row-seen_at = Letzte beobachtete Änderung (ms, lokale Uhr)
 ## Safety properties
 
 lease-property-leases_do_not_overlap = Mutual Exclusion
-lease-property-leases_do_not_overlap-violated = { $a } und { $b } handelten gleichzeitig als Leader.
+lease-property-leases_do_not_overlap-violated = { $a } und { $b } hielten sich gleichzeitig für den Leader.
 lease-property-every_holder_has_its_number = Jeder neue Inhaber erhöht die Lease-Nummer
 lease-headline-every_holder_has_its_number = Die Lease-Nummer ist nicht gestiegen
 lease-property-every_holder_has_its_number-violated = Der Inhaber hat gewechselt, aber auf Lease-Nummer { $n1 } folgte { $n0 }.

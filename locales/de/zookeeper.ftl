@@ -48,8 +48,8 @@ zookeeper-handover-first = Der Znode von { $previous } ist gelöscht. { $node } 
 zookeeper-split-brain = Die Session von { $node } ist abgelaufen und sein Znode gelöscht, aber { $node } weiß das noch nicht (Split Brain).
 zookeeper-split-brain-paused = { $node } ist pausiert und weiß nicht, dass seine Session abgelaufen und sein Znode gelöscht ist (Split Brain).
 zookeeper-token = Token { $token } stammt vom Transaktionszähler von ZooKeeper und wächst daher mit jedem neuen Leader.
-zookeeper-won = { $node } steht vorn in der Warteschlange: Sein Znode hat die niedrigste Sequenznummer ({ $sequence }).
-zookeeper-won-after-watch = Znode { $deleted } wurde gelöscht, also hat { $node } jetzt die niedrigste Sequenznummer ({ $sequence }).
+zookeeper-won = { $node } stand vorn in der Warteschlange: Sein Znode hatte die niedrigste Sequenznummer ({ $sequence }).
+zookeeper-won-after-watch = Znode { $deleted } wurde gelöscht, also hatte { $node } die niedrigste Sequenznummer ({ $sequence }).
 
 ## Client requests
 

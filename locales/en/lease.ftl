@@ -189,7 +189,7 @@ lease-row-seen_at = Last change observed (ms, local clock)
 ## Safety properties
 
 lease-property-leases_do_not_overlap = Mutual exclusion
-lease-property-leases_do_not_overlap-violated = { $a } and { $b } both acted as leader at the same time.
+lease-property-leases_do_not_overlap-violated = { $a } and { $b } both considered themselves the leader at the same time.
 lease-property-every_holder_has_its_number = Each new holder increments the lease number
 lease-headline-every_holder_has_its_number = The lease number didn't increase
 lease-property-every_holder_has_its_number-violated = The holder changed, but the lease number went from { $n1 } to { $n0 }.

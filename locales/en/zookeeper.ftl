@@ -48,8 +48,8 @@ zookeeper-handover-first = { $previous }'s znode is gone. { $node } takes over i
 zookeeper-split-brain = { $node }'s session expired and its znode was deleted, but { $node } doesn't know that yet (split brain).
 zookeeper-split-brain-paused = { $node } is paused, so it doesn't know that its session expired and its znode was deleted (split brain).
 zookeeper-token = Token { $token } comes from ZooKeeper's transaction counter, so it grows with each new leader.
-zookeeper-won = { $node } is first in the queue: its znode has the lowest sequence number ({ $sequence }).
-zookeeper-won-after-watch = Znode { $deleted } was deleted, so { $node } now has the lowest sequence number ({ $sequence }).
+zookeeper-won = { $node } was first in the queue: its znode had the lowest sequence number ({ $sequence }).
+zookeeper-won-after-watch = Znode { $deleted } was deleted, so { $node } had the lowest sequence number ({ $sequence }).
 
 ## Client requests
 

@@ -245,3 +245,10 @@ fn the_outcome_names_the_damage_and_the_fault_behind_it_after_later_elections() 
         &["Recent actions:", "partitioned", "Store damage:", "seats sold twice", "Protocol safety:"],
     );
 }
+
+#[test]
+fn a_replaced_primary_loses_writes_up_to_the_end_of_the_run() {
+    let scenario = "{algorithm: lease, settings: {preset: patroni}, nodes: 3, until: 45s, script: [{at: 20s, freeze_agent: leader}]}";
+    let promotion = &summary(scenario, &[])["promotions"][0];
+    assert_eq!(promotion["unreplicated_us"], 45_000_000 - promotion["at_us"].as_u64().unwrap());
+}

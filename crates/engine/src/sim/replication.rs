@@ -1,6 +1,7 @@
 //! The state of a replicated database whose primary is elected through a coordination service.
 
 use super::{Micros, NodeSet, ProcessId};
+use std::borrow::Cow;
 use std::cmp::Reverse;
 
 /// Why a replica can't be promoted, whatever the other replicas do.
@@ -62,7 +63,7 @@ pub struct Replication<'a> {
     pub is_in_failsafe: bool,
     /// Every node, including the primary.
     pub replicas: Vec<DatabaseReplica>,
-    pub promotions: &'a [Promotion],
+    pub promotions: Cow<'a, [Promotion]>,
 }
 
 impl Replication<'_> {

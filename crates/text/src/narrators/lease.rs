@@ -10,7 +10,7 @@ use conclave_engine::sim::{
 
 pub fn narrator() -> Narrator {
     let election = |sim: &dyn Simulation| jeopardy(sim).or_else(|| patroni::headline(sim));
-    let aftermath = |win: &Win<'_>| patroni::promotion_of(win).map(patroni::describe_cost);
+    let aftermath = |win: &Win<'_>| patroni::promotion_of(win).as_ref().map(patroni::describe_cost);
     Narrator { aftermath, handover, election, split_brain: patroni::split_brain, ..Narrator::new(win_reason) }
 }
 
@@ -25,7 +25,7 @@ fn jeopardy(sim: &dyn Simulation) -> Option<Headline> {
 
 fn win_reason(win: &Win<'_>) -> Option<String> {
     if let Some(promotion) = patroni::promotion_of(win) {
-        return Some(patroni::describe_choice(promotion));
+        return Some(patroni::describe_choice(&promotion));
     }
     let node = win.node;
     let written = win.delivered(win.cause_of(win.event)?, "done")?;

@@ -55,14 +55,15 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
 }
 
 /// The promotion that `win` was. `None` for a cluster's first primary.
-pub(super) fn promotion_of<'a>(win: &Win<'a>) -> Option<&'a Promotion> {
-    let promotion = win.sim.replication()?.promotions.last()?;
+pub(super) fn promotion_of(win: &Win<'_>) -> Option<Promotion> {
+    let promotion = win.sim.replication()?.promotions.last()?.clone();
     (promotion.winner.node == win.node && win.predecessor != Some(win.node)).then_some(promotion)
 }
 
 /// Explains two primaries, if the old one's agent is frozen.
 pub(super) fn split_brain(sim: &dyn Simulation, leaders: &[ProcessId]) -> Option<String> {
-    let promotion = sim.replication()?.promotions.last()?;
+    let promotions = sim.replication()?.promotions;
+    let promotion = promotions.last()?;
     let node = *leaders.iter().find(|&&node| is_frozen(sim, node))?;
     let cause = match promotion.winner.is_synchronous {
         true => t!("lease-patroni-frozen-synchronous", node),

@@ -7,6 +7,7 @@ use super::candidate::Candidate;
 use super::disk::Lease;
 use super::process::Process;
 use crate::sim::{DatabaseReplica, Micros, NodeSet, ProcessId, Promotion, Replication, WorldView};
+use std::borrow::Cow;
 
 type View<'a> = WorldView<'a, Process>;
 
@@ -38,11 +39,8 @@ impl Promotions {
         self.unreplicated.resize(nodes.into(), 0);
         for (node, time) in view.topology.nodes().zip(&mut self.unreplicated) {
             *time += if self.missing.contains(node) { elapsed } else { 0 };
-            if self.stale_writers.contains(node) {
-                let replacement = self.list.iter_mut().rfind(|promotion| promotion.previous == node);
-                replacement.into_iter().for_each(|promotion| promotion.unreplicated += elapsed);
-            }
         }
+        add_stale_writes(&mut self.list, self.stale_writers, elapsed);
         let latest = view.kernel.metrics.tenures.last().map(|tenure| tenure.process);
         let Some(primary) = latest else { return };
         if let Some(previous) = self.primary.replace(primary).filter(|&previous| previous != primary) {
@@ -79,14 +77,28 @@ impl Promotions {
     pub(super) fn replication(&self, view: &View<'_>) -> Option<Replication<'_>> {
         let lease = view.disk(ProcessId::Server(1)).lease;
         let primary = (lease.last_holder > 0).then_some(ProcessId::Node(lease.last_holder));
+        let mut promotions = Cow::from(&self.list);
+        if !self.stale_writers.is_empty() {
+            // They have gone on writing since the last event.
+            add_stale_writes(promotions.to_mut(), self.stale_writers, view.now - self.updated_at);
+        }
         view.settings[0].compare_wal.then(|| Replication {
             primary,
             is_synchronous: lease.standby.is_some(),
             has_failsafe: view.settings[0].is_failsafe(),
             is_in_failsafe: primary.and_then(|node| leader(view, node)).is_some_and(|one| one.agent.is_in_failsafe),
             replicas: replicas(view, &lease),
-            promotions: &self.list,
+            promotions,
         })
+    }
+}
+
+/// Adds the time `elapsed` to the promotion that replaced each of `writers`.
+fn add_stale_writes(promotions: &mut [Promotion], writers: NodeSet, elapsed: Micros) {
+    for node in writers.nodes() {
+        if let Some(promotion) = promotions.iter_mut().rfind(|promotion| promotion.previous == node) {
+            promotion.unreplicated += elapsed;
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use super::describe_period;
 use conclave_engine::sim::Simulation;
 use conclave_engine::sim::facts::{Election, Period};
-use conclave_text::{Words, format_list, format_node_set, format_number};
+use conclave_text::{Words, format_instant, format_list, format_node_set, format_number};
 
 /// Number of elections that a long list keeps from its start, and again from its end.
 const ROWS_PER_END: usize = 3;
@@ -37,7 +37,11 @@ fn describe(words: &Words, election: &Election) -> String {
     if election.messages.is_empty() {
         return format!("{span}, {result}");
     }
-    let stragglers = if election.settled_at == election.decided_at { "" } else { ", counting late ones" };
+    let stragglers = match election.settled_at {
+        at if at == election.decided_at => String::new(),
+        Some(at) => format!(" by {} ms", format_instant(at)),
+        None => " so far".into(),
+    };
     format!("{span}, {result}: {}{stragglers}", describe_counts(words, &election.messages))
 }
 

@@ -87,7 +87,7 @@ fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) ->
                 DisplayValue::Numbers(sequences) => sequences.first().copied(),
                 _ => None,
             });
-            format!("now has the lowest sequence number ({}).", lowest.max().expect("a znode"))
+            format!("had the lowest sequence number ({}).", lowest.max().expect("a znode"))
         }
         _ => panic!("no expectation for {protocol}"),
     }
