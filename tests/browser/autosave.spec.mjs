@@ -166,7 +166,8 @@ test("without a connection, the page keeps its run and its URL", async ({ page, 
     await expect(lesson).toBeVisible();
     await context.setOffline(true);
     await lesson.click();
-    await expect(tryAgain).toBeVisible();
+    // The stage may appear under the pointer, and then the download of its gestures offers a retry too.
+    await expect(tryAgain.first()).toBeVisible();
     await context.setOffline(false);
     await expect(tryAgain).toHaveCount(0);
     await page.goBack();

@@ -23,7 +23,7 @@ fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
         "5 corrupting",
         "ms  The scenario partitioned",
         "N5 becomes the leader in term 2",
-        "sold twice",
+        "was sold twice",
         "RequestVote",
     ];
     let positions = expected.map(|part| text.find(part).unwrap_or_else(|| panic!("no {part:?} in\n{text}")));

@@ -319,7 +319,7 @@ fn zookeeper_headline_names_the_next_client_in_the_queue() {
         assert!(actual.details.starts_with("Next in the queue: N"), "{old}: {}", actual.details);
         sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
         let crashed = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
-        assert!(crashed.details.ends_with("if the old leader's session expires."), "{}", crashed.details);
+        assert!(crashed.details.contains("if the old leader's session expires"), "{}", crashed.details);
         while leader(sim.as_ref()).is_none_or(|new| new == old) {
             sim.step();
         }

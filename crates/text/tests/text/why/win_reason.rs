@@ -161,7 +161,9 @@ fn zab_names_the_zxid_when_it_outranks_the_server_id() {
     let mut titles: Vec<String> = Vec::new();
     while leader(sim.as_ref()).is_none() {
         let current = headline(&Words::for_algorithm("zab"), sim.as_ref());
-        assert!(current.title != "Election phase" || current.details.contains(comparison), "{}", current.details);
+        let is_voting = sim.inspect(ProcessId::Node(2)).role_state.label_id == "looking";
+        let expected = if is_voting { comparison } else { "N2 ranks highest, but hasn't returned to LOOKING" };
+        assert!(current.title != "Election phase" || current.details.contains(expected), "{}", current.details);
         titles.push(current.title);
         sim.step();
     }
