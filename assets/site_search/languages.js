@@ -6,6 +6,8 @@ import { stemmer as german } from "@orama/stemmers/german";
  * @typedef {object} Language
  * @property {(word: string) => string} stem
  * @property {string} stopWords Words that say nothing about a question's subject.
+ * @property {{ ofNamed: RegExp, ofAll: RegExp, otherWords: string }} [comparison] Recognizes a request to compare
+ *   two named algorithms, or all of them. `otherWords` may accompany their names.
  * @property {string} weakWords Words that mostly frame a question. They are rare in the passages, but must count for little.
  * @property {string[]} subjects Phrases for what the whole site is about. Like weak words, they count for little.
  * @property {RegExp} refersBack Matches a sentence that makes sense only after the previous one.
@@ -26,6 +28,12 @@ const LANGUAGES = {
       how i if in into is isn't it its just me mean means might must my not of on or our please really shall should so some
       than that the their them then there these they this those to us very was we were what whats when where whether which while who
       why will with won't would you your`,
+    comparison: {
+      ofNamed: /\b(vs|versus|or|compar\w+|differ\w*|better|faster|pros|trade.?offs?)\b/i,
+      ofAll: /\b(trade.?offs?|(which|best|compare|comparison).*algorithms?|algorithms? compar\w+)\b/i,
+      otherWords: `algorithm choose comparison complexity cons consensus consistency election failover faster leader multi
+        pick pros protocol recipe speed table trade-off tradeoff trade off`,
+    },
     weakWords: `again always another anything bad basically beginner before best better between both case cause come compare difference differ during
       else ever everything example exist forever give go good keep know like look make many matter more much need never no now
       often only other out over own point possible problem right same see simple simply still sure take tell thing through too under understand until
@@ -101,6 +109,11 @@ const LANGUAGES = {
       im in ist kann kein keine keinen können man mein meine meinem meinen meiner mich mir mit muss müssen nach nicht noch ob oder
       passiert sein seine sich sie sind so soll sollte über um und vom von wann war warum was welche welchem welchen welcher welches
       wenn wer werden weshalb wie wieso wir wird wo wofür wozu wurde zu zum zur zwischen`,
+    comparison: {
+      ofNamed: /\b(vs|versus|oder|gegen|vergleich\w*|unterschied\w*|besser|schneller)\b/i,
+      ofAll: /abwägung|(welche|beste|vergleich).*algorithm/i,
+      otherWords: `Abwägung Algorithmus Algorithmen besser gegen Leader Multi Nachteile nehmen Protokoll Rezept schneller Tabelle Vorteile Wahl`,
+    },
     weakWords: `andere arbeitet beide besser beste brauche braucht funktioniert geben geht genau gleich gut immer lange machen macht
       mehr möglich nie nur nutzen ohne schon sinn überhaupt unterschied vergleich versus verwenden viel viele vor vs während weiß wieder
       wirklich`,

@@ -19,6 +19,7 @@ import { Vocabulary } from "./vocabulary.js";
  * @property {number} [weight] Replaces the weight of its kind.
  * @property {import("./controls.js").Control} [control] For an action on the Play page.
  * @property {boolean} [introduces] Whether this part of a lesson suits a beginner's question.
+ * @property {string[]} [compares] The algorithms that the passage compares.
  * @property {string[]} [names] For a glossary term, its forms and what other systems call it.
  *
  * @typedef {object} IndexFile
@@ -68,6 +69,7 @@ export class Ranker {
   /** @type {Map<number, { headings: string[][], sentences: string[], all: string }>} */
   #analyzed = new Map();
   #basicTerms;
+  #comparison;
   #howTo;
   #index;
   #passages;
@@ -86,8 +88,9 @@ export class Ranker {
       phrases: phrases.map((phrase) => this.analyzer.terms(phrase)).filter((terms) => terms.length > 0),
       weight,
     });
-    const { howTo, subjects, synonyms, weakWords } = languageRules(language);
+    const { comparison, howTo, subjects, synonyms, weakWords } = languageRules(language);
     this.#howTo = howTo;
+    this.#comparison = comparison;
     this.#properNames = new Set(properNames.map((name) => this.analyzer.term(name)));
     const basicText = (/** @type {Passage} */ { kind, heading, text, prompt = "", names = [] }) =>
       kind === "guide" ? `${heading} ${text} ${prompt}` : names.join(" ");
@@ -149,7 +152,10 @@ export class Ranker {
       const isDefinition = hit.passage.names?.some((name) => this.analyzer.terms(name).join() === phrase);
       if (isDefinition) Object.assign(hit, { score: Math.max(hit.score, best * 0.99), coverage: 1, headingFit: 1 });
     }
+    const comparison = hits.find(({ passage }) => this.#asksToCompare(passage, query, strong));
+    if (comparison) comparison.score = best * 1.01;
     const isBasic =
+      !comparison &&
       strong.length <= MAX_BASIC_WORDS &&
       strong.every((word) => word.some(({ terms }) => terms.every((term) => this.#basicTerms.has(term))));
     const ordered = order(hits, { isBasic, namesRule: /(^|,)\p{L}-\d/u.test(phrase) });
@@ -157,6 +163,23 @@ export class Ranker {
     if (named.length > 0) missing.push(...skipped);
     if (missing.length === 0) return { hits: ordered, missing, corrected };
     return { hits: strong.length > 0 ? ordered.slice(0, MAX_PARTIAL_RESULTS) : [], missing, corrected };
+  }
+
+  /**
+   * Whether a query is only about choosing among the algorithms that `passage` compares.
+   *
+   * @param {Passage} passage
+   * @param {string} query
+   * @param {import("./query.js").Reading[][]} words The words that count.
+   */
+  #asksToCompare({ compares }, query, words) {
+    if (!compares || !this.#comparison) return false;
+    const { ofNamed, ofAll, otherWords } = this.#comparison;
+    const ignored = this.analyzer.terms(otherWords);
+    const algorithms = this.analyzer.terms(compares.join(" "));
+    const terms = words.flatMap(([{ terms }]) => terms).filter((term) => !ignored.includes(term));
+    const isComparison = terms.length > 2 || (terms.length === 2 ? ofNamed : ofAll).test(query);
+    return isComparison && terms.every((term) => algorithms.includes(term));
   }
 
   /**

@@ -250,6 +250,8 @@ error-first-leader-use = nimm stattdessen { $winner }
 error-first-leader-check-start = prüfe, ob "initial", "links" oder die Reihenfolge in "nodes" einen anderen Knoten bevorzugt
 error-first-leader-options = mit keinem einzelnen Seed gewinnt dieser Knoten in jeder Option; gib den Optionen einen eigenen "seed"
 error-first-leader-in-experiment = ein Experiment probiert viele Seeds und kann daher den ersten Leader nicht festlegen
+error-detection-timeout-range = dieser Timeout ist für { $algorithm } zu kurz oder zu lang
+error-detection-timeout-conflict = die Einstellungen oder das Preset von { $algorithm } legen schon einen anderen Timeout fest; entferne eins von beiden
 error-expected-regions = muss die Knoten jeder Region nennen, etwa "us-east": [1, 2]
 error-region-empty = eine Region braucht mindestens einen Knoten
 error-region-member = eine Region darf nur Knoten dieses Clusters und Mitglieder seines Dienstes enthalten
@@ -436,6 +438,7 @@ url-invalid-parameter = { $key }={ $value } ist ungültig
 url-invalid-parameter-fallback = { $key }={ $value } ist ungültig; stattdessen gilt: { $fallback }.
 # These three are inserted as $fallback above.
 url-fallback-none = kein Wert
+url-fallback-question = die Einstellung der Frage
 url-fallback-start = der Anfang des Laufs
 url-fallback-remaining = der Rest der Liste
 url-loop-needs-stop = loop=1 erfordert den Parameter stop. Er legt fest, wann der Lauf von vorn beginnt.

@@ -45,6 +45,7 @@ headline-token-grows = Jeder neue Leader schreibt mit einem höheren Token.
 headline-token-from-store = Der Store vergibt die Tokens, also kann nur der Leader schreiben, der zuletzt gefragt hat. Der alte Leader kann erneut fragen.
 headline-token-registered = { $node } hat Token { $token } schon angemeldet, also darf jetzt nur { $node } schreiben.
 headline-failover = Der Failover dauerte { $time }.
+headline-leaderless-gap = { $time } lang führte kein Knoten.
 headline-stepped-down = { $node } ist zurückgetreten: { $reason }.
 headline-steps-down = { $node } tritt zurück: { $reason }.
 headline-cause-higher-term = er erfuhr durch { $from } von { $term }

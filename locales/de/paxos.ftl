@@ -31,7 +31,7 @@ paxos-won =
         [timeout] { $node } hatte den ersten Timeout und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Promises (Phase 1).
         [later] { $rival } sendete zuerst Prepare, aber { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Promises (Phase 1).
         [tie] Mehrere Knoten begannen gleichzeitig eine Wahl, und { $node } gewann mit einer Mehrheit: { $count } von { $total } Promises (Phase 1).
-       *[other] { $node } sendete zuerst Prepare und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Promises (Phase 1).
+       *[other] { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Promises (Phase 1).
     }
 paxos-accepting = Sein Accept braucht { $needed } Acceptors und hat { $count } (Phase 2).
 paxos-accepted = Eine Mehrheit nahm dann seinen Vorschlag an (Phase 2).

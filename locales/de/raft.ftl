@@ -33,7 +33,7 @@ raft-won =
         [timeout] { $node } hatte den ersten Timeout und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
         [later] { $rival } startete zuerst eine Wahl, aber { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
         [tie] Mehrere Knoten begannen gleichzeitig eine Wahl, und { $node } gewann mit einer Mehrheit: { $count } von { $total } Stimmen.
-       *[other] { $node } war der erste Kandidat und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
+       *[other] { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
     }
 
 ## Messages
@@ -170,7 +170,7 @@ raft-reason-refused = die Stimme wurde verweigert
 raft-reason-voted_already = er hat in diesem Term bereits abgestimmt
 raft-reason-log_not_up_to_date = das Log des Kandidaten ist weniger aktuell als sein eigenes
 raft-reason-has_higher_priority = er hat eine höhere Priorität als der Kandidat, und dessen Log ist nicht länger als sein eigenes
-raft-reason-hears_a_leader = er hat vor Kurzem von einem Leader gehört oder ist selbst Leader
+raft-reason-hears_a_leader = er hat seinen Leader noch nicht aufgegeben oder ist selbst Leader
 raft-reason-leads_already = er ist bereits Leader
 raft-reason-term_not_higher = der vorgeschlagene Term ist nicht höher als sein eigener, und er hat sich darin bereits auf einen anderen Server festgelegt
 raft-reason-previous_entry_differs = die Konsistenzprüfung ist fehlgeschlagen, weil der vorherige Eintrag fehlt oder einen anderen Term hat

@@ -20,7 +20,7 @@ region-loss-service =
        *[other] Der Dienst verlöre seine Mehrheit, weil diese Region { $count } von { $total } Mitgliedern hat.
     }
 region-loss-failsafe = Der Dienst verlöre seine Mehrheit. Der Primary läuft im Failsafe-Modus weiter, aber ein Failover ist nicht möglich.
-region-loss-once-healthy = Sobald alle Regionen intakt sind:
+region-loss-once-healthy = Das setzt voraus, dass die anderen Regionen intakt sind.
 region-loss-min-isr = Ohne diese Region bleiben weniger als { $minimum } Replikate (min.insync.replicas), und Schreibzugriffe schlagen fehl.
 region-loss-standby = Nur der synchrone Standby { $node } kann übernehmen, und auch er läuft hier.
 region-loss-no-candidate = Kein Replikat in einer anderen Region darf übernehmen.

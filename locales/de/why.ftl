@@ -39,8 +39,8 @@ why-summary-crashed = Leader { $node } stürzte ab.
 why-summary-paused = Leader { $node } wurde pausiert und verstummte.
 why-summary-cut =
     { $has_ended ->
-        [true] Leader { $node } verlor den Kontakt zu einem Teil des Clusters und trat zurück.
-       *[false] Leader { $node } verlor den Kontakt zu einem Teil des Clusters.
+        [true] Leader { $node } verlor den Kontakt zu anderen Knoten und trat zurück.
+       *[false] Leader { $node } verlor den Kontakt zu anderen Knoten.
     }
 why-summary-stepped-down = Leader { $node } trat zurück.
 why-summary-was-leader = { $node } war Leader{ $in_term }.
@@ -203,7 +203,7 @@ rule-r19 = Ein Pre-Vote ist nicht bindend, ein Server kann ihn also mehreren Kan
 rule-r19-source = Raft-Dissertation, §9.6
 rule-r20 = Ein Server, der ein PreVote ablehnt, antwortet mit seinem eigenen Term, damit ein Absender mit älterem Term aufholen kann.
 rule-r20-source = etcd/raft
-rule-r21 = Ein Leader tritt zurück, wenn er innerhalb eines Election-Timeouts nicht von einer Mehrheit hört.
+rule-r21 = Ist CheckQuorum an, tritt ein Leader zurück, wenn er innerhalb eines Election-Timeouts nicht von einer Mehrheit hört.
 rule-r21-source = Raft-Dissertation, §6.2; etcd/raft
 rule-r21b = In hashicorp/raft tritt ein Leader zurück, sobald er für die Dauer seiner Leader-Lease von keiner Mehrheit gehört hat.
 rule-r21b-source = hashicorp/raft, raft.go

@@ -250,6 +250,8 @@ error-first-leader-use = choose { $winner } instead
 error-first-leader-check-start = check whether "initial", "links" or the order of "nodes" favors another node
 error-first-leader-options = no single seed makes this node win in every option; give the options their own "seed"
 error-first-leader-in-experiment = an experiment tries many seeds, so it can't fix the first leader
+error-detection-timeout-range = this timeout is too short or too long for { $algorithm }
+error-detection-timeout-conflict = the settings or the preset of { $algorithm } already give it another timeout; remove one of the two
 error-expected-regions = must list each region's nodes, such as "us-east": [1, 2]
 error-region-empty = a region needs at least one node
 error-region-member = a region can contain only nodes of this cluster and members of its service
@@ -436,6 +438,7 @@ url-invalid-parameter = { $key }={ $value } is not valid
 url-invalid-parameter-fallback = { $key }={ $value } is not valid; using { $fallback } instead.
 # These three are inserted as $fallback above.
 url-fallback-none = no value
+url-fallback-question = the question's own setting
 url-fallback-start = the start of the run
 url-fallback-remaining = the remaining values
 url-loop-needs-stop = loop=1 requires a stop parameter, which sets the time at which the run restarts.

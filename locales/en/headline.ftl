@@ -48,6 +48,7 @@ headline-token-grows = Each new leader writes with a higher token.
 headline-token-from-store = The store issues the tokens, so only the leader that asked last can write. The old leader can ask again.
 headline-token-registered = { $node } has already registered token { $token }, so only { $node } may write now.
 headline-failover = The failover took { $time }.
+headline-leaderless-gap = No node led for { $time }.
 # $reason is one of the causes below, or the algorithm's own reason.
 headline-stepped-down = { $node } stepped down: { $reason }.
 headline-steps-down = { $node } steps down: { $reason }.

@@ -31,7 +31,7 @@ paxos-won =
         [timeout] { $node } timed out first and won as soon as it had a majority: { $count } of { $total } promises (phase 1).
         [later] { $rival } sent Prepare first, but { $node } won as soon as it had a majority: { $count } of { $total } promises (phase 1).
         [tie] Several nodes started an election at once, and { $node } won with a majority: { $count } of { $total } promises (phase 1).
-       *[other] { $node } sent Prepare first and won as soon as it had a majority: { $count } of { $total } promises (phase 1).
+       *[other] { $node } won as soon as it had a majority: { $count } of { $total } promises (phase 1).
     }
 paxos-accepting = Its Accept needs { $needed } acceptors and has { $count } (phase 2).
 paxos-accepted = A majority then accepted its proposal (phase 2).

@@ -33,7 +33,7 @@ raft-won =
         [timeout] { $node } timed out first and won as soon as it had a majority: { $count } of { $total } votes.
         [later] { $rival } started an election first, but { $node } won as soon as it had a majority: { $count } of { $total } votes.
         [tie] Several nodes started an election at once, and { $node } won with a majority: { $count } of { $total } votes.
-       *[other] { $node } was the first candidate and won as soon as it had a majority: { $count } of { $total } votes.
+       *[other] { $node } won as soon as it had a majority: { $count } of { $total } votes.
     }
 
 ## Messages
@@ -170,7 +170,7 @@ raft-reason-refused = the vote was denied
 raft-reason-voted_already = it has already voted in this term
 raft-reason-log_not_up_to_date = the candidate's log is less up to date than its own
 raft-reason-has_higher_priority = it has a higher priority than the candidate, and its log is at least as long
-raft-reason-hears_a_leader = it has recently heard from a leader or is the leader itself
+raft-reason-hears_a_leader = it hasn't timed out on its leader yet or is the leader itself
 raft-reason-leads_already = it is already the leader
 raft-reason-term_not_higher = the proposed term is not higher than its own, and it has already voted for or followed another server in that term
 raft-reason-previous_entry_differs = the consistency check failed because the preceding entry is missing or has a different term

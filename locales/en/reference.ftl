@@ -20,7 +20,7 @@ region-loss-service =
        *[other] The service would lose its majority, because this region has { $count } of its { $total } members.
     }
 region-loss-failsafe = The service would lose its majority. The primary continues in failsafe mode, but can't fail over.
-region-loss-once-healthy = Once all regions are healthy:
+region-loss-once-healthy = This assumes that the other regions are healthy.
 region-loss-min-isr = Without this region, fewer than { $minimum } replicas (min.insync.replicas) remain, so writes would fail.
 region-loss-standby = Only the synchronous standby, { $node }, can take over, and it is here too.
 region-loss-no-candidate = No replica in another region may be promoted.

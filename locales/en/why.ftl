@@ -39,8 +39,8 @@ why-summary-crashed = Leader { $node } crashed.
 why-summary-paused = Leader { $node } was paused, so it went silent.
 why-summary-cut =
     { $has_ended ->
-        [true] Leader { $node } lost contact with part of the cluster and stepped down.
-       *[false] Leader { $node } lost contact with part of the cluster.
+        [true] Leader { $node } lost contact with other nodes and stepped down.
+       *[false] Leader { $node } lost contact with other nodes.
     }
 why-summary-stepped-down = Leader { $node } stepped down.
 why-summary-was-leader = { $node } was the leader{ $in_term }.
@@ -208,7 +208,7 @@ rule-r19 = A pre-vote is not binding, so a server can grant pre-votes to several
 rule-r19-source = Raft thesis, §9.6
 rule-r20 = A server that rejects a PreVote replies with its own term, so that a sender with an older term can catch up.
 rule-r20-source = etcd/raft
-rule-r21 = A leader steps down if it doesn't hear from a majority within an election timeout.
+rule-r21 = If CheckQuorum is on, a leader steps down if it doesn't hear from a majority within an election timeout.
 rule-r21-source = Raft thesis, §6.2; etcd/raft
 rule-r21b = In hashicorp/raft, a leader steps down as soon as it has heard from no majority for the length of its leader lease.
 rule-r21b-source = hashicorp/raft, raft.go

@@ -6,8 +6,8 @@ import { Html, markup } from "./html.mjs";
 
 /** The Tools menu, as routes and message IDs. */
 const TOOLS = [
-  ["#/compare/raft+bully/minority?fencing=off,off&sync=1&t=1400&stop=2300&autoplay=1", "nav-compare"],
-  ["#/lab", "nav-lab"],
+  ["#/compare/raft+bully/followers-cut", "nav-compare"],
+  ["#/lab/algorithms", "nav-lab"],
   ["#/play/custom", "nav-editor"],
   ["#/logs", "nav-incident"],
 ];

@@ -10,7 +10,7 @@ import { writeHashed } from "../build/page.mjs";
  */
 
 const APP_SHEETS = ["tokens", "base", "controls", "header", "menus", "search_suggestions"];
-const SHEETS = [...APP_SHEETS, "article", "article-figures", "article-reference", "article-media"];
+const SHEETS = [...APP_SHEETS, "article", "article-figures", "article-reference", "article-media", "trade_offs"];
 const DARK_THEME = /:root\[data-theme="dark"\](\{[^}]*\})/;
 /** Paper is always light. Without JavaScript there is no `data-theme`, and the system's setting applies. */
 const DARK_ON_SCREEN = "@media screen{$&}@media screen and (prefers-color-scheme:dark){:root:not([data-theme])$1}";

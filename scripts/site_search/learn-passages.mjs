@@ -31,6 +31,7 @@ export async function learnPassages(read, message, play) {
     ...otherSystemPassages(read("wild/others"), message),
     ...read("incidents/index").incidents.map(incidentPassage),
     ...cards("exercises", "exercises").map(exercisePassage),
+    tradeOffPassage(read("interview/trade-off").rows, message),
     ...cheatSheetPassages(read("interview/index")),
   ];
   return passages.map((passage) => ({ ...passage, heading: plain(passage.heading), text: plain(passage.text) }));
@@ -161,6 +162,23 @@ function incidentPassage({ id, title, about, look, change }) {
  */
 function exercisePassage({ id, title, about }) {
   return { kind: "exercise", page: "", heading: title, text: about, url: `#/learn/exercises/${id}` };
+}
+
+/**
+ * @param {import("../pages/reference/trade-offs.mjs").Row[]} rows
+ * @param {(id: string) => string} message
+ * @returns {Passage}
+ */
+function tradeOffPassage(rows, message) {
+  const lines = rows.map(({ name, when, consistency }) => `${name}: ${when.replace(/\.$/, "")}. ${consistency}.`);
+  return {
+    kind: "cheat_sheet",
+    page: "",
+    heading: message("cheat-sheet-search-title"),
+    text: lines.join("\n"),
+    url: "#/learn/sheet",
+    compares: ["Raft", "Paxos", "Zab", "ZooKeeper", "Lease", "Kafka", "Bully", "Ring"],
+  };
 }
 
 /**

@@ -165,9 +165,7 @@ test("without a connection, the page keeps its run and its URL", async ({ page, 
     await play.navLink("Learn").click();
     await expect(lesson).toBeVisible();
     await context.setOffline(true);
-    // A pointer over the stage would start the download of its gestures, which has its own Retry button.
-    await page.mouse.move(0, 0);
-    await lesson.press("Enter");
+    await lesson.click();
     await expect(tryAgain).toBeVisible();
     await context.setOffline(false);
     await expect(tryAgain).toHaveCount(0);

@@ -96,7 +96,7 @@ test.describe("on a phone", () => {
     await expect(play.explanation).toContainText("eu-west is cut off");
     await play.undo();
     await play.showTab("Inspect");
-    await expect(setup.facts).toContainText("us-eastOnce all regions are healthy: 2 nodes. The cluster survives");
+    await expect(setup.facts).toContainText(/us-east2 nodes\. The cluster survives.*the other regions are healthy/);
     await expect(setup.facts).toContainText("80 ms round trip from leader");
   });
 });

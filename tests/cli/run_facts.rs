@@ -252,3 +252,9 @@ fn a_replaced_primary_loses_writes_up_to_the_end_of_the_run() {
     let promotion = &summary(scenario, &[])["promotions"][0];
     assert_eq!(promotion["unreplicated_us"], 45_000_000 - promotion["at_us"].as_u64().unwrap());
 }
+
+#[test]
+fn a_paused_leader_and_a_late_winner_are_described_as_such() {
+    let text = text("{algorithm: paxos, until: 2600ms, script: [{at: 2s, pause: leader}]}");
+    assert_in_order(&text, &["(N4 is paused)", "N3 won as soon as", "Unavailable:", "Recent actions:"]);
+}

@@ -165,7 +165,8 @@ fn other_system_claims() -> Vec<NamedText> {
 fn other_texts() -> Vec<NamedText> {
     let index = parse_index(&read_asset("interview/index")).expect("the index");
     let rows = parse_trade_offs(&read_asset("interview/trade-off")).expect("rows").into_iter();
-    let rows = rows.flat_map(|row| [row.idea, row.complexity, row.consistency, row.fencing, row.used_by]);
+    let rows =
+        rows.flat_map(|row| [row.idea, row.complexity, row.consistency, row.fencing, row.when_to_use, row.used_by]);
     let mut texts = named_texts("cheat sheet", index.facts.into_iter().flat_map(|(_, lines)| lines).chain(rows));
     texts.extend(named_texts("cheat sheet", index.myths.iter().map(|myth| format!("{} {}", myth.myth, myth.fact))));
     for mock in index.mocks {

@@ -185,3 +185,34 @@ test("every action and every question about the guide is translated and has its 
     );
   }
 });
+
+test("a query that compares algorithms finds the trade-off table first", () => {
+  const queries = {
+    en: [
+      "bully vs raft vs paxos",
+      "bully vs raft vs paxos vs zookeeper",
+      "Raft or Zab?",
+      "compare raft and multi-paxos",
+      "difference between ring and bully algorithm",
+      "lease versus zookeeper",
+      "pros and cons of raft, paxos, bully",
+      "which leader election algorithm should I use",
+      "leader election trade-offs",
+      "tradeoffs",
+    ],
+    de: ["Bully vs Raft vs Paxos", "Unterschied zwischen Raft und Paxos", "Welchen Algorithmus soll ich nehmen?"],
+  };
+  const isTable = (language, query) => searches[language](query)[0].url.endsWith("#/learn/sheet");
+  for (const [language, list] of Object.entries(queries))
+    assert.deepEqual(
+      list.filter((query) => !isTable(language, query)),
+      [],
+    );
+  for (const query of [
+    "does kafka still need zookeeper",
+    "raft lease reads",
+    "raft leader lease",
+    "kafka without zookeeper",
+  ])
+    assert.ok(!isTable("en", query), query);
+});

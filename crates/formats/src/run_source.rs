@@ -10,6 +10,7 @@ use crate::syntax::parser::Json;
 use crate::url::{AppRoute, LearnPage, Page, RouteError, RunSpec, Url, ViewOptions};
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::Question;
 use conclave_engine::scenarios::Trigger;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
@@ -315,6 +316,8 @@ fn parse_url(text: &str) -> Result<RunSource, RunSourceError> {
     if !errors.is_empty() {
         return Err(RunSourceError::Url(errors));
     }
+    let until =
+        if let Page::Compare(comparison, None) = &page { comparison.question().map(Question::end) } else { None };
     let (recordings, link) = match page {
         Page::Learn { page: LearnPage::Answer { run, .. }, .. } => {
             // Read the run as a plain share link, so that exports and embeds link to the Play page.
@@ -338,7 +341,7 @@ fn parse_url(text: &str) -> Result<RunSource, RunSourceError> {
     };
     let is_usable_url = text.contains('#') && safe_link(text).is_some();
     let url = if is_usable_url { text.trim().to_owned() } else { share_url(&recordings[0], 0) };
-    Ok(RunSource { recordings, view, link, until: None, url, warnings: Vec::new() })
+    Ok(RunSource { recordings, view, link, until, url, warnings: Vec::new() })
 }
 
 /// A URL fragment that encodes the whole recording and opens it at time `at`: `#/play/raft?s=1...`.

@@ -54,6 +54,9 @@ pub struct InterviewCard {
     /// Id of a lab experiment that compares the alternatives, or empty.
     #[serde(default)]
     pub lab: String,
+    /// Whether the answer includes the trade-off table.
+    #[serde(default, rename = "trade_offs")]
+    pub has_trade_offs: bool,
     #[serde(rename = "*")]
     pub walkthrough: Walkthrough,
 }
@@ -94,7 +97,7 @@ impl Prompt {
 }
 
 /// One leader election approach in the interview cheat sheet's comparison table. A test generates the measured columns
-/// from the lab experiment `lab/cheat-sheet`.
+/// from the lab experiment `lab/failover`.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct TradeOffRow {
     pub name: String,
@@ -104,10 +107,11 @@ pub struct TradeOffRow {
     pub consistency: String,
     #[serde(rename = "fence")]
     pub fencing: String,
+    #[serde(rename = "when")]
+    pub when_to_use: String,
     pub used_by: String,
     #[serde(rename = "fail_over")]
     pub failover: Measurement,
-    pub messages: Measurement,
 }
 
 /// A measured value in the cheat sheet's comparison table, as text, and the URL of a run that illustrates it.

@@ -8,7 +8,7 @@ mod action_text;
 mod builtin_scenarios;
 pub mod catalog;
 mod client_reads;
-mod comparison;
+pub mod comparison;
 mod event_text;
 mod formatting;
 mod glossary;
@@ -32,7 +32,6 @@ pub use action_text::{
 };
 pub use builtin_scenarios::{builtin_caption, localized_scenario, title_and_summary};
 pub use client_reads::{describe_stale_read, read_value};
-pub use comparison::{ComparisonStats, Side, conclusion, summarize_comparison, verdict};
 pub use event_text::{EventLine, Topic, describe_event, format_field_value, loss_id, message_kind, role_title};
 pub use formatting::{
     format_bytes, format_duration, format_exact_range, format_instant, format_list, format_node_set, format_nodes,

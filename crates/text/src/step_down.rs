@@ -47,6 +47,8 @@ fn describe_challenge(step_down: &StepDown) -> Option<String> {
     Some(match motive {
         Motive::Started => t!("headline-motive-started", node),
         Motive::Ordered => t!("headline-motive-ordered", node),
+        // The leader may have sent that message after the one that deposed it was already on its way.
+        Motive::Prompted(from) if from == step_down.node => return None,
         Motive::Prompted(from) => t!("headline-motive-prompted", node, from),
         Motive::MissedLeader { leader, is_cut: true } => t!("headline-motive-cut", node, leader),
         Motive::MissedLeader { leader, .. } => t!("headline-motive-silence", node, leader),

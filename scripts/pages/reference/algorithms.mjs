@@ -19,6 +19,7 @@ const PATHS = new Map([["appointed", "kafka"]]);
 /** The fields of a row of the cheat sheet, and the columns that they appear in. */
 const FACTS = [
   ["idea", "winner"],
+  ["when", "use"],
   ["consistency", "consistency"],
   ["fence", "token"],
   ["used_by", "used-by"],
@@ -87,7 +88,7 @@ function algorithmPage(edition, id) {
 function facts(edition, id) {
   /** @type {Record<string, string>[]} */
   const rows = edition.content("interview/trade-off").rows;
-  const row = rows.find(({ messages: [, route] }) => route.startsWith(`#/play/${id}?`));
+  const row = rows.find(({ fail_over: [, route] }) => route.startsWith(`#/play/${id}?`));
   if (!row) return undefined;
   const items = FACTS.map(
     ([field, column]) => markup`<dt>${edition.text(`cheat-sheet-column-${column}`)}</dt><dd>${linked(row[field])}</dd>`,

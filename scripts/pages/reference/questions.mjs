@@ -1,6 +1,7 @@
 // A page for each interview question.
 import { bullets, linked, markup } from "../html.mjs";
 import { REFERENCE, linkList, stepsWithFigure, withList } from "./parts.mjs";
+import { tradeOffTable } from "./trade-offs.mjs";
 
 /**
  * @typedef {import("../edition.mjs").Edition} Edition
@@ -48,6 +49,7 @@ function questionPage(edition, id) {
       <p class="summary">${card.question}</p>
       <h2>${text("trainer-model-answer")}</h2>
       ${paragraphs.map((paragraph) => markup`<p>${linked(paragraph)}</p>`)}
+      ${card.trade_offs && markup`<h2>${text("cheat-sheet-table")}</h2>${tradeOffTable(edition, context.root)}`}
       <h2>${text("learn-see-it-simulated")}</h2>
       ${await stepsWithFigure(edition, context, card, { name, route: `#/learn/${name}?ask=0` })}
       <h2>${text("learn-key-points")}</h2>

@@ -13,7 +13,7 @@ pub enum Plot {
     Curve,
     /// One metric against another, with one dot per value of the experiment's independent variable.
     TradeOff,
-    /// A table with one row per scenario in the experiment and one column per metric.
+    /// One bar per case, and on request a table with one column per metric.
     Table,
 }
 

@@ -46,6 +46,8 @@ pub enum Metric {
     RejectedWrites,
     /// Number of writes that the store accepted although they were stale or overwrote another leader's work.
     CorruptedWrites,
+    /// Whether two leaders did the same work in the store, such as selling one seat.
+    DuplicatedWork,
     /// Time during which a client write was pending and nothing was committed.
     Uncommitted,
     /// Number of client writes that the cluster acknowledged.
@@ -63,7 +65,7 @@ pub enum Metric {
 }
 
 impl Metric {
-    pub const ALL: [Metric; 22] = [
+    pub const ALL: [Metric; 23] = [
         Metric::Detected,
         Metric::NewLeader,
         Metric::QuorumFollows,
@@ -79,6 +81,7 @@ impl Metric {
         Metric::AcceptedWrites,
         Metric::RejectedWrites,
         Metric::CorruptedWrites,
+        Metric::DuplicatedWork,
         Metric::Uncommitted,
         Metric::AckedRequests,
         Metric::RejectedRequests,
@@ -106,6 +109,7 @@ impl Metric {
             Metric::AcceptedWrites => "accepted_writes",
             Metric::RejectedWrites => "refused_writes",
             Metric::CorruptedWrites => "corrupted_writes",
+            Metric::DuplicatedWork => "duplicated_work",
             Metric::Uncommitted => "uncommitted",
             Metric::AckedRequests => "written_requests",
             Metric::RejectedRequests => "refused_requests",
@@ -128,9 +132,15 @@ impl Metric {
             Detected | NewLeader | QuorumFollows | FirstWrite | Leaderless | Unavailable | Uncommitted | TwoLeaders => {
                 Unit::Time
             }
-            SplitVote | HadTwoLeaders => Unit::Boolean,
+            SplitVote | HadTwoLeaders | DuplicatedWork => Unit::Boolean,
             _ => Unit::Count,
         }
+    }
+
+    /// Whether the metric records something that can be rare and still matter, so that a median would hide it.
+    pub fn is_incident(self) -> bool {
+        self.unit() == Unit::Boolean
+            || matches!(self, Metric::CorruptedWrites | Metric::LostWrites | Metric::StaleReads)
     }
 
     /// Whether the metric is only meaningful when clients send requests.

@@ -33,6 +33,7 @@ pub struct TrialResult {
     pub accepted: u64,
     pub rejected: u64,
     pub corrupted: u64,
+    pub conflicts: u64,
     /// Client writes, counted by outcome.
     pub requests: WriteCounts,
     pub uncommitted: Micros,
@@ -62,6 +63,7 @@ impl TrialResult {
             Metric::AcceptedWrites => self.accepted,
             Metric::RejectedWrites => self.rejected,
             Metric::CorruptedWrites => self.corrupted,
+            Metric::DuplicatedWork => u64::from(self.conflicts > 0),
             Metric::Uncommitted => self.uncommitted,
             Metric::AckedRequests => self.requests.written,
             Metric::RejectedRequests => self.requests.rejected,
@@ -92,6 +94,7 @@ struct Counters {
     accepted: u64,
     rejected: u64,
     corrupted: u64,
+    conflicts: u64,
     requests: WriteCounts,
     uncommitted: Micros,
     stale_reads: usize,
@@ -216,6 +219,7 @@ impl TrialResult {
         self.accepted = end.accepted - baseline.accepted;
         self.rejected = end.rejected - baseline.rejected;
         self.corrupted = end.corrupted - baseline.corrupted;
+        self.conflicts = end.conflicts - baseline.conflicts;
         self.requests = end.requests.since(baseline.requests);
         self.uncommitted = end.uncommitted - baseline.uncommitted;
         self.stale_reads = end.stale_reads.saturating_sub(baseline.stale_reads) as u64;
@@ -237,6 +241,7 @@ impl Counters {
             accepted: kernel.store.stats.accepted,
             rejected: kernel.store.stats.rejected,
             corrupted: kernel.store.stats.corrupted,
+            conflicts: kernel.store.stats.conflicts(),
             requests: kernel.clients.write_counts(),
             uncommitted: kernel.clients.stall_time(kernel.now),
             stale_reads: check_linearizability(&kernel.clients).stale_reads.len(),

@@ -3,6 +3,7 @@
 use super::algorithm_registry::Algorithm;
 use super::builtin::{ms, partition_off};
 use super::condition::Condition;
+use super::question::Question;
 use super::scenario::Scenario;
 use super::script::{Entry, Trigger};
 use crate::sim::{Fault, FencingMode, Job, Micros, ResumeOrder, Target, WorkloadConfig};
@@ -13,18 +14,25 @@ use crate::sim::{Fault, FencingMode, Job, Micros, ResumeOrder, Target, WorkloadC
 pub struct FaultSchedule {
     /// The stable name that identifies this fault schedule in URLs, such as `"crash"`.
     pub id: &'static str,
-    script: fn() -> Vec<Entry>,
+    faults: Faults,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Faults {
+    /// A script for an algorithm with its default settings.
+    Script(fn() -> Vec<Entry>),
+    Question(Question),
 }
 
 pub static FAULT_SCHEDULES: [FaultSchedule; 5] = [
-    FaultSchedule { id: "minority", script: minority_partition },
-    FaultSchedule { id: "pause", script: pause_leader },
-    FaultSchedule { id: "crash", script: crash_leader },
-    FaultSchedule { id: "alone", script: isolate_leader },
+    FaultSchedule { id: "minority", faults: Faults::Script(minority_partition) },
+    FaultSchedule { id: "pause", faults: Faults::Script(pause_leader) },
+    FaultSchedule { id: "crash", faults: Faults::Script(crash_leader) },
+    FaultSchedule { id: "alone", faults: Faults::Script(isolate_leader) },
     NO_FAULTS,
 ];
 
-pub const NO_FAULTS: FaultSchedule = FaultSchedule { id: "none", script: Vec::new };
+pub const NO_FAULTS: FaultSchedule = FaultSchedule { id: "none", faults: Faults::Script(Vec::new) };
 
 impl PartialEq for FaultSchedule {
     fn eq(&self, other: &FaultSchedule) -> bool {
@@ -34,21 +42,35 @@ impl PartialEq for FaultSchedule {
 
 impl Eq for FaultSchedule {}
 
+impl From<Question> for FaultSchedule {
+    fn from(question: Question) -> FaultSchedule {
+        FaultSchedule { id: question.id(), faults: Faults::Question(question) }
+    }
+}
+
 impl FaultSchedule {
     pub fn by_id(id: &str) -> Option<FaultSchedule> {
-        FAULT_SCHEDULES.iter().copied().find(|schedule| schedule.id == id)
+        FAULT_SCHEDULES.into_iter().chain(Question::all().map(FaultSchedule::from)).find(|schedule| schedule.id == id)
+    }
+
+    pub fn question(self) -> Option<Question> {
+        if let Faults::Question(question) = self.faults { Some(question) } else { None }
     }
 }
 
 /// Builds one of the two scenarios in a side-by-side comparison. Leaders write to the store while `schedule` injects
-/// faults.
+/// faults. A question brings its own fencing mode.
 pub fn comparison_scenario(algorithm: Algorithm, fencing: FencingMode, schedule: FaultSchedule) -> Scenario {
+    let script = match schedule.faults {
+        Faults::Script(script) => script(),
+        Faults::Question(question) => return question.scenario(algorithm),
+    };
     let mut scenario = Scenario::default_view(algorithm);
     scenario.network.latency = (ms(30), ms(40));
     scenario.store.fencing = fencing;
     scenario.workload =
         WorkloadConfig { job: Job::Database, interval: ms(240), duration: ms(100), ..WorkloadConfig::default() };
-    scenario.script = (schedule.script)();
+    scenario.script = script;
     scenario
 }
 

@@ -8,8 +8,10 @@ mod cluster_setup;
 mod comparison;
 mod condition;
 pub mod custom_code;
+mod detection_timeout;
 mod figure;
 mod legacy_presets;
+mod question;
 mod scenario;
 mod script;
 mod script_runner;
@@ -23,6 +25,7 @@ pub use comparison::{
 pub use condition::{Condition, NAMED_CONDITIONS};
 pub use figure::{Caption, Figure, FigureButton, FigureChoices, FigureLayer, FigureOption, ScriptLine};
 pub use legacy_presets::may_differ_from_revision;
+pub use question::Question;
 pub use scenario::{InitialState, Scenario, ScenarioError};
 pub use script::{Entry, Trigger};
 pub(crate) use script_runner::ScriptRunner;

@@ -79,6 +79,8 @@ pub struct ExperimentDocument {
     #[serde(default, skip_serializing_if = "is_default")]
     pub vary: Json,
     #[serde(default, skip_serializing_if = "is_default")]
+    pub detection_timeout: Json,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub since: Json,
     #[serde(default, skip_serializing_if = "is_default")]
     pub until: Json,

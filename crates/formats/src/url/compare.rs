@@ -8,10 +8,11 @@ use crate::setup::Setup;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::DEFAULT_COMPARISON;
 use conclave_engine::scenarios::{
-    FAULT_SCHEDULES, FaultSchedule, MAX_NODES, NO_FAULTS, Scenario, Trigger, comparison_scenario, synchronize_faults,
-    with_faults_at,
+    FAULT_SCHEDULES, FaultSchedule, MAX_NODES, NO_FAULTS, Question, Scenario, Trigger, comparison_scenario,
+    synchronize_faults, with_faults_at,
 };
 use conclave_engine::sim::FencingMode;
+use conclave_text::t;
 
 /// Two algorithms that face the same faults, each with fencing on or off.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,6 +30,21 @@ pub struct Comparison {
 }
 
 impl Comparison {
+    /// A question fixes everything but the two algorithms.
+    pub fn for_question(question: Question, algorithms: [Algorithm; 2]) -> Comparison {
+        let (is_fenced, schedule) = (question.is_fenced(), Some(question.into()));
+        let sides = algorithms.map(|algorithm| (algorithm, is_fenced));
+        Comparison { sides, schedule, nodes: None, seed: None, is_synchronized: true, supplies_tokens: is_fenced }
+    }
+
+    pub fn question(&self) -> Option<Question> {
+        self.schedule?.question()
+    }
+
+    pub fn algorithms(&self) -> [Algorithm; 2] {
+        self.sides.map(|(algorithm, _)| algorithm)
+    }
+
     /// Parses a Compare page URL. Missing or invalid values default to Raft, Bully and a leader cut off in a minority.
     pub(super) fn parse(url: &Url, errors: &mut Vec<RouteError>) -> Comparison {
         let segment = |index: usize| url.path.get(index).map(String::as_str).filter(|segment| !segment.is_empty());
@@ -46,6 +62,13 @@ impl Comparison {
             errors.push(RouteError::invalid_parameter("faults", id, default.id));
             default
         });
+        if let Some(question) = schedule.question() {
+            for key in ["fencing", "n", "seed", "sync", "tokens"] {
+                let reject = |value: String| RouteError::invalid_parameter(key, &value, t!("url-fallback-question"));
+                errors.extend(url.parameter(key).map(|parameter| reject(parameter.trimmed_value())));
+            }
+            return Comparison::for_question(question, [left, right]);
+        }
         let fencing = url.parameter("fencing").map_or_else(String::new, |parameter| parameter.trimmed_value());
         let mut values = fencing.split(',');
         let [left_is_fenced, right_is_fenced] = [(); 2].map(|()| values.next() != Some("off"));
@@ -79,6 +102,12 @@ impl Comparison {
     /// Recovers the comparison from a share link. `None` unless the link holds two runs.
     pub(crate) fn from_link(link: &ShareLink) -> Option<Comparison> {
         let [left, right] = link.scenarios() else { return None };
+        let is_asked = |question: &Question| {
+            [left, right].iter().all(|run| question.scenario(run.algorithm).forms_in_links().contains(run))
+        };
+        if let Some(question) = Question::all().find(is_asked) {
+            return Some(Comparison::for_question(question, [left.algorithm, right.algorithm]));
+        }
         let side = |scenario: &Scenario| (scenario.algorithm, scenario.store.fencing != FencingMode::Off);
         let fault_time = match left.script.first().map(|entry| &entry.trigger) {
             Some(&Trigger::At(at, _)) => Some(at),
@@ -108,7 +137,8 @@ impl Comparison {
     /// The two runs. Both algorithms must be loaded, because synchronizing the faults simulates them.
     pub fn setups(&self) -> [Setup; 2] {
         let scenarios = [0, 1].map(|side| self.setup(side).scenario);
-        let scenarios = if self.is_synchronized { synchronize_faults(scenarios) } else { scenarios };
+        let scenarios =
+            if self.is_synchronized && self.question().is_none() { synchronize_faults(scenarios) } else { scenarios };
         scenarios.map(|scenario| Setup { scenario, builtin: None })
     }
 
@@ -132,6 +162,9 @@ impl Comparison {
     }
 
     pub(super) fn to_query(self) -> String {
+        if self.question().is_some() {
+            return String::new();
+        }
         let [left, right] = self.sides.map(|(_, is_fenced)| if is_fenced { "on" } else { "off" });
         let number =
             |key: &str, number: Option<u64>| number.map_or_else(String::new, |number| format!("&{key}={number}"));

@@ -2,7 +2,7 @@
 
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::{FAULT_SCHEDULES, NO_FAULTS};
+use conclave_engine::scenarios::{FAULT_SCHEDULES, NO_FAULTS, Question};
 use conclave_engine::sim::{Micros, SECOND};
 use conclave_formats::Setup;
 use conclave_formats::link::ShareLink;
@@ -85,4 +85,18 @@ fn with_tokens_every_algorithm_is_fenced_and_links_keep_the_setting() {
 fn without_tokens_an_old_link_keeps_its_result() {
     let damage = parse("#/compare/raft+bully/minority").setups().map(|setup| play(&setup).sim().kernel().store.stats);
     assert!(damage[0].corrupted == 0 && damage[1].corrupted > 0);
+}
+
+#[test]
+fn a_question_survives_its_url_and_a_share_link() {
+    for (question, algorithm) in Question::all().flat_map(|question| Algorithm::all().map(move |it| (question, it))) {
+        let url = format!("#/compare/{}+bully/{}", algorithm.id(), question.id());
+        let comparison = parse(&url);
+        assert_eq!(AppRoute::new(Page::Compare(comparison, None)).to_string(), url);
+        assert_eq!(comparison.setups()[0].scenario, question.scenario(algorithm), "{url}");
+        let [left, right] = comparison.setups().map(|setup| ShareLink::from_recording(setup.recording(), 0));
+        let link = ShareLink::from_pair(left, right, true).expect("two runs");
+        assert_eq!(parse(&format!("#/compare?s={}", link.encode())), comparison, "{url}");
+    }
+    assert_eq!(AppRoute::parse("#/compare/raft+bully/leader-cut?n=3&fencing=on").errors.len(), 2);
 }

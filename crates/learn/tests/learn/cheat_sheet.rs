@@ -1,17 +1,17 @@
-//! The measured columns of the cheat sheet match the results of the `cheat-sheet` lab experiment.
+//! The measured columns of the cheat sheet match the results of the `failover` lab experiment.
 
 use conclave_engine::lab::{Experiment, Metric, Summary, run_case};
-use conclave_engine::sim::MILLISECOND;
 use conclave_formats::document::parse_experiment;
 use conclave_formats::syntax::to_json_line;
 use conclave_learn::interview::{Measurement, TradeOffRow, parse_trade_offs};
 use conclave_test_support::golden::assert_golden;
 use conclave_test_support::repo;
+use conclave_text::format_duration;
 
 const FILE: &str = "assets/interview/trade-off.en.json";
 
 fn load_experiment() -> Experiment {
-    let text = repo::read("assets/lab/cheat-sheet.json");
+    let text = repo::read("assets/lab/failover.json");
     parse_experiment(&text).unwrap_or_else(|problems| panic!("{problems:?}"))
 }
 
@@ -39,7 +39,7 @@ impl<'a> CaseResults<'a> {
     fn run_url(&self, values: &[u64], predicate: impl Fn(u64) -> bool) -> String {
         let trial = values.iter().position(|&value| predicate(value)).unwrap_or(0) as u64;
         let algorithm = self.experiment.cases[self.case].scenario.algorithm.id();
-        format!("#/play/{algorithm}?lab=cheat-sheet&case={}&run={}", self.case, self.experiment.first_seed + trial)
+        format!("#/play/{algorithm}?lab=failover&case={}&run={}", self.case, self.experiment.first_seed + trial)
     }
 
     fn median(&self, metric: Metric, format_value: impl Fn(u64) -> String) -> Measurement {
@@ -61,11 +61,7 @@ fn cheat_sheet_matches_lab_results() {
     assert_eq!(rows.iter().map(names).collect::<Vec<_>>(), series);
     let remeasure = |(index, row): (usize, &TradeOffRow)| {
         let crash = CaseResults::new(&experiment, index, 0);
-        TradeOffRow {
-            failover: crash.median(Metric::NewLeader, |time| format!("{} ms", time / MILLISECOND)),
-            messages: crash.median(Metric::Messages, |count| count.to_string()),
-            ..row.clone()
-        }
+        TradeOffRow { failover: crash.median(Metric::NewLeader, format_duration), ..row.clone() }
     };
     let updated: Vec<TradeOffRow> = rows.iter().enumerate().map(remeasure).collect();
     assert_golden(FILE, &to_json(&updated));
@@ -79,9 +75,10 @@ fn to_json(rows: &[TradeOffRow]) -> String {
             ("complexity", &row.complexity),
             ("consistency", &row.consistency),
             ("fence", &row.fencing),
+            ("when", &row.when_to_use),
             ("used_by", &row.used_by),
         ];
-        let measured = [("fail_over", &row.failover), ("messages", &row.messages)];
+        let measured = [("fail_over", &row.failover)];
         let text_fields = text_fields.map(|(name, text)| format!("\n  \"{name}\":{}", to_json_line(text)));
         let measured = measured
             .map(|(name, Measurement { text, url: run })| format!("\n  \"{name}\":{}", to_json_line(&[text, run])));

@@ -2,6 +2,8 @@
 
 pub mod case_results;
 pub mod label_placement;
+pub mod readings;
 pub mod result_cache;
 pub mod setting_values;
 pub mod slider_value;
+pub mod verdict;

@@ -6,6 +6,7 @@ mod export_range;
 mod grading;
 mod job_queue;
 mod lab;
+mod lab_verdicts;
 mod menus;
 mod open_run;
 mod scenario_texts;

@@ -5,15 +5,14 @@ use crate::formatting::{format_duration, format_list, format_nodes, printed_span
 use crate::step_down::describe_step_down;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Action, Fault, Micros, ProcessId, Status};
+use conclave_engine::sim::{Action, Fault, ProcessId, Status};
 
 /// If more links than this are cut, the headline only counts them.
 const MAX_NAMED_LINKS: usize = 3;
 
 impl ClusterView<'_> {
     pub(super) fn fault_notes(&self) -> String {
-        let failover = self.failover_time().map(|time| t!("headline-failover", time = format_duration(time)));
-        let mut text = failover.unwrap_or_default();
+        let mut text = self.describe_failover().unwrap_or_default();
         append_sentence(&mut text, &self.describe_restart().unwrap_or_default());
         append_sentence(&mut text, &self.network_notes());
         text
@@ -42,7 +41,7 @@ impl ClusterView<'_> {
     }
 
     /// The length of the outage in which the current leader replaced another. `None` after another fault.
-    fn failover_time(&self) -> Option<Micros> {
+    fn describe_failover(&self) -> Option<String> {
         let kernel = self.sim.kernel();
         let [.., old, new] = kernel.metrics.tenures[..] else { return None };
         let [_, .., outage] = self.sim.facts().availability.outages.all() else { return None };
@@ -51,7 +50,10 @@ impl ClusterView<'_> {
             return None;
         }
         let until = outage.until.filter(|&until| (outage.from..=until).contains(&new.from))?;
-        Some(printed_span(outage.from, until)).filter(|&time| time > 0)
+        let time = format_duration(Some(printed_span(outage.from, until)).filter(|&time| time > 0)?);
+        // A lease holder steps down some time after its fault, so the outage is only the last part of the failover.
+        let began_late = kernel.topology.servers > 0 && kernel.last_fault_at < outage.from;
+        Some(if began_late { t!("headline-leaderless-gap", time) } else { t!("headline-failover", time) })
     }
 
     /// Names the servers and the store if they are down or paused.
@@ -81,6 +83,11 @@ impl ClusterView<'_> {
             return None;
         }
         let side = |process| network.groups.iter().position(|group| group.contains(&process));
+        // A partition can be healed link by link, and the cuts that remain are then worth naming.
+        let is_partitioned = |(a, b): (usize, usize)| {
+            let is_cut_off = |&from: &ProcessId| network.groups[b].iter().all(|&to| self.is_cut_either_way(from, to));
+            a != b && network.groups[a].iter().all(is_cut_off)
+        };
         let is_isolated = |process: ProcessId| {
             let isolates = |action: &Action| matches!(action.fault, Fault::Isolate(_)) && action.applies_to(process);
             let is_cut = |&other: &ProcessId| network.is_cut(process, other);
@@ -92,8 +99,12 @@ impl ClusterView<'_> {
         let mut links = Vec::new();
         for (index, &a) in processes.iter().enumerate() {
             let is_listed = |&&b: &&ProcessId| {
-                let is_implied = b == ProcessId::Server(1) && kernel.is_stranded(a);
-                self.is_cut_either_way(a, b) && !is_implied && side(a).zip(side(b)).is_none_or(|(a, b)| a == b)
+                let has_lost_service = kernel.topology.servers == 1
+                    && self.status(a) == Status::Up
+                    && network.is_cut(a, b)
+                    && network.is_cut(b, a);
+                let is_implied = b == ProcessId::Server(1) && (has_lost_service || kernel.is_stranded(a));
+                self.is_cut_either_way(a, b) && !is_implied && !side(a).zip(side(b)).is_some_and(is_partitioned)
             };
             links.extend(processes[index + 1..].iter().filter(is_listed).map(|&b| (a, b)));
         }

@@ -1,19 +1,16 @@
-//! Column headings for the cheat sheet.
+//! Column headings for the trade-off table.
 
 use crate::t;
 
-/// A link to the Lab experiment that reproduces the measurements in the cheat sheet's table.
-pub const EXPERIMENT_URL: &str = "#/lab/cheat-sheet?seeds=1..100";
+/// A link to the Lab experiment that reproduces the table's measurements.
+pub const EXPERIMENT_URL: &str = "#/lab/failover?seeds=1..100";
 
-pub fn columns() -> [&'static str; 8] {
+pub fn columns() -> [&'static str; 5] {
     [
         t!("cheat-sheet-column-algorithm"),
-        t!("cheat-sheet-column-winner"),
+        t!("cheat-sheet-column-use"),
         t!("cheat-sheet-column-complexity"),
         t!("cheat-sheet-column-consistency"),
         t!("cheat-sheet-column-failover"),
-        t!("cheat-sheet-column-messages"),
-        t!("cheat-sheet-column-token"),
-        t!("cheat-sheet-column-used-by"),
     ]
 }

@@ -13,6 +13,26 @@ pub fn fault_options() -> [(&'static str, &'static str); 4] {
     ]
 }
 
+/// The id and label of each experiment that has its own tab.
+pub fn main_experiments() -> [(&'static str, &'static str); 3] {
+    [
+        ("algorithms", t!("lab-pick-algorithms")),
+        ("failover", t!("lab-pick-failover")),
+        ("trade-off", t!("lab-pick-timeout-trade-off")),
+    ]
+}
+
+/// The path of the setting that the question of the experiment `id` is about. The other settings start out hidden.
+pub fn main_setting(id: &str) -> Option<&'static str> {
+    match id {
+        "algorithms" => Some("work.takes"),
+        "failover" => Some("network.latency"),
+        "trade-off" => Some("pauses.length"),
+        "figure-16" | "figure-16-range" | "wide-area" => Some("wires.latency"),
+        _ => None,
+    }
+}
+
 /// A heading in the experiment picker, with the id and label of each experiment under it.
 pub type ExperimentGroup = (&'static str, Vec<(&'static str, &'static str)>);
 
@@ -20,14 +40,7 @@ pub fn experiment_groups() -> [ExperimentGroup; 4] {
     [
         (
             t!("lab-group-trade-offs"),
-            vec![
-                ("trade-off", t!("lab-pick-timeout-trade-off")),
-                ("messages", t!("lab-pick-messages")),
-                ("approaches", t!("lab-pick-algorithms")),
-                ("lost-majority", t!("lab-pick-quorum-loss")),
-                ("cheat-sheet", t!("lab-pick-cheat-sheet")),
-                ("one-page", t!("lab-pick-cheat-sheet-defaults")),
-            ],
+            vec![("messages", t!("lab-pick-messages")), ("lost-majority", t!("lab-pick-quorum-loss"))],
         ),
         (
             t!("lab-group-published"),
@@ -59,10 +72,6 @@ pub fn disabled_rules(cases: &[String], effects: &[String]) -> String {
         [] => t!("lab-disabled-rules-all", count, effects),
         _ => t!("lab-disabled-rules-some", cases = cases.join("; "), count, effects),
     }
-}
-
-pub fn range_label(low: u64, high: u64) -> String {
-    t!("lab-range", low = format_number(low), high = format_number(high))
 }
 
 pub fn start_label(cases: u64, trials: u64) -> String {

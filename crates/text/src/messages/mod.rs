@@ -4,7 +4,6 @@
 pub mod captions;
 pub mod cheat_sheet;
 pub mod compare_page;
-mod compare_results;
 pub mod exercise_goals;
 pub mod exercise_page;
 pub mod fault_controls;
@@ -32,8 +31,6 @@ pub mod store_writes;
 pub mod trainer;
 mod validation_errors;
 
-pub use compare_results::ResultRow;
-pub(crate) use compare_results::{compare_leaderless, compare_split_brain, describe_store};
 pub use lab_metrics::{
     CITATION_URLS, distance_sentence, empty_plot_hint, format_mean, format_metric, format_share, metric_hint,
     metric_name, slider_name, summary_sentence,

@@ -167,3 +167,23 @@ fn a_resumed_leaders_late_write_is_mentioned() {
     };
     assert!((0..100).step_by(2).any(mentions_write));
 }
+
+#[test]
+fn a_cut_that_outlasts_a_partition_is_named() {
+    let (mut player, leader, others) = settled(Algorithm::first());
+    let [a, b, c, d] = others[..] else { panic!("five nodes") };
+    player.apply_action(Fault::Partition(vec![Vec::new(), vec![Target::Process(b)]]));
+    for other in [leader, c, d] {
+        player.apply_action(Fault::HealLink { from: Target::Process(b), to: Target::Process(other), both: true });
+    }
+    assert!(details(&player).contains(&format!("The link between {a} and {b} is cut.")), "{}", details(&player));
+}
+
+#[test]
+fn the_gap_after_a_step_down_is_not_called_the_failover() {
+    let (mut player, leader, _) = settled(Algorithm::by_id("lease").expect("an algorithm"));
+    cut(&mut player, leader, ProcessId::Server(1), true);
+    player.advance(6 * SECOND);
+    let text = details(&player);
+    assert!(text.contains("No node led for ") && !text.contains("failover") && !text.contains("S1"), "{text}");
+}

@@ -4,6 +4,7 @@ mod fault_notes;
 mod glossary;
 mod handover;
 mod headline;
+mod questions;
 mod routine_events;
 mod step_downs;
 mod why {

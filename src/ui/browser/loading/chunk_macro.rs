@@ -1,6 +1,7 @@
 //! `chunk!` declares a function that lives in a lazily loaded chunk. The function becomes `async`, and its first call
 //! fetches the chunk's code, and the catalogs and styles that `assets/chunks.txt` lists for it. Without the `split`
-//! feature, the code is already there.
+//! feature, the code is already there. Put `#![optional]` before a function that the user didn't ask for, so that it fails
+//! without an error message.
 
 use super::{catalogs, retry, styles};
 use crate::ui::browser::scope::{BoxedFuture, finish_for_app};
@@ -19,11 +20,15 @@ impl From<wasm_split_helpers::SplitLoaderError> for ChunkLoadError {
 /// Starts the download of a chunk's code, and resolves to whether it arrived.
 pub type CodeLoader = fn() -> BoxedFuture<bool>;
 
-/// Loads a chunk. If that fails, the user can retry or give up.
-pub async fn load_chunk(chunk: &'static str, load_code: Option<CodeLoader>) -> Result<(), ChunkLoadError> {
+/// Loads a chunk. If that fails and the chunk isn't optional, the user can retry or give up.
+pub async fn load_chunk(
+    chunk: &'static str,
+    load_code: Option<CodeLoader>,
+    is_optional: bool,
+) -> Result<(), ChunkLoadError> {
     // Every page shares the chunk, so its download continues if the caller goes away.
     while !finish_for_app(download(chunk, load_code)).await {
-        if !retry::ask().await {
+        if is_optional || !retry::ask().await {
             return Err(ChunkLoadError);
         }
     }
@@ -43,7 +48,9 @@ async fn download(chunk: &str, load_code: Option<CodeLoader>) -> bool {
 }
 
 macro_rules! chunk {
-    ($chunk:ident: $(#[$doc:meta])* $visibility:vis fn $name:ident($($argument:ident: $type:ty),*) -> $result:ty $body:block) => {
+    ($chunk:ident: #![optional] $($function:tt)*) => { chunk! { @true, $chunk, $($function)* } };
+    ($chunk:ident: $($function:tt)*) => { $crate::ui::browser::loading::chunk_macro::chunk! { @false, $chunk, $($function)* } };
+    (@$is_optional:literal, $chunk:ident, $(#[$doc:meta])* $visibility:vis fn $name:ident($($argument:ident: $type:ty),*) -> $result:ty $body:block) => {
         $(#[$doc])*
         $visibility async fn $name($($argument: $type),*) -> Result<$result, $crate::ui::browser::loading::chunk_macro::ChunkLoadError> {
             #[cfg(feature = "split")]
@@ -54,13 +61,13 @@ macro_rules! chunk {
                     Ok(value)
                 }
                 let load: $crate::ui::browser::loading::chunk_macro::CodeLoader = || Box::pin(async { load_code().await.is_ok() });
-                $crate::ui::browser::loading::chunk_macro::load_chunk(stringify!($chunk), Some(load)).await?;
+                $crate::ui::browser::loading::chunk_macro::load_chunk(stringify!($chunk), Some(load), $is_optional).await?;
                 $name($($argument),*).await
             }
 
             #[cfg(not(feature = "split"))]
             {
-                $crate::ui::browser::loading::chunk_macro::load_chunk(stringify!($chunk), None).await?;
+                $crate::ui::browser::loading::chunk_macro::load_chunk(stringify!($chunk), None, $is_optional).await?;
                 let value = $body;
                 Ok(value)
             }

@@ -15,6 +15,7 @@ use conclave_text::t;
 
 /// A validated experiment that is ready to run.
 pub struct LoadedExperiment {
+    pub id: String,
     pub json: Json,
     pub document: String,
     pub experiment: Experiment,
@@ -67,7 +68,7 @@ pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadE
     load_all_protocols().await.map_err(|ChunkLoadError| LoadError::Chunk)?;
     let experiment = experiment_from_json(&json).map_err(LoadError::Invalid)?;
     let measured = fetch_measurements(&experiment.display).await?;
-    Ok(LoadedExperiment { document, json, experiment, measured })
+    Ok(LoadedExperiment { id: route.experiment.clone(), document, json, experiment, measured })
 }
 
 /// Formats an error without its line number, because the user never sees the generated file.

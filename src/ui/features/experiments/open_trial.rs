@@ -3,14 +3,15 @@
 use super::loader::load_experiment;
 use crate::ui::browser::history;
 use crate::ui::session::Session;
+use conclave_engine::lab::{Case, MeasurementPlan, TrialRunner};
 use conclave_engine::playback::{Recording, SeekTarget};
-use conclave_engine::scenarios::{ScenarioError, Trigger};
+use conclave_engine::scenarios::{Scenario, ScenarioError};
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::url::{LabRoute, TrialId};
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 
-/// An opened trial is paused this long before the last timed entry in its scenario's script, such as a crash.
+/// An opened trial is paused this long before its measurement starts, which is usually at a fault.
 const LEAD_TIME: Micros = 50 * MILLISECOND;
 
 /// Loads and opens a trial, or shows an error. Does nothing if the URL changes while the experiment is loading.
@@ -34,17 +35,14 @@ pub fn open_trial(session: Session, route: LabRoute, trial: TrialId) {
         scenario.seed = trial.seed;
         let name = experiment.case_name(trial.case);
         scenario.title = t!("lab-run-title", title = experiment.title, case = name, run = trial.seed);
-        if let Err(error) = open_before_fault(session, Recording::new(scenario)) {
+        if let Err(error) = open_before_fault(session, case, scenario) {
             session.show_notice(describe_scenario_error(&error));
         }
     });
 }
 
-fn open_before_fault(session: Session, recording: Recording) -> Result<(), ScenarioError> {
-    let times = recording.scenario.script.iter().filter_map(|entry| match entry.trigger {
-        Trigger::At(low, _) => Some(low),
-        _ => None,
-    });
-    let at = times.max().unwrap_or(0).saturating_sub(LEAD_TIME);
-    session.open_recording(recording, SeekTarget::At(at)).map(drop)
+fn open_before_fault(session: Session, case: &Case, scenario: Scenario) -> Result<(), ScenarioError> {
+    let warmup = Case { plan: MeasurementPlan { limit: 0, ..case.plan }, ..case.clone() };
+    let at = TrialRunner::new(&warmup)?.run(scenario.seed).started_at.saturating_sub(LEAD_TIME);
+    session.open_recording(Recording::new(scenario), SeekTarget::At(at)).map(drop)
 }

@@ -30,8 +30,8 @@ fn tool_links() -> impl IntoView {
         view! { <a class="menu-item described" href=url aria-current=current><b>{name}</b><small>{description}</small></a> }
     };
     [
-        (Some(PageKind::Compare), INTRODUCTION_URL, t!("nav-compare"), t!("nav-compare-about")),
-        (Some(PageKind::Lab), "#/lab", t!("nav-lab"), t!("nav-lab-about")),
+        (Some(PageKind::Compare), COMPARE_URL, t!("nav-compare"), t!("nav-compare-about")),
+        (Some(PageKind::Lab), LAB_URL, t!("nav-lab"), t!("nav-lab-about")),
         (None, "#/play/custom", t!("nav-editor"), t!("nav-editor-about")),
         (Some(PageKind::Logs), "#/logs", t!("nav-incident"), t!("nav-incident-about")),
     ]
@@ -96,5 +96,8 @@ fn switch_to(language: &Language, played: Option<Session>) {
     let _ = window().location().set_href(&format!("{}{fragment}", language.folder));
 }
 
-/// The comparison that the app links to. It plays from just before the partition until both sides have sold a seat twice.
-pub const INTRODUCTION_URL: &str = "#/compare/raft+bully/minority?fencing=off,off&sync=1&t=1400&stop=2300&autoplay=1";
+/// Compare's first question.
+pub const COMPARE_URL: &str = "#/compare/raft+bully/followers-cut";
+pub const LAB_URL: &str = "#/lab/algorithms";
+/// The cheat sheet, which starts with the table of trade-offs.
+pub const TRADE_OFFS_URL: &str = "#/learn/sheet";

@@ -6,7 +6,7 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::features::faults::node_actions::action_for;
 use crate::ui::features::faults::split_vote::force_split_vote;
 use crate::ui::features::fencing::loader::{LazyReplayButton, add_store};
-use crate::ui::features::header::menus::INTRODUCTION_URL;
+use crate::ui::features::header::menus::COMPARE_URL;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::sim::{Fault, Target};
@@ -70,7 +70,7 @@ pub fn NextStep(
             >
                 {label}
             </button>
-            <a class="btn primary" href=INTRODUCTION_URL hidden=move || !is_finished.get()>{t!("hint-compare")}</a>
+            <a class="btn primary" href=COMPARE_URL hidden=move || !is_finished.get()>{t!("hint-compare")}</a>
         </div>
     }
 }

@@ -18,7 +18,7 @@ pub fn region_facts(sim: &dyn Simulation) -> Vec<DetailRow> {
         };
         let condition = sim.kernel().is_degraded().then(|| t!("region-loss-once-healthy").into());
         let sentences: Vec<String> =
-            condition.into_iter().chain(verdict).chain(explain_region_loss(sim, region)).collect();
+            verdict.into_iter().chain(explain_region_loss(sim, region)).chain(condition).collect();
         rows.push((region.name.clone(), with_names(sim, sentences.join(" ")), false));
     }
     rows.extend(

@@ -13,6 +13,7 @@ chunk! { gestures:
 }
 
 chunk! { gestures:
+    #![optional]
     pub(super) fn load_preview(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <GesturePreview ctx/> }) }
 }
 

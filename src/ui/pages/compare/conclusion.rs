@@ -3,7 +3,8 @@
 use super::session_pair::SessionPair;
 use crate::ui::browser::media::prefers_reduced_motion;
 use conclave_engine::sim::{MILLISECOND, Micros};
-use conclave_text::{conclusion, t};
+use conclave_text::comparison::conclusion;
+use conclave_text::{format_duration, t};
 use leptos::prelude::*;
 
 /// The runs restart this long before their first fault.
@@ -11,7 +12,12 @@ const LEAD_IN: Micros = 100 * MILLISECOND;
 
 #[component]
 pub fn Conclusion(pair: SessionPair) -> impl IntoView {
-    let text = Memo::new(move |_| pair.describe(conclusion));
+    let text = Memo::new(move |_| conclusion(&pair.results()));
+    let caveat = move || {
+        let [left, right] = pair.sides().map(|side| side.setup().with(|setup| setup.scenario.detection_timeout()));
+        let [left, right] = [left?, right?].map(format_duration);
+        (left != right).then(|| t!("compare-timeouts-differ", left, right))
+    };
     let is_fenced = Memo::new(move |_| pair.is_fenced(0) && pair.is_fenced(1));
     // The generation of the run that the button has started, until it has stopped at its result.
     let restarted = StoredValue::new(None::<u32>);
@@ -35,7 +41,7 @@ pub fn Conclusion(pair: SessionPair) -> impl IntoView {
     let can_switch = move || !text.with(String::is_empty) && pair.comparison().schedule.is_some();
     view! {
         <div class="conclusion" hidden=move || pair.rule_label(0).is_some()>
-            <p role="status">{text}</p>
+            <p role="status">{text}" "<small>{caveat}</small></p>
             <button class="btn" class:primary=move || !is_fenced.get() hidden=move || !can_switch() on:click=switch_fencing>
                 {move || if is_fenced.get() { t!("compare-unfence-both") } else { t!("compare-fence-both") }}
             </button>

@@ -3,8 +3,12 @@
 mod actions;
 mod conclusion;
 pub mod page;
+mod question_answer;
+mod question_player;
+mod question_tabs;
 mod results_table;
 mod rule_effect;
+mod schedule_picker;
 pub mod session_pair;
 mod side_view;
 mod url_sync;

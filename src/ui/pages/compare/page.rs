@@ -2,7 +2,11 @@
 
 use super::actions::CompareActionBar;
 use super::conclusion::Conclusion;
+use super::question_answer::QuestionAnswer;
+use super::question_player::{QuestionPlayer, confine_to_question};
+use super::question_tabs::{OtherFaults, QuestionTabs};
 use super::results_table::ResultsTable;
+use super::schedule_picker::SchedulePicker;
 use super::session_pair::{CompareRequest, SessionPair};
 use super::side_view::SideView;
 use super::url_sync;
@@ -25,9 +29,7 @@ use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::session::Session;
 use crate::ui::session::{frame_loop, panic_report, url_options};
 use crate::ui::widgets::alert_bar::Alerts;
-use conclave_engine::scenarios::{FAULT_SCHEDULES, FaultSchedule};
 use conclave_formats::url::{AppRoute, Page};
-use conclave_text::messages::compare_page;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -65,23 +67,11 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     document().set_title(&t!("learn-tab-title", heading = t!("compare-title")));
     let (pair, warnings) = SessionPair::new(session, request);
     Alerts::from_context().page.update(|lines| lines.extend(warnings));
+    confine_to_question(pair);
     url_sync::sync_url(pair);
     url_sync::copy_url_on_share(Overlays::from_context().share, pair);
-    let on_schedule_change = move |event| {
-        if let Some(schedule) = FaultSchedule::by_id(&event_target_value(&event)) {
-            pair.set_schedule(schedule);
-        }
-    };
-    // A shared link can bring its own faults instead of a preset schedule.
-    let custom_option = move || {
-        let is_custom = pair.comparison().schedule.is_none();
-        let label = match pair.rule_label(0) {
-            Some(_) => t!("counterexample-scenario"),
-            None => t!("compare-scenario-from-link"),
-        };
-        is_custom.then(|| view! { <option value="">{label}</option> })
-    };
-    let option = |&FaultSchedule { id, .. }| view! { <option value=id>{compare_page::scenario_label(id)}</option> };
+    let is_question = Memo::new(move |_| pair.question().is_some());
+    let own_fault_controls = move || view! { <Conclusion pair/><SchedulePicker pair/><CompareActionBar pair/> };
     let ledger = move |side: usize, name: &'static str| {
         view! {
             <h3>{move || pair.side_name(side)}</h3>
@@ -106,34 +96,29 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
         }
     };
     view! {
-        <div class="frame compare">
+        <div class="frame compare" class:asking=is_question>
             <SiteHeader session shares_run=true/>
             <AlertBar/>
             <main class="workspace">
                 <div class="comparison">
                     <h1 class="sr">{t!("compare-title")}</h1>
+                    <QuestionTabs pair/>
                     <div class="compared-runs"><SideView pair side=0/><SideView pair side=1/></div>
-                    <Conclusion pair/>
-                    <label class="field schedule">
-                        <span>{t!("compare-scenario")}</span>
-                        <select
-                            class="pick"
-                            prop:value=move || pair.comparison().schedule.map_or("", |schedule| schedule.id)
-                            on:change=on_schedule_change
-                        >
-                            {custom_option}
-                            {FAULT_SCHEDULES.iter().map(option).collect_view()}
-                        </select>
-                    </label>
-                    <CompareActionBar pair/>
+                    <Show when=move || is_question.get() fallback=own_fault_controls>
+                        <QuestionAnswer pair/>
+                        <OtherFaults pair/>
+                        <QuestionPlayer pair/>
+                    </Show>
                 </div>
                 <SidePanel tabs=vec![Tab::Result, Tab::Fencing] content/>
             </main>
-            <TimelineBar sessions=pair.sides().to_vec()>
-                {scrubber_row(0)}
-                {scrubber_row(1)}
-                <FastForwardIndicator sessions=pair.sides().to_vec()/>
-            </TimelineBar>
+            <Show when=move || !is_question.get()>
+                <TimelineBar sessions=pair.sides().to_vec()>
+                    {scrubber_row(0)}
+                    {scrubber_row(1)}
+                    <FastForwardIndicator sessions=pair.sides().to_vec()/>
+                </TimelineBar>
+            </Show>
         </div>
         <DropOverlay session/>
         <LazyShortcuts/>

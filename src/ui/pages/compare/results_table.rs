@@ -1,50 +1,35 @@
-//! A table that compares the metrics of both runs so far, with a written summary.
+//! A table of both runs' numbers so far.
 
 use super::session_pair::SessionPair;
-use conclave_text::messages::ResultRow;
-use conclave_text::{ComparisonStats, summarize_comparison, t};
+use crate::ui::features::header::menus::LAB_URL;
+use conclave_text::comparison::{ResultRow, model_notes};
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
 pub fn ResultsTable(pair: SessionPair) -> impl IntoView {
-    let stats =
-        Memo::new(move |_| pair.sides().map(|session| session.with_sim_tracked(ComparisonStats::from_simulation)));
-    let names = Memo::new(move |_| [pair.side_name(0), pair.side_name(1)]);
+    let sides = Memo::new(move |_| pair.results());
     let rows = move || {
-        let stats = stats.get();
+        let sides = sides.get();
         let row = |row: ResultRow| {
-            let [(left, a), (right, b)] = stats.map(|side| row.value(&side));
-            let max_value = a.max(b).max(1);
-            let is_corruption = row == ResultRow::ConflictingWrites;
-            let cell = move |text: String, number: u64| {
-                let width = format!("width:{}%", number * 100 / max_value);
-                let bar = (number > 0)
-                    .then(|| view! { <span class="bar"><i class:harm=is_corruption style=width></i></span> });
-                view! { <td class:harm={is_corruption && number > 0}>{bar}<span>{text}</span></td> }
-            };
-            view! { <tr><th scope="row">{row.label()}</th>{cell(left, a)}{cell(right, b)}</tr> }
+            let cells = sides.each_ref().map(|side| {
+                let is_harm = row == ResultRow::SeatsSoldTwice && side.stats.seats_sold_twice > 0;
+                view! { <td class:harm=is_harm>{row.value(&side.stats)}</td> }
+            });
+            view! { <tr><th scope="row">{row.label()}</th>{cells}</tr> }
         };
-        ResultRow::ALL.map(row).collect_view()
+        ResultRow::comparable(&sides).into_iter().map(row).collect_view()
     };
-    let summary =
-        move || pair.describe(summarize_comparison).into_iter().map(|line| view! { <p>{line}</p> }).collect_view();
-    let is_same = move || pair.comparison().sides[0] == pair.comparison().sides[1];
+    let name = move |side: usize| view! { <th scope="col">{move || pair.side_name(side)}</th> };
     view! {
         <div class="comparison-results">
             <table>
-                <thead>
-                    <tr>
-                        <th scope="col">{t!("compare-results-heading")}</th>
-                        <th scope="col">{move || names.with(|names| names[0].clone())}</th>
-                        <th scope="col">{move || names.with(|names| names[1].clone())}</th>
-                    </tr>
-                </thead>
+                <thead><tr><th scope="col">{t!("compare-results-heading")}</th>{name(0)}{name(1)}</tr></thead>
                 <tbody>{rows}</tbody>
             </table>
             <div class="comparison-summary">
-                <h2>{t!("compare-summary")}</h2>
-                {move || is_same().then(|| view! { <p>{t!("compare-same-algorithm")}</p> })}
-                {summary}
+                <p>{t!("compare-one-run")}" "<a href=LAB_URL>{t!("compare-open-lab")}</a></p>
+                {move || sides.with(model_notes).into_iter().map(|note| view! { <p>{note}</p> }).collect_view()}
             </div>
         </div>
     }

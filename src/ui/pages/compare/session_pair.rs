@@ -5,18 +5,22 @@ use crate::ui::browser::history;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::session::{Session, url_options};
 use conclave_engine::playback::SeekTarget;
-use conclave_engine::scenarios::FaultSchedule;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::{FaultSchedule, Question};
 use conclave_engine::sim::{Fault, MILLISECOND, Micros, Simulation, Target};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Comparison, Page, ViewOptions};
+use conclave_text::comparison::{ComparisonStats, Side};
 use conclave_text::messages::describe_scenario_error;
-use conclave_text::{ComparisonStats, Side, Words, t};
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 /// The simulated time at which a comparison opens if it starts paused (for reduced motion). It is late enough for the
 /// faults to have had an effect.
 const PAUSED_START_TIME: Micros = 3_600 * MILLISECOND;
+
+/// Questions play at this ratio of simulated time to real time.
+const QUESTION_SPEED: (u64, u64) = (1, 2);
 
 /// The two runs that a URL asks the Compare page to show side by side, and the view options.
 #[derive(Clone)]
@@ -49,6 +53,9 @@ impl SessionPair {
             notes: [RwSignal::new(String::new()), RwSignal::new(String::new())],
             comparison: RwSignal::new(comparison),
         };
+        if let Some(question) = comparison.question() {
+            pair.play_question(question);
+        }
         let mut notices = Vec::new();
         let at = request.view.start;
         if let Some(link) = &request.link {
@@ -62,7 +69,7 @@ impl SessionPair {
             if !left.seek_bounded(at) {
                 notices.push(t!("url-seek-too-far").into());
             }
-        } else if !left.playing().get_untracked() {
+        } else if !left.playing().get_untracked() && comparison.question().is_none() {
             left.seek(PAUSED_START_TIME);
         }
         if let Some(speed) = request.view.speed {
@@ -100,6 +107,16 @@ impl SessionPair {
         self.comparison.get()
     }
 
+    pub fn question(&self) -> Option<Question> {
+        self.comparison.with(Comparison::question)
+    }
+
+    /// The question, unless the user has added faults to it.
+    pub fn unchanged_question(&self) -> Option<Question> {
+        self.sides.iter().for_each(|side| side.panel_tick().track());
+        self.question().filter(|_| self.sides.iter().all(|side| side.action_count() == 0))
+    }
+
     /// The reason that the last action had no effect on `side`, or an empty string.
     pub fn note(&self, side: usize) -> String {
         self.notes[side].get()
@@ -113,8 +130,8 @@ impl SessionPair {
         (own != other).then(|| if own & !other != 0 { t!("compare-rule-disabled") } else { t!("compare-rule-enabled") })
     }
 
-    /// A side's display name: its `rule_label`, or else the algorithm, plus the fencing setting if both sides run the
-    /// same algorithm.
+    /// A side's display name: its `rule_label`, or else the algorithm, plus the fencing setting if the sides differ
+    /// only in that.
     pub fn side_name(&self, side: usize) -> String {
         if let Some(label) = self.rule_label(side) {
             return label.into();
@@ -122,27 +139,28 @@ impl SessionPair {
         self.comparison.with(|comparison| {
             let (algorithm, fenced) = comparison.sides[side];
             let algorithm_name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
-            match comparison.sides[0].0 == comparison.sides[1].0 {
+            match comparison.sides[1 - side] == (algorithm, !fenced) {
                 true => t!("compare-side-name", algorithm = algorithm_name, fenced),
                 false => algorithm_name,
             }
         })
     }
 
-    /// Passes both runs' names and results so far to `describe`. Subscribes the caller to changes of either run.
-    pub fn describe<R>(&self, describe: fn(&Side<'_>, &Side<'_>) -> R) -> R {
-        let names = [self.side_name(0), self.side_name(1)];
-        let [left, right] = [0, 1].map(|side| {
-            let session = self.sides[side];
-            let stats = session.with_sim_tracked(ComparisonStats::from_simulation);
-            Side { name: &names[side], words: session.words(), stats }
-        });
-        describe(&left, &right)
+    /// The results so far on `side`. Subscribes the caller to changes of that run.
+    pub fn stats(&self, side: usize) -> ComparisonStats {
+        let (session, question) = (self.sides[side], self.question());
+        session
+            .setup()
+            .with(|setup| session.with_sim_tracked(|sim| ComparisonStats::new(sim, &setup.scenario, question)))
+    }
+
+    pub fn results(&self) -> [Side; 2] {
+        [0, 1].map(|side| Side { name: self.side_name(side), stats: self.stats(side) })
     }
 
     /// Whether the store on `side` checks tokens. An older link may have fencing on for an algorithm that has none.
     pub fn is_fenced(&self, side: usize) -> bool {
-        self.sides[side].with_sim_tracked(ComparisonStats::from_simulation).fenced
+        self.stats(side).is_fenced
     }
 
     pub fn set_algorithm(&self, side: usize, algorithm: Algorithm) {
@@ -151,8 +169,25 @@ impl SessionPair {
         self.restart(comparison);
     }
 
+    pub fn ask(&self, question: Question) {
+        self.restart(Comparison::for_question(question, self.comparison.get_untracked().algorithms()));
+    }
+
+    fn play_question(&self, question: Question) {
+        let (left, is_still) = (self.sides[0], prefers_reduced_motion());
+        left.set_nearest_speed(QUESTION_SPEED);
+        left.seek(if is_still { question.end() } else { Question::START });
+        left.set_playing(!is_still);
+    }
+
     pub fn set_schedule(&self, schedule: FaultSchedule) {
-        self.restart(Comparison { schedule: Some(schedule), ..self.comparison.get_untracked() });
+        let previous = self.comparison.get_untracked();
+        self.restart(Comparison { schedule: Some(schedule), ..previous });
+        if previous.question().is_some() {
+            self.sides[0].use_default_speed();
+            self.sides[0].seek(PAUSED_START_TIME);
+            self.sides[0].set_playing(!prefers_reduced_motion());
+        }
     }
 
     pub fn set_fencing(&self, fenced: [bool; 2]) {
@@ -169,6 +204,9 @@ impl SessionPair {
         for (side, setup) in comparison.setups().into_iter().enumerate() {
             self.sides[side].start_run(setup);
             self.notes[side].set(String::new());
+        }
+        if let Some(question) = comparison.question() {
+            self.play_question(question);
         }
     }
 
@@ -202,6 +240,11 @@ impl SessionPair {
         let comparison = self.comparison.get_untracked();
         let [left, right] = self.sides;
         let at = left.now().get_untracked();
+        if untrack(|| self.unchanged_question())
+            .is_some_and(|question| at >= question.end() || left.playing().get_untracked())
+        {
+            return AppRoute::new(Page::Compare(comparison, None)).to_string();
+        }
         let is_instant_complete =
             self.sides.iter().all(|session| session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > at)));
         let is_unmodified =

@@ -7,7 +7,8 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
 use crate::ui::features::timeline::Timeline;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_text::{ComparisonStats, Words, t, verdict};
+use conclave_text::comparison::{side_title, verdict};
+use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 #[component]
@@ -25,7 +26,11 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
         pair.set_fencing(fenced);
     };
     let is_fenced = Memo::new(move |_| pair.is_fenced(side));
-    let result = Memo::new(move |_| verdict(&session.with_sim_tracked(ComparisonStats::from_simulation)));
+    let result = Memo::new(move |_| verdict(&pair.stats(side)));
+    let title = Memo::new(move |_| match pair.unchanged_question() {
+        Some(question) => side_title(question, &pair.stats(side)),
+        None => headline.with(|headline| headline.title.clone()),
+    });
     let option = |algorithm: Algorithm| {
         let name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
         view! { <option value=algorithm.id()>{name}</option> }
@@ -62,7 +67,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                         {move || pair.rule_label(side).map(|label| view! { <b class="rule-label">{label}</b> })}
                     </div>
                     <div class="headline">
-                        <h2 class="headline-title">{move || headline.with(|headline| headline.title.clone())}</h2>
+                        <h2 class="headline-title">{title}</h2>
                         <p class="headline-why">{move || headline.with(|headline| headline.details.clone())}</p>
                     </div>
                 </div>
@@ -71,7 +76,7 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
             <p class="verdict">{result}</p>
             {(side == 1).then(|| view! { <RuleEffect pair/> })}
             <p class="run-note" role="status">{move || pair.note(side)}</p>
-            <Show when=move || panels.diagram.get()>
+            <Show when=move || panels.diagram.get() && pair.question().is_none()>
                 <Timeline session label=timeline_label side_by_side=true/>
             </Show>
         </section>

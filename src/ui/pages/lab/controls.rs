@@ -1,4 +1,4 @@
-//! The Lab sidebar: experiment picker, settings, trial count and progress.
+//! The Lab sidebar: the settings, trial count and progress.
 
 use super::custom_form::CustomExperimentForm;
 use super::setting_field::SettingField;
@@ -10,27 +10,25 @@ use conclave_text::messages::lab_page;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Matches a window with room for the sidebar next to the results. The Lab's style sheets have the same breakpoint.
-const SIDEBAR_QUERY: &str = "(min-width:64em)";
-
 #[component]
 pub fn LabControls(lab: LabState) -> impl IntoView {
     let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
-    // On a narrow screen the settings start collapsed, because they would push the results out of view.
-    let is_wide = window().match_media(SIDEBAR_QUERY).ok().flatten().is_none_or(|query| query.matches());
+    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
+    let reset = move |_| lab.navigate(|route| route.overrides.clear());
     view! {
         <section class="lab-sidebar" aria-label=t!("lab-experiment")>
-            <h2>{t!("lab-heading")}</h2>
-            <p class="lab-intro">{t!("lab-intro")}</p>
-            <ExperimentPicker lab/>
-            <details class="lab-options" open=move || is_wide || is_custom.get()>
+            <SettingFields lab is_main=true/>
+            <details class="lab-options" open=is_custom>
                 <summary>{t!("lab-settings")}</summary>
                 <div class="lab-options-form">
                     {move || is_custom.get().then(|| view! { <CustomExperimentForm lab/> })}
-                    <SettingFields lab/>
+                    <SettingFields lab is_main=false/>
                     <TrialInputs lab/>
                 </div>
             </details>
+            <Show when=has_changes>
+                <button class="linkish lab-reset" data-act="ResetKnobs" on:click=reset>{t!("lab-reset")}</button>
+            </Show>
             <RunButton lab/>
             <ProgressBar lab/>
             <ul class="lab-errors" role="alert">
@@ -40,50 +38,17 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
     }
 }
 
+/// Input fields for the experiment's main setting, or for its other settings.
 #[component]
-fn ExperimentPicker(lab: LabState) -> impl IntoView {
-    let on_change = move |event| {
-        let id = event_target_value(&event);
-        lab.navigate(|route| {
-            route.experiment = id;
-            route.overrides.clear();
-            route.show_table = false;
-        });
-    };
-    let initial_id = untrack(|| lab.with_route(|route| route.experiment.clone()));
-    let is_known =
-        lab_page::experiment_groups().iter().any(|(_, entries)| entries.iter().any(|(id, _)| *id == initial_id));
-    let is_selected = move |id: &'static str| lab.with_route(|route| route.experiment == id);
-    let render_group = move |(heading, entries): &lab_page::ExperimentGroup| {
-        let render_option = move |&(id, name): &(&'static str, &'static str)| {
-            view! { <option value=id selected=move || is_selected(id)>{name}</option> }
-        };
-        view! { <optgroup label=*heading>{entries.iter().map(render_option).collect_view()}</optgroup> }
-    };
-    view! {
-        <label class="lab-field">
-            <span>{t!("lab-picker")}</span>
-            <select class="pick" data-act="Question" on:change=on_change>
-                // For an unknown experiment, select a placeholder so that picking any real one fires a change event.
-                {(!is_known).then(|| view! { <option value="" selected disabled>{t!("lab-picker-placeholder")}</option> })}
-                {lab_page::experiment_groups().iter().map(render_group).collect_view()}
-            </select>
-        </label>
-    }
-}
-
-/// Input fields for the settings that the lab experiment lets the user adjust.
-#[component]
-fn SettingFields(lab: LabState) -> impl IntoView {
+fn SettingFields(lab: LabState, is_main: bool) -> impl IntoView {
     // The memo keeps the fields, and their focus, from being recreated when only a value changes.
-    let settings = Memo::new(move |_| lab.with_experiment(|experiment| experiment.display.adjustable.clone()));
-    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
-    view! {
-        <div class="lab-settings">{move || settings.get().map(|settings| settings.into_iter().map(|setting| view! { <SettingField lab setting/> }).collect_view())}</div>
-        {move || has_changes().then(|| view! {
-            <button class="linkish lab-reset" data-act="ResetKnobs" on:click=move |_| lab.navigate(|route| route.overrides.clear())>{t!("lab-reset")}</button>
-        })}
-    }
+    let settings = Memo::new(move |_| {
+        let Some(loaded) = lab.loaded() else { return Vec::new() };
+        let (main, settings) = (lab_page::main_setting(&loaded.id), loaded.experiment.display.adjustable.iter());
+        settings.filter(|setting| (main == Some(&setting.path)) == is_main).cloned().collect()
+    });
+    let fields = move || settings.get().into_iter().map(|setting| view! { <SettingField lab setting/> }).collect_view();
+    view! { <div class="lab-settings">{fields}</div> }
 }
 
 /// Inputs for the number of trials and the first seed.

@@ -2,10 +2,13 @@
 //!
 //! The URL holds the experiment, its changed settings and the seeds, so a link reproduces the results exactly.
 
+mod answer;
+mod bar_chart;
 mod controls;
 mod custom_form;
 mod export;
 pub mod page;
+mod picker;
 mod plot_view;
 mod plots;
 mod recommendation;

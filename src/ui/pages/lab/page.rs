@@ -1,6 +1,5 @@
 //! The Lab page, which runs experiments with thousands of trials.
 
-use super::controls::LabControls;
 use super::results::ResultsPane;
 use super::state::LabState;
 use crate::ui::browser::history;
@@ -25,7 +24,6 @@ fn LabPage() -> impl IntoView {
     view! {
         <div class="lab">
             <SiteHeader/>
-            <LabControls lab/>
             <ResultsPane lab/>
         </div>
     }

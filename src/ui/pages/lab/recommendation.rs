@@ -1,10 +1,11 @@
 //! The answer above the trade-off plot: the shortest timeout that meets the user's limit on spurious elections.
 
 use super::state::LabState;
-use conclave_engine::lab::job_scheduler::{Phase, Progress};
+use conclave_engine::lab::Experiment;
+use conclave_engine::lab::job_scheduler::Phase;
 use conclave_engine::lab::trade_off::{self, TradeOffPoint};
-use conclave_engine::lab::{Experiment, Plot};
 use conclave_state::lab::case_results::CaseResults;
+use conclave_state::lab::verdict::Verdict;
 use conclave_text::messages::format_metric;
 use conclave_text::{format_number, t};
 use leptos::prelude::*;
@@ -29,31 +30,12 @@ impl TradeOff {
         let recommended = trade_off::fastest_within(&points, limit.into()).filter(|_| is_done);
         TradeOff { points, limit, recommended }
     }
-}
 
-/// Formats a rate with one decimal place.
-pub fn format_rate(per_hour: f64) -> String {
-    let tenths = (per_hour * 10.0).round() as u64;
-    format!("{}{}{}", format_number(tenths / 10), t!("number-decimal-point"), tenths % 10)
-}
-
-/// The text of the answer.
-#[derive(Clone, PartialEq, Eq)]
-struct Answer {
-    /// How many runs the answer is based on, and whether it is still rough.
-    basis: Option<String>,
-    is_rough: bool,
-    headline: String,
-    details: String,
-}
-
-impl Answer {
-    fn new(experiment: &Experiment, trade_off: &TradeOff, progress: Progress) -> Answer {
-        let (points, limit) = (&trade_off.points, f64::from(trade_off.limit));
-        let is_rough = progress.phase != Phase::Done;
+    /// `None` until every timeout has been tried.
+    pub fn verdict(&self, experiment: &Experiment, is_rough: bool) -> Option<Verdict> {
+        let (points, limit) = (&self.points, f64::from(self.limit));
         if is_rough && points.len() < experiment.points.len() {
-            let (headline, details) = (t!("lab-answer-pending").into(), t!("lab-answer-pending-details").into());
-            return Answer { basis: None, is_rough, headline, details };
+            return None;
         }
         let best = trade_off::fastest_within(points, limit).map(|index| &points[index]);
         let shortest = trade_off::fastest_plausible(points, limit).map(|index| &points[index]).filter(|_| is_rough);
@@ -66,11 +48,14 @@ impl Answer {
             }
             (None, None) => (t!("lab-answer-none").into(), t!("lab-answer-none-details").into()),
         };
-        let (done, total) = (format_number(progress.done), format_number(progress.total));
-        let basis =
-            if is_rough { t!("lab-answer-rough-basis", done, total) } else { t!("lab-answer-basis", runs = done) };
-        Answer { basis: Some(basis), is_rough, headline, details }
+        Some(Verdict { headline, details })
     }
+}
+
+/// Formats a rate with one decimal place.
+pub fn format_rate(per_hour: f64) -> String {
+    let tenths = (per_hour * 10.0).round() as u64;
+    format!("{}{}{}", format_number(tenths / 10), t!("number-decimal-point"), tenths % 10)
 }
 
 /// The range from the `shortest` timeout that the runs so far can't rule out to the `best` one by their average.
@@ -83,18 +68,7 @@ fn rough_headline(shortest: &TradeOffPoint, best: Option<&TradeOffPoint>) -> Str
 }
 
 #[component]
-pub fn Recommendation(lab: LabState) -> impl IntoView {
-    let answer = Memo::new(move |_| {
-        lab.track_results();
-        let experiment = &lab.loaded()?.experiment;
-        (experiment.display.plot == Plot::TradeOff).then(|| {
-            let trade_off = lab.with_visible_results(|results| TradeOff::new(lab, experiment, results));
-            Answer::new(experiment, &trade_off, lab.progress())
-        })
-    });
-    let is_rough = move || answer.get().is_some_and(|answer| answer.is_rough);
-    // Screen readers announce only the final answer, not each estimate.
-    let final_answer = move || answer.get().filter(|answer| !answer.is_rough).map(|answer| answer.headline);
+pub fn SpuriousLimit(lab: LabState) -> impl IntoView {
     let on_change = move |event| {
         if let Ok(limit) = event_target_value(&event).parse() {
             lab.set_spurious_limit(limit);
@@ -104,19 +78,9 @@ pub fn Recommendation(lab: LabState) -> impl IntoView {
         view! { <option value=limit selected=move || lab.spurious_limit() == limit>{limit}</option> }
     };
     view! {
-        <Show when=move || answer.with(Option::is_some)>
-            <section class="lab-answer" class:rough=is_rough aria-label=t!("lab-answer")>
-                <div class="lab-answer-summary">
-                    <h2>{move || answer.get().map(|answer| answer.headline)}</h2>
-                    <p class="lab-answer-basis">{move || answer.get().and_then(|answer| answer.basis)}</p>
-                </div>
-                <label class="lab-answer-limit">
-                    {t!("lab-limit-label")}
-                    <select class="pick" data-act="SpuriousLimit" on:change=on_change>{LIMITS.map(option)}</select>
-                </label>
-                <p class="lab-answer-details">{move || answer.get().map(|answer| answer.details)}</p>
-                <p class="sr" role="status">{final_answer}</p>
-            </section>
-        </Show>
+        <label class="lab-answer-limit">
+            {t!("lab-limit-label")}
+            <select class="pick" data-act="SpuriousLimit" on:change=on_change>{LIMITS.map(option)}</select>
+        </label>
     }
 }

@@ -1,8 +1,11 @@
 //! The Lab's main pane: the experiment's title, plot or table, findings and caveats.
 
+use super::answer::AnswerCard;
+use super::bar_chart::BarChart;
+use super::controls::LabControls;
 use super::export;
+use super::picker::ExperimentPicker;
 use super::plot_view::PlotView;
-use super::recommendation::Recommendation;
 use super::state::LabState;
 use super::table::ResultsTable;
 use crate::ui::browser::timers::Timer;
@@ -22,8 +25,9 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     Effect::new(move |_| title().inspect(|title| document().set_title(&t!("learn-tab-title", heading = title))));
     let has_errors = move || !lab.errors().is_empty();
     let description = move || lab.with_experiment(|experiment| experiment.description.clone());
-    let is_table = move || lab.with_experiment(|experiment| experiment.display.plot) == Some(Plot::Table);
-    let shows_table = Memo::new(move |_| is_table() || lab.with_route(|route| route.show_table));
+    let has_bars = move || lab.with_experiment(|experiment| experiment.display.plot) == Some(Plot::Table);
+    let shows_table = Memo::new(move |_| lab.with_route(|route| route.show_table));
+    let hides_canvas = Memo::new(move |_| has_bars() || shows_table.get());
     let summary = Signal::derive(move || {
         lab.track_results();
         lab.loaded().map(|loaded| main_summary(lab, &loaded.experiment)).unwrap_or_default()
@@ -54,28 +58,31 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     let copy_label = move || if is_copied.get() { t!("lab-copied") } else { t!("lab-copy-link") };
     view! {
         <main class="lab-main" id="lab-main" tabindex="-1">
+            <ExperimentPicker lab/>
             <header class="lab-title">
                 <h1>{move || title().or_else(|| has_errors().then(|| t!("lab-error-not-found").into()))}</h1>
                 <p>{description}</p>
             </header>
-            <Recommendation lab/>
+            <AnswerCard lab/>
             <section class="lab-plot" aria-label=t!("lab-results")>
-                <div class="lab-view" class:hidden=shows_table>
+                <div class="lab-view" class:hidden=hides_canvas>
                     <PlotView lab canvas summary/>
                 </div>
+                <Show when=move || has_bars() && !shows_table.get()><BarChart lab/></Show>
                 {move || names().map(|names| view! { <ol class="lab-legend">{names.into_iter().map(|name| view! { <li>{name}</li> }).collect_view()}</ol> })}
                 {move || shows_table.get().then(|| view! { <ResultsTable lab/> })}
                 <div class="lab-exports">
-                    <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() class:hidden=is_table on:click=toggle_table>
+                    <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() on:click=toggle_table>
                         {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}
                     </button>
                     <span class="grow"></span>
                     <button class="btn" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { export::download_csv(lab) }>{t!("lab-export-csv")}</button>
-                    <button class="btn" data-act="SavePicture" class:hidden=shows_table on:click=on_export_png>{t!("lab-export-png")}</button>
+                    <button class="btn" data-act="SavePicture" class:hidden=hides_canvas on:click=on_export_png>{t!("lab-export-png")}</button>
                     <button class="btn" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| export::download_experiment(lab)>{t!("lab-export-experiment")}</button>
                     <button class="btn" data-act="CopyLab" on:click=on_copy><span aria-live="polite">{copy_label}</span></button>
                 </div>
             </section>
+            <LabControls lab/>
             <Findings lab/>
             <Notes lab/>
         </main>

@@ -9,7 +9,8 @@ use conclave_engine::lab::{
 };
 use conclave_formats::url::TrialId;
 use conclave_state::lab::case_results::CaseResults;
-use conclave_text::messages::{format_mean, format_metric, format_share, lab_page, metric_hint, metric_name};
+use conclave_state::lab::readings::{Readings, caveat, reading_label};
+use conclave_text::messages::{format_mean, format_metric, format_share, lab_page, metric_hint};
 use conclave_text::{format_duration, format_number, t};
 use leptos::prelude::*;
 
@@ -36,6 +37,7 @@ impl Cell {
 
 struct Row {
     name: String,
+    caveat: String,
     is_highlighted: bool,
     cells: Vec<Cell>,
 }
@@ -66,7 +68,7 @@ pub fn ResultsTable(lab: LabState) -> impl IntoView {
         };
         view! {
             <tr class:highlighted=row.is_highlighted>
-                <th scope="row">{row.name}</th>
+                <th scope="row">{row.name}" "<small>{row.caveat}</small></th>
                 {row.cells.into_iter().map(cell).collect_view()}
             </tr>
         }
@@ -125,8 +127,8 @@ fn distribution_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> Tab
         let mut cells = vec![Cell::plain(format_number(summary.runs))];
         let metric_cells = if is_proportion { proportion_cells } else { distribution_cells };
         cells.extend(metric_cells(case_results, case, metric, &summary));
-        for (index, &other) in experiment.metrics.iter().enumerate().skip(1) {
-            cells.push(summary_cell(case_results, case, index, other));
+        for metric_index in 1..experiment.metrics.len() {
+            cells.push(summary_cell(Readings { experiment, results, metric_index }, case));
         }
         if reference_column.is_some() {
             cells.push(reference_text(loaded, case, metric).map_or_else(Cell::empty, Cell::plain));
@@ -140,7 +142,7 @@ fn distribution_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> Tab
         let series = &experiment.series[experiment.cases[case].series].name;
         let is_highlighted =
             name == experiment.display.highlighted || (!series.is_empty() && *series == experiment.display.highlighted);
-        Row { name, is_highlighted, cells }
+        Row { name, caveat: caveat(experiment, case), is_highlighted, cells }
     });
     TableData { headers, rows: rows.collect() }
 }
@@ -174,32 +176,29 @@ fn distribution_cells(results: &CaseResults, case: usize, metric: Metric, summar
     cells
 }
 
-/// Builds a table cell that summarizes `metric` over one configuration's trials as a proportion, range or median.
-/// `case` is the configuration's index in the experiment, and `index` is the metric's.
-fn summary_cell(results: &CaseResults, case: usize, index: usize, metric: Metric) -> Cell {
+/// Summarizes one metric over the runs of a case, as the share of runs with an incident or as the median.
+fn summary_cell(readings: Readings<'_>, case: usize) -> Cell {
+    let (results, index, metric) = (&readings.results[case], readings.metric_index, readings.metric());
     let summary = Summary::new(metric, results.values(index));
     if metric.unit() == Unit::Boolean {
         // Link to a trial in which the event occurred, or to any trial if it never did.
         let to_cell = |hits| Cell::linked(results, case, index, u64::from(hits > 0), format_mean(metric, hits));
         return summary.mean.map_or_else(Cell::empty, to_cell);
     }
-    if let (Metric::LostWrites | Metric::StaleReads, Some(min), Some(max)) = (metric, summary.min, summary.max) {
-        // A median would hide occasional data loss, so show the range and link to the worst trial.
-        let text = if min == max { format_number(max) } else { lab_page::range_label(min, max) };
+    if let Some(max) = summary.max.filter(|_| metric.is_incident()) {
+        let share = readings.of_case(case).map(|reading| readings.format(reading.value)).unwrap_or_default();
+        let text = if max == 0 { share } else { t!("lab-reading-worst", share, count = format_number(max)) };
         return Cell { is_alert: max > 0, ..Cell::linked(results, case, index, max, text) };
     }
     match summary.median() {
-        Some(median) => {
-            let is_alert = metric == Metric::CorruptedWrites && median > 0;
-            Cell { is_alert, ..Cell::linked(results, case, index, median, format_metric(metric, median)) }
-        }
+        Some(median) => Cell::linked(results, case, index, median, format_metric(metric, median)),
         None if summary.runs > 0 => Cell::plain(t!("lab-value-over-limit")),
         None => Cell::empty(),
     }
 }
 
 fn metric_header(&metric: &Metric) -> (String, &'static str) {
-    (metric_name(metric).into(), metric_hint(metric))
+    (reading_label(metric), metric_hint(metric))
 }
 
 fn reference_header(references: &[Reference]) -> Option<(&'static str, &'static str)> {
@@ -238,6 +237,7 @@ fn trade_off_table(lab: LabState, loaded: &LoadedExperiment, results: &[CaseResu
         let failover = format_metric(loaded.experiment.metrics[0], point.failover);
         Row {
             name: point.name.clone(),
+            caveat: String::new(),
             is_highlighted: point.name == loaded.experiment.display.highlighted,
             cells: vec![
                 Cell::linked(&results[point.case], point.case, 0, point.failover, failover),
@@ -257,16 +257,15 @@ fn matrix_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData
     // Group the rows by point, so that the series being compared are adjacent.
     for point in 0..experiment.points.len() {
         for series in 0..experiment.series.len() {
-            let Some(case) = experiment.case_at(series, point) else { continue };
-            let Some(case_results) = results.get(case) else { continue };
-            let metrics = experiment.metrics.iter().enumerate();
-            let cells = metrics.map(|(index, &metric)| summary_cell(case_results, case, index, metric));
+            let Some(case) = experiment.case_at(series, point).filter(|&case| case < results.len()) else { continue };
+            let cells = (0..experiment.metrics.len())
+                .map(|metric_index| summary_cell(Readings { experiment, results, metric_index }, case));
             let name = match experiment.points[point].name.as_str() {
                 "" => experiment.series[series].name.clone(),
                 point => format!("{}: {point}", experiment.series[series].name),
             };
             let is_highlighted = experiment.series[series].name == experiment.display.highlighted;
-            rows.push(Row { name, is_highlighted, cells: cells.collect() });
+            rows.push(Row { name, caveat: caveat(experiment, case), is_highlighted, cells: cells.collect() });
         }
     }
     TableData { headers: headers.collect(), rows }

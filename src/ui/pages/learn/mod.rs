@@ -24,4 +24,5 @@ mod stage_pane;
 mod stage_toggle;
 mod tab_title;
 mod teachers;
+mod trade_offs;
 mod trainer;

@@ -169,10 +169,17 @@ impl CustomExperiment {
     pub fn to_document(&self) -> Result<String, BoundError> {
         let needs_workload = matches!(
             self.metric,
-            Metric::FirstWrite | Metric::AcceptedWrites | Metric::RejectedWrites | Metric::CorruptedWrites
+            Metric::FirstWrite
+                | Metric::AcceptedWrites
+                | Metric::RejectedWrites
+                | Metric::CorruptedWrites
+                | Metric::DuplicatedWork
         );
         let mut base = vec![Member::new("algorithm", self.a.0.as_str()), Member::new("nodes", u64::from(self.nodes))];
         base.extend(needs_workload.then(|| Member::new("work", vec![Member::new("job", "database")])));
+        // With fencing on, this metric would only show which presets have tokens.
+        let tests_election = self.metric == Metric::DuplicatedWork;
+        base.extend(tests_election.then(|| Member::new("store", vec![Member::new("fencing", "off")])));
         base.push(Member::new("script", self.script()));
         let (vary, is_curve) = self.points()?;
         let end = if self.fault == "none" { "end" } else { self.stop_condition() };
@@ -222,14 +229,21 @@ impl CustomExperiment {
 
     fn script(&self) -> Json {
         let entries: &[(&str, &str, Option<&str>)] = match self.fault.as_str() {
+            "pause" if self.metric == Metric::DuplicatedWork => {
+                &[("at", "heal", None), ("when", "pause", Some("leader")), ("after", "resume", Some("old leader"))]
+            }
             "pause" => &[("at", "pause", Some("leader")), ("after", "resume", Some("old leader"))],
             "cut" => &[("at", "isolate", Some("leader")), ("after", "heal", None)],
             "none" => &[("at", "heal", None)],
             _ => &[("at", "crash", Some("leader"))],
         };
         let faults = entries.iter().map(|&(when, action, target)| {
-            let duration = Json::list(["5s", if when == "at" { "6s" } else { "5s" }]);
-            vec![Member::new(when, duration), Member::new(action, target.map_or_else(|| true.into(), Json::from))]
+            let trigger = match when {
+                "when" => "at work".into(),
+                "at" => Json::list(["5s", "6s"]),
+                _ => Json::list(["5s", "5s"]),
+            };
+            vec![Member::new(when, trigger), Member::new(action, target.map_or_else(|| true.into(), Json::from))]
         });
         let writes = if self.metric.is_client_metric() { CLIENT_WRITES } else { 0 };
         let write = |nth| vec![Member::new("at", format!("{}ms", 4_000 + 250 * nth)), Member::new("request", "x")];

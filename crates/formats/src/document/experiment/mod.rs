@@ -58,9 +58,8 @@ impl From<Overrides> for Json {
     }
 }
 
-/// The keys of an experiment file that control measurement. When a case overrides one of these keys, it changes the
-/// measurement. Any other key changes the scenario.
-const PLAN_FIELDS: &[&str] = &["since", "until", "settle", "limit", "messages"];
+/// The top-level keys of an experiment file that a case can override. Any other key is a path in the scenario.
+const CASE_FIELDS: &[&str] = &["since", "until", "settle", "limit", "messages", "detection_timeout"];
 
 const STOP_CONDITIONS: [(&str, MeasureUntil); 4] = [
     ("elected", MeasureUntil::Elected),
@@ -238,7 +237,7 @@ fn apply_overrides<'a>(
     let mut patched = json.clone();
     for Member { name: path, json: value, .. } in overrides {
         let first = path.split(['.', '[']).next().unwrap_or("");
-        let full = if PLAN_FIELDS.contains(&first) { path.clone() } else { format!("base.{path}") };
+        let full = if CASE_FIELDS.contains(&first) { path.clone() } else { format!("base.{path}") };
         if let Err(error) = field_path::set(&mut patched, &full, value) {
             return errors.report_at_line(value.line, path.clone(), error);
         }
@@ -256,7 +255,18 @@ fn parse_case(json: &Json, errors: &mut ErrorList) -> Option<(Scenario, Measurem
     if !recording.actions.is_empty() {
         return errors.report(&base, t!("error-base-has-interventions"));
     }
-    let scenario = recording.scenario;
+    let mut scenario = recording.scenario;
+    if let Some(input) = document.non_null_child("detection_timeout") {
+        let timeout = expect_duration(&input, errors)?;
+        let was_valid = scenario.open().is_ok();
+        scenario.set_detection_timeout(timeout);
+        if was_valid && scenario.open().is_err() {
+            return errors.report(&input, t!("error-detection-timeout-range", algorithm = scenario.algorithm.id()));
+        }
+        if scenario.detection_timeout() != Some(timeout) {
+            return errors.report(&input, t!("error-detection-timeout-conflict", algorithm = scenario.algorithm.id()));
+        }
+    }
     if errors.is_empty()
         && let Err(error) = scenario.open()
     {

@@ -28,6 +28,7 @@ pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &R
         rows.extend(leadership(words, simulation, recap));
         rows.extend(availability(simulation));
         rows.extend(write_rows(words, simulation));
+        rows.extend(background(words, simulation, recap));
     } else {
         rows.push(("At the end", headline(words, simulation).title));
         rows.extend(decree_rows(simulation));
@@ -66,8 +67,21 @@ fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
         rows.push(("Why", explanation(&title)));
         rows.extend(reasons.map(|reason| ("Leader", reason)));
     }
-    rows.insert(0, ("At the end", title));
-    rows.push(recap.action_row());
+    let paused: NodeSet = leaders.nodes().filter(|&leader| !kernel.is_working(kernel.topology.slot(leader))).collect();
+    let remark = match paused.len() {
+        0 => String::new(),
+        1 => format!(" ({} is paused)", format_node_set(paused)),
+        _ => format!(" ({} are paused)", format_node_set(paused)),
+    };
+    rows.insert(0, ("At the end", title + &remark));
+    rows.retain(|(_, text)| !text.is_empty());
+    rows
+}
+
+/// How the run got to its outcome.
+fn background(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
+    let facts = simulation.facts();
+    let mut rows = vec![recap.action_row()];
     if let Some(step_down) = facts.step_downs.last() {
         let text = describe_step_down(words, simulation, step_down);
         rows.push(("Last step-down", format!("At {} ms, {text}", format_instant(step_down.at))));

@@ -8,7 +8,8 @@ use conclave_engine::lab::{Experiment, Metric, Point, ReferencePoints, Summary, 
 use conclave_engine::scenarios::Scenario;
 use conclave_render::plot_scale::{AxisUnit, PREFER_ZERO, Scale, TIGHT};
 use conclave_state::lab::case_results::CaseResults;
-use conclave_text::messages::{format_mean, format_metric};
+use conclave_state::lab::readings::Readings;
+use conclave_text::messages::format_metric;
 use conclave_text::t;
 use plotters::style::text_anchor::HPos;
 
@@ -86,13 +87,12 @@ fn series_dots(experiment: &Experiment, results: &[CaseResults], series: usize, 
         let summary = Summary::new(metric, results.get(case)?.values(0));
         let name = experiment.case_name(case);
         let x = x_value(experiment, point);
-        if metric.unit() == Unit::Boolean {
-            let ppm = summary.mean? as f64 * 1_000.0;
-            let (low, high) = summary.proportion_interval?;
-            let description = format!("{name}: {}", format_mean(metric, summary.mean?));
-            // Link to a trial in which the event occurred, or to any trial if it never did.
-            let value = u64::from(ppm > 0.0);
-            return Some(Dot { case, x, y: ppm, low: low as f64, high: high as f64, value, description });
+        if metric.is_incident() {
+            let readings = Readings::new(experiment, results);
+            let share = readings.of_case(case)?.value;
+            let (low, high) = summary.proportion_interval.unwrap_or((share, share));
+            let (description, value) = (format!("{name}: {}", readings.format(share)), summary.max?);
+            return Some(Dot { case, x, y: share as f64, low: low as f64, high: high as f64, value, description });
         }
         let median = summary.median()?;
         let low = summary.median_interval.map_or(median, |interval| interval.low) as f64;
@@ -118,8 +118,8 @@ fn fit_axes(canvas: &PlotCanvas, experiment: &Experiment, lines: &[Vec<Dot>], fo
     let formula_values = formulas.iter().flat_map(|(_, points)| points.iter().map(|&(_, y)| y));
     let unit = match metric.unit() {
         Unit::Time => AxisUnit::Time,
-        Unit::Count => AxisUnit::Count,
-        Unit::Boolean => AxisUnit::Proportion,
+        Unit::Count if !metric.is_incident() => AxisUnit::Count,
+        Unit::Count | Unit::Boolean => AxisUnit::Proportion,
     };
     let y = Scale::fit(dots.chain(formula_values), display.log_y, unit, PREFER_ZERO);
     let name_widths = experiment.series.iter().map(|series| canvas.text_width(&series.name, false));

@@ -7,6 +7,7 @@ use crate::ui::browser::timers::on_next_frame;
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::lesson::step_navigation::{Pager, StepPanel};
+use crate::ui::pages::learn::trade_offs::TradeOffTable;
 use crate::ui::widgets::linked_text::{render_linked, render_paragraphs};
 use conclave_learn::interview::{InterviewCard, THINKING_TIME_S, parse_card};
 use conclave_text::t;
@@ -74,6 +75,7 @@ fn InterviewCardView(id: String, question: InterviewCard, player: LessonPlayer) 
             view! {
                 <h2>{t!("trainer-model-answer")}</h2>
                 <blockquote class="aloud">{render_paragraphs(&question.model_answer)}</blockquote>
+                {question.has_trade_offs.then(|| view! { <h2>{t!("cheat-sheet-table")}</h2><TradeOffTable/> })}
                 <h2>{t!("learn-key-points")}</h2>
                 <ul class="points">{question.points.clone().into_iter().map(point).collect_view()}</ul>
                 <SelfRating card_id=id.clone() has_answered=!skip_question/>

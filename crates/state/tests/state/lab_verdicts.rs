@@ -1,0 +1,101 @@
+//! The Lab's verdicts follow from the results.
+
+use conclave_engine::lab::{Experiment, run_case};
+use conclave_formats::document::parse_experiment;
+use conclave_state::lab::case_results::CaseResults;
+use conclave_state::lab::readings::{Reading, Readings, caveat};
+use conclave_state::lab::verdict::Verdict;
+use conclave_test_support::repo;
+use conclave_text::messages::lab_page::{experiment_groups, main_experiments, main_setting};
+
+fn source(id: &str) -> String {
+    repo::read(&format!("assets/lab/{id}.json"))
+}
+
+fn parse(source: &str) -> Experiment {
+    parse_experiment(source).expect("a valid experiment")
+}
+
+fn run(experiment: &Experiment, trials: u64) -> Vec<CaseResults> {
+    let mut results = vec![CaseResults::default(); experiment.cases.len()];
+    for (case, results) in results.iter_mut().enumerate() {
+        results.append(1, experiment.metrics.len(), &run_case(experiment, case, 1, trials).expect("a valid case"));
+    }
+    results
+}
+
+fn verdict(id: &str, source: &str, trials: u64, measured: &[Vec<u64>]) -> Verdict {
+    let experiment = parse(source);
+    Verdict::new(id, Readings::new(&experiment, &run(&experiment, trials)), measured).expect("a verdict")
+}
+
+#[test]
+fn the_results_bear_out_the_claim_of_each_built_in_experiment() {
+    for (id, trials, claim) in [
+        ("algorithms", 100, "add fencing"),
+        ("failover", 100, "The timeout matters"),
+        ("figure-16", 50, "Randomize"),
+        ("figure-16-range", 50, "speeds up failover"),
+        ("wide-area", 500, "Each failed server"),
+        ("split-votes", 100, "split votes more likely"),
+        ("messages", 5, "fewer messages than Raft"),
+        ("lost-majority", 20, "Bring back"),
+        ("cheat-sheet", 9, "are similar"),
+        ("approaches", 1, "timeouts differ"),
+        ("one-page", 1, "timeouts differ"),
+    ] {
+        let headline = verdict(id, &source(id), trials, &[]).headline;
+        assert!(headline.contains(claim), "{id}: {headline}");
+    }
+}
+
+#[test]
+fn a_claim_is_dropped_when_the_results_contradict_it() {
+    let unfenced = source("algorithms").replace(r#""store.fencing": "on""#, r#""store.fencing": "off""#);
+    assert_eq!(verdict("algorithms", &unfenced, 2, &[]).headline, "Duplicated work (share of runs): 0% to 100%");
+}
+
+#[test]
+fn a_comparison_with_a_real_cluster_names_the_largest_gap() {
+    let measured = [1_200_000, 2_000_000, 1_100_000, 1_100_000].map(|time| vec![time]);
+    let Verdict { headline, details } = verdict("etcd", &source("etcd"), 50, &measured);
+    assert!(headline.starts_with("The simulated medians are within "), "{headline}");
+    assert!(details.contains("\"3 nodes, PreVote\"") && details.ends_with(" 2,000 ms measured."), "{details}");
+}
+
+#[test]
+fn rare_damage_shows_as_a_share_of_runs() {
+    let experiment = parse("{base: {algorithm: raft}, metrics: [corrupted_writes]}");
+    let results = [CaseResults { seeds: vec![1, 2, 3, 4], metrics: vec![vec![0, 0, 7, 0]] }];
+    let readings = Readings::new(&experiment, &results);
+    assert_eq!(readings.of_case(0), Some(Reading { value: 250_000, seed: 3 }));
+    assert_eq!([250_000, 5].map(|share| readings.format(share)), ["25%", "< 0.1%"]);
+}
+
+#[test]
+fn a_case_says_when_its_timeout_differs_or_nothing_fences_it() {
+    let (unequal, equal) = (parse(&source("approaches")), parse(&source("algorithms")));
+    assert_eq!(caveat(&unequal, unequal.case_at(3, 1).unwrap()), "310 ms timeout, no tokens, so not fenced");
+    let caveats = (0..equal.cases.len()).map(|case| caveat(&equal, case)).filter(|caveat| !caveat.is_empty());
+    assert_eq!(caveats.collect::<Vec<_>>(), ["store-issued tokens"; 2]);
+}
+
+#[test]
+fn a_detection_timeout_that_cannot_apply_is_an_error() {
+    for (base, timeout, message) in [
+        ("bully, settings: {timeout: 2s}", "1s", "another timeout"),
+        ("raft, settings: {preset: consul}", "1s", "another timeout"),
+        ("zab", "0s", "too short"),
+    ] {
+        let errors = parse_experiment(&format!("{{base: {{algorithm: {base}}}, detection_timeout: {timeout}}}"));
+        assert!(errors.expect_err(base)[0].message.contains(message), "{base}");
+    }
+}
+
+#[test]
+fn each_main_setting_is_one_of_its_experiment() {
+    let listed = main_experiments().into_iter().chain(experiment_groups().into_iter().flat_map(|(_, list)| list));
+    for (id, path) in listed.filter_map(|(id, _)| Some((id, main_setting(id)?))) {
+        assert!(parse(&source(id)).display.adjustable.iter().any(|setting| setting.path == path), "{id}");
+    }
+}

@@ -1,0 +1,36 @@
+//! Sums up a comparison whose faults aren't those of a question.
+
+use super::{ComparisonStats, Side};
+use crate::formatting::format_duration;
+use crate::t;
+
+/// Says what explains the state of the two stores. Empty until a stale write has reached one of them.
+pub fn conclusion([left, right]: &[Side; 2]) -> String {
+    let [a, b] = [left.stats, right.stats];
+    let name_of = |is_left: bool| if is_left { &left.name } else { &right.name };
+    let is_fence_broken = [a, b].iter().any(|stats| stats.is_fenced && stats.seats_sold_twice > 0);
+    if a.is_undisturbed() && b.is_undisturbed() || is_fence_broken {
+        return String::new();
+    }
+    match (a.is_fenced, b.is_fenced) {
+        (true, true) => t!("compare-cause-fenced").into(),
+        (false, false) if a.seats_sold_twice.min(b.seats_sold_twice) > 0 => t!("compare-cause-unfenced").into(),
+        (false, false) => t!("compare-cause-one-stale-leader", name = name_of(a.seats_sold_twice > 0)),
+        (is_left, _) => t!("compare-cause-fencing-differs", name = name_of(is_left)),
+    }
+}
+
+/// The most serious result of one run so far, as a short sentence.
+pub fn verdict(stats: &ComparisonStats) -> String {
+    let cause = if stats.is_fenced { t!("compare-despite-fencing") } else { t!("compare-without-fencing") };
+    match *stats {
+        ComparisonStats { seats_sold_twice: count @ 1.., .. } => t!("compare-verdict-seats", count, cause),
+        ComparisonStats { rejected: count @ 1.., .. } => t!("compare-verdict-fenced", count),
+        ComparisonStats { leaders, .. } if leaders.len() > 1 => t!("compare-verdict-two-leaders").into(),
+        ComparisonStats { leaders, .. } if leaders.is_empty() => t!("compare-verdict-leaderless").into(),
+        ComparisonStats { failover: Some(time), timeout: Some(timeout), .. } => {
+            t!("compare-verdict-failover", time = format_duration(time), timeout = format_duration(timeout))
+        }
+        _ => t!("compare-verdict-healthy").into(),
+    }
+}

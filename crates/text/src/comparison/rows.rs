@@ -1,0 +1,77 @@
+//! The table of numbers on the Compare page.
+
+use super::{ComparisonStats, Elector, Side};
+use crate::formatting::format_duration;
+use crate::lookup::Words;
+use crate::t;
+use conclave_engine::sim::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ResultRow {
+    Timeout,
+    Failover,
+    Unavailable,
+    TwoLeaders,
+    SeatsSoldTwice,
+    RejectedWrites,
+    ElectionMessages,
+}
+
+impl ResultRow {
+    /// The rows that mean the same for both sides.
+    pub fn comparable(sides: &[Side; 2]) -> Vec<ResultRow> {
+        use ResultRow::*;
+        let count = |elector| sides.iter().filter(|side| side.stats.elector == elector).count();
+        let is_comparable = |row: &ResultRow| match row {
+            // An isolated leader is an outage only where leaders need a majority.
+            Unavailable => count(Elector::Majority) != 1,
+            // A service's own messages aren't part of the election.
+            ElectionMessages => count(Elector::Service) == 0,
+            RejectedWrites => sides.iter().any(|side| side.stats.is_fenced),
+            _ => true,
+        };
+        let rows = [Timeout, Failover, Unavailable, TwoLeaders, SeatsSoldTwice, RejectedWrites, ElectionMessages];
+        rows.into_iter().filter(is_comparable).collect()
+    }
+
+    pub fn label(self) -> &'static str {
+        match self {
+            ResultRow::Timeout => t!("compare-metric-timeout"),
+            ResultRow::Failover => t!("compare-metric-failover"),
+            ResultRow::Unavailable => t!("compare-metric-leaderless"),
+            ResultRow::TwoLeaders => t!("compare-metric-two-leaders"),
+            ResultRow::SeatsSoldTwice => t!("compare-metric-seats"),
+            ResultRow::RejectedWrites => t!("compare-metric-rejected"),
+            ResultRow::ElectionMessages => t!("compare-metric-messages"),
+        }
+    }
+
+    pub fn value(self, stats: &ComparisonStats) -> String {
+        let duration = |time: Option<Micros>| time.map_or_else(|| t!("compare-value-none").into(), format_duration);
+        match self {
+            ResultRow::Timeout => duration(stats.timeout),
+            ResultRow::Failover => duration(stats.failover),
+            ResultRow::Unavailable => format_duration(stats.unavailable),
+            ResultRow::TwoLeaders => {
+                t!(
+                    "compare-value-duration",
+                    time = format_duration(stats.two_leaders),
+                    ongoing = stats.leaders.len() > 1
+                )
+            }
+            ResultRow::SeatsSoldTwice => stats.seats_sold_twice.to_string(),
+            ResultRow::RejectedWrites if !stats.is_fenced => t!("compare-fencing-off").into(),
+            ResultRow::RejectedWrites => stats.rejected.to_string(),
+            ResultRow::ElectionMessages => stats.election_messages.to_string(),
+        }
+    }
+}
+
+/// What each algorithm, or its simulation, assumes.
+pub fn model_notes(sides: &[Side; 2]) -> Vec<String> {
+    let note =
+        |side: &Side| Words::for_algorithm(side.stats.algorithm.id()).find("algorithm.assumes").map(String::from);
+    let mut notes: Vec<String> = sides.iter().filter_map(note).collect();
+    notes.dedup();
+    notes
+}

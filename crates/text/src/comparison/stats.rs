@@ -1,0 +1,84 @@
+//! What Compare measures in one run. Times count from the first fault, so that startup favors no algorithm.
+
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::{Question, Scenario};
+use conclave_engine::sim::{FencingMode, Job, Micros, NodeSet, Simulation, WriteOutcome};
+
+/// Whose consent a node needs to become the leader.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Elector {
+    Majority,
+    Service,
+    /// Only that of the nodes that it can reach, as in Bully.
+    Neighbors,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ComparisonStats {
+    pub algorithm: Algorithm,
+    pub elector: Elector,
+    pub timeout: Option<Micros>,
+    pub now: Micros,
+    pub leaders: NodeSet,
+    /// The time until a node that didn't lead at the fault took over.
+    pub failover: Option<Micros>,
+    pub unavailable: Micros,
+    pub two_leaders: Micros,
+    pub election_messages: u64,
+    pub seats_sold_twice: u64,
+    /// The number of writes that the store rejected.
+    pub rejected: u64,
+    /// The nodes that sent those writes.
+    pub fenced_nodes: NodeSet,
+    /// Whether the store checks tokens, and the leaders have some.
+    pub is_fenced: bool,
+    pub store_issues_tokens: bool,
+}
+
+impl ComparisonStats {
+    /// Measures `sim`, a run of `scenario`, which may belong to a `question`.
+    pub fn new(sim: &dyn Simulation, scenario: &Scenario, question: Option<Question>) -> ComparisonStats {
+        let (kernel, facts, store) = (sim.kernel(), sim.facts(), &sim.kernel().store);
+        let start = question.map_or(0, |_| Question::START + 1);
+        let mut faults = sim.history().actions.iter().filter(|action| !action.fault.is_client_request());
+        let fault = faults.find(|action| action.at >= start).map_or(kernel.now, |action| action.at);
+        let tenures = &kernel.metrics.tenures;
+        let (before, after) = tenures.split_at(tenures.partition_point(|tenure| tenure.from <= fault));
+        let successor = after.iter().find(|next| before.last().is_none_or(|last| last.process != next.process));
+        let elections = facts.elections.all().filter(|election| election.from >= fault);
+        let rejections = store.ledger.iter().filter(|write| write.outcome == WriteOutcome::Rejected);
+        let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
+        ComparisonStats {
+            algorithm: scenario.algorithm,
+            elector: match kernel.topology.servers {
+                0 if sim.has_node_quorums() => Elector::Majority,
+                0 => Elector::Neighbors,
+                _ => Elector::Service,
+            },
+            timeout: scenario.detection_timeout(),
+            now: kernel.now,
+            leaders: kernel.leaders(),
+            failover: successor.map(|tenure| tenure.from - fault),
+            unavailable: facts.availability.outages.total_between(fault, kernel.now),
+            two_leaders: facts.availability.overlaps.total_between(fault, kernel.now),
+            election_messages: elections.flat_map(|election| &election.messages).map(|&(_, count)| count).sum(),
+            seats_sold_twice: store.stats.lost_updates,
+            rejected: store.stats.rejected,
+            fenced_nodes: rejections.map(|write| write.writer).collect(),
+            is_fenced: has_tokens && store.config.fencing != FencingMode::Off && kernel.workload.job != Job::None,
+            store_issues_tokens: store.config.grants_tokens,
+        }
+    }
+
+    /// Whether no write of a stale leader has sold a seat twice or been rejected.
+    pub(super) fn is_undisturbed(&self) -> bool {
+        self.seats_sold_twice + self.rejected == 0
+    }
+}
+
+/// One of the two runs, with its name in sentences.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Side {
+    pub name: String,
+    pub stats: ComparisonStats,
+}

@@ -1,0 +1,130 @@
+//! Compare's questions are fair, and their answers agree with their runs for every pair of algorithms.
+
+use conclave_engine::playback::Recording;
+use conclave_engine::playback::player::Player;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::{Condition, FaultSchedule, Question, Scenario, comparison_scenario};
+use conclave_engine::sim::{FencingMode, MILLISECOND, Micros, SECOND};
+use conclave_text::comparison::{ComparisonStats, Elector, ResultRow, Side, answer, conclusion, side_title, verdict};
+
+const CUT: Question = Question::LeaderCut { is_fenced: false };
+
+fn play(scenario: &Scenario, until: Micros) -> Player {
+    let mut player = Player::new(Recording::new(scenario.clone())).expect("a valid scenario");
+    player.advance(until);
+    player
+}
+
+fn result(question: Question, id: &str) -> Side {
+    let scenario = question.scenario(Algorithm::by_id(id).expect("an algorithm"));
+    Side {
+        name: id.into(),
+        stats: ComparisonStats::new(play(&scenario, question.end()).sim(), &scenario, Some(question)),
+    }
+}
+
+fn results(question: Question) -> Vec<Side> {
+    Algorithm::all().map(|algorithm| result(question, algorithm.id())).collect()
+}
+
+#[test]
+fn every_algorithm_meets_the_fault_in_the_same_state() {
+    for (question, algorithm) in Question::all().flat_map(|question| Algorithm::all().map(move |it| (question, it))) {
+        let (scenario, name) = (question.scenario(algorithm), (question.id(), algorithm.id()));
+        let player = play(&scenario, Question::FAULT - 1);
+        let stats = ComparisonStats::new(player.sim(), &scenario, Some(question));
+        assert_eq!((stats.leaders, stats.timeout), (Question::FIRST_LEADER.into(), Some(SECOND)), "{name:?}");
+        assert_eq!((stats.unavailable, stats.two_leaders, stats.election_messages), (0, 0, 0), "{name:?}");
+        assert_eq!(
+            (stats.is_fenced, player.sim().kernel().store.stats.accepted),
+            (question.is_fenced(), 1),
+            "{name:?}"
+        );
+        assert!(Condition::Working(1).holds(player.sim(), 0), "{name:?} is between its check and its write");
+        assert_eq!(scenario.config_warning(), None, "{name:?}");
+    }
+}
+
+#[test]
+fn raft_beside_bully_shows_each_trade_off() {
+    let expected = [
+        ("The minority can't elect a leader", "Each side has a leader", "Only bully elects a second leader"),
+        ("2 of 5 nodes can't elect a leader", "N3 leads with 2 of 5 nodes left", "only bully continues"),
+        ("Two leaders sold 5 seats twice", "Two leaders sold 5 seats twice", "Both sell a seat twice"),
+        ("N5 was fenced and stepped down", "Two leaders keep fencing each other", "Neither sells a seat twice"),
+    ];
+    for (index, (question, (raft, bully, verdict))) in Question::MAIN.into_iter().zip(expected).enumerate() {
+        let sides = ["raft", "bully"].map(|id| result(question, id));
+        assert_eq!(sides.each_ref().map(|side| side_title(question, &side.stats)), [raft, bully]);
+        let answer = answer(question, &sides);
+        assert!(answer.verdict.contains(verdict), "{}", answer.verdict);
+        assert_eq!(answer.next, Question::MAIN.get(index + 1).copied());
+    }
+}
+
+#[test]
+fn the_reasons_in_the_verdicts_hold_for_every_algorithm() {
+    for Side { name, stats } in results(Question::FollowersCut) {
+        let splits = stats.elector == Elector::Neighbors;
+        assert_eq!((stats.two_leaders > 0, stats.seats_sold_twice > 1), (splits, splits), "{name}");
+    }
+    for Side { name, stats } in results(Question::LeaderCrashes) {
+        assert!(stats.failover.expect("a failover").abs_diff(SECOND) < 300 * MILLISECOND, "{name}");
+        assert_eq!(stats.leaders.is_empty(), stats.elector == Elector::Majority, "{name}");
+    }
+    for Side { name, stats } in results(CUT) {
+        assert_eq!(stats.seats_sold_twice > 0, stats.leaders.contains(Question::FIRST_LEADER), "{name}");
+    }
+    for Side { name, stats } in results(Question::LeaderCut { is_fenced: true }) {
+        assert_eq!((stats.seats_sold_twice, stats.rejected > 0), (0, stats.two_leaders > 0), "{name}");
+    }
+    for question in Question::PAUSES {
+        for Side { name, stats } in results(question) {
+            let is_fenced = question.is_fenced();
+            assert_eq!((stats.seats_sold_twice == 0, stats.rejected > 0), (is_fenced, is_fenced), "{name}");
+        }
+    }
+}
+
+#[test]
+fn every_pair_gets_one_sentence_whichever_side_each_is_on() {
+    for question in Question::all() {
+        let sides = results(question);
+        for (left, right) in sides.iter().flat_map(|left| sides.iter().map(move |right| (left, right))) {
+            let verdict = answer(question, &[left.clone(), right.clone()]).verdict;
+            assert_eq!(verdict, answer(question, &[right.clone(), left.clone()]).verdict);
+            assert_eq!(verdict.find('.'), Some(verdict.len() - 1), "{verdict}");
+        }
+    }
+}
+
+#[test]
+fn a_leader_that_steps_down_in_time_leads_to_the_paused_leader() {
+    let answer = answer(CUT, &["lease", "raft"].map(|id| result(CUT, id)));
+    assert_eq!(
+        answer.verdict,
+        "Only raft sells a seat twice in this run, because the lease leader steps down in time."
+    );
+    assert_eq!(answer.next, Some(Question::LeaderPaused { is_fenced: false }));
+}
+
+#[test]
+fn outages_are_compared_only_under_one_definition() {
+    let has_row =
+        |ids: [&str; 2]| ResultRow::comparable(&ids.map(|id| result(CUT, id))).contains(&ResultRow::Unavailable);
+    assert_eq!([["raft", "zab"], ["raft", "bully"]].map(has_row), [true, false]);
+}
+
+#[test]
+fn other_faults_are_summed_up_with_their_timeout_and_real_fencing() {
+    let side = |id: &str, schedule: &str| {
+        let (algorithm, schedule) = (Algorithm::by_id(id).unwrap(), FaultSchedule::by_id(schedule).unwrap());
+        let scenario = comparison_scenario(algorithm, FencingMode::On, schedule);
+        Side { name: id.into(), stats: ComparisonStats::new(play(&scenario, 5 * SECOND).sim(), &scenario, None) }
+    };
+    assert_eq!(side("raft", "none").stats.unavailable, 0, "startup doesn't count");
+    assert!(verdict(&side("bully", "crash").stats).ends_with("with a 310 ms timeout."));
+    let sides = ["raft", "bully"].map(|id| side(id, "minority"));
+    assert!(verdict(&sides[1].stats).ends_with("sold twice without fencing."));
+    assert!(conclusion(&sides).starts_with("Only the store in raft checks fencing tokens."));
+}
