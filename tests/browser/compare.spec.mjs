@@ -22,10 +22,10 @@ test("with the leader in a minority, Raft rejects stale writes and Bully has two
   const { compare } = await openCompare(page, "raft+bully/minority?sync=1&t=5000");
   await expect(compare.right.headline).toHaveText(/sold twice|Two leaders/);
   await compare.showResults();
-  await expect(compare.result("Conflicting writes").last()).toHaveText(/^[1-9]\d*$/);
-  await expect(compare.result("Stale writes")).toHaveText([/^[1-9]\d* of [1-9]/, /^0 of 0/]);
+  await expect(compare.result("Seats sold twice").last()).toHaveText(/^[1-9]\d*$/);
+  await expect(compare.result("Stale writes")).toHaveText([/^[1-9]/, "Fencing off"]);
   await expect(compare.result("Time with two leaders").last()).toHaveText(/so far$/);
-  await expect(compare.summary).toContainText(/Bully provides no fencing token, so the store accepted \d+ conflicting/);
+  await expect(compare.conclusion).toContainText("The timeouts differ (300 ms and 310 ms)");
   await expect(compare.left.store.card).toContainText(/Rejected N\d's sale of seat \d+/);
   await expect(compare.right.store.card).toContainText(/N\d sold seat \d+/);
 
@@ -49,10 +49,11 @@ test("both runs and their verdicts are in view without scrolling", async ({ page
     });
 });
 
-test("the menu's comparison starts without fencing, and then turns it on for both runs", async ({ page }) => {
-  await openApp(page, "#/play/raft?t=2s", { firstVisit: true });
-  const [play, compare] = [new PlayPage(page), new ComparePage(page)];
-  await play.chooseTool(/^Compare/);
+test("a comparison without fencing offers to turn it on for both runs", async ({ page }) => {
+  const { compare, controls: play } = await openCompare(
+    page,
+    "raft+bully/minority?fencing=off,off&sync=1&t=1400&stop=2300&autoplay=1",
+  );
   for (const { fencing } of compare.sides) await expect(fencing).toHaveValue("off");
   await expect(compare.verdicts).toHaveText(Array(2).fill("1 seat was sold twice without fencing."), {
     timeout: 60_000,
@@ -120,11 +121,10 @@ test("a fault targets each side's leader or the selected node, and a message onl
 test("one algorithm can be compared with fencing off and on", async ({ page }) => {
   const { compare } = await openCompare(page, "raft+raft/minority?fencing=off,on&t=5000");
   await compare.showResults();
-  await expect(compare.result("Conflicting writes")).toHaveText([/^[1-9]\d*$/, "0"]);
-  await expect(compare.summary).toContainText("Under Raft without fencing, the store did not check fencing tokens");
+  await expect(compare.result("Seats sold twice")).toHaveText([/^[1-9]\d*$/, "0"]);
+  await expect(compare.conclusion).toContainText("Only the store in Raft with fencing");
   await compare.right.fencing.selectOption("off");
   await expect(page).toHaveURL(/fencing=off,off/);
-  await expect(compare.summary).toContainText("Both sides run the same algorithm");
 });
 
 test("unknown names in the URL are reported", async ({ page }) => {
@@ -143,6 +143,9 @@ test("the navigation leads to Compare, its pickers update the URL, and a dropped
   await play.toolsButton.click();
   await expect(play.menuItem(/^Compare/)).toHaveAttribute("aria-current", "page");
   await play.press("Escape");
+  await page.getByRole("button", { name: "More" }).click();
+  await play.menuItem("Other scenarios").click();
+  await expect(play.menu).toHaveCount(0);
   await compare.scenario.selectOption("crash");
   await expect(page).toHaveURL(/#\/compare\/zab\+bully\/crash/);
 

@@ -166,7 +166,7 @@ test.describe("a field with uncommitted text disappears", () => {
     const field = settings.getByRole("textbox", { name: "Pause duration" });
     await expect(field).toBeVisible();
     const held = await holdDownloads(page, /split-votes\.json$/);
-    await settings.getByRole("combobox", { name: "Experiment" }).selectOption("split-votes");
+    await page.getByRole("combobox", { name: "Experiment" }).selectOption("split-votes");
     await held.requested();
     await field.pressSequentially("1");
     await expectRecovery(page, held, () => expect(field).toBeHidden());

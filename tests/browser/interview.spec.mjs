@@ -163,3 +163,15 @@ test("the cheat sheet shows measured results, prints on one page and links to it
     await expect(play.seed).toHaveValue(/run=(\d+)/.exec(fragment)[1]);
   });
 });
+
+test("the comparison answer and the static pages share the trade-off table, as cards on a phone", async ({ page }) => {
+  const { rows } = JSON.parse(readRepoFile("assets/interview/trade-off.en.json"));
+  const table = page.getByRole("group", { name: "Trade-offs" });
+  await page.setViewportSize(VIEWPORTS.phone);
+  for (const path of ["#/learn/interview/compare?ask=0", "reference/questions/compare/", "reference/cheat-sheet/"]) {
+    await page.goto(`./${path}`);
+    await expect(table.locator("tbody tr")).toContainText(rows.map((row) => row.when));
+    await expect(table.locator("thead")).toBeHidden();
+    expect(await table.evaluate((element) => element.scrollWidth - element.clientWidth), path).toBe(0);
+  }
+});

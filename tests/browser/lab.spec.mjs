@@ -113,6 +113,7 @@ test("a changed setting goes into the URL, an invalid one is reported, and both 
 
 test("a slider changes its setting and keeps the focus", async ({ page }) => {
   const lab = await openLab(page, "trade-off?seeds=1..1");
+  await lab.settingsToggle.click();
   const [minimum, maximum] = [lab.slider("One-way latency, minimum"), lab.slider("One-way latency, maximum")];
   await expect(lab.latency).toHaveValue("5ms to 15ms");
   await maximum.focus();
@@ -142,8 +143,16 @@ test("a custom experiment compares two algorithms", async ({ page }) => {
   await expect(lab.rows).toHaveCount(8);
 });
 
-test("the Tools menu leads to the Lab", async ({ page }) => {
+test("the Tools menu leads to an answer, then a chart, and the table on request", async ({ page }) => {
   await openApp(page, "#/play/raft?t=2s");
   await new PlayPage(page).chooseTool(/^Lab/);
-  await expect(new LabPage(page).startOrStop).toBeVisible();
+  const lab = new LabPage(page);
+  await lab.expectFinished("3,600");
+  await expect(lab.recommendation).toContainText("add fencing");
+  await expect(lab.bars.filter({ hasText: "Bully" }).getByRole("link")).toHaveText(["100%", "100%", "100%", "0%"]);
+  await expect(lab.settings.getByRole("textbox")).toHaveCount(1);
+  await expect(lab.rows).toHaveCount(0);
+  await checkScreens(page, { viewports: ["desktop", "phone"] });
+  await lab.showTable.click();
+  await expect(lab.rows).toHaveCount(36);
 });

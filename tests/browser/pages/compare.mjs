@@ -31,7 +31,9 @@ export class ComparePage {
     this.verdicts = page.locator(".verdict");
     this.conclusion = page.locator(".conclusion");
     this.results = page.getByRole("region", { name: "Result", exact: true });
-    this.summary = this.results.locator(".comparison-summary");
+    this.answer = page.locator(".question-verdict");
+    this.next = page.locator(".question-next");
+    this.position = page.getByRole("slider", { name: "Time in both runs" });
     this.ruleEffect = page.locator(".rule-effect");
     this.problems = page.locator(".complaints-lines");
   }

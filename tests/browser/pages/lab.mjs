@@ -9,7 +9,7 @@ export class LabPage {
     this.startOrStop = page.locator("[data-act=RunLab]");
     this.progress = page.locator(".lab-progress");
 
-    this.settings = page.getByRole("region", { name: "Experiment" });
+    this.settings = page.getByRole("main");
     this.errors = this.settings.getByRole("alert").getByRole("listitem");
     this.reset = this.button("Reset to original settings");
     this.latency = this.settings.getByRole("textbox", { name: "One-way latency" });
@@ -22,7 +22,8 @@ export class LabPage {
     this.spuriousLimit = page.getByLabel("Acceptable spurious elections per hour");
     this.answer = page.getByRole("region", { name: "Answer" });
     this.recommendation = this.answer.getByRole("heading");
-    this.settingsToggle = this.settings.getByText("Settings", { exact: true });
+    this.settingsToggle = page.locator(".lab-options summary");
+    this.bars = page.getByRole("figure").getByRole("row");
     this.showTable = this.button("Show as table");
     this.rows = page.getByRole("region", { name: "Results table" }).locator("tbody").getByRole("row");
     this.runLinks = this.rows.getByRole("link");
@@ -39,6 +40,7 @@ export class LabPage {
   }
 
   async run(trials) {
+    if (await this.trials.isHidden()) await this.settingsToggle.click();
     await this.trials.fill(String(trials));
     await this.startOrStop.click();
   }

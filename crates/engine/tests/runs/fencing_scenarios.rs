@@ -10,7 +10,7 @@ use conclave_engine::sim::{
 use conclave_formats::report::EventLine;
 use conclave_formats::syntax::to_json_line;
 use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario};
-use conclave_text::{ComparisonStats, Words, describe_event};
+use conclave_text::{Words, describe_event};
 
 const RUN_TIME: Micros = 25 * SECOND;
 
@@ -327,10 +327,10 @@ fn late_write_count_survives_ledger_eviction() {
     let mut scenario = builtin_scenario("raft-paused-leader");
     scenario.store.fencing = FencingMode::Off;
     let mut sim = play(&scenario);
-    let late = ComparisonStats::from_simulation(sim.as_ref()).stale_writes;
+    let late = sim.kernel().store.stats.stale;
     assert!(late > 0);
     sim.run_until(200 * SECOND);
     let rows = ledger(sim.as_ref());
     assert!(rows.iter().all(|row| row.outcome == WriteOutcome::Accepted), "the late writes were evicted");
-    assert_eq!(ComparisonStats::from_simulation(sim.as_ref()).stale_writes, late);
+    assert_eq!(sim.kernel().store.stats.stale, late);
 }

@@ -13,7 +13,9 @@ pub const ALL_RUNS: u64 = 1_000_000;
 pub struct Reading {
     /// The share of runs with an incident, in parts per million, or else the median, which may be `CENSORED`.
     pub value: u64,
-    /// The seed of a run that shows it: the worst incident, or the median.
+    /// The result of a run that shows it: the worst incident, or the median.
+    pub example: u64,
+    /// The seed of that run.
     pub seed: u64,
 }
 
@@ -48,7 +50,7 @@ impl<'a> Readings<'a> {
             let median = statistics::quantile(&sorted, 500).unwrap_or(CENSORED);
             (median, median)
         };
-        Some(Reading { value, seed: results.find_seed(self.metric_index, example)? })
+        Some(Reading { value, example, seed: results.find_seed(self.metric_index, example)? })
     }
 
     /// Each measured case with its value.

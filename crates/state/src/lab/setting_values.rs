@@ -16,11 +16,16 @@ pub enum FieldValue {
 
 /// Returns the setting at `path` from the experiment file, or else the value that its first configuration runs with.
 pub fn current_value(json: &Json, experiment: &Experiment, path: &str) -> FieldValue {
-    match field_path::find(json, &format!("base.{path}")).map(|node| &node.value) {
+    match field_path::find(json, &document_path(path)).map(|node| &node.value) {
         Some(parser::Value::Bool(flag)) => FieldValue::Switch(*flag),
         Some(value) => FieldValue::Text(format_json(value)),
         None => effective_value(experiment, path),
     }
+}
+
+/// Where the experiment file has the setting `path`.
+pub fn document_path(path: &str) -> String {
+    if path == "detection_timeout" { path.into() } else { format!("base.{path}") }
 }
 
 fn format_json(value: &parser::Value) -> String {

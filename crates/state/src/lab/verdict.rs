@@ -2,7 +2,7 @@
 //! change of settings, the answer is the range of the results.
 
 use super::readings::{Readings, has_unequal_timeout, reading_label};
-use conclave_engine::lab::{CENSORED, Metric, statistics};
+use conclave_engine::lab::{Metric, statistics};
 use conclave_text::messages::format_share;
 use conclave_text::{format_duration, format_list, t};
 
@@ -80,6 +80,11 @@ fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
             let [best, raft, worst] = ascending([(3, 4), (0, 4), (4, 4)])?;
             (t!("lab-verdict-messages"), t!("lab-verdict-messages-details", best, raft, worst))
         }
+        "message-count" => {
+            let [small, raft, bully] = ascending([(0, 0), (0, 2), (3, 2)])?;
+            let zab = readings.format(value_at(readings, 2, 2)?);
+            (t!("lab-verdict-count"), t!("lab-verdict-count-details", small, raft, bully, zab))
+        }
         "lost-majority" if value_at(readings, 1, 0)? == 0 => {
             let [_, forced, backup] = ascending([(1, 0), (2, 0), (5, 0)])?;
             (t!("lab-verdict-recovery"), t!("lab-verdict-recovery-details", forced, backup))
@@ -94,15 +99,20 @@ fn safest_algorithm(readings: Readings<'_>) -> Option<Verdict> {
     let (split, others) = (bounds(readings, 0, is_textbook)?, bounds(readings, 0, |id| !is_textbook(id))?);
     let (paused, fenced) = (bounds(readings, 2, |_| true)?, bounds(readings, 3, |_| true)?);
     let is_true = split.0 > 0 && others.1 == 0 && paused.0 > 0 && fenced.1 == 0;
-    let [split, paused] = [split, paused].map(|bounds| format_bounds(readings, bounds));
-    Verdict::if_true(is_true, t!("lab-verdict-algorithms"), t!("lab-verdict-algorithms-details", split, paused))
+    let cut = bounds(readings, 1, |_| true)?;
+    let [split, cut, paused] = [split, cut, paused].map(|bounds| format_bounds(readings, bounds));
+    Verdict::if_true(is_true, t!("lab-verdict-algorithms"), t!("lab-verdict-algorithms-details", split, cut, paused))
 }
 
 fn failover_follows_timeout(readings: Readings<'_>) -> Option<Verdict> {
     let (short, long) = (bounds(readings, 0, |_| true)?, bounds(readings, 1, |_| true)?);
-    let is_true = long.1 != CENSORED && long.0.saturating_sub(short.1) > short.1 - short.0;
+    let timeout_at =
+        |point| readings.experiment.cases[readings.experiment.case_at(0, point)?].scenario.detection_timeout();
+    let is_near = |(low, high): (u64, u64), timeout: u64| high < 2 * timeout && high - low < timeout;
+    let is_true = is_near(short, timeout_at(0)?) && is_near(long, timeout_at(1)?);
+    let timeout = format_duration(timeout_at(1)?);
     let [short, long] = [short, long].map(|bounds| format_bounds(readings, bounds));
-    Verdict::if_true(is_true, t!("lab-verdict-failover"), t!("lab-verdict-failover-details", short, long))
+    Verdict::if_true(is_true, t!("lab-verdict-failover"), t!("lab-verdict-failover-details", short, timeout, long))
 }
 
 fn equal_timeouts(readings: Readings<'_>) -> Option<Verdict> {

@@ -38,6 +38,7 @@ fn the_results_bear_out_the_claim_of_each_built_in_experiment() {
         ("figure-16-range", 50, "speeds up failover"),
         ("wide-area", 500, "Each failed server"),
         ("split-votes", 100, "split votes more likely"),
+        ("message-count", 20, "large cluster"),
         ("messages", 5, "fewer messages than Raft"),
         ("lost-majority", 20, "Bring back"),
         ("cheat-sheet", 9, "are similar"),
@@ -68,7 +69,7 @@ fn rare_damage_shows_as_a_share_of_runs() {
     let experiment = parse("{base: {algorithm: raft}, metrics: [corrupted_writes]}");
     let results = [CaseResults { seeds: vec![1, 2, 3, 4], metrics: vec![vec![0, 0, 7, 0]] }];
     let readings = Readings::new(&experiment, &results);
-    assert_eq!(readings.of_case(0), Some(Reading { value: 250_000, seed: 3 }));
+    assert_eq!(readings.of_case(0), Some(Reading { value: 250_000, example: 7, seed: 3 }));
     assert_eq!([250_000, 5].map(|share| readings.format(share)), ["25%", "< 0.1%"]);
 }
 

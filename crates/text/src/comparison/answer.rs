@@ -38,8 +38,8 @@ pub fn answer(question: Question, sides: &[Side; 2]) -> Answer {
     let (verdict, next) = match question {
         Question::FollowersCut => (split_brain_verdict(sides), Some(Question::LeaderCrashes)),
         Question::LeaderCrashes => (crash_verdict(sides), Some(Question::LeaderCut { is_fenced: false })),
-        Question::LeaderCut { is_fenced } if has_stepped_down => {
-            (step_down_verdict(sides), Some(Question::LeaderPaused { is_fenced }))
+        Question::LeaderCut { .. } if has_stepped_down => {
+            (step_down_verdict(sides), Some(Question::LeaderPaused { is_fenced: false }))
         }
         Question::LeaderCut { is_fenced } => {
             (store_verdict(sides), (!is_fenced).then_some(Question::LeaderCut { is_fenced: true }))

@@ -26,7 +26,7 @@ pub fn main_experiments() -> [(&'static str, &'static str); 3] {
 pub fn main_setting(id: &str) -> Option<&'static str> {
     match id {
         "algorithms" => Some("work.takes"),
-        "failover" => Some("network.latency"),
+        "failover" => Some("detection_timeout"),
         "trade-off" => Some("pauses.length"),
         "figure-16" | "figure-16-range" | "wide-area" => Some("wires.latency"),
         _ => None,
@@ -40,7 +40,7 @@ pub fn experiment_groups() -> [ExperimentGroup; 4] {
     [
         (
             t!("lab-group-trade-offs"),
-            vec![("messages", t!("lab-pick-messages")), ("lost-majority", t!("lab-pick-quorum-loss"))],
+            vec![("message-count", t!("lab-pick-messages")), ("lost-majority", t!("lab-pick-quorum-loss"))],
         ),
         (
             t!("lab-group-published"),

@@ -11,6 +11,7 @@ use conclave_formats::syntax::json_pretty;
 use conclave_formats::syntax::parser::{self, Json};
 use conclave_formats::url::{CUSTOM_EXPERIMENT_ID, LabRoute};
 use conclave_learn::content::{self, ContentError};
+use conclave_state::lab::setting_values::document_path;
 use conclave_text::t;
 
 /// A validated experiment that is ready to run.
@@ -62,7 +63,7 @@ pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadE
     let mut json = content::parse_json(&text)?;
     for (path, value) in &route.overrides {
         let not_json = |_| LoadError::OverrideValue { path: path.clone(), value: value.clone() };
-        field_path::set(&mut json, &format!("base.{path}"), &parser::parse(value).map_err(not_json)?)?;
+        field_path::set(&mut json, &document_path(path), &parser::parse(value).map_err(not_json)?)?;
     }
     let document = json_pretty::format_document(&json);
     load_all_protocols().await.map_err(|ChunkLoadError| LoadError::Chunk)?;

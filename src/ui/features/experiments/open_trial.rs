@@ -2,6 +2,7 @@
 
 use super::loader::load_experiment;
 use crate::ui::browser::history;
+use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::session::Session;
 use conclave_engine::lab::{Case, MeasurementPlan, TrialRunner};
 use conclave_engine::playback::{Recording, SeekTarget};
@@ -11,7 +12,7 @@ use conclave_formats::url::{LabRoute, TrialId};
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 
-/// An opened trial is paused this long before its measurement starts, which is usually at a fault.
+/// An opened trial starts this long before its measurement starts, which is usually at a fault.
 const LEAD_TIME: Micros = 50 * MILLISECOND;
 
 /// Loads and opens a trial, or shows an error. Does nothing if the URL changes while the experiment is loading.
@@ -35,9 +36,12 @@ pub fn open_trial(session: Session, route: LabRoute, trial: TrialId) {
         scenario.seed = trial.seed;
         let name = experiment.case_name(trial.case);
         scenario.title = t!("lab-run-title", title = experiment.title, case = name, run = trial.seed);
+        // A description takes the place of the hints, which would suggest other faults.
+        scenario.description.clone_from(&scenario.title);
         if let Err(error) = open_before_fault(session, case, scenario) {
-            session.show_notice(describe_scenario_error(&error));
+            return session.show_notice(describe_scenario_error(&error));
         }
+        session.set_playing(!prefers_reduced_motion());
     });
 }
 

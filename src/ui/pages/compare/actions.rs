@@ -91,6 +91,26 @@ impl Action {
     }
 }
 
+/// An item for each of `actions`, and Undo.
+fn menu_items(pair: SessionPair, actions: &[Action]) -> Vec<AnyView> {
+    let action_item = |action: Action| match action.applies(pair) {
+        true => item(action.label(pair), None, move || action.perform(pair)),
+        false => disabled_item(action.label(pair)),
+    };
+    let undo = match pair.sides().iter().any(|session| session.undoable_action().with(Option::is_some)) {
+        true => item(t!("compare-undo"), None, move || pair.undo()),
+        false => disabled_item(t!("faults-nothing-to-undo")),
+    };
+    actions.iter().copied().map(action_item).chain([undo]).collect()
+}
+
+/// The menu items of a page that has no fault buttons.
+pub fn fault_items(pair: SessionPair) -> Vec<AnyView> {
+    let mut actions = vec![Action::Crash, Action::Restart, Action::Isolate, Action::Heal];
+    actions.retain(|action| action.applies(pair));
+    menu_items(pair, &actions)
+}
+
 #[component]
 pub fn CompareActionBar(pair: SessionPair) -> impl IntoView {
     // A button offers `reverse` instead of `fault` while there is something to reverse.
@@ -101,15 +121,7 @@ pub fn CompareActionBar(pair: SessionPair) -> impl IntoView {
     };
     let more_items = move || {
         let actions = [Action::Restart, Action::Pause, Action::Isolate, Action::CrashCandidate];
-        let action_item = |action: Action| match action.applies(pair) {
-            true => item(action.label(pair), None, move || action.perform(pair)),
-            false => disabled_item(action.label(pair)),
-        };
-        let undo = match pair.sides().iter().any(|session| session.undoable_action().with(Option::is_some)) {
-            true => item(t!("compare-undo"), None, move || pair.undo()),
-            false => disabled_item(t!("faults-nothing-to-undo")),
-        };
-        (actions.map(action_item), undo, diagram_item(Overlays::from_context()))
+        (menu_items(pair, &actions), diagram_item(Overlays::from_context()))
     };
     view! {
         <ActionBar label=t!("compare-faults")>

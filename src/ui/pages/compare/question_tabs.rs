@@ -1,9 +1,10 @@
 //! The "What if" tabs, and the menu with the other faults.
 
+use super::actions::fault_items;
 use super::session_pair::SessionPair;
 use crate::ui::features::header::menus::TRADE_OFFS_URL;
-use crate::ui::widgets::menu::{ButtonMenu, item};
-use crate::ui::widgets::menu_button::{Menu, MenuButton};
+use crate::ui::widgets::menu::{ButtonMenu, item, section};
+use crate::ui::widgets::menu_button::{Menu, MenuButton, open_menu};
 use conclave_engine::scenarios::{NO_FAULTS, Question};
 use conclave_text::messages::compare_page::question_text;
 use conclave_text::t;
@@ -38,6 +39,12 @@ pub fn QuestionTabs(pair: SessionPair) -> impl IntoView {
 
 #[component]
 pub fn OtherFaults(pair: SessionPair) -> impl IntoView {
+    let menu = open_menu();
+    let leave_questions = move || {
+        // This menu is removed before it can close itself, and the fault buttons have a menu of the same name.
+        menu.set(None);
+        pair.set_schedule(NO_FAULTS);
+    };
     let other_question = move || {
         let (label, question) = if asks_about_pause(pair) {
             (t!("compare-more-cut"), Question::LeaderCut { is_fenced: false })
@@ -50,8 +57,9 @@ pub fn OtherFaults(pair: SessionPair) -> impl IntoView {
         <MenuButton menu=Menu::More label=t!("controls-more") class="picker other-faults"/>
         <ButtonMenu menu=Menu::More label=t!("controls-more")>
             {other_question()}
-            {item(t!("compare-more-own"), None, move || pair.set_schedule(NO_FAULTS))}
+            {item(t!("compare-more-own"), None, leave_questions)}
             <a class="menu-item" href=TRADE_OFFS_URL>{t!("compare-more-table")}</a>
+            {section(t!("compare-faults"), fault_items(pair))}
         </ButtonMenu>
     }
 }

@@ -221,6 +221,9 @@ impl SessionPair {
                 None => note.set(no_target_note.to_owned()),
             }
         }
+        if untrack(|| self.question() != self.unchanged_question()) {
+            self.sides[0].set_playing(!prefers_reduced_motion());
+        }
     }
 
     /// Undoes the most recent user action in whichever of the two compared runs it was applied to.

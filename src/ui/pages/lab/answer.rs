@@ -25,6 +25,7 @@ pub fn AnswerCard(lab: LabState) -> impl IntoView {
     });
     let headline = move || verdict.get().map_or_else(|| t!("lab-answer-pending").into(), |it| it.headline);
     let details = move || verdict.get().map_or_else(|| t!("lab-answer-pending-details").into(), |it| it.details);
+    let points = move || details().lines().map(|line| view! { <li>{line.to_owned()}</li> }).collect_view();
     let basis = move || {
         let Progress { done, total, .. } = lab.progress();
         let [done, total] = [done, total].map(format_number);
@@ -34,10 +35,10 @@ pub fn AnswerCard(lab: LabState) -> impl IntoView {
         let loaded = lab.loaded()?;
         let (text, url, label) = match loaded.id.as_str() {
             "algorithms" => (t!("lab-advice"), TRADE_OFFS_URL, t!("lab-open-trade-offs")),
-            "messages" => return None,
+            "messages" => ("", "#/lab/message-count", t!("lab-open-fair-comparison")),
             _ => has_unequal_timeout(&loaded.experiment, 0).then(|| ("", LAB_URL, t!("lab-open-fair-comparison")))?,
         };
-        Some(view! { <p class="lab-answer-details">{text}" "<a href=url>{label}</a></p> })
+        Some(view! { <p class="lab-answer-details"><b>{text}</b>" "<a href=url>{label}</a></p> })
     };
     view! {
         <Show when=move || lab.loaded().is_some()>
@@ -46,7 +47,7 @@ pub fn AnswerCard(lab: LabState) -> impl IntoView {
                     <h2>{headline}</h2>
                     <p class="lab-answer-basis">{move || verdict.with(Option::is_some).then(basis)}</p>
                 </div>
-                <p class="lab-answer-details">{details}</p>
+                <ul class="lab-answer-details">{points}</ul>
                 {advice}
                 <Show when=is_trade_off><SpuriousLimit lab/></Show>
                 // Screen readers announce only the final answer, not each estimate.

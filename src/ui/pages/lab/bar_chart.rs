@@ -1,7 +1,7 @@
 //! A grid of bars on one scale, with a row for each series and a column for each point. Each bar links to a run.
 
 use super::state::LabState;
-use conclave_engine::lab::{CENSORED, Series};
+use conclave_engine::lab::{CENSORED, Series, Unit};
 use conclave_formats::url::TrialId;
 use conclave_state::lab::readings::{ALL_RUNS, Readings, caveat, reading_label};
 use conclave_text::t;
@@ -23,13 +23,15 @@ fn chart(lab: LabState, readings: Readings<'_>) -> impl IntoView + use<> {
     let bar = |case: usize| {
         let reading = readings.of_case(case);
         let value = reading.map_or(0, |reading| reading.value.min(full));
+        let counts_damage = is_share && value > 0 && readings.metric().unit() == Unit::Count;
+        let worst = reading.filter(|_| counts_damage).map(|reading| t!("lab-caveat-worst", count = reading.example));
         view! {
             <td class:harm={is_share && value > 0}>
                 <a href=reading.map(|reading| lab.trial_url(TrialId { case, seed: reading.seed }))>
                     <b>{reading.map(|reading| readings.format(reading.value))}</b>
                     <span class="lab-bar"><i style=format!("width:{}%", (value * 100).div_ceil(full))></i></span>
                 </a>
-                <small>{caveat(experiment, case)}</small>
+                <small>{caveat(experiment, case)}" "{worst}</small>
             </td>
         }
     };

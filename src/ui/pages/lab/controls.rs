@@ -13,11 +13,8 @@ use leptos::prelude::*;
 #[component]
 pub fn LabControls(lab: LabState) -> impl IntoView {
     let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
-    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
-    let reset = move |_| lab.navigate(|route| route.overrides.clear());
     view! {
         <section class="lab-sidebar" aria-label=t!("lab-experiment")>
-            <SettingFields lab is_main=true/>
             <details class="lab-options" open=is_custom>
                 <summary>{t!("lab-settings")}</summary>
                 <div class="lab-options-form">
@@ -26,15 +23,27 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
                     <TrialInputs lab/>
                 </div>
             </details>
+            <RunButton lab/>
+            <ProgressBar lab/>
+        </section>
+    }
+}
+
+/// The setting that the question is about, which goes right above the chart, and any errors.
+#[component]
+pub fn MainSetting(lab: LabState) -> impl IntoView {
+    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
+    let reset = move |_| lab.navigate(|route| route.overrides.clear());
+    view! {
+        <div class="lab-main-setting">
+            <SettingFields lab is_main=true/>
             <Show when=has_changes>
                 <button class="linkish lab-reset" data-act="ResetKnobs" on:click=reset>{t!("lab-reset")}</button>
             </Show>
-            <RunButton lab/>
-            <ProgressBar lab/>
             <ul class="lab-errors" role="alert">
                 {move || lab.errors().into_iter().map(|error| view! { <li>{error}</li> }).collect_view()}
             </ul>
-        </section>
+        </div>
     }
 }
 
@@ -89,7 +98,7 @@ fn RunButton(lab: LabState) -> impl IntoView {
     };
     let on_click = move |_| if running() { lab.stop() } else { lab.run() };
     view! {
-        <button class="btn primary lab-run" data-act="RunLab" aria-disabled=move || (cases() == 0).to_string() on:click=on_click>
+        <button class="btn lab-run" data-act="RunLab" aria-disabled=move || (cases() == 0).to_string() on:click=on_click>
             {move || if running() { view! { <Icon glyph=Glyph::PauseBars/> } } else { view! { <Icon glyph=Glyph::Play/> } }}
             <span>{label}</span>
         </button>

@@ -2,7 +2,7 @@
 
 use super::answer::AnswerCard;
 use super::bar_chart::BarChart;
-use super::controls::LabControls;
+use super::controls::{LabControls, MainSetting};
 use super::export;
 use super::picker::ExperimentPicker;
 use super::plot_view::PlotView;
@@ -65,6 +65,7 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
             </header>
             <AnswerCard lab/>
             <section class="lab-plot" aria-label=t!("lab-results")>
+                <MainSetting lab/>
                 <div class="lab-view" class:hidden=hides_canvas>
                     <PlotView lab canvas summary/>
                 </div>

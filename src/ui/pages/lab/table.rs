@@ -55,6 +55,7 @@ pub fn ResultsTable(lab: LabState) -> impl IntoView {
         let loaded = lab.loaded()?;
         Some(lab.with_visible_results(|results| build_table(lab, &loaded, results)))
     };
+    let counts_losses = move || lab.with_experiment(|it| it.metrics.contains(&Metric::LostWrites)) == Some(true);
     let row = move |row: Row| {
         let cell = move |cell: Cell| {
             let content = match cell.trial {
@@ -84,6 +85,7 @@ pub fn ResultsTable(lab: LabState) -> impl IntoView {
                     <tbody>{table.rows.into_iter().map(row).collect_view()}</tbody>
                 </table>
             })}
+            <Show when=counts_losses><p class="lab-source">{t!("lab-table-since-fault")}</p></Show>
         </div>
     }
 }

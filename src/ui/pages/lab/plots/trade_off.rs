@@ -43,6 +43,7 @@ pub fn draw(canvas: &PlotCanvas, experiment: &Experiment, trade_off: &TradeOff) 
     labels.avoid(&limit_line);
     canvas.label(&mut labels, &[t!("lab-plot-limit")], &limit_line[..1], PlotColor::Soft, false);
     let mut hotspots = Vec::new();
+    let mut last_label = (f64::INFINITY, 0.0);
     for (index, point) in points.iter().enumerate() {
         let (x, y) = to_px(point);
         let is_recommended = trade_off.recommended == Some(index);
@@ -59,7 +60,11 @@ pub fn draw(canvas: &PlotCanvas, experiment: &Experiment, trade_off: &TradeOff) 
             if point.spurious_per_hour == 0.0 { t!("lab-plot-none", name = point.name) } else { point.name.clone() };
         let mut rows = vec![name.as_str()];
         rows.extend(is_recommended.then_some(t!("lab-plot-recommended")));
-        canvas.label(&mut labels, &rows, &[(x, y)], PlotColor::for_series(is_recommended), is_recommended);
+        // Dots that nearly touch have no room for a label each.
+        if is_recommended || (x - last_label.0).hypot(y - last_label.1) > 1.1 * canvas.rem {
+            canvas.label(&mut labels, &rows, &[(x, y)], PlotColor::for_series(is_recommended), is_recommended);
+            last_label = (x, y);
+        }
         let failover = format_metric(experiment.metrics[0], point.failover);
         let description = lab_page::trade_off_label(&point.name, &failover, point.spurious_per_hour.round() as u64);
         hotspots.push(Hotspot { x, y, case: point.case, metric: 0, value: point.failover, description });

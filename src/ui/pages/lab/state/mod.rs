@@ -86,10 +86,9 @@ impl LabState {
         self.loading.start(async move {
             let route = lab.route.get_untracked();
             let outcome = load_experiment(&route).await;
-            lab.results.set_value(Vec::new());
-            lab.progress.set(Progress::default());
             match outcome {
                 Ok(loaded) => {
+                    lab.progress.set(Progress::default());
                     lab.trials.set(loaded.experiment.trials);
                     lab.first_seed.set(loaded.experiment.first_seed);
                     if let Some((first, last)) = route.seeds {
