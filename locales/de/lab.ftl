@@ -95,7 +95,7 @@ lab-disabled-rules-some =
 
 lab-experiment = Experiment
 lab-picker = Experiment
-lab-picker-placeholder = Weitere Experimente
+lab-picker-placeholder = Mehr
 lab-group-published = Veröffentlichte Ergebnisse reproduzieren
 lab-pick-randomized-timeouts = Raft-Abb. 16: Zufalls-Timeouts
 lab-pick-short-timeouts = Raft-Abb. 16: kurze Timeouts
@@ -268,8 +268,8 @@ lab-caveat-store-tokens = Tokens vom Store
 lab-verdict-algorithms = Wähle per Mehrheit oder über einen Dienst, und nutze Fencing
 lab-verdict-algorithms-details =
     Eine Mehrheitswahl oder ein Dienst, der den Leader bestimmt, verhindert, dass Follower einen zweiten wählen. Bully und Ring fehlt beides ({ $split } der Läufe scheitern).
-    Keine Wahl stoppt einen alten Leader. Ein abgetrennter tritt vielleicht rechtzeitig zurück ({ $cut } scheitern), ein pausierter nicht ({ $paused }).
-    Fencing schon: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
+    Keine Wahl stoppt einen alten Leader. Ein abgetrennter muss von selbst rechtzeitig aufhören: Lease scheitert in { $lease } der Läufe, einfaches Raft in { $raft }. Ein pausierter kann das nicht, also scheitern { $paused }.
+    Fencing stoppt ihn: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
 lab-advice = Nimm für einen Scheduler eine Lease (ein Lock, das abläuft) von etcd oder Kubernetes, mit Fencing. Nimm Raft, um Daten zu replizieren.
 lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
 lab-verdict-failover-details = Bei 1 s Timeout brauchen die acht Algorithmen { $short }, bei { $timeout } sind es { $long }. Das meiste davon ist Warten auf den Timeout, der beim letzten Heartbeat vor dem Absturz beginnt.

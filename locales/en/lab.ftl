@@ -92,7 +92,7 @@ lab-disabled-rules-some =
 
 lab-experiment = Experiment
 lab-picker = Experiment
-lab-picker-placeholder = More experiments
+lab-picker-placeholder = More
 lab-group-published = Reproduce published results
 lab-pick-randomized-timeouts = Raft Fig. 16: random timeouts
 lab-pick-short-timeouts = Raft Fig. 16: short timeouts
@@ -264,12 +264,12 @@ lab-caveat-no-tokens = no tokens, so not fenced
 lab-caveat-store-tokens = store-issued tokens
 lab-verdict-algorithms = Elect by majority or through a service, and add fencing
 lab-verdict-algorithms-details =
-    A majority vote, or a service that picks the leader, keeps followers from electing a second one. Bully and Ring have neither ({ $split } of runs fail).
-    No election stops an old leader. One that is cut off may step down in time ({ $cut } fail), but a paused one can't ({ $paused }).
-    Fencing does: the store rejects writes from a leader that has been replaced.
+    A majority vote, or a service that picks the leader, keeps followers from electing a second one. Bully and Ring have neither, and fail in { $split } of those runs.
+    No election stops an old leader. One that is cut off must quit in time by itself: Lease fails in { $lease } of runs, and plain Raft in { $raft }. A paused one can't, so { $paused } fail.
+    Fencing stops it: the store rejects writes from a leader that has been replaced.
 lab-advice = For a scheduler, use a lease (a lock that expires) from etcd or Kubernetes, with fencing. To replicate data, use Raft.
 lab-verdict-failover = The timeout matters far more than the algorithm
-lab-verdict-failover-details = With a 1 s timeout, the eight algorithms take { $short }. With { $timeout }, they take { $long }. Most of that is spent waiting for the timeout, which starts at the last heartbeat before the crash.
+lab-verdict-failover-details = With a 1,000 ms timeout, the eight algorithms take { $short }. With { $timeout }, they take { $long }. Most of that is spent waiting for the timeout, which starts at the last heartbeat before the crash.
 lab-verdict-equal = With equal timeouts, failover times are similar
 lab-verdict-equal-details = The medians after a crash are { $others }. Zab takes { $zab }, because the crash closes its connections and it skips the timeout.
 lab-verdict-random = Randomize the election timeout

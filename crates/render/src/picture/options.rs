@@ -76,6 +76,8 @@ pub struct StageOptions {
     pub hides_outcome: bool,
     /// The x coordinates at which a gesture left the processes. The sides of a partition keep that order.
     pub side_positions: Vec<(ProcessId, f64)>,
+    /// Whether the sides of a partition go from small to large instead, so that compared runs look alike.
+    pub sorts_sides_by_size: bool,
     pub selected: Option<ProcessId>,
     pub selected_link: Option<(ProcessId, ProcessId)>,
 }

@@ -99,9 +99,13 @@ fn safest_algorithm(readings: Readings<'_>) -> Option<Verdict> {
     let (split, others) = (bounds(readings, 0, is_textbook)?, bounds(readings, 0, |id| !is_textbook(id))?);
     let (paused, fenced) = (bounds(readings, 2, |_| true)?, bounds(readings, 3, |_| true)?);
     let is_true = split.0 > 0 && others.1 == 0 && paused.0 > 0 && fenced.1 == 0;
-    let cut = bounds(readings, 1, |_| true)?;
-    let [split, cut, paused] = [split, cut, paused].map(|bounds| format_bounds(readings, bounds));
-    Verdict::if_true(is_true, t!("lab-verdict-algorithms"), t!("lab-verdict-algorithms-details", split, cut, paused))
+    let (lease, raft) = (bounds(readings, 1, |id| id == "lease")?, readings.format(value_at(readings, 0, 1)?));
+    let [split, lease, paused] = [split, lease, paused].map(|bounds| format_bounds(readings, bounds));
+    Verdict::if_true(
+        is_true,
+        t!("lab-verdict-algorithms"),
+        t!("lab-verdict-algorithms-details", split, lease, raft, paused),
+    )
 }
 
 fn failover_follows_timeout(readings: Readings<'_>) -> Option<Verdict> {

@@ -29,12 +29,9 @@ fn apply(ctx: StageContext, stroke: &Stroke) {
     if let Some(gesture) = gesture.flatten() {
         ctx.overlays.partition.set_if_changed(None);
         ctx.session.select(None);
-        // Compared runs keep their usual order, so that they stay alike.
-        if ctx.session.with_twin().count() == 1 {
-            let dropped = untrack(|| ctx.dragged());
-            let positions = ctx.with_picture(|picture| picture.side_positions(dropped)).unwrap_or_default();
-            ctx.signals.frame.update_value(|frame| frame.options.side_positions = positions);
-        }
+        let dropped = untrack(|| ctx.dragged());
+        let positions = ctx.with_picture(|picture| picture.side_positions(dropped)).unwrap_or_default();
+        ctx.signals.frame.update_value(|frame| frame.options.side_positions = positions);
         ctx.session.apply_gesture(&gesture);
     }
     ctx.stroke.set(None);

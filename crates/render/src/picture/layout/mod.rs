@@ -41,6 +41,7 @@ pub struct Arrangement {
     pub(super) groups: Vec<Vec<ProcessId>>,
     pub(super) has_regions: bool,
     pub(super) side_positions: Vec<(ProcessId, f64)>,
+    pub(super) sorts_sides_by_size: bool,
     /// The nodes of each region, if the regions share one group below a service.
     pub(super) sites: Vec<NodeSet>,
     pub(super) has_hub: bool,
@@ -244,7 +245,8 @@ impl StageLayout {
             (1_000.0 * sum / group.len().max(1) as f64).round() as i64
         };
         if !has_regions {
-            sort_by_key(&mut order, |&index| (mean_x(&groups[index]), groups[index].len()));
+            let position = |group: &[ProcessId]| if self.arrangement.sorts_sides_by_size { 0 } else { mean_x(group) };
+            sort_by_key(&mut order, |&index| (position(&groups[index]), groups[index].len()));
         } else if groups.len() > 2 {
             // The links between regions that are not neighbors arch over the others.
             free = Rect { y: free.y + routes::ARCH_PX, h: free.h - routes::ARCH_PX, ..free };
