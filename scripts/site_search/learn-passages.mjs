@@ -174,7 +174,7 @@ function tradeOffPassage(rows, message) {
   return {
     kind: "cheat_sheet",
     page: "",
-    heading: message("cheat-sheet-search-title"),
+    heading: `${message("cheat-sheet-table")}: ${message("cheat-sheet-question")}`,
     text: lines.join("\n"),
     url: "#/learn/sheet",
     compares: ["Raft", "Paxos", "Zab", "ZooKeeper", "Lease", "Kafka", "Bully", "Ring"],

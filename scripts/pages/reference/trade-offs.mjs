@@ -27,7 +27,7 @@ export function tradeOffTable(edition, root) {
     <td data-label="${label("failover")}"><a href="${root}${row.fail_over[1]}">${row.fail_over[0]}</a></td>
   </tr>`;
   return markup`<div class="trade-offs" id="trade-offs" role="group" aria-label="${text("cheat-sheet-table")}">
-    <p>${text("cheat-sheet-summary")}</p>
+    <p><b>${text("cheat-sheet-question")}</b> ${text("cheat-sheet-summary")}</p>
     <table>
       <thead><tr>${COLUMNS.map((column) => markup`<th scope="col">${label(column)}</th>`)}</tr></thead>
       <tbody>${rows.map(renderRow)}</tbody>

@@ -1,9 +1,8 @@
 //! Scenarios for comparing two algorithms side by side under the same faults.
 
 use super::algorithm_registry::Algorithm;
-use super::builtin::{ms, partition_off};
+use super::builtin::{Question, ms, partition_off};
 use super::condition::Condition;
-use super::question::Question;
 use super::scenario::Scenario;
 use super::script::{Entry, Trigger};
 use crate::sim::{Fault, FencingMode, Job, Micros, ResumeOrder, Target, WorkloadConfig};

@@ -8,16 +8,15 @@ mod cluster_setup;
 mod comparison;
 mod condition;
 pub mod custom_code;
-mod detection_timeout;
 mod figure;
 mod legacy_presets;
-mod question;
 mod scenario;
 mod script;
 mod script_runner;
 mod target_names;
 
 pub use crate::sim::MAX_NODES;
+pub use builtin::Question;
 pub use cluster_setup::{LOCAL_LATENCY, Layout};
 pub use comparison::{
     FAULT_SCHEDULES, FaultSchedule, NO_FAULTS, comparison_scenario, synchronize_faults, with_faults_at,
@@ -25,7 +24,6 @@ pub use comparison::{
 pub use condition::{Condition, NAMED_CONDITIONS};
 pub use figure::{Caption, Figure, FigureButton, FigureChoices, FigureLayer, FigureOption, ScriptLine};
 pub use legacy_presets::may_differ_from_revision;
-pub use question::Question;
 pub use scenario::{InitialState, Scenario, ScenarioError};
 pub use script::{Entry, Trigger};
 pub(crate) use script_runner::ScriptRunner;

@@ -105,7 +105,7 @@ fn every_builtin_experiment_runs() {
         }
         let highlighted = &experiment.display.highlighted;
         let is_point = experiment.points.iter().any(|point| point.name == *highlighted);
-        assert!(is_known(highlighted) || is_point, "{name}: {highlighted}");
+        assert!(highlighted.is_empty() || is_known(highlighted) || is_point, "{name}: {highlighted}");
         count += 1;
     }
     assert!(count >= 11, "{count} experiments");

@@ -34,11 +34,11 @@ fn value_at(readings: Readings<'_>, series: usize, point: usize) -> Option<u64> 
     Some(readings.of_case(readings.experiment.case_at(series, point)?)?.value)
 }
 
-/// The lowest and the highest value at `point`, among the algorithms that `include` accepts.
-fn bounds(readings: Readings<'_>, point: usize, include: impl Fn(&str) -> bool) -> Option<(u64, u64)> {
+/// The lowest and the highest value at `point`, among the series that `include` accepts.
+fn bounds(readings: Readings<'_>, point: usize, include: impl Fn(usize) -> bool) -> Option<(u64, u64)> {
     let is_included = |&(case, _): &(usize, u64)| {
         let case = &readings.experiment.cases[case];
-        case.point == point && include(case.scenario.algorithm.id())
+        case.point == point && include(case.series)
     };
     let values = readings.values().filter(is_included).map(|(_, value)| (value, value));
     values.reduce(|(low, high), (value, _)| (low.min(value), high.max(value)))
@@ -61,7 +61,7 @@ fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
         "failover" => return failover_follows_timeout(readings),
         "cheat-sheet" => return equal_timeouts(readings),
         "figure-16" => {
-            let [wide, narrow, fixed] = ascending([(0, 5), (0, 2), (0, 0)])?;
+            let [wide, narrow, fixed] = ascending([(0, 5), (0, 1), (0, 0)])?;
             (t!("lab-verdict-random"), t!("lab-verdict-random-details", wide, narrow, fixed))
         }
         "figure-16-range" => {
@@ -95,12 +95,13 @@ fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
 }
 
 fn safest_algorithm(readings: Readings<'_>) -> Option<Verdict> {
-    let is_textbook = |id: &str| matches!(id, "bully" | "ring");
-    let (split, others) = (bounds(readings, 0, is_textbook)?, bounds(readings, 0, |id| !is_textbook(id))?);
+    // Bully and Ring come last.
+    let is_textbook = |series: usize| series >= 7;
+    let (split, others) = (bounds(readings, 0, is_textbook)?, bounds(readings, 0, |series| !is_textbook(series))?);
     let (paused, fenced) = (bounds(readings, 2, |_| true)?, bounds(readings, 3, |_| true)?);
     let is_true = split.0 > 0 && others.1 == 0 && paused.0 > 0 && fenced.1 == 0;
-    let (lease, raft) = (bounds(readings, 1, |id| id == "lease")?, readings.format(value_at(readings, 0, 1)?));
-    let [split, lease, paused] = [split, lease, paused].map(|bounds| format_bounds(readings, bounds));
+    let [lease, raft] = [value_at(readings, 5, 1)?, value_at(readings, 0, 1)?].map(|value| readings.format(value));
+    let [split, paused] = [split, paused].map(|bounds| format_bounds(readings, bounds));
     Verdict::if_true(
         is_true,
         t!("lab-verdict-algorithms"),
@@ -120,7 +121,7 @@ fn failover_follows_timeout(readings: Readings<'_>) -> Option<Verdict> {
 }
 
 fn equal_timeouts(readings: Readings<'_>) -> Option<Verdict> {
-    let (zab, others) = (bounds(readings, 0, |id| id == "zab")?, bounds(readings, 0, |id| id != "zab")?);
+    let (zab, others) = (bounds(readings, 0, |series| series == 2)?, bounds(readings, 0, |series| series != 2)?);
     let is_true = zab.1 < others.0 && others.1 - others.0 < others.0 / 2;
     let [zab, others] = [zab, others].map(|bounds| format_bounds(readings, bounds));
     Verdict::if_true(is_true, t!("lab-verdict-equal"), t!("lab-verdict-equal-details", zab, others))

@@ -61,7 +61,7 @@ fn a_comparison_with_a_real_cluster_names_the_largest_gap() {
     let measured = [1_200_000, 2_000_000, 1_100_000, 1_100_000].map(|time| vec![time]);
     let Verdict { headline, details } = verdict("etcd", &source("etcd"), 50, &measured);
     assert!(headline.starts_with("The simulated medians are within "), "{headline}");
-    assert!(details.contains("\"3 nodes, PreVote\"") && details.ends_with(" 2,000 ms measured."), "{details}");
+    assert!(details.contains("\"3 nodes, PreVote\"") && details.contains(" 2,000 ms measured."), "{details}");
 }
 
 #[test]

@@ -115,19 +115,17 @@ fn store_verdict(sides: &[Side; 2]) -> String {
 
 fn note(question: Question, Side { name, stats }: &Side) -> Option<String> {
     let has_damage = stats.seats_sold_twice > 0;
-    Some(match (question, stats.algorithm.id()) {
+    Some(match (question, stats.elector) {
         (Question::FollowersCut, _) if has_damage => {
             t!("compare-note-split-brain", name, count = stats.seats_sold_twice)
         }
-        (Question::FollowersCut | Question::LeaderCrashes, _) if stats.elector == Elector::Service => {
-            t!("compare-note-service").into()
-        }
-        (Question::LeaderCut { .. }, "raft" | "paxos") if has_damage => t!("compare-note-own-log", name),
-        (Question::LeaderCut { .. }, "appointed") if has_damage => t!("compare-note-kafka-log").into(),
+        (Question::FollowersCut | Question::LeaderCrashes, Elector::Service) => t!("compare-note-service").into(),
+        (Question::LeaderCut { .. }, Elector::Majority) if has_damage => t!("compare-note-own-log", name),
+        (Question::LeaderCut { .. }, Elector::Service) if has_damage => t!("compare-note-service-log", name),
         (Question::LeaderCut { .. }, _) if stats.is_undisturbed() => t!("compare-note-timing").into(),
         (Question::LeaderPaused { .. }, _) if has_damage => t!("compare-note-pause").into(),
         _ if stats.store_issues_tokens => t!("compare-note-store-tokens", name),
-        (_, algorithm) if stats.is_fenced => t!("compare-note-own-token", algorithm),
+        _ if stats.is_fenced => t!("compare-note-own-token", algorithm = stats.algorithm.id()),
         _ => return None,
     })
 }

@@ -94,7 +94,8 @@ fn the_failover_takes_as_long_as_the_outage() {
                 assert!(!details(&player).contains("failover"), "the old leader still leads: {}", details(&player));
                 continue;
             }
-            let expected = format!("The failover took {}.", format_duration(printed_span(outage.from, player.now())));
+            let start = if outage.from > fault_at { "No node led for" } else { "The failover took" };
+            let expected = format!("{start} {}.", format_duration(printed_span(outage.from, player.now())));
             assert!(details(&player).contains(&expected), "{}: {expected} {}", algorithm.id(), details(&player));
         }
     }

@@ -13,7 +13,7 @@ pub fn TradeOffTable() -> impl IntoView {
         let headings = cheat_sheet::columns().map(|name| view! { <th scope="col">{name}</th> });
         view! {
             <div class="trade-offs" role="group" aria-label=t!("cheat-sheet-table")>
-                <p class="no-print">{t!("cheat-sheet-summary")}</p>
+                <p class="no-print"><b>{t!("cheat-sheet-question")}</b>" "{t!("cheat-sheet-summary")}</p>
                 <table>
                     <thead><tr>{headings}</tr></thead>
                     <tbody>{rows.into_iter().map(render_row).collect_view()}</tbody>

@@ -140,10 +140,7 @@ fn a_forced_election_is_not_called_a_timeout() {
     let follower = sim.kernel().resolve(Target::Follower).expect("a follower");
     inject(sim.as_mut(), Fault::TimeoutNow(Target::Process(follower)));
     step_until(sim.as_mut(), "a new leader", |sim| leader(sim).is_some_and(|new| new != old));
-    assert!(
-        details(sim.as_ref(), "raft")
-            .contains(&format!("{follower} had been forced to time out. {follower} was the first candidate and won"))
-    );
+    assert!(details(sim.as_ref(), "raft").contains(&format!("{follower} had been forced to time out. {follower} won")));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The failure detection timeout, which every algorithm has under another name. Fair comparisons make it equal.
 
-use super::scenario::Scenario;
+use crate::scenarios::Scenario;
 use crate::sim::{Micros, Value, field_by_id};
 
 /// The settings that can hold the timeout. The first one that isn't zero applies.

@@ -1,9 +1,8 @@
 //! The "What if" questions of the Compare page. Every algorithm gets the same network, timeout, leader and workload.
 
-use super::algorithm_registry::Algorithm;
-use super::builtin::{ms, partition_off};
-use super::scenario::Scenario;
-use super::script::Entry;
+use super::{ms, partition_off};
+use crate::scenarios::algorithm_registry::Algorithm;
+use crate::scenarios::{Entry, Scenario};
 use crate::sim::{Fault, FencingMode, Job, Micros, ProcessId, ResumeOrder, SettingScope, Target, Value};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
