@@ -256,5 +256,14 @@ fn a_replaced_primary_loses_writes_up_to_the_end_of_the_run() {
 #[test]
 fn a_paused_leader_and_a_late_winner_are_described_as_such() {
     let text = text("{algorithm: paxos, until: 2600ms, script: [{at: 2s, pause: leader}]}");
-    assert_in_order(&text, &["(N4 is paused)", "N3 won as soon as", "Unavailable:", "Recent actions:"]);
+    assert_in_order(
+        &text,
+        &["(N4 is paused)", "N3 won as soon as", "Unavailable:", "Recent actions:", "began in the previous election"],
+    );
+}
+
+#[test]
+fn the_announcement_of_a_crashed_winner_is_not_an_election() {
+    let text = text("{algorithm: ring, until: 9s, script: [{at: 4s, crash: 5}, {at: 5500ms, crash: 4}]}");
+    assert_in_order(&text, &["Election 3:  7,010 to 7,100 ms, won by N3"]);
 }

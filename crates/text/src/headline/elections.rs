@@ -127,6 +127,9 @@ impl ClusterView<'_> {
             None if matches!(tally.kind, QuorumKind::Votes | QuorumKind::Promises) => {
                 t!("headline-votes-to-lead", node = front_runner, count, needed, unit, in_term = self.in_term(term))
             }
+            None if tally.kind == QuorumKind::SameVotes => {
+                t!("headline-matching-votes", node = front_runner, count, needed)
+            }
             None => t!("headline-vote-count", node = front_runner, count, needed, unit),
         };
         append_sentence(&mut details, how_it_works);

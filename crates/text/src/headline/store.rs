@@ -42,6 +42,10 @@ impl ClusterView<'_> {
         let old = rivals[usize::from(rivals[0] == new)];
         match kernel.workload.job {
             Job::None => None,
+            // Without terms or a service, neither leader outranks the other.
+            _ if kernel.topology.servers == 0 && !self.sim.has_node_quorums() => {
+                Some(t!("headline-rivals-equal", old, new))
+            }
             Job::Database => Some(t!("headline-rivals-seat", old, new)),
             Job::Scheduler => Some(t!("headline-rivals-job", old, new)),
             Job::Partition => Some(t!("headline-rivals-offset", old, new)),

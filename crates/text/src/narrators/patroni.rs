@@ -25,7 +25,11 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
             _ if !reaches_service(sim, node) => t!("lease-patroni-cannot-renew", node),
             _ => String::new(),
         };
-        let promotion = state.promotions.last().filter(|promotion| promotion.winner.node == node);
+        let has_retaken_key = match kernel.metrics.tenures[..] {
+            [.., old, new] => old.process == new.process && old.until != Some(new.from),
+            _ => false,
+        };
+        let promotion = state.promotions.last().filter(|promotion| promotion.winner.node == node && !has_retaken_key);
         append_sentence(&mut details, &promotion.map(describe_promotion).unwrap_or_default());
         if details.is_empty() || state.is_synchronous {
             append_sentence(&mut details, &describe_replication(sim, &state));

@@ -77,7 +77,14 @@ impl Elections {
             self.record_win(kernel, index, candidacies);
         }
         if has_message {
-            self.begin(kernel.now, is_outage);
+            // A ring keeps passing on the announcement of a winner that has crashed since.
+            let is_unfinished = |last: &Election| {
+                last.decided_at <= Some(kernel.last_fault_at) && last.settled_at > Some(kernel.last_fault_at)
+            };
+            let is_late = kernel.topology.servers == 0
+                && !sim.has_node_quorums()
+                && self.settled.last().is_some_and(is_unfinished);
+            self.begin(kernel.now, is_outage && !is_late);
         }
         let Some(election) = &mut self.open else { return };
         election.count_messages(sim, step);

@@ -18,6 +18,14 @@ pub(super) fn election_rows(words: &Words, simulation: &dyn Simulation) -> Vec<(
     let mut rows: Vec<(String, String)> = numbered
         .map(|(number, election)| (format!("Election {}", format_number(number)), describe(words, election)))
         .collect();
+    for ((_, text), (previous, election)) in rows.iter_mut().skip(1).zip(elections().zip(elections().skip(1))) {
+        if election.winner.is_some_and(|winner| previous.candidates.contains(winner.node))
+            && previous.decided_at == Some(election.from)
+            && election.first_candidate.is_none()
+        {
+            text.push_str(" (its campaign began in the previous election, which counts its first messages)");
+        }
+    }
     if rows.len() > 2 * ROWS_PER_END + 1 {
         let middle = ROWS_PER_END..rows.len() - ROWS_PER_END;
         let note = format!("{} left out; the JSON summary lists them all", format_number(middle.len() as u64));
