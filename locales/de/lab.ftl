@@ -272,6 +272,9 @@ lab-verdict-algorithms-details =
     Fencing stoppt ihn: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
 lab-advice = Nimm für einen Scheduler eine Lease (ein Lock, das abläuft) von etcd oder Kubernetes, mit Fencing. Nimm Raft, um Daten zu replizieren.
 lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
+lab-verdict-about-timeout = Ein Failover dauert etwa so lange wie der Timeout
+lab-verdict-unsuited = Diese Einstellungen ergeben keinen fairen Vergleich
+lab-verdict-unsuited-details = Wähle einen Timeout von mindestens { $timeout } und eine Latenz von höchstens { $latency }. Sonst müssten Zufallsanteil und Wiederholungen für jeden Algorithmus eigens abgestimmt werden.
 lab-verdict-failover-details = Bei 1 s Timeout brauchen die acht Algorithmen { $short }, bei { $timeout } sind es { $long }. Das meiste davon ist Warten auf den Timeout, der beim letzten Heartbeat vor dem Absturz beginnt.
 lab-verdict-equal = Bei gleichen Timeouts sind die Failover-Zeiten ähnlich
 lab-verdict-equal-details = Die Mediane nach einem Absturz betragen { $others }. Zab braucht { $zab }, weil der Absturz die Verbindungen schließt und der Timeout entfällt.

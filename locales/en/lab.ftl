@@ -269,6 +269,9 @@ lab-verdict-algorithms-details =
     Fencing stops it: the store rejects writes from a leader that has been replaced.
 lab-advice = For a scheduler, use a lease (a lock that expires) from etcd or Kubernetes, with fencing. To replicate data, use Raft.
 lab-verdict-failover = The timeout matters far more than the algorithm
+lab-verdict-about-timeout = Failover takes about as long as the timeout
+lab-verdict-unsuited = These settings don't give a fair comparison
+lab-verdict-unsuited-details = Use a timeout of at least { $timeout } and a latency of at most { $latency }. Beyond that, each algorithm's jitter and retry timers need their own tuning.
 lab-verdict-failover-details = With a 1,000 ms timeout, the eight algorithms take { $short }. With { $timeout }, they take { $long }. Most of that is spent waiting for the timeout, which starts at the last heartbeat before the crash.
 lab-verdict-equal = With equal timeouts, failover times are similar
 lab-verdict-equal-details = The medians after a crash are { $others }. Zab takes { $zab }, because the crash closes its connections and it skips the timeout.

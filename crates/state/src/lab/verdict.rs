@@ -2,9 +2,15 @@
 //! change of settings, the answer is the range of the results.
 
 use super::readings::{Readings, has_unequal_timeout, reading_label};
-use conclave_engine::lab::{Metric, statistics};
+use conclave_engine::lab::{Case, Metric, statistics};
+use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_text::messages::format_share;
 use conclave_text::{format_duration, format_list, t};
+
+/// The default retry timers of Paxos, Bully and Ring assume at most this one-way latency.
+const MAX_FAIR_LATENCY: Micros = 50 * MILLISECOND;
+/// Below this timeout, the jitter is so small that Raft's split votes decide its results.
+const MIN_FAIR_TIMEOUT: Micros = 500 * MILLISECOND;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Verdict {
@@ -57,6 +63,10 @@ fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
         (values.is_sorted() && low < high).then(|| values.map(|value| readings.format(value)))
     };
     let (headline, details) = match id {
+        "algorithms" | "failover" | "message-count" if !readings.experiment.cases.iter().all(suits_every_algorithm) => {
+            let [latency, timeout] = [MAX_FAIR_LATENCY, MIN_FAIR_TIMEOUT].map(format_duration);
+            (t!("lab-verdict-unsuited"), t!("lab-verdict-unsuited-details", latency, timeout))
+        }
         "algorithms" => return safest_algorithm(readings),
         "failover" => return failover_follows_timeout(readings),
         "cheat-sheet" => return equal_timeouts(readings),
@@ -94,6 +104,10 @@ fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
     Some(Verdict { headline: headline.into(), details })
 }
 
+fn suits_every_algorithm(Case { scenario, .. }: &Case) -> bool {
+    scenario.network.latency.1 <= MAX_FAIR_LATENCY && scenario.detection_timeout() >= Some(MIN_FAIR_TIMEOUT)
+}
+
 fn safest_algorithm(readings: Readings<'_>) -> Option<Verdict> {
     // Bully and Ring come last.
     let is_textbook = |series: usize| series >= 7;
@@ -115,9 +129,11 @@ fn failover_follows_timeout(readings: Readings<'_>) -> Option<Verdict> {
         |point| readings.experiment.cases[readings.experiment.case_at(0, point)?].scenario.detection_timeout();
     let is_near = |(low, high): (u64, u64), timeout: u64| high < 2 * timeout && high - low < timeout;
     let is_true = is_near(short, timeout_at(0)?) && is_near(long, timeout_at(1)?);
+    let is_far_apart = short.0.abs_diff(long.0) > 2 * (short.1 - short.0);
+    let headline = if is_far_apart { t!("lab-verdict-failover") } else { t!("lab-verdict-about-timeout") };
     let timeout = format_duration(timeout_at(1)?);
     let [short, long] = [short, long].map(|bounds| format_bounds(readings, bounds));
-    Verdict::if_true(is_true, t!("lab-verdict-failover"), t!("lab-verdict-failover-details", short, timeout, long))
+    Verdict::if_true(is_true, headline, t!("lab-verdict-failover-details", short, timeout, long))
 }
 
 fn equal_timeouts(readings: Readings<'_>) -> Option<Verdict> {
@@ -149,7 +165,8 @@ fn range(readings: Readings<'_>) -> Option<Verdict> {
     let (lowest, low) = readings.values().min_by_key(|&(_, value)| value)?;
     let (highest, high) = readings.values().max_by_key(|&(_, value)| value)?;
     let [lowest, highest] = [lowest, highest].map(|case| experiment.case_name(case));
-    let extremes = if low == high { String::new() } else { t!("lab-verdict-extremes", lowest, highest) };
+    let has_tie = readings.values().filter(|&(_, value)| value == low || value == high).count() > 2;
+    let extremes = if low == high || has_tie { String::new() } else { t!("lab-verdict-extremes", lowest, highest) };
     let result = t!(
         "lab-summary-named",
         name = reading_label(readings.metric()),

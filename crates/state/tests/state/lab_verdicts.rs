@@ -100,3 +100,12 @@ fn each_main_setting_is_one_of_its_experiment() {
         assert!(parse(&source(id)).display.adjustable.iter().any(|setting| setting.path == path), "{id}");
     }
 }
+
+#[test]
+fn the_failover_verdict_claims_no_more_than_the_chosen_timeout_shows() {
+    for (timeout, claim) in [("100ms", "don't give a fair comparison"), ("1100ms", "about as long as the timeout")] {
+        let headline =
+            verdict("failover", &source("failover").replace("\"3s\"", &format!("\"{timeout}\"")), 20, &[]).headline;
+        assert!(headline.contains(claim), "{timeout}: {headline}");
+    }
+}

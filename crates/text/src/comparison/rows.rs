@@ -23,8 +23,8 @@ impl ResultRow {
         use ResultRow::*;
         let count = |elector| sides.iter().filter(|side| side.stats.elector == elector).count();
         let is_comparable = |row: &ResultRow| match row {
-            // An isolated leader is an outage only where leaders need a majority.
-            Unavailable => count(Elector::Majority) != 1,
+            // Whether an isolated leader means an outage depends on who elects it.
+            Unavailable => sides[0].stats.elector == sides[1].stats.elector,
             // A service's own messages aren't part of the election.
             ElectionMessages => count(Elector::Service) == 0,
             RejectedWrites => sides.iter().any(|side| side.stats.is_fenced),
