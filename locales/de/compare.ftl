@@ -99,7 +99,7 @@ compare-unfence-both = Fencing für beide aus
 
 compare-what-if = Was, wenn
 compare-if-followers-cut = zwei Follower abgetrennt sind
-compare-if-crash = der Leader abstürzt
+compare-if-crash = drei Knoten abstürzen
 compare-if-leader-cut = der Leader abgetrennt ist
 compare-if-paused = der Leader pausiert
 compare-if-fenced = … mit Fencing

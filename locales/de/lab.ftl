@@ -267,10 +267,10 @@ lab-caveat-no-tokens = keine Tokens, also kein Fencing
 lab-caveat-store-tokens = Tokens vom Store
 lab-verdict-algorithms = Wähle per Mehrheit oder über einen Dienst, und nutze Fencing
 lab-verdict-algorithms-details =
-    Eine Mehrheitswahl oder ein Dienst, der den Leader bestimmt, verhindert, dass Follower einen zweiten wählen. Bully und Ring fehlt beides ({ $split } der Läufe scheitern).
-    Keine Wahl stoppt einen alten Leader. Ein abgetrennter muss von selbst rechtzeitig aufhören: Lease scheitert in { $lease } der Läufe, einfaches Raft in { $raft }. Ein pausierter kann das nicht, also scheitern { $paused }.
-    Fencing stoppt ihn: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
-lab-advice = Nimm für einen Scheduler eine Lease (ein Lock, das abläuft) von etcd oder Kubernetes, mit Fencing. Nimm Raft, um Daten zu replizieren.
+    Bully und Ring tun keins von beidem, also wählen abgetrennte Follower einen zweiten Leader.
+    Bei jedem Algorithmus kann ein alter Leader noch in einen externen Store schreiben.
+    Fencing verhindert das: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
+lab-advice = Nimm für einen Scheduler eine Lease (ein Lock, das abläuft) mit Fencing.
 lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
 lab-verdict-about-timeout = Ein Failover dauert etwa so lange wie der Timeout
 lab-verdict-unsuited = Diese Einstellungen ergeben keinen fairen Vergleich

@@ -99,7 +99,7 @@ compare-unfence-both = Turn fencing off for both
 
 compare-what-if = What if
 compare-if-followers-cut = two followers are cut off
-compare-if-crash = the leader crashes
+compare-if-crash = three nodes crash
 compare-if-leader-cut = the leader is cut off
 compare-if-paused = the leader is paused
 compare-if-fenced = …with fencing on

@@ -264,10 +264,10 @@ lab-caveat-no-tokens = no tokens, so not fenced
 lab-caveat-store-tokens = store-issued tokens
 lab-verdict-algorithms = Elect by majority or through a service, and add fencing
 lab-verdict-algorithms-details =
-    A majority vote, or a service that picks the leader, keeps followers from electing a second one. Bully and Ring have neither, and fail in { $split } of those runs.
-    No election stops an old leader. One that is cut off must quit in time by itself: Lease fails in { $lease } of runs, and plain Raft in { $raft }. A paused one can't, so { $paused } fail.
-    Fencing stops it: the store rejects writes from a leader that has been replaced.
-lab-advice = For a scheduler, use a lease (a lock that expires) from etcd or Kubernetes, with fencing. To replicate data, use Raft.
+    Without a majority or a service (Bully, Ring), cut-off followers elect a second leader.
+    With any algorithm, an old leader can still write to an external store.
+    Fencing stops that: the store rejects writes from a replaced leader.
+lab-advice = For a scheduler, use a lease (a lock that expires) with fencing.
 lab-verdict-failover = The timeout matters far more than the algorithm
 lab-verdict-about-timeout = Failover takes about as long as the timeout
 lab-verdict-unsuited = These settings don't give a fair comparison

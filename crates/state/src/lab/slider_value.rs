@@ -63,7 +63,7 @@ impl SliderValue {
 }
 
 /// Maps a value to a thumb position on a square root scale, which gives small values more room.
-fn to_position(value: u64, max: u64) -> u64 {
+pub fn to_position(value: u64, max: u64) -> u64 {
     let fraction = (value.min(max) as f64 / max as f64).sqrt();
     (fraction * MAX_POSITION as f64).round() as u64
 }

@@ -10,7 +10,7 @@ use conclave_text::{format_duration, format_list, t};
 /// The default retry timers of Paxos, Bully and Ring assume at most this one-way latency.
 const MAX_FAIR_LATENCY: Micros = 50 * MILLISECOND;
 /// Below this timeout, the jitter is so small that Raft's split votes decide its results.
-const MIN_FAIR_TIMEOUT: Micros = 500 * MILLISECOND;
+pub const MIN_FAIR_TIMEOUT: Micros = 500 * MILLISECOND;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Verdict {
@@ -114,13 +114,8 @@ fn safest_algorithm(readings: Readings<'_>) -> Option<Verdict> {
     let (split, others) = (bounds(readings, 0, is_textbook)?, bounds(readings, 0, |series| !is_textbook(series))?);
     let (paused, fenced) = (bounds(readings, 2, |_| true)?, bounds(readings, 3, |_| true)?);
     let is_true = split.0 > 0 && others.1 == 0 && paused.0 > 0 && fenced.1 == 0;
-    let [lease, raft] = [value_at(readings, 5, 1)?, value_at(readings, 0, 1)?].map(|value| readings.format(value));
-    let [split, paused] = [split, paused].map(|bounds| format_bounds(readings, bounds));
-    Verdict::if_true(
-        is_true,
-        t!("lab-verdict-algorithms"),
-        t!("lab-verdict-algorithms-details", split, lease, raft, paused),
-    )
+
+    Verdict::if_true(is_true, t!("lab-verdict-algorithms"), t!("lab-verdict-algorithms-details").into())
 }
 
 fn failover_follows_timeout(readings: Readings<'_>) -> Option<Verdict> {

@@ -12,6 +12,8 @@ use leptos::prelude::*;
 
 #[component]
 pub fn LabControls(lab: LabState) -> impl IntoView {
+    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
+    let reset = move |_| lab.navigate(|route| route.overrides.clear());
     let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
     view! {
         <section class="lab-sidebar" aria-label=t!("lab-experiment")>
@@ -23,6 +25,9 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
                     <TrialInputs lab/>
                 </div>
             </details>
+            <Show when=has_changes>
+                <button class="linkish lab-reset" data-act="ResetKnobs" on:click=reset>{t!("lab-reset")}</button>
+            </Show>
             <RunButton lab/>
             <ProgressBar lab/>
         </section>
@@ -32,14 +37,9 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
 /// The setting that the question is about, which goes right above the chart, and any errors.
 #[component]
 pub fn MainSetting(lab: LabState) -> impl IntoView {
-    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
-    let reset = move |_| lab.navigate(|route| route.overrides.clear());
     view! {
         <div class="lab-main-setting">
             <SettingFields lab is_main=true/>
-            <Show when=has_changes>
-                <button class="linkish lab-reset" data-act="ResetKnobs" on:click=reset>{t!("lab-reset")}</button>
-            </Show>
             <ul class="lab-errors" role="alert">
                 {move || lab.errors().into_iter().map(|error| view! { <li>{error}</li> }).collect_view()}
             </ul>

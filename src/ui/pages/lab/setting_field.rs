@@ -4,7 +4,8 @@ use super::state::LabState;
 use crate::ui::browser::scope::scoped;
 use conclave_engine::lab::AdjustableSetting;
 use conclave_state::lab::setting_values::{FieldValue, current_value, input_to_json};
-use conclave_state::lab::slider_value::{MAX_POSITION, SliderValue};
+use conclave_state::lab::slider_value::{MAX_POSITION, SliderValue, to_position};
+use conclave_state::lab::verdict::MIN_FAIR_TIMEOUT;
 use conclave_text::messages::slider_name;
 use leptos::prelude::*;
 
@@ -44,6 +45,8 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
         change((!input.trim().is_empty()).then(|| input_to_json(input.trim())));
     };
     let max = setting.max;
+    let is_timeout = path.with_value(|path| path == "detection_timeout");
+    let min_position = max.filter(|_| is_timeout).map_or(0, |max| to_position(MIN_FAIR_TIMEOUT, max));
     let slider = move || text.with(|text| SliderValue::parse(text, max?));
     let thumb_count = Memo::new(move |_| slider().map_or(0, |slider| slider.values.len()));
     let name = StoredValue::new(setting.name.clone());
@@ -59,7 +62,7 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
         view! {
             <input
                 type="range"
-                min="0"
+                min=min_position.to_string()
                 max=MAX_POSITION.to_string()
                 aria-label=move || name.with_value(|name| slider_name(name, index, thumb_count.get()))
                 aria-valuetext=text
