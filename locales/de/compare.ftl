@@ -122,7 +122,7 @@ compare-hide-numbers = Zahlen ausblenden
 compare-position = Zeit in beiden Läufen
 compare-before-fault = vor dem Fehler
 compare-after-fault = { $time } nach dem Fehler
-compare-next-crash = Weiter: Leader abstürzen lassen
+compare-next-crash = Weiter: drei Abstürze
 compare-next-cut = Weiter: Leader abtrennen
 compare-next-pause = Weiter: Leader pausieren
 compare-next-fence = Weiter: Fencing einschalten
@@ -168,11 +168,11 @@ compare-note-split-brain = Bei { $name } hat dieses Split Brain { $count } Plät
 compare-note-failover = Der erste Failover dauerte bei { $left } { $left_time } und bei { $right } { $right_time }, vor allem wegen des Timeouts von { $timeout }.
 compare-note-service = Ein echter Dienst braucht eine Mehrheit seiner eigenen Server.
 compare-note-own-log = { $name } braucht eine Mehrheit, um eigene Daten zu ändern (Commit), aber nicht zum Verkaufen.
-compare-note-step-down-timer = Ein Rücktritt per Timer, hier aus, würde den Schaden begrenzen.
+compare-note-step-down-timer = Ein Rücktritts-Timer würde bei { $name } den Schaden begrenzen.
 compare-note-service-log = Das eigene Log von { $name } bleibt sicher.
 compare-note-timing = Ein langsamer oder pausierter Leader kann zu spät zurücktreten.
 compare-note-pause = Die Pause kam zwischen Rollenprüfung und Schreibzugriff, deshalb half kein Timer.
-compare-note-store-tokens = { $name } hat keine Terms, also muss der Store die Tokens vergeben.
+compare-note-store-tokens = { $name } hat keine Terms, also muss der Store Tokens vergeben, auch an einen alten Leader.
 compare-note-own-token =
     { $algorithm ->
         [paxos] Paxos nutzt das Ballot als Token.

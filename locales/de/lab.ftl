@@ -265,11 +265,11 @@ lab-reading-worst = { $share }, bis zu { $count } pro Lauf
 lab-caveat-timeout = Timeout { $timeout }
 lab-caveat-no-tokens = keine Tokens, also kein Fencing
 lab-caveat-store-tokens = Tokens vom Store
-lab-verdict-algorithms = Wähle per Mehrheit oder über einen Dienst, und nutze Fencing
+lab-verdict-algorithms = Wähle per Mehrheit oder über einen Dienst wie ZooKeeper, und nutze Fencing
 lab-verdict-algorithms-details =
     Bully und Ring tun keins von beidem, also wählen abgetrennte Follower einen zweiten Leader.
     Bei jedem Algorithmus kann ein alter Leader noch in einen externen Store schreiben.
-    Fencing verhindert das: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
+    Fencing verhindert das: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab. Ein Split Brain beendet es nicht.
 lab-advice = Nimm für einen Scheduler eine Lease (ein Lock, das abläuft) mit Fencing.
 lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
 lab-verdict-about-timeout = Ein Failover dauert etwa so lange wie der Timeout

@@ -122,7 +122,7 @@ compare-hide-numbers = Hide the numbers
 compare-position = Time in both runs
 compare-before-fault = before the fault
 compare-after-fault = { $time } after the fault
-compare-next-crash = Next: crash the leader
+compare-next-crash = Next: crash three nodes
 compare-next-cut = Next: cut off the leader
 compare-next-pause = Next: pause the leader
 compare-next-fence = Next: turn fencing on
@@ -168,11 +168,11 @@ compare-note-split-brain = In { $name }, this split brain has sold { $count } se
 compare-note-failover = The first failover took { $left_time } in { $left } and { $right_time } in { $right }, mostly waiting for the { $timeout } timeout.
 compare-note-service = A real service needs a majority of its own servers.
 compare-note-own-log = { $name } needs a majority to change (commit) its own data, but not to sell a seat.
-compare-note-step-down-timer = Stepping down on a timer, which is off here, would limit the damage.
+compare-note-step-down-timer = Adding a step-down timer to { $name } would limit the damage.
 compare-note-service-log = { $name }'s own log stays safe.
 compare-note-timing = A slow or paused leader can step down too late.
 compare-note-pause = The pause came between the leader's check of its role and its write, so no timer could help.
-compare-note-store-tokens = { $name } has no terms, so the store must issue its tokens.
+compare-note-store-tokens = { $name } has no terms, so the store must issue tokens, even to an old leader.
 compare-note-own-token =
     { $algorithm ->
         [paxos] Paxos uses its ballot as the token.

@@ -262,12 +262,12 @@ lab-reading-worst = { $share }, up to { $count } per run
 lab-caveat-timeout = { $timeout } timeout
 lab-caveat-no-tokens = no tokens, so not fenced
 lab-caveat-store-tokens = store-issued tokens
-lab-verdict-algorithms = Elect by majority or through a service, and add fencing
+lab-verdict-algorithms = Elect by majority or through a service like ZooKeeper, and add fencing
 lab-verdict-algorithms-details =
-    Without a majority or a service (Bully, Ring), cut-off followers elect a second leader.
+    Bully and Ring ask neither a majority nor a service, so cut-off followers elect a second leader.
     With any algorithm, an old leader can still write to an external store.
-    Fencing stops that: the store rejects writes from a replaced leader.
-lab-advice = For a scheduler, use a lease (a lock that expires) with fencing.
+    Fencing stops that: the store rejects writes from a replaced leader. It doesn't end a split brain.
+lab-advice = For a scheduler, the simplest safe choice is a lease (a lock that expires) with fencing.
 lab-verdict-failover = The timeout matters far more than the algorithm
 lab-verdict-about-timeout = Failover takes about as long as the timeout
 lab-verdict-unsuited = These settings don't give a fair comparison

@@ -53,9 +53,11 @@ pub fn answer(question: Question, sides: &[Side; 2]) -> Answer {
     if question == Question::LeaderCrashes {
         notes.splice(..0, failover_note(sides));
     }
-    let lacks_timer = |side: &Side| side.stats.elector == Elector::Majority && side.stats.seats_sold_twice > 0;
-    if matches!(question, Question::LeaderCut { .. }) && sides.iter().any(lacks_timer) {
-        notes.push(t!("compare-note-step-down-timer").into());
+    let lacks_timer = |side: &&Side| side.stats.elector == Elector::Majority && side.stats.seats_sold_twice > 0;
+    if matches!(question, Question::LeaderCut { .. })
+        && let Some(side) = sides.iter().find(lacks_timer)
+    {
+        notes.push(t!("compare-note-step-down-timer", name = side.name));
     }
     Answer { verdict, notes, next }
 }

@@ -37,7 +37,12 @@ fn chart(lab: LabState, readings: Readings<'_>) -> impl IntoView + use<> {
     };
     let row = |(series, Series { name, .. }): (usize, &Series)| {
         let cases = (0..experiment.points.len()).filter_map(|point| experiment.case_at(series, point));
-        view! { <tr><th scope="row">{name.clone()}</th>{cases.map(bar).collect_view()}</tr> }
+        view! {
+            <tr class:highlighted={*name == experiment.display.highlighted}>
+                <th scope="row">{name.clone()}</th>
+                {cases.map(bar).collect_view()}
+            </tr>
+        }
     };
     let names = experiment.points.iter().map(|point| view! { <th scope="col">{point.name.clone()}</th> });
     let header =
