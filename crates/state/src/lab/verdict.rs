@@ -4,6 +4,7 @@
 use super::readings::{Readings, has_unequal_timeout, reading_label};
 use conclave_engine::lab::{Case, Metric, statistics};
 use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_formats::url::CUSTOM_EXPERIMENT_ID;
 use conclave_text::messages::format_share;
 use conclave_text::{format_duration, format_list, t};
 
@@ -67,6 +68,7 @@ fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
             let [latency, timeout] = [MAX_FAIR_LATENCY, MIN_FAIR_TIMEOUT].map(format_duration);
             (t!("lab-verdict-unsuited"), t!("lab-verdict-unsuited-details", latency, timeout))
         }
+        CUSTOM_EXPERIMENT_ID => return custom_warning(readings),
         "algorithms" => return safest_algorithm(readings),
         "failover" => return failover_follows_timeout(readings),
         "cheat-sheet" => return equal_timeouts(readings),
@@ -102,6 +104,21 @@ fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
         _ => return None,
     };
     Some(Verdict { headline: headline.into(), details })
+}
+
+/// A custom experiment runs each preset as it is, so it can't rank two algorithms.
+fn custom_warning(readings: Readings<'_>) -> Option<Verdict> {
+    let (cases, metric) = (&readings.experiment.cases, readings.metric());
+    let reason = match metric {
+        Metric::StaleReads => return Verdict::if_true(true, t!("lab-unlike-no-reads"), String::new()),
+        _ if metric.is_client_metric() => t!("lab-unlike-clients"),
+        Metric::Unavailable | Metric::Leaderless => t!("lab-unlike-outages"),
+        Metric::Messages | Metric::Terms | Metric::SplitVote => t!("lab-unlike-counts"),
+        Metric::AcceptedWrites | Metric::RejectedWrites | Metric::CorruptedWrites => t!("lab-unlike-tokens"),
+        _ => t!("lab-unlike-faults"),
+    };
+    let is_mixed = cases.iter().any(|case| case.scenario.algorithm != cases[0].scenario.algorithm);
+    Verdict::if_true(is_mixed, t!("lab-unlike"), format!("{reason} {}", timeouts(readings)))
 }
 
 fn suits_every_algorithm(Case { scenario, .. }: &Case) -> bool {
@@ -168,7 +185,7 @@ fn range(readings: Readings<'_>) -> Option<Verdict> {
         summary = format_bounds(readings, (low, high))
     );
     let is_unequal = (0..experiment.cases.len()).any(|case| has_unequal_timeout(experiment, case));
-    Some(if is_unequal && readings.metric() != Metric::Messages {
+    Some(if is_unequal {
         Verdict { headline: t!("lab-verdict-unequal").into(), details: format!("{result}. {}", timeouts(readings)) }
     } else {
         Verdict { headline: result, details: extremes }

@@ -1,7 +1,7 @@
 //! The Lab's verdicts follow from the results.
 
 use conclave_engine::lab::{Experiment, run_case};
-use conclave_formats::document::parse_experiment;
+use conclave_formats::document::{CustomExperiment, parse_experiment};
 use conclave_state::lab::case_results::CaseResults;
 use conclave_state::lab::readings::{Reading, Readings, caveat};
 use conclave_state::lab::verdict::Verdict;
@@ -108,4 +108,15 @@ fn the_failover_verdict_claims_no_more_than_the_chosen_timeout_shows() {
             verdict("failover", &source("failover").replace("\"3s\"", &format!("\"{timeout}\"")), 20, &[]).headline;
         assert!(headline.contains(claim), "{timeout}: {headline}");
     }
+}
+
+#[test]
+fn a_custom_experiment_does_not_rank_two_algorithms() {
+    let mut custom = CustomExperiment::default();
+    let headline = |custom: &CustomExperiment| verdict("own", &custom.to_document().unwrap(), 3, &[]).headline;
+    custom.apply_parameter("fault", "pause");
+    custom.apply_parameter("metric", "duplicated_work");
+    assert_eq!(headline(&custom), "Duplicated work (share of runs): 100%", "the pause comes before a write");
+    custom.apply_parameter("b", "zookeeper.quick");
+    assert!(headline(&custom).contains("don't rank the two algorithms"));
 }

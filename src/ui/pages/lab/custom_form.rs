@@ -42,7 +42,12 @@ pub fn CustomExperimentForm(lab: LabState) -> impl IntoView {
         let render_option = move |metric: Metric| {
             view! { <option value=metric.id() selected=metric == current>{metric_name(metric)}</option> }
         };
-        Metric::ALL.into_iter().map(render_option).collect_view()
+        // A custom experiment sends no reads, but a link can still ask for that metric.
+        Metric::ALL
+            .into_iter()
+            .filter(|&metric| metric != Metric::StaleReads || metric == current)
+            .map(render_option)
+            .collect_view()
     };
     view! {
         <label class="lab-field"><span>{t!("lab-custom-algorithm")}</span>

@@ -45,8 +45,11 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
         change((!input.trim().is_empty()).then(|| input_to_json(input.trim())));
     };
     let max = setting.max;
-    let is_timeout = path.with_value(|path| path == "detection_timeout");
-    let min_position = max.filter(|_| is_timeout).map_or(0, |max| to_position(MIN_FAIR_TIMEOUT, max));
+    let min_position = path.with_value(|path| match path.rsplit('.').next().zip(max) {
+        Some(("detection_timeout", max)) => to_position(MIN_FAIR_TIMEOUT, max),
+        Some(("latency" | "takes", _)) => 1,
+        _ => 0,
+    });
     let slider = move || text.with(|text| SliderValue::parse(text, max?));
     let thumb_count = Memo::new(move |_| slider().map_or(0, |slider| slider.values.len()));
     let name = StoredValue::new(setting.name.clone());
