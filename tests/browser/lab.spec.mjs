@@ -100,9 +100,12 @@ test("a point in a plot opens its run", async ({ page }) => {
 
 test("a changed setting goes into the URL, an invalid one is reported, and both can be reset", async ({ page }) => {
   const lab = await openLab(page, "figure-16-range?seeds=1..2");
+  const source = page.getByText("Reference data:");
+  await expect(source).toBeVisible();
   await lab.latency.fill("30 ms to 40 ms");
   await lab.latency.press("Enter");
   await expect(page).toHaveURL(/set\.wires\.latency=/);
+  await expect(source, "published results are for the original network").toBeHidden();
   await lab.latency.fill("quick");
   await lab.latency.press("Enter");
   await expect(lab.errors).toContainText("wires.latency");

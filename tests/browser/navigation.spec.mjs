@@ -42,7 +42,7 @@ const PAGES = {
   Lab: {
     open: (play) => play.chooseTool(/^Lab/),
     landmark: (page) => new LabPage(page).settings,
-    title: /timeout.* \| Conclave$/i,
+    title: "Which algorithm should I use? | Conclave",
   },
   "Code editor": {
     open: (play) => play.chooseTool(/^Code editor/),

@@ -4,7 +4,7 @@ use super::measurements::fetch_measurements;
 use crate::ui::browser::fetch::{FetchError, fetch_text_with_retry};
 use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
 use crate::ui::browser::loading::protocols::load_all_protocols;
-use conclave_engine::lab::Experiment;
+use conclave_engine::lab::{Experiment, ReferencePoints};
 use conclave_formats::document::field_path::{self, PathError};
 use conclave_formats::document::{BoundError, DocumentError, experiment_from_json};
 use conclave_formats::syntax::json_pretty;
@@ -67,7 +67,15 @@ pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadE
     }
     let document = json_pretty::format_document(&json);
     load_all_protocols().await.map_err(|ChunkLoadError| LoadError::Chunk)?;
-    let experiment = experiment_from_json(&json).map_err(LoadError::Invalid)?;
+    let mut experiment = experiment_from_json(&json).map_err(LoadError::Invalid)?;
+    let display = &mut experiment.display;
+    let is_published = display.references.iter().any(|it| matches!(it.points, ReferencePoints::Inline(_)));
+    if is_published && !route.overrides.is_empty() {
+        // The published results, and the text about them, apply only to the original settings.
+        display.references.clear();
+        display.notes.clear();
+        experiment.description.clear();
+    }
     let measured = fetch_measurements(&experiment.display).await?;
     Ok(LoadedExperiment { id: route.experiment.clone(), document, json, experiment, measured })
 }
