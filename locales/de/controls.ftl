@@ -7,7 +7,8 @@ menu-settings = Einstellungen
 menu-toggle-panels = Details öffnen oder schließen
 menu-node-table = Knotentabelle
 menu-compare-logs = Logs ein- oder ausblenden
-menu-links-and-messages = Verbindungen und Nachrichten
+menu-links = Verbindungen
+playback-step-by-step = Schritt für Schritt
 menu-event-log = Alle Ereignisse
 
 ## Common buttons

@@ -407,8 +407,6 @@ picture-range-too-dense = schon die erste Millisekunde dieses Zeitraums enthält
 picture-limit-messages = Nachrichten
 picture-limit-events = Ereignisse
 picture-limit-rows = Zeilen
-picture-token = Token { $token }
-picture-highest-token = höchstes Token { $token }
 picture-caption = Bildunterschrift: { $caption }
 picture-repeats-omitted =
     { $count ->

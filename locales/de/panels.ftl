@@ -310,20 +310,12 @@ faults-link-state-lossy = { $percent } Paketverlust
 
 ## Messages in flight
 
-faults-messages-title = Nachrichten unterwegs
-faults-messages-none = Es sind keine Nachrichten unterwegs.
-# Follows the button "Pause the simulation".
-faults-messages-pause-hint = , um die Liste einzufrieren.
-faults-message-arrives-in = in { $time }
-faults-message-stalled = wartet auf die Verbindung
-faults-message-queued = wartet beim Empfänger
 faults-message-drop = Verwerfen
 faults-message-delay = 100 ms verzögern
 faults-message-duplicate = Duplizieren
 faults-message-deliver = Zustellen
 faults-message-yes = ja
 faults-message-no = nein
-faults-message-action = { $action }, Nachricht von { $from } an { $to }
 
 ## Keyboard shortcuts: key names
 

@@ -7,7 +7,8 @@ menu-settings = Settings
 menu-toggle-panels = Open or close Inspect
 menu-node-table = Node table
 menu-compare-logs = Show or hide the logs
-menu-links-and-messages = Links and messages
+menu-links = Links
+playback-step-by-step = Step by step
 menu-event-log = All events
 
 ## Common buttons

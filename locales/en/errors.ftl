@@ -407,8 +407,6 @@ picture-range-too-dense = the first millisecond of this time range already has m
 picture-limit-messages = messages
 picture-limit-events = events
 picture-limit-rows = rows
-picture-token = token { $token }
-picture-highest-token = highest token { $token }
 picture-caption = Caption: { $caption }
 picture-repeats-omitted =
     { $count ->

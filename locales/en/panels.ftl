@@ -320,20 +320,12 @@ faults-link-state-lossy = { $percent } packet loss
 
 ## Messages in flight
 
-faults-messages-title = Messages in flight
-faults-messages-none = No messages are in flight.
-# Follows the button "Pause the simulation".
-faults-messages-pause-hint = {" "}to freeze this list.
-faults-message-arrives-in = in { $time }
-faults-message-stalled = waiting for the link to be restored
-faults-message-queued = queued at the receiver
 faults-message-drop = Drop
 faults-message-delay = Delay 100 ms
 faults-message-duplicate = Duplicate
 faults-message-deliver = Deliver
 faults-message-yes = yes
 faults-message-no = no
-faults-message-action = { $action }, message from { $from } to { $to }
 
 ## Keyboard shortcuts: key names
 

@@ -14,7 +14,7 @@ use conclave_raster::DEFAULT_GIF_WIDTH;
 use conclave_render::Theme;
 use conclave_render::export::{
     BUNDLED_STYLESHEETS, ExportContext, ImageSize, ReplayError, export_animation, export_mermaid, export_sequence,
-    export_snapshot, export_spacetime, export_transcript,
+    export_snapshot, export_spacetime, export_steps, export_transcript,
 };
 use conclave_text::{format_instant, title_and_summary};
 use std::error::Error;
@@ -175,6 +175,12 @@ fn render_span(
     source: &RunSource,
     context: &ExportContext,
 ) -> Result<String, Box<dyn Error>> {
+    if format == Format::Sequence
+        && args.at.or(args.from).or(args.to).is_none()
+        && let Some(svg) = source.steps_player().and_then(|player| export_steps(&player, context))
+    {
+        return Ok(svg);
+    }
     let renderer = match format {
         Format::AnimatedSvg => export_animation,
         Format::Sequence => export_sequence,

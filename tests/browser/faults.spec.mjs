@@ -160,14 +160,11 @@ test("a node's context menu works with the mouse and the keyboard", async ({ pag
   });
 });
 
-test("links can be cut and restored, and messages can be dropped", async ({ page }) => {
+test("links can be cut and restored", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open();
-  await play.stepToMessage();
   const { x, y } = await play.stage.freeLinkPoint();
   await play.press("l");
-  await play.dropMessageButtons.first().click();
-  await play.expectLastAction(/dropped a message/);
 
   const row = play.linkRows.first();
   await play.linkAction(row, "Cut both ways").click();

@@ -130,7 +130,7 @@ test("Back closes an open dialog", async ({ page }) => {
   const play = new PlayPage(page);
   await openApp(page, "#/learn/exercises");
   await goToRoute(page, "#/learn/exercises/two-leaders");
-  await play.chooseFromMore("Links and messages");
+  await play.chooseFromMore("Links");
   await expect(play.networkDialog).toBeVisible();
   await page.goBack();
   await expect(play.openDialog).toHaveCount(0);

@@ -70,8 +70,8 @@ test.describe("on a phone", () => {
     await play.crashButton.tap();
     await play.expectLastAction(/crashed N2/);
     await play.moreButton.tap();
-    await play.revealMenuItem("Links and messages");
-    await play.menuItem("Links and messages").tap();
+    await play.revealMenuItem("Links");
+    await play.menuItem("Links").tap();
     await expect(play.linkRows).toHaveCount(10);
   });
 });

@@ -263,3 +263,22 @@ fn job_parameter_in_a_short_url_is_applied() {
     assert!(export_with("&job=database").contains("Seat bookings"), "the store is drawn");
     assert_ne!(export_with("&job=database"), export_with(""));
 }
+
+const SPLIT_VOTE: &str = "docs/examples/split-vote.yaml";
+
+#[test]
+fn steps_export_as_their_own_sequence_diagram() {
+    let svg = export(&[SPLIT_VOTE, "--sequence"]);
+    for label in ["1. times out", "3. RequestVote (term 1)", "votes for N1", "lost on the way to N4", "steps 1 to 5"] {
+        assert!(svg.contains(label), "{label} in {svg}");
+    }
+}
+
+#[test]
+fn a_dropped_message_is_one_arrow_with_the_only_cross() {
+    let range = [SPLIT_VOTE, "--from=0ms", "--to=1ms"];
+    let svg = export(&[&range[..], &["--sequence"]].concat());
+    assert_eq!((svg.matches("class=\"seq-cross\"").count(), svg.matches(">RequestVote (term 1)").count()), (1, 6));
+    let svg = export(&[&range[..], &["--space-time"]].concat());
+    assert!(svg.contains("stroke-dasharray=\"4 3\""), "messages in flight are dashed");
+}

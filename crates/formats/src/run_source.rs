@@ -266,6 +266,17 @@ impl RunSource {
         replay_until(recording, position)
     }
 
+    /// A player at the input's position, or else after its last action, if the user went step by step there.
+    pub fn steps_player(&self) -> Option<Player> {
+        let recording = &self.recordings[0];
+        let last_at = recording.actions.last()?.at;
+        let mut player = self.player_at(recording, (!self.has_position()).then_some(last_at)).ok()?;
+        if !self.has_position() {
+            player.finish_step();
+        }
+        player.is_among_steps().then_some(player)
+    }
+
     /// Whether the input names a moment: by the URL's start, the link's position or the file's `until` field.
     pub fn has_position(&self) -> bool {
         // A link that was generated from a scenario file without `until` has no meaningful position.

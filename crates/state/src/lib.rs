@@ -12,3 +12,4 @@ pub mod scenario_menu;
 pub mod scenario_texts;
 pub mod search;
 pub mod selection;
+pub mod step_choices;

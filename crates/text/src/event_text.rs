@@ -9,7 +9,7 @@ use crate::step_down::step_down_line;
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::network::message::{ABSENT, MessageKind, Purpose};
+use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::{
     Event, EventId, EventKind, FIRST_STORE_KIND, Fault, LossReason, MessageRef, Micros, ProcessId, Response,
     STORE_KINDS, ShortText, Simulation, WorkerStage,
@@ -145,9 +145,7 @@ fn follows_wipe(sim: &dyn Simulation, event: &Event) -> bool {
 
 /// Whether a message is background traffic: a heartbeat, or another periodic message that carries no log entries.
 fn is_routine(sim: &dyn Simulation, message: &MessageRef) -> bool {
-    let Some(kind) = message_kind(sim, message.kind) else { return false };
-    let has_entries = kind.fields.iter().zip(message.values).any(|(field, value)| *field == "count" && value > 0);
-    kind.has_purpose(Purpose::Heartbeat) || kind.has_purpose(Purpose::Routine) && !has_entries
+    message_kind(sim, message.kind).is_some_and(|kind| kind.is_routine(&message.values))
 }
 
 fn describe_timer(words: &Words, sim: &dyn Simulation, event: &Event, timer: u8) -> (Topic, bool, String) {

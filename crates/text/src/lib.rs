@@ -23,6 +23,7 @@ pub mod region_loss;
 mod rule_text;
 mod screen_reader;
 pub mod step_down;
+pub mod steps;
 mod store_writes;
 mod user_text;
 pub mod why;

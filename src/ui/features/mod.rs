@@ -26,6 +26,7 @@ pub mod share;
 pub mod side_panel;
 pub mod site_search;
 pub mod stage;
+pub mod steps;
 pub mod timeline;
 pub mod url_loading;
 pub mod why;

@@ -23,6 +23,7 @@ impl Session {
     pub fn apply_button_action(self, fault: Fault) {
         if let Fault::Pause(Target::Process(node)) = fault
             && self.state().is_guiding.get()
+            && !self.stepping().get_untracked()
             && self.leader() == Some(node)
             && untrack(|| next_suggestion(self)) == Suggestion::Pause
         {

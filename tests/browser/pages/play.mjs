@@ -96,9 +96,8 @@ export class PlayPage {
     this.duelDialog = dialog(root, "Stage a duel");
     this.proposalDialog = dialog(root, "Propose a value");
     this.proposalValues = this.openDialog.getByRole("textbox", { name: "Value" });
-    this.networkDialog = dialog(root, "Links and messages");
+    this.networkDialog = dialog(root, "Links");
     this.linkRows = region(this.networkDialog, /^\d+ links?$/).getByRole("listitem");
-    this.dropMessageButtons = button(this.networkDialog, /^Drop, message/);
     this.shortcutsDialog = dialog(root, "Keyboard shortcuts");
     this.letterShortcutsSwitch = root.getByRole("switch", { name: "Enable single-letter shortcuts" });
     this.eventLogSearch = root.getByLabel("Search the events");

@@ -18,6 +18,7 @@ mod scan;
 mod scheduler;
 mod script_trace;
 mod seek_and_rewind;
+mod steps;
 pub mod timeline;
 mod undo;
 
@@ -32,3 +33,4 @@ pub use replay_digests::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, matches_unt
 pub(crate) use scheduler::NextStep;
 pub use scheduler::Scheduler;
 pub use script_trace::{LineOutcome, NoEffect, ScriptTrace};
+pub use steps::Step;

@@ -82,10 +82,14 @@ impl Player {
 
     /// Removes the last user action and everything after it, and rewinds to the moment before it.
     pub fn undo(&mut self) -> Option<Changes> {
+        let boundary = self.recording.actions.windows(2).rposition(|pair| !is_same_undo_group(&pair[0], &pair[1]));
+        self.undo_after(boundary.map_or(0, |index| index + 1))
+    }
+
+    /// Removes all but the first `keep_count` user actions, and rewinds to the moment before the removed ones.
+    pub fn undo_after(&mut self, keep_count: usize) -> Option<Changes> {
+        let first_undone = self.recording.actions.get(keep_count)?.clone();
         let actions = std::mem::take(&mut self.recording.actions);
-        let boundary = actions.windows(2).rposition(|pair| !is_same_undo_group(&pair[0], &pair[1]));
-        let keep_count = boundary.map_or(0, |index| index + 1);
-        let first_undone = actions.get(keep_count)?.clone();
         self.replace_actions(&actions, actions[..keep_count].to_vec());
         self.seek_action_position(first_undone.at, first_undone.after_steps);
         self.furthest = self.moment();
@@ -107,7 +111,8 @@ impl Player {
         Some(changes)
     }
 
-    fn redo_one(&mut self) -> Option<Changes> {
+    /// Like `redo`, but never reapplies more than one action.
+    pub fn redo_one(&mut self) -> Option<Changes> {
         let action = self.redo_stack.pop()?;
         self.seek_action_position(action.at, action.after_steps);
         let first_event = self.simulation.event_count();

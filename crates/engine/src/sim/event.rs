@@ -6,7 +6,7 @@ use super::note::Note;
 use super::request::{RequestId, Response};
 use super::rule::{Reason, Rule};
 use super::time::Micros;
-use super::{ProcessId, WorkerStage};
+use super::{MessageId, ProcessId, WorkerStage};
 
 /// An event's position in the run, starting at 0. Events are numbered even if history is disabled.
 pub type EventId = u64;
@@ -35,6 +35,12 @@ pub struct MessageRef {
     pub nth: u32,
     pub kind: u8,
     pub values: FieldValues,
+}
+
+impl MessageRef {
+    pub fn id(&self) -> MessageId {
+        MessageId { from: self.from, to: self.to, nth: self.nth }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

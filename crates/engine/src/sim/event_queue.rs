@@ -112,6 +112,11 @@ impl EventQueue {
         next
     }
 
+    /// The entries, in no particular order.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &QueueEntry> {
+        self.near.iter().chain(&self.far)
+    }
+
     #[allow(clippy::len_without_is_empty, reason = "no caller needs it")]
     pub fn len(&self) -> usize {
         self.near.len() + self.far.len()

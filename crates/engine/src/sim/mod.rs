@@ -10,6 +10,7 @@ pub mod cluster;
 mod config;
 mod coordination;
 mod dirty_flags;
+mod early_events;
 mod effects;
 mod event;
 mod event_queue;

@@ -127,6 +127,7 @@ impl Disruptions {
                 self.add_standing_fault(fault)
             }
             Fault::Drop(_) | Fault::Delay(..) | Fault::Duplicate(_) | Fault::Deliver(_) => true,
+            Fault::Hold(_) | Fault::Expire(_) | Fault::Flush(_) => true,
             // A node may ignore a command, such as a follower that is told to step down.
             _ => caused_events && (fault.is_admin_command() || fault.changes_members()),
         }

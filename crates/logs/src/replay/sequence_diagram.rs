@@ -58,7 +58,7 @@ impl ObservedRun {
             let message = diagram.arrows.len();
             let lost = matches!(event.kind, ObservedKind::RefusedVote(_));
             let (from, to) = (process_id(event.node), process_id(peer));
-            diagram.arrows.push(Arrow { from, to, label: text, sent: Some(at), ended: Some(at), lost });
+            diagram.arrows.push(Arrow { from, to, label: text, term: None, sent: Some(at), ended: Some(at), lost });
             diagram.rows.push(SequenceRow { at, kind: RowKind::Sent { message } });
             diagram.rows.push(SequenceRow { at, kind: RowKind::Ended { message } });
         } else {

@@ -3,6 +3,8 @@
 //! The same recording produces the same bytes on every platform.
 
 mod animation;
+mod arrows;
+mod blackboard;
 mod error;
 mod figure;
 mod foreign_text;
@@ -25,6 +27,8 @@ mod svg_tree;
 mod transcript;
 
 pub use animation::export_animation;
+pub use arrows::TermColors;
+pub use blackboard::{Blackboard, export_steps};
 pub use error::{ExportError, ReplayError};
 pub use figure::export_figure_still;
 pub(crate) use foreign_text::fit_labels;

@@ -9,12 +9,13 @@ use crate::picture::Font;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::network::message::{ABSENT, Purpose};
+use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{
-    Event, EventId, EventKind, FIRST_STORE_KIND, LedgerEntry, MessageRef, Micros, ProcessId, Simulation, WriteOutcome,
+    Event, EventKind, LedgerEntry, MessageId, MessageRef, Micros, ProcessId, Simulation, WriteOutcome,
 };
-use conclave_text::messages::captions::{message_label, omitted_heartbeats, participant, time_range};
+use conclave_text::messages::captions::{omitted_heartbeats, participant, time_range};
 use conclave_text::messages::store_writes::describe_verdict;
+use conclave_text::steps::{MessageLabel, message_term};
 use conclave_text::{Topic, describe_event, format_instant, format_number, loss_id, message_kind, t, with_names};
 use std::collections::BTreeMap;
 
@@ -48,6 +49,7 @@ pub struct Arrow {
     pub from: ProcessId,
     pub to: ProcessId,
     pub label: String,
+    pub term: Option<Term>,
     pub sent: Option<Micros>,
     pub ended: Option<Micros>,
     pub lost: bool,
@@ -164,13 +166,14 @@ impl SequenceDiagram {
         event: &Event,
         sim: &dyn Simulation,
         context: &ExportContext,
-        (in_flight, routine): (&mut BTreeMap<EventId, usize>, &mut RoutineMessages),
+        (in_flight, routine): (&mut BTreeMap<MessageId, usize>, &mut RoutineMessages),
     ) {
         let line = describe_event(&context.words, sim, event);
         let at = event.at;
         let new_arrow = |message: &MessageRef, sent, lost| {
             let label = arrow_label(context, sim, message, lost);
-            Arrow { from: message.from, to: message.to, label, sent, ended: None, lost: lost.is_some() }
+            let term = message_term(sim, message);
+            Arrow { from: message.from, to: message.to, label, term, sent, ended: None, lost: lost.is_some() }
         };
         if matches!(event.kind, EventKind::Action { .. }) {
             routine.reset();
@@ -187,7 +190,7 @@ impl SequenceDiagram {
                 }
                 self.arrows.push(arrow);
                 self.rows.push(SequenceRow { at, kind: RowKind::Sent { message: index } });
-                in_flight.insert(event.id, index);
+                in_flight.insert(message.id(), index);
             }
             EventKind::Delivered { message } | EventKind::Queued { message } | EventKind::Lost { message, .. } => {
                 if is_heartbeat(sim, &message) {
@@ -197,10 +200,12 @@ impl SequenceDiagram {
                     EventKind::Lost { reason, .. } => Some(loss_id(reason)),
                     _ => None,
                 };
-                if !routine.shows(event, &message, &arrow_label(context, sim, &message, lost), sim) {
+                let existing = in_flight.get(&message.id()).copied();
+                if existing.is_none()
+                    && !routine.shows(event, &message, &arrow_label(context, sim, &message, lost), sim)
+                {
                     return;
                 }
-                let existing = event.cause.and_then(|cause| in_flight.get(&cause)).copied();
                 let index = existing.unwrap_or_else(|| {
                     self.arrows.push(new_arrow(&message, None, lost));
                     self.arrows.len() - 1
@@ -216,6 +221,8 @@ impl SequenceDiagram {
                 self.arrows[index].lost |= lost.is_some();
                 self.rows.push(SequenceRow { at, kind: RowKind::Ended { message: index } });
             }
+            // The arrows and notes that follow show what the user chose.
+            EventKind::Action { index } if sim.history().actions[index as usize].fault.chooses_event() => {}
             // The action that triggered this request already has a note.
             EventKind::ClientRequest { .. } if is_caused_by_action(event, sim) => {}
             _ if !line.routine && matches!(line.topic, Topic::Actions | Topic::Leadership | Topic::Clients) => {
@@ -251,23 +258,14 @@ fn is_heartbeat(sim: &dyn Simulation, message: &MessageRef) -> bool {
     message_kind(sim, message.kind).is_some_and(|kind| kind.has_purpose(Purpose::Heartbeat))
 }
 
-/// The label of a message arrow in a sequence diagram, such as `RequestVote (term 8)` or `write request (token 2)`.
+/// The label of a message arrow in a sequence diagram, such as `RequestVote (term 8)` or `Write request (token 2)`.
 /// `lost` is the text to add if the message was lost.
 fn arrow_label(context: &ExportContext, sim: &dyn Simulation, message: &MessageRef, lost: Option<&str>) -> String {
-    let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
-    if message.kind >= FIRST_STORE_KIND {
-        let value = |name| {
-            Some(message.values[kind.fields.iter().position(|&field| field == name)?]).filter(|&it| it != ABSENT)
-        };
-        let token = |name| Some(Term { number: value(name)?, node: value("by").unwrap_or(0) as u8 });
-        let own = token("token").map(|token| t!("picture-token", token));
-        let highest = token("seen").map(|token| t!("picture-highest-token", token));
-        return message_label(&context.words, kind.id, own.or(highest), lost);
+    let message = MessageLabel::new(&context.words, sim, message);
+    match lost {
+        Some(reason) => t!("picture-message-lost", message, reason = context.words.name("loss", reason)),
+        None => message.to_string(),
     }
-    let term_word = context.words.term_word();
-    let index = kind.fields.iter().position(|field| context.words.name("field", field) == term_word);
-    let number = index.map(|index| message.values[index]).filter(|&number| number != ABSENT);
-    message_label(&context.words, kind.id, number.map(|number| format!("{term_word} {number}")), lost)
 }
 
 /// Renders `span` as an SVG sequence diagram.

@@ -1,8 +1,9 @@
 //! Draws a sequence diagram as SVG, with one lifeline per participant and time running downward.
 
+use super::arrows::{Fate, TermColors, render_arrow};
 use super::sequence::{RowKind, SequenceDiagram};
 use super::svg_document::FOOTER_HEIGHT_PX;
-use crate::model::{Point, atan2_degrees, escape_xml, fmt_num, render_text, term_class, text_columns, wrap_text};
+use crate::model::{Point, escape_xml, fmt_num, render_text, term_class, text_columns, wrap_text};
 use crate::picture::Font;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::{Micros, ProcessId};
@@ -53,8 +54,9 @@ pub fn render_sequence(diagram: &SequenceDiagram, options: &SequenceOptions) -> 
             let _ = writeln!(body, "<text class=\"quiet end\" x=\"{x}\" y=\"{y}\">{time}</text>");
         }
     }
-    for index in 0..diagram.arrows.len() {
-        body.push_str(&render_arrow(diagram, index, &ys, (left, width, bottom)));
+    let mut colors = TermColors::default();
+    for (index, arrow) in diagram.arrows.iter().enumerate() {
+        body.push_str(&render_message(diagram, (index, colors.class(arrow.term)), &ys, (left, width, bottom)));
     }
     for (row, y) in diagram.rows.iter().zip(&ys) {
         if let RowKind::Note { process, text, leader_term } = &row.kind {
@@ -132,7 +134,12 @@ fn row_positions(diagram: &SequenceDiagram, caption_width: f64) -> (Vec<f64>, f6
     (ys, bottom)
 }
 
-fn render_arrow(diagram: &SequenceDiagram, index: usize, ys: &[f64], (left, width, bottom): (f64, f64, f64)) -> String {
+fn render_message(
+    diagram: &SequenceDiagram,
+    (index, color): (usize, &str),
+    ys: &[f64],
+    (left, width, bottom): (f64, f64, f64),
+) -> String {
     let arrow = &diagram.arrows[index];
     let row = |kind: RowKind| diagram.rows.iter().position(|row| row.kind == kind).map(|row| ys[row]);
     let (sent, ends) = (row(RowKind::Sent { message: index }), row(RowKind::Ended { message: index }));
@@ -144,14 +151,11 @@ fn render_arrow(diagram: &SequenceDiagram, index: usize, ys: &[f64], (left, widt
         (None, true) => Point::new(x2, start.y + 18.0),
         (None, false) => Point::new(x2, bottom - 4.0),
     };
-    let tip = if arrow.lost { start.lerp(end, 0.72) } else { end };
-    let lost_class = if arrow.lost { " lost" } else { "" };
-    let mut svg = format!("<path class=\"arrow{lost_class}\" d=\"M{start}L{tip}\"/>");
-    if arrow.lost {
-        let _ = write!(svg, "<path class=\"bx\" d=\"M{}l8 8m0-8l-8 8\"/>", tip.offset(-4.0, -4.0));
-    } else if ends.is_some() {
-        svg.push_str(&render_arrowhead(start, end));
-    }
+    let svg = match (ends, arrow.lost) {
+        (_, true) => render_arrow(start, start.lerp(end, 0.72), Fate::Lost, color),
+        (Some(_), _) => render_arrow(start, end, Fate::Delivered, color),
+        (None, _) => render_arrow(start, start.lerp(end, 0.9), Fate::InFlight, color),
+    };
     let to_right = x2 > x1;
     let (x, y, is_left_aligned) = match sent {
         Some(y) => (x1 + if to_right { 8.0 } else { -8.0 }, y, to_right),
@@ -185,12 +189,4 @@ fn render_note((x, y): (f64, f64), text: &str, leader_term: Option<Term>, (left,
         svg.push_str(&render_text("quiet mid", x, top + 15.0 + 16.0 * index as f64, line));
     }
     svg + "\n"
-}
-
-/// Draws the head of an arrow from `start` to `tip`.
-fn render_arrowhead(start: Point, tip: Point) -> String {
-    let degrees = atan2_degrees(tip.x - start.x, tip.y - start.y);
-    let back = tip.on_ellipse(9.0, 9.0, degrees + 180.0);
-    let (left, right) = (back.on_ellipse(4.0, 4.0, degrees - 90.0), back.on_ellipse(4.0, 4.0, degrees + 90.0));
-    format!("<path class=\"arrow-head\" d=\"M{tip}L{left}L{right}z\"/>")
 }

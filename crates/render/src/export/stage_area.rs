@@ -5,7 +5,7 @@ use super::image_size::ImageSize;
 use super::side_column::render_side_column;
 use super::snapshot::{render_caption, render_headline};
 use super::svg_document::{ExportContext, render_document};
-use crate::model::motion::{VisibleMessage, collect_visible_messages};
+use crate::model::motion::{VisibleMessage, collect_visible_messages, rest_messages};
 use crate::model::{Rect, fmt_num};
 use crate::picture::{Boxes, LEGEND_HEIGHT_PX, Layers, Legend, Picture, StageLayer, StageOptions, StageState};
 use conclave_engine::sim::Simulation;
@@ -132,5 +132,9 @@ impl StageArea {
 pub(crate) fn visible_messages(sim: &dyn Simulation) -> Vec<VisibleMessage> {
     let mut messages = Vec::new();
     collect_visible_messages(sim.kernel(), sim.now(), &mut messages);
+    let mut actions_now = sim.history().actions.iter().rev().take_while(|action| action.at == sim.now());
+    if actions_now.any(|action| action.fault.chooses_event()) {
+        rest_messages(sim.kernel(), &mut messages);
+    }
     messages
 }

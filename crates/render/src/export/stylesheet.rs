@@ -40,9 +40,6 @@ const EXPORT_CSS: &str = ".stage text{fill:var(--ink)}
 .note{fill:var(--raised);stroke:var(--line-strong);stroke-width:1}
 .note.lead{fill:var(--term-wash);stroke:var(--term-ink)}
 .head{fill:var(--sheet);stroke:var(--ink-2);stroke-width:1.5}
-.arrow{stroke:var(--ink-2);stroke-width:1.75;fill:none}
-.arrow.lost{stroke-dasharray:4 4}
-.arrow-head{fill:var(--ink-2)}
 .halo{paint-order:stroke;stroke:var(--sheet);stroke-width:5px;stroke-linejoin:round}
 .past{fill:var(--ink-3)}
 .whole{fill:var(--line)}

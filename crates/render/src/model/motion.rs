@@ -3,7 +3,8 @@
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{FieldValues, MessageKind, Purpose, Shape};
 use conclave_engine::sim::{
-    Fault, Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, MessageSelector, Micros, ProcessId,
+    EventKind, Fault, Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, MessageSelector, Micros,
+    ProcessId,
 };
 
 /// The most messages drawn at once.
@@ -28,6 +29,8 @@ pub struct VisibleMessage {
     pub sent_at: Micros,
     pub arrives_at: Micros,
     pub delivery: Delivery,
+    /// While the user goes step by step, the percentage of its path at which the message stays.
+    pub rests_at: Option<u8>,
 }
 
 /// Whether and where a message stops short of its receiver.
@@ -107,6 +110,28 @@ pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<Visi
     }
 }
 
+/// Lines up the messages on their links, because no time passes between steps. Only the latest step's losses remain.
+pub fn rest_messages(kernel: &Kernel, messages: &mut Vec<VisibleMessage>) {
+    let latest_step = || kernel.history.events().rev().take_while(|event| !event.starts_step);
+    let is_lost_now = |id: MessageId| {
+        let mut events = latest_step().chain(kernel.history.event(kernel.step_event()));
+        events.any(|event| {
+            matches!(event.kind, EventKind::Lost { message, .. } | EventKind::Sent { message, .. } if message.id() == id)
+        })
+    };
+    messages.retain(|message| !matches!(message.delivery, Delivery::Lost(..)) || is_lost_now(message.id));
+    for index in 0..messages.len() {
+        let id = messages[index].id;
+        let is_ahead = |other: &&VisibleMessage| (other.id.from, other.id.to) == (id.from, id.to) && other.id < id;
+        let ahead = messages.iter().filter(is_ahead).count().min(2) as u8;
+        let message = &mut messages[index];
+        message.rests_at = Some(if message.delivery == Delivery::Arrives { 36 - 15 * ahead } else { 100 });
+        if let Delivery::Lost(LossReason::Dropped, position) = &mut message.delivery {
+            *position = 500;
+        }
+    }
+}
+
 /// Finds those of `others` that travel level with `message`, and counts each pair toward the later of the two.
 fn count_companions(message: &mut VisibleMessage, others: &mut [VisibleMessage]) {
     for other in others {
@@ -151,6 +176,7 @@ fn visible_message(flight: &Flight) -> Option<VisibleMessage> {
         sent_at: flight.sent_at,
         arrives_at: flight.arrives_at,
         delivery,
+        rests_at: None,
     })
 }
 
@@ -189,6 +215,7 @@ mod tests {
             sent_at,
             arrives_at,
             delivery,
+            rests_at: None,
         }
     }
 

@@ -1,6 +1,6 @@
 //! The small symbols that stand for messages. The shape shows the kind, and the color shows the term.
 
-use super::mark::{Mark, check_path, cross_path};
+use super::mark::{Mark, check_path, cross_path, render_marks};
 use super::text::{Font, MIN_FONT_PX};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
@@ -68,4 +68,9 @@ impl Glyph {
 /// A node's name, shortened to fit on a tag.
 pub(super) fn tag_name(name: &str) -> String {
     TAG_FONT.shorten_name(name, MAX_TAG_TEXT_PX)
+}
+
+/// The markup of a message's symbol, centered on the origin.
+pub fn render_symbol(shape: Shape) -> String {
+    render_marks(&Glyph::Shape(shape).marks())
 }

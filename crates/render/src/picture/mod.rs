@@ -44,6 +44,7 @@ mod vote_boxes;
 
 pub use boxes::Boxes;
 pub use drawing::{Part, PartKey, render_timer, timer_dashes};
+pub use glyphs::render_symbol;
 pub use hotspots::{FaultSubject, Hotspot};
 pub use inline_marks::inline_marks;
 pub use layout::{Arrangement, Place, Slot, StageLayout};

@@ -35,6 +35,7 @@ pub struct Sprite {
     hits_wall: bool,
     sent_at: Micros,
     duration: Micros,
+    rests_at: Option<u8>,
 }
 
 impl Picture {
@@ -75,7 +76,7 @@ impl Picture {
             return None;
         }
         let color_of = |process| self.state.find(process).and_then(|(_, facts)| facts.color);
-        let duration = message.duration();
+        let duration = if message.rests_at.is_some() { 0 } else { message.duration() };
         let is_lost = matches!(message.delivery, Delivery::Lost(..));
         Some(Sprite {
             route,
@@ -97,6 +98,7 @@ impl Picture {
             hits_wall: stop < 1.0 && self.is_across_wall(from, to),
             sent_at: message.sent_at,
             duration,
+            rests_at: message.rests_at,
         })
     }
 
@@ -226,7 +228,8 @@ impl Sprite {
 
     /// The fraction of the route that the message has traveled at `now`.
     pub fn progress(&self, now: Micros) -> f64 {
-        (now.saturating_sub(self.sent_at) as f64 / self.duration as f64).min(self.stop)
+        let traveled = || now.saturating_sub(self.sent_at) as f64 / self.duration as f64;
+        self.rests_at.map_or_else(traveled, |percent| f64::from(percent) / 100.0).min(self.stop)
     }
 
     /// The time at which the message stops moving.

@@ -27,6 +27,7 @@ pub(super) fn draw_arrows(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     let mut lines: Vec<(Color, PathBuilder)> = Vec::new();
     let mut heads: Vec<(Color, PathBuilder)> = Vec::new();
     let mut routine = (PathBuilder::default(), PathBuilder::default());
+    let mut dashed: Vec<(Color, PathBuilder)> = Vec::new();
     let (mut crosses, mut rejections) = (PathBuilder::default(), PathBuilder::default());
     let (from, until) = scene.layout.time_range();
     for segment in scene.index.messages.within(from, until) {
@@ -36,7 +37,8 @@ pub(super) fn draw_arrows(scene: &TimelineScene<'_>, list: &mut DisplayList) {
         } else {
             let term = (segment.term != NO_TERM).then_some(segment.term);
             let color = Color::for_term(term.or_else(|| sender_tenure(scene, segment)));
-            (path_for_color(&mut lines, color), path_for_color(&mut heads, color))
+            let lines = if segment.state == DeliveryState::InFlight { &mut dashed } else { &mut lines };
+            (path_for_color(lines, color), path_for_color(&mut heads, color))
         };
         line.line(tail, tip);
         match segment.state {
@@ -47,12 +49,13 @@ pub(super) fn draw_arrows(scene: &TimelineScene<'_>, list: &mut DisplayList) {
             DeliveryState::InFlight => {}
         }
         if segment.shape == Shape::Reject {
-            add_cross(((tail.0 + tip.0) / 2.0, (tail.1 + tip.1) / 2.0), 3.2, &mut rejections);
+            rejections.circle(((tail.0 + tip.0) / 2.0, (tail.1 + tip.1) / 2.0), 3.2);
         }
     }
     list.path(Color::Muted, Paint::Stroke(1.0, (0.0, 0.0)), 80, routine.0);
     list.path(Color::Muted, Paint::Fill, 100, routine.1);
     lines.into_iter().for_each(|(color, path)| list.stroke(color, 1.75, path));
+    dashed.into_iter().for_each(|(color, path)| list.path(color, Paint::Stroke(1.75, (4.0, 3.0)), 100, path));
     heads.into_iter().for_each(|(color, path)| list.fill(color.ink(), path));
     list.stroke(Color::Primary, 1.5, crosses);
     list.stroke(Color::Alarm, 1.75, rejections);

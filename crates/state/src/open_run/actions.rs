@@ -21,6 +21,7 @@ impl OpenRun {
     pub(super) fn apply_actions(&mut self, faults: Vec<Fault>) -> bool {
         let (words, branch) = (self.words(), self.player.branch_number());
         let delivers = faults.iter().any(|fault| matches!(fault, Fault::Deliver(_)));
+        let first_event = self.sim().event_count();
         let (mut applied, mut rejection) = (Vec::new(), None);
         self.rewind_announcements();
         for fault in faults {
@@ -37,7 +38,9 @@ impl OpenRun {
             return false;
         }
         self.undo_groups.record(self.now(), self.action_count() - applied.len()..self.action_count());
-        if delivers {
+        if self.is_stepping() {
+            self.complete_step(first_event);
+        } else if delivers {
             // The message is due now, and arrives even if the run is paused.
             self.player.advance(0);
         }
@@ -94,8 +97,10 @@ impl OpenRun {
     pub fn undo_action(&mut self) {
         if self.player.can_undo() {
             let kept = self.action_count() - self.undo_size();
-            while self.action_count() > kept {
-                self.player.undo();
+            if !self.undo_step() {
+                while self.action_count() > kept {
+                    self.player.undo();
+                }
             }
             self.finish_jump();
             self.rewind_announcements();
@@ -107,6 +112,9 @@ impl OpenRun {
     pub fn redo_action(&mut self) {
         if let Some(next) = self.player.redo_stack().last() {
             let group = self.undo_groups.around(next.at, self.action_count());
+            if self.is_stepping() {
+                self.redo_step(group.end);
+            }
             while self.action_count() < group.end && self.player.can_redo() {
                 self.player.redo();
             }

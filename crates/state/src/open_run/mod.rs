@@ -15,6 +15,8 @@ mod pacing;
 mod playback;
 mod saving;
 mod seeking;
+mod step_commands;
+mod step_mode;
 mod story;
 mod text_edits;
 mod undo_groups;
@@ -38,6 +40,7 @@ use conclave_render::story::Hold;
 use conclave_text::headline::Headline;
 use conclave_text::{Words, t};
 use frame_throttle::FrameThrottle;
+use step_mode::StepMode;
 use undo_groups::UndoGroups;
 
 pub struct OpenRun {
@@ -51,6 +54,7 @@ pub struct OpenRun {
     fast_forward: u32,
     is_slowed: bool,
     hold: Option<Hold>,
+    step_mode: StepMode,
     selected: Option<Selection>,
     milestone_filter: Option<MilestoneFilter>,
     is_captioned: bool,
@@ -78,6 +82,7 @@ impl OpenRun {
             fast_forward: 1,
             is_slowed: false,
             hold: None,
+            step_mode: StepMode::default(),
             selected: None,
             milestone_filter: None,
             is_captioned: false,
@@ -187,6 +192,7 @@ impl OpenRun {
     }
 
     fn replace_run(&mut self, player: Player, setup: Setup) {
+        self.step_mode.is_on |= player.is_among_steps();
         self.player = player;
         self.setup = setup;
         self.generation += 1;

@@ -15,6 +15,7 @@ impl OpenRun {
     /// Plays or pauses without announcing it.
     pub fn set_playing(&mut self, is_playing: bool) {
         self.is_playing = is_playing;
+        self.step_mode.time_left = 0;
         self.update.sets_playing = true;
     }
 
@@ -41,6 +42,10 @@ impl OpenRun {
     /// Plays one frame, which lasts `wall_time` and falls in the given `tenth` of a second, counted from 1. The `pacer`
     /// decides how far it plays, unless the speed is fixed.
     pub fn advance(&mut self, wall_time: Micros, tenth: u64, pacer: Option<&mut Pacer>) {
+        if self.play_steps(wall_time) {
+            return;
+        }
+        let next_step = self.player.next_step();
         let (numerator, denominator) = SPEEDS[self.speed];
         let speed = (numerator * self.fast_forward, denominator);
         let played = match pacer {
@@ -49,6 +54,11 @@ impl OpenRun {
             }
             _ => PacedFrame::from(self.player.advance(self.throttle.scale(wall_time, speed))),
         };
+        if let Some((index, _)) = next_step.filter(|&(index, _)| self.player.played_actions() > index) {
+            // The frame has run past steps that must be shown one by one.
+            self.player.seek_action(index);
+            return self.finish_jump();
+        }
         self.hold = played.hold;
         self.is_slowed = played.is_slowed;
         if self.hold.is_some() {

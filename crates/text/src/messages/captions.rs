@@ -111,19 +111,6 @@ pub fn alt_text(algorithm: &str, count: u8, title: &str, details: &str) -> Strin
     t!("picture-alt-text", algorithm, count, title, details)
 }
 
-/// The label of an arrow in a sequence diagram: the name of the message type `kind`, its term and, if the message was
-/// lost, the reason whose id is in `lost`.
-pub fn message_label(words: &Words, kind: &str, term: Option<String>, lost: Option<&str>) -> String {
-    let mut message = words.name("message", kind);
-    if let Some(term) = term {
-        message += &format!(" ({term})");
-    }
-    match lost {
-        Some(reason) => t!("picture-message-lost", message, reason = words.name("loss", reason)),
-        None => message,
-    }
-}
-
 pub fn participant(process: ProcessId) -> String {
     match process {
         ProcessId::Store => t!("picture-store").into(),

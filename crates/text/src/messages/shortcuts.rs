@@ -26,7 +26,7 @@ pub fn shortcuts() -> [(&'static str, &'static str); 31] {
         ("H", t!("keys-heal")),
         ("B", t!("keys-split-vote")),
         ("A, V", t!("menu-toggle-panels")),
-        ("L", t!("menu-links-and-messages")),
+        ("L", t!("menu-links")),
         ("E", t!("menu-event-log")),
         ("Q", t!("keys-why")),
         ("G", t!("menu-compare-logs")),

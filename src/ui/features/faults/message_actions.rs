@@ -1,6 +1,7 @@
 //! Faults that apply to one in-flight message.
 
 use crate::ui::session::Session;
+use crate::ui::widgets::menu::item;
 use conclave_engine::sim::network::message::ABSENT;
 use conclave_engine::sim::{Fault, Flight, FlightState, MILLISECOND, MessageId, MessageSelector, Simulation};
 use conclave_text::{Words, format_field_value, message_kind, sentence_case, t};
@@ -41,24 +42,17 @@ impl MessageAction {
     }
 }
 
-pub fn message_id(flight: &Flight) -> MessageId {
-    MessageId { from: flight.message.from, to: flight.message.to, nth: flight.message.nth }
-}
-
-/// Messages that are in flight, stalled or queued, in order of arrival.
-pub fn pending_messages(sim: &dyn Simulation) -> Vec<Flight> {
-    let is_pending =
-        |flight: &&Flight| matches!(flight.state, FlightState::InFlight | FlightState::Stalled | FlightState::InInbox);
-    let mut flights: Vec<Flight> = sim.kernel().flights.iter().filter(is_pending).copied().collect();
-    flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
-    flights
+/// The menu item that starts going step by step, on a page that offers it.
+pub fn step_by_step_item(session: Session) -> Option<AnyView> {
+    let can_start = session.offers_steps() && !session.stepping().get_untracked();
+    can_start.then(|| item(t!("playback-step-by-step"), None, move || session.set_stepping(true)))
 }
 
 /// Looks up a message that is pending or was recently lost.
 pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
     let kernel = sim.kernel();
     let pending = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free);
-    pending.chain(kernel.recently_lost.iter()).find(|flight| message_id(flight) == id).copied()
+    pending.chain(kernel.recently_lost.iter()).find(|flight| flight.message.id() == id).copied()
 }
 
 /// The name and the value of each field of a message.

@@ -1,6 +1,7 @@
 //! The action bar's More menu.
 
 use super::fault_bar::{describe_undo, has_cut_link};
+use super::message_actions::step_by_step_item;
 use super::node_actions::{ButtonAction, status_of};
 use super::node_items::{action_item, node_items};
 use super::partition_bar::start_partition;
@@ -71,7 +72,8 @@ fn cluster_items(session: Session, target: Option<ProcessId>) -> Vec<AnyView> {
         let heal = session.with_sim(|sim| ButtonAction::Heal.label(&session.words(), sim, None).full);
         network.push(item(heal, Some("H"), move || ButtonAction::Heal.perform(session, None)));
     }
-    network.push(dialog_item(t!("menu-links-and-messages"), Some("L"), overlays.network));
+    network.push(dialog_item(t!("menu-links"), Some("L"), overlays.network));
+    network.extend(step_by_step_item(session));
     if session.with_sim(|sim| sim.requires_majority() && sim.elects_leader()) {
         network.push(item(t!("faults-split-vote"), Some("B"), move || force_split_vote(session)));
     }

@@ -1,7 +1,7 @@
 //! The menu that opens beside a node, a line, a message or a region. It has at most four items, including More.
 
 use super::link_actions::LinkAction;
-use super::message_actions::{MessageAction, find_message, message_fields};
+use super::message_actions::{MessageAction, find_message, message_fields, step_by_step_item};
 use super::node_actions::{ButtonAction, is_isolated, status_of};
 use super::node_items::{action_item, node_items};
 use super::region_actions::region_items;
@@ -169,11 +169,13 @@ fn message_items(session: Session, id: MessageId, name: &str) -> Option<Items> {
     let field = |(name, value): (String, String)| view! { <dt>{name}</dt><dd>{value}</dd> };
     let mut items =
         vec![view! { <dl class="message-fields">{fields.into_iter().map(field).collect_view()}</dl> }.into_any()];
-    if flight.state != FlightState::InFlight {
+    let is_stepping = session.stepping().get_untracked();
+    let must_wait = is_stepping && !session.with_sim(|sim| sim.kernel().can_arrive_next(&flight));
+    if flight.state != FlightState::InFlight || must_wait {
         return Some((items, Vec::new()));
     }
     let message_item = |action: MessageAction| {
-        let notice = (action == MessageAction::Drop).then(|| t!("gesture-dropped", message = name));
+        let notice = (action == MessageAction::Drop && !is_stepping).then(|| t!("gesture-dropped", message = name));
         item(action.label(), None, move || {
             let has_effect = session.apply_own_gesture(&Gesture::Apply(vec![action.fault(id)]));
             if let Some(notice) = notice.clone().filter(|_| has_effect) {
@@ -182,6 +184,6 @@ fn message_items(session: Session, id: MessageId, name: &str) -> Option<Items> {
         })
     };
     items.extend([MessageAction::Deliver, MessageAction::Drop].map(message_item));
-
+    items.extend(step_by_step_item(session));
     Some((items, [MessageAction::Delay, MessageAction::Duplicate].map(message_item).into()))
 }

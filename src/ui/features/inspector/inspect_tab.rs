@@ -70,7 +70,7 @@ fn LinkSummary(session: Session) -> impl IntoView {
     view! {
         <header>
             <h2>{t!("panel-links")}</h2>
-            <button class="linkish push" aria-keyshortcuts="L" on:click=move |_| dialog.set(true)>{t!("menu-links-and-messages")}</button>
+            <button class="linkish push" aria-keyshortcuts="L" on:click=move |_| dialog.set(true)>{t!("menu-links")}</button>
         </header>
         <Show when=move || !faulty.with(Vec::is_empty) fallback=|| view! { <p class="hint">{t!("panel-links-healthy")}</p> }>
             <DetailList details=faulty/>

@@ -16,7 +16,7 @@ use stage_menu::StageMenu;
 pub struct Overlays {
     pub shortcuts: RwSignal<bool>,
     pub event_log: RwSignal<bool>,
-    /// Whether the dialog that lists network links and in-flight messages is open.
+    /// Whether the dialog that lists the network's links is open.
     pub network: RwSignal<bool>,
     /// While the user chooses a partition on the stage, the processes to cut off.
     pub partition: RwSignal<Option<Vec<ProcessId>>>,

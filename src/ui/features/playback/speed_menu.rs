@@ -9,10 +9,20 @@ use leptos::prelude::*;
 
 #[component]
 pub fn SpeedSelect(session: Session) -> impl IntoView {
-    let on_change = move |event| match event_target_value(&event).parse() {
-        Ok(index) => session.set_speed(index),
-        Err(_) => session.use_default_speed(),
+    let stepping = session.stepping();
+    let on_change = move |event| {
+        let value = event_target_value(&event);
+        if value == "steps" || stepping.get_untracked() {
+            session.set_stepping(value == "steps");
+        }
+        match value.parse() {
+            Ok(index) => session.set_speed(index),
+            Err(_) if value == "auto" => session.use_default_speed(),
+            Err(_) => {}
+        }
     };
+    let offers_steps = session.offers_steps();
+    let shows_steps = move || offers_steps && stepping.get();
     // Only the Play page has both this control and slow motion.
     let has_auto = history::current_page() == PageKind::Play;
     let speed = Memo::new(move |_| (!has_auto || session.is_speed_fixed().get()).then(|| session.speed().get()));
@@ -21,12 +31,13 @@ pub fn SpeedSelect(session: Session) -> impl IntoView {
             (numerator, 1) => format!("{numerator}\u{d7}"),
             (_, denominator) => format!("1/{denominator}\u{d7}"),
         };
-        view! { <option value=index.to_string() prop:selected=move || speed.get() == Some(index)>{text}</option> }
+        view! { <option value=index.to_string() prop:selected=move || !shows_steps() && speed.get() == Some(index)>{text}</option> }
     };
     let tooltip = if has_auto { t!("playback-speed-auto-tooltip") } else { t!("playback-speed-tooltip") };
     view! {
         <select class="pick speed" aria-label=t!("playback-speed") title=tooltip on:change=on_change>
-            {has_auto.then(|| view! { <option value="auto" prop:selected=move || speed.get().is_none()>{t!("playback-speed-auto")}</option> })}
+            {has_auto.then(|| view! { <option value="auto" prop:selected=move || !shows_steps() && speed.get().is_none()>{t!("playback-speed-auto")}</option> })}
+            {offers_steps.then(|| view! { <option value="steps" prop:selected=shows_steps>{t!("playback-step-by-step")}</option> })}
             <For each=move || menu_speeds(speed.get()) key=|&index| index children=option/>
         </select>
     }

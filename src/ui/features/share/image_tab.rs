@@ -19,7 +19,7 @@ use conclave_engine::sim::MILLISECOND;
 use conclave_render::Theme;
 use conclave_render::export::{
     ExportContext, ExportError, ImageSize, export_animation, export_mermaid, export_sequence, export_snapshot,
-    export_spacetime, export_transcript, replay_until,
+    export_spacetime, export_steps, export_transcript, replay_until,
 };
 use conclave_render::story::{key_moment, key_span};
 use conclave_state::export_range;
@@ -53,9 +53,14 @@ fn range_until_now(session: Session) -> (u64, u64) {
     export_range::ending_at(now_ms(session), last_action_ms)
 }
 
+/// Whether the sequence diagram is the one of the user's steps, which needs no time range.
+fn has_steps(session: Session) -> bool {
+    session.stepping().get_untracked() && session.with_player(|player| player.current_step().is_some())
+}
+
 #[component]
 pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
-    let selected = RwSignal::new(Some(ImageKind::Still));
+    let selected = RwSignal::new(Some(if has_steps(session) { ImageKind::Sequence } else { ImageKind::Still }));
     let is_gif = Memo::new(move |_| selected.get().is_none());
     let kind = Memo::new(move |_| selected.get().unwrap_or(ImageKind::Still));
     let kind_buttons = image_kinds().into_iter().map(|(option, name)| {
@@ -91,6 +96,7 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
     let (from, to) = default_range();
     let range = TimeRange::new(from, to);
     let span = move || range.span();
+    let shows_steps = move || kind.get() == ImageKind::Sequence && has_steps(session);
     // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
     let render = move |kind: Option<ImageKind>| -> Option<Result<String, ExportError>> {
         sheets.with(|sheets| {
@@ -105,7 +111,10 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
                         .map_err(ExportError::from),
                     Some(ImageKind::Still) => Ok(session.with_sim(|sim| export_snapshot(sim, &context))),
                     Some(ImageKind::Animation) => export_animation(recording, span(), &context),
-                    Some(ImageKind::Sequence) => export_sequence(recording, span(), &context),
+                    Some(ImageKind::Sequence) => {
+                        let steps = has_steps(session).then(|| session.with_player(|it| export_steps(it, &context)));
+                        steps.flatten().map_or_else(|| export_sequence(recording, span(), &context), Ok)
+                    }
                     Some(ImageKind::SpaceTime) => export_spacetime(recording, span(), &context),
                     Some(ImageKind::Transcript) => export_transcript(recording, span(), &context),
                     None => export_mermaid(recording, span(), &context),
@@ -142,13 +151,13 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
     };
     view! {
         <div class="share-options">
-            <label class="field">{t!("share-moment")}
+            <label class="field" class:gone=shows_steps>{t!("share-moment")}
                 <select class="pick" data-act="Moment" on:change=choose_moment>
                     <option value="current">{t!("share-moment-current")}</option>
                     <option value="key" selected=starts_at_key>{t!("share-moment-key")}</option>
                 </select>
             </label>
-            <RangeFields range hidden=Signal::derive(move || kind.get() == ImageKind::Still)/>
+            <RangeFields range hidden=Signal::derive(move || kind.get() == ImageKind::Still || shows_steps())/>
             <label class="field" class:gone=move || kind.get() == ImageKind::Transcript>{t!("share-theme")}
                 <select class="pick" data-act="Look" on:change=move |event| theme.set(Theme::from_name(&event_target_value(&event)).unwrap_or_default())>
                     <option value="auto">{t!("share-theme-auto")}</option>

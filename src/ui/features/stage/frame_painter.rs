@@ -23,6 +23,8 @@ pub(super) struct FramePainter {
     pub selected: Option<MessageId>,
     /// The message under the pointer or in focus.
     pub pointed: Option<MessageId>,
+    /// The message whose row in a list is pointed at.
+    pub marked: Option<MessageId>,
     pub reduced_motion: bool,
     last_tick: u64,
     layer: Option<Element>,
@@ -106,7 +108,7 @@ impl FramePainter {
     pub fn paint(&mut self, picture: &Picture) {
         self.paint_timers(picture);
         for element in &mut self.pool {
-            element.update(self.now, self.selected, self.reduced_motion);
+            element.update(self.now, self.marked.or(self.selected), self.reduced_motion);
         }
     }
 

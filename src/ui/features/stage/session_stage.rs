@@ -36,7 +36,10 @@ pub fn SessionStage(
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {
-    session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
+    session.subscribe(move |sim, changes| {
+        signals.frame.update_value(|frame| frame.is_stepping = session.stepping().get_untracked());
+        signals.draw(sim, sim.now(), changes);
+    });
     let ctx = StageContext {
         session,
         signals,

@@ -52,6 +52,7 @@ pub(super) struct FrameState {
     pub painter: FramePainter,
     pub picture: Option<Picture>,
     pub options: StageOptions,
+    pub is_stepping: bool,
     inspections: Vec<Inspection>,
     countdown_step: Option<Micros>,
 }
@@ -119,6 +120,9 @@ impl StageSignals {
                 }
             };
             motion::collect_visible_messages(sim.kernel(), now, &mut frame.painter.messages);
+            if frame.is_stepping {
+                motion::rest_messages(sim.kernel(), &mut frame.painter.messages);
+            }
             self.publish(frame, is_rebuilt);
         });
     }
@@ -180,6 +184,14 @@ impl StageSignals {
     pub(super) fn point_at_message(&self, choose: impl FnOnce(&FramePainter) -> Option<MessageId>) {
         self.frame.update_value(|frame| {
             frame.painter.pointed = choose(&frame.painter);
+            self.paint(frame);
+        });
+    }
+
+    /// Draws a ring around a message.
+    pub fn mark_message(&self, message: Option<MessageId>) {
+        self.frame.try_update_value(|frame| {
+            frame.painter.marked = message;
             self.paint(frame);
         });
     }

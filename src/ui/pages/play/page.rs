@@ -30,6 +30,7 @@ use crate::ui::features::run_dialogs::{LazyDialogs, LazySubtitle};
 use crate::ui::features::side_panel::run_panel::RunPanel;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
 use crate::ui::features::stage::{StageLegend, StageSignals};
+use crate::ui::features::steps::{load_step_panels, load_step_story};
 use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::features::why::buttons::WhyHeadlineButton;
@@ -68,6 +69,7 @@ pub fn PlayPage(
     Overlays::provide();
     provide_context(preferences);
     provide_context(alerts);
+    let signals = StageSignals::new();
     let controls = RwSignal::new(None::<Callback<Region, AnyView>>);
     let region = move |region: Region| {
         move || match controls.get() {
@@ -76,10 +78,9 @@ pub fn PlayPage(
         }
     };
     spawn(async move {
-        controls.set(load_controls(session, reopen, appearance_query, locked, is_default_route).await.ok());
+        controls.set(load_controls(session, signals, reopen, appearance_query, locked, is_default_route).await.ok());
     });
     frame_loop::start(session, "stage");
-    let signals = StageSignals::new();
     // The first screen has as few controls as possible.
     let defines_terms = move || !is_default_route || session.with_sim(|sim| !sim.history().actions.is_empty());
     view! {
@@ -156,6 +157,7 @@ chunk! { controls:
     /// Installs the page's event listeners, and returns the callback that renders each `Region` of the page.
     fn load_controls(
         session: Session,
+        stage: StageSignals,
         reopen: Callback<()>,
         appearance_query: String,
         locked: bool,
@@ -164,6 +166,10 @@ chunk! { controls:
         let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
         shortcuts::listen(session, overlays, Preferences::from_context(), locked);
         panic_report::track_run(session);
+        if !locked {
+            session.offer_steps();
+        }
+        let shows_steps = Signal::derive(move || !locked && session.stepping().get());
         navigation::listen(session, alerts, reopen);
         if (is_default_route || history::has_active_fragment()) && history::is_navigation_pending() {
             // The URL changed while this chunk was loading.
@@ -182,8 +188,16 @@ chunk! { controls:
             Region::Alerts => view! { <AlertBar/> }.into_any(),
             Region::Editor => view! { <LazyCodePanel session on_open_file/> }.into_any(),
             Region::Pickers => view! { <Pickers session/> }.into_any(),
-            Region::Hint => view! { <Hint session introduces=is_default_route/> }.into_any(),
-            Region::Actions => view! { <FaultBar session/> }.into_any(),
+            Region::Hint => view! {
+                <Lazy when=shows_steps load=move || load_step_story(session)/>
+                <Hint session introduces=is_default_route/>
+            }
+            .into_any(),
+            Region::Actions => view! {
+                <Lazy when=shows_steps load=move || load_step_panels(session, stage) on_error=Callback::new(move |()| session.set_stepping(false))/>
+                <FaultBar session/>
+            }
+            .into_any(),
             Region::SidePanel => {
                 view! { <RunPanel session pseudocode=PseudocodeAccess::fixed(true, !locked) locked/> }.into_any()
             }

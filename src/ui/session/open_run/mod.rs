@@ -7,6 +7,7 @@ mod gestures;
 mod playback;
 mod queries;
 mod signals;
+mod steps;
 pub mod story;
 
 use super::announcer::Announcer;
@@ -38,6 +39,8 @@ pub(super) struct SessionState {
     /// Whether the page suggests what the user should do next.
     pub is_guiding: Cell<bool>,
     gestures: GestureState,
+    /// What Back and Next do while the user goes step by step. It receives `true` for Next.
+    on_step: Cell<Option<Callback<bool>>>,
     /// The parameters, such as `&theme=dark`, that autosave appends to every URL fragment.
     pub kept_query: RefCell<String>,
 }
@@ -55,6 +58,7 @@ impl Session {
             pacer: Cell::new(None),
             is_guiding: Cell::new(false),
             gestures: GestureState::default(),
+            on_step: Cell::new(None),
             kept_query: RefCell::default(),
         })));
         session.publish();

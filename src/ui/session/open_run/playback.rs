@@ -44,11 +44,15 @@ impl Session {
     }
 
     pub fn step(&self) {
-        self.change(OpenRun::step);
+        if !self.try_whole_step(true) {
+            self.change(OpenRun::step);
+        }
     }
 
     pub fn step_back(&self) {
-        self.change(OpenRun::step_back);
+        if !self.try_whole_step(false) {
+            self.change(OpenRun::step_back);
+        }
     }
 
     pub fn go_to_event(&self, event: EventId) {

@@ -39,6 +39,7 @@ pub struct Signals {
     generation: Published<u32>,
     playing: Published<bool>,
     hold: Published<Option<Hold>>,
+    stepping: Published<bool>,
     speed: Published<usize>,
     is_speed_fixed: Published<bool>,
     is_slowed: Published<bool>,
@@ -62,6 +63,7 @@ impl Signals {
             generation: Published::new(0),
             playing: Published::new(run.is_playing()),
             hold: Published::new(None),
+            stepping: Published::new(false),
             speed: Published::new(run.speed()),
             is_speed_fixed: Published::new(false),
             is_slowed: Published::new(false),
@@ -82,6 +84,7 @@ impl Signals {
     /// Updates the signals that are never throttled.
     pub fn publish_playback(&self, run: &OpenRun, update: &Update) {
         self.hold.set_if_changed(run.hold());
+        self.stepping.set_if_changed(run.is_stepping());
         self.is_slowed.set_if_changed(run.is_slowed());
         self.fast_forward.set_if_changed(run.fast_forward());
         if update.sets_playing {
@@ -138,6 +141,11 @@ impl Session {
     /// The key moment at which playback has stopped by itself, if it is still there.
     pub fn hold(self) -> ReadSignal<Option<Hold>> {
         self.state().signals.hold.reader
+    }
+
+    /// Whether the user is going step by step, or playback is showing such steps.
+    pub fn stepping(self) -> ReadSignal<bool> {
+        self.state().signals.stepping.reader
     }
 
     /// The playback speed, as an index into the `SPEEDS` table of simulated-to-real-time ratios.

@@ -7,6 +7,9 @@ use conclave_state::open_run::step_story;
 /// Moves to the next or the previous change in any of `sessions`, which share a clock. If there is none, moves by one
 /// event.
 pub fn step(sessions: &[Session], is_forward: bool) {
+    if sessions[0].try_whole_step(is_forward) {
+        return;
+    }
     sessions[0].set_playing(false);
     let sessions = sessions.to_vec();
     sessions[0].spawn(async move { drop(seek_change(sessions, is_forward).await) });

@@ -88,8 +88,10 @@ impl TimelineIndex {
                 self.traffic.record(&segment, kernel.topology.slot_count());
                 self.messages.push(segment);
             }
-            EventKind::Delivered { .. } | EventKind::Queued { .. } | EventKind::Lost { .. } => {
-                if let Some(sent_event) = event.cause {
+            EventKind::Delivered { message } | EventKind::Queued { message } | EventKind::Lost { message, .. } => {
+                // The cause of a loss in mid-flight is the action, not the sending.
+                let lost = (!event.starts_step).then(|| kernel.recently_lost.iter().rfind(|it| it.message == message));
+                if let Some(sent_event) = lost.flatten().map(|flight| flight.sent_event).or(event.cause) {
                     self.messages.finish(sent_event, event);
                 }
             }

@@ -100,6 +100,9 @@ impl Fault {
                 (14, "delay", vec![nested(Messages(selector, true)), nested(Delay(delay))])
             }
             Fault::Deliver(selector) => (15, "deliver", vec![nested(Messages(selector, false))]),
+            Fault::Hold(delay) => (31, "hold", vec![nested(Delay(delay))]),
+            Fault::Expire(target) => (32, "expire", vec![subject(target)]),
+            Fault::Flush(target) => (33, "flush", vec![subject(target)]),
             Fault::Drift(target, rate) => (16, "drift", vec![subject(target), sibling(&["rate"], DriftRate(rate))]),
             Fault::Write(text, target) => {
                 (17, "request", vec![primary(Text(text)), sibling(&["to", "of"], FieldRef::Target(target))])
@@ -159,6 +162,14 @@ impl Fault {
     /// Whether this is an admin command, such as a leadership transfer, which the target node may decline.
     pub fn is_admin_command(&self) -> bool {
         matches!(self, Fault::Transfer { .. } | Fault::Resign(_) | Fault::ForgetLeader(_) | Fault::TimeoutNow(_))
+    }
+
+    /// Whether this chooses the next event, as a user does who goes step by step.
+    pub fn chooses_event(&self) -> bool {
+        match self {
+            Fault::Deliver(selector) | Fault::Drop(selector) => matches!(selector, MessageSelector::One(_)),
+            _ => matches!(self, Fault::Hold(_) | Fault::Expire(_) | Fault::Flush(_)),
+        }
     }
 
     /// Whether this is a membership change, which most protocols don't support.
@@ -299,6 +310,9 @@ pub static ACTIONS: &[ActionTemplate] = &[
     script_only(Fault::Duplicate(ANY_MESSAGE)),
     script_only(Fault::Delay(ANY_MESSAGE, 0)),
     script_only(Fault::Deliver(ANY_MESSAGE)),
+    script_only(Fault::Hold(0)),
+    script_only(Fault::Expire(LEADER)),
+    script_only(Fault::Flush(LEADER)),
     script_only(Fault::ConcurrentWrites(1, LEADER)),
     script_only(Fault::ChangeMember(MembershipChange::Add, LEADER, LEADER)),
     script_only(Fault::ChangeMember(MembershipChange::Promote, LEADER, LEADER)),

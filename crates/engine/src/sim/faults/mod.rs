@@ -123,6 +123,12 @@ pub enum Fault {
     Delay(MessageSelector, Micros),
     /// Delivers the selected in-flight messages immediately, without waiting for their network latency.
     Deliver(MessageSelector),
+    /// Postpones the messages in flight by the given duration, apart from routine ones such as heartbeats.
+    Hold(Micros),
+    /// Makes the timer that the stage shows for the target process expire now.
+    Expire(Target),
+    /// Makes the target process's pending disk writes complete now.
+    Flush(Target),
     /// Sets the target process's clock drift, in parts per million. Positive values make the clock run fast.
     Drift(Target, i32),
     /// Overrides a process's disk latency. An empty `DiskConfig` restores the default.

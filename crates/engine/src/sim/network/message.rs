@@ -58,6 +58,18 @@ impl MessageKind {
     pub fn has_purpose(&self, purpose: Purpose) -> bool {
         self.purposes.contains(&purpose)
     }
+
+    /// The value of the field `name` in a message of this kind, if it has one.
+    pub fn field(&self, values: &FieldValues, name: &str) -> Option<u64> {
+        let index = self.fields.iter().position(|&field| field == name)?;
+        values.get(index).copied().filter(|&value| value != ABSENT)
+    }
+
+    /// Whether a message of this kind is background traffic: a heartbeat, or a periodic message without log entries.
+    pub fn is_routine(&self, values: &FieldValues) -> bool {
+        let has_entries = self.field(values, "count").is_some_and(|count| count > 0);
+        self.has_purpose(Purpose::Heartbeat) || self.has_purpose(Purpose::Routine) && !has_entries
+    }
 }
 
 /// A message's numeric fields, in the order of `MessageKind::fields`. Unused entries are `ABSENT`.

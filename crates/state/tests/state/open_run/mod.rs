@@ -9,6 +9,7 @@ mod playback;
 mod saving;
 mod seeking;
 mod selection;
+mod steps;
 mod text_edits;
 
 use conclave_engine::sim::{Fault, MILLISECOND, Micros, ProcessId, SECOND, Target};

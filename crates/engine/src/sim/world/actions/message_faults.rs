@@ -6,7 +6,7 @@ use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
 use crate::sim::sort_by_key;
 use crate::sim::world::World;
-use crate::sim::{END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason};
+use crate::sim::{END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason, Simulation};
 
 const NO_SUCH_MESSAGE: Reason = Reason("no_such_message");
 
@@ -72,6 +72,23 @@ impl<P: Protocol> World<P> {
         } else if flights.is_empty() {
             return Err(NO_SUCH_MESSAGE);
         }
+        self.postpone(flights, delay);
+        Ok(())
+    }
+
+    pub(super) fn hold_messages(&mut self, delay: Micros) {
+        let (kernel, kinds) = (&self.kernel, Simulation::message_kinds(self));
+        let held = (0..kernel.flights.len() as u32).filter(|&index| {
+            let flight = &kernel.flights[index as usize];
+            // The notice that a connection has closed must not overtake the connection's messages.
+            flight.state == FlightState::InFlight
+                && !kernel.is_routine(flight, kinds)
+                && kernel.next_link_change(flight).is_none()
+        });
+        self.postpone(held.collect(), delay);
+    }
+
+    fn postpone(&mut self, flights: Vec<u32>, delay: Micros) {
         // A delay on a connection also moves later messages, so compute all times first and apply them in send order.
         let new_arrival = |index: u32| {
             let flight = &self.kernel.flights[index as usize];
@@ -80,7 +97,6 @@ impl<P: Protocol> World<P> {
         let mut delayed: Vec<(u32, u32, Micros)> = flights.into_iter().map(new_arrival).collect();
         sort_by_key(&mut delayed, |&(nth, ..)| nth);
         delayed.into_iter().for_each(|(_, index, at)| self.move_arrival(index, at));
-        Ok(())
     }
 
     /// Drops the later messages on a dropped message's connection and resets it, since a connection can't have gaps.

@@ -10,7 +10,7 @@ use super::World;
 use crate::sim::protocol::Protocol;
 use crate::sim::{
     Action, AdminCommand, EventKind, Fault, Initiator, InvariantChecker, MembershipChange, NodeSet, ProcessId, Reason,
-    Request, ShortText, Status, Target,
+    Request, ShortText, Simulation, Status, Target,
 };
 
 const NO_SUCH_TARGET: Reason = Reason("nobody_fits");
@@ -18,6 +18,7 @@ const ALREADY_DOWN: Reason = Reason("already_down");
 const ALREADY_UP: Reason = Reason("already_up");
 const NOT_RUNNING: Reason = Reason("not_running");
 const NOT_PAUSED: Reason = Reason("not_paused");
+const NO_TIMER: Reason = Reason("nothing_to_do");
 const FIXED_MEMBERSHIP: Reason = Reason("members_stay");
 
 type ActionResult = Result<(), Reason>;
@@ -101,6 +102,22 @@ impl<P: Protocol> World<P> {
             Fault::Delay(selector, duration) => self.delay_messages(selector, duration),
             Fault::Deliver(selector) => {
                 self.with_messages(selector, |world, index| world.move_arrival(index, world.kernel.now))
+            }
+            Fault::Hold(duration) => {
+                self.hold_messages(duration);
+                Ok(())
+            }
+            Fault::Expire(target) => {
+                let slot = self.process_slot(target)?;
+                let timer = Simulation::inspect(self, self.resolve(target)?).timer_progress;
+                self.kernel.expire_timer(slot, timer.ok_or(NO_TIMER)?);
+                self.after_event(slot);
+                Ok(())
+            }
+            Fault::Flush(target) => {
+                let slot = self.process_slot(target)?;
+                self.kernel.flush_disk(slot);
+                Ok(())
             }
             Fault::Drift(target, drift_ppm) => {
                 let slot = self.process_slot(target)?;

@@ -1,0 +1,153 @@
+//! Places the diagram's labels, from left to right, in the rows of text between its lines. No two labels overlap.
+
+use crate::anchor::Anchor;
+use crate::model::{Point, render_text};
+use crate::picture::{Font, Label};
+use std::ops::Range;
+
+/// The most rows of text in one label. There are that many beyond the outer lines, and at least as many between lines.
+const LABEL_ROWS: usize = 3;
+const MAX_ROWS_BETWEEN_LINES: usize = 7;
+const ROW_PX: f64 = 13.5;
+/// The space between a line and the nearest row.
+const CLEARANCE_PX: f64 = 5.0;
+/// The least distance between consecutive events, and between neighboring labels.
+const EVENT_SPACING_PX: f64 = 60.0;
+const LABEL_SPACING_PX: f64 = 14.0;
+/// The room for the cross or the circle at the end of an arrow.
+const END_PX: f64 = 10.0;
+const WRAP_PX: f64 = 176.0;
+const HEADING_FONT: Font = Font::bold(12.0);
+const NOTE_FONT: Font = Font::regular(12.0);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Side {
+    Above,
+    Below,
+}
+
+impl Side {
+    pub fn opposite(self) -> Side {
+        if self == Side::Above { Side::Below } else { Side::Above }
+    }
+}
+
+/// A heading and the CSS class of its color.
+type Heading<'a> = (&'a str, &'a str);
+
+pub(super) struct Sheet {
+    /// Where the free part of each row begins. Rows are numbered from the top, across the lines.
+    free_from: Vec<f64>,
+    rows_between_lines: usize,
+    /// The position of the latest event.
+    pub cursor: f64,
+    pub markup: String,
+    pub labels: Vec<Label>,
+}
+
+impl Sheet {
+    pub fn new(line_count: usize, max_height: f64) -> Sheet {
+        let with_rows = |rows_between_lines: usize| Sheet {
+            free_from: vec![4.0; 2 * LABEL_ROWS + rows_between_lines * line_count.saturating_sub(1)],
+            rows_between_lines,
+            cursor: 0.0,
+            markup: String::new(),
+            labels: Vec::new(),
+        };
+        let mut sheets = (LABEL_ROWS..=MAX_ROWS_BETWEEN_LINES).rev().map(with_rows);
+        sheets.find(|sheet| sheet.size().1 <= max_height).unwrap_or_else(|| with_rows(LABEL_ROWS))
+    }
+
+    pub fn line_y(&self, line: usize) -> f64 {
+        self.row_middle(self.first_row_below(line)) - ROW_PX / 2.0 - CLEARANCE_PX
+    }
+
+    pub fn size(&self) -> (f64, f64) {
+        let width = self.free_from.iter().copied().fold(self.cursor + EVENT_SPACING_PX / 2.0, f64::max);
+        (width, self.row_middle(self.free_from.len() - 1) + ROW_PX)
+    }
+
+    fn first_row_below(&self, line: usize) -> usize {
+        LABEL_ROWS + self.rows_between_lines * line
+    }
+
+    fn row_middle(&self, row: usize) -> f64 {
+        let line_count = (self.free_from.len() - 2 * LABEL_ROWS) / self.rows_between_lines + 1;
+        let lines_above = (0..line_count).take_while(|&line| self.first_row_below(line) <= row).count();
+        ROW_PX * (row as f64 + 0.5) + 2.0 * CLEARANCE_PX * lines_above as f64
+    }
+
+    /// `count` rows on one `side` of `line`, with `distance` rows between them and the line.
+    fn rows_beside(&self, line: usize, side: Side, distance: usize, count: usize) -> Range<usize> {
+        let first_below = self.first_row_below(line);
+        let start = if side == Side::Below { first_below + distance } else { first_below - distance - count };
+        start..start + count
+    }
+
+    /// Adds the next event to `line`, with its label centered on one `side` of it. Returns the event's position.
+    pub fn place_event(&mut self, line: usize, side: Side, heading: Heading, note: &str) -> Point {
+        let text = Text::new(heading.0, note);
+        let rows = self.rows_beside(line, side, 0, text.rows.len());
+        self.cursor = (self.cursor + EVENT_SPACING_PX).max(self.first_free(&rows) + text.width / 2.0);
+        self.write(&text, rows, (self.cursor, Anchor::Middle), heading.1);
+        Point::new(self.cursor, self.line_y(line))
+    }
+
+    /// Adds the end of an arrow that stops on one `side` of `line`, no further left than `min_x`, with its label to the
+    /// right. Returns the end's position.
+    pub fn place_end(&mut self, line: usize, side: Side, min_x: f64, heading: Heading, note: &str) -> Point {
+        let text = Text::new(heading.0, note);
+        let count = text.rows.len();
+        // The row next to the line is the last choice, because the arrow must visibly stop short.
+        let choices = (0..=(self.rows_between_lines - count).min(LABEL_ROWS))
+            .rev()
+            .map(|distance| self.rows_beside(line, side, distance, count));
+        let x_in = |rows: &Range<usize>| min_x.max(self.first_free(rows) + END_PX / 2.0);
+        let rows = choices.min_by(|a, b| x_in(a).total_cmp(&x_in(b))).unwrap_or_default();
+        let tip = Point::new(x_in(&rows), self.row_middle(rows.start).midpoint(self.row_middle(rows.end - 1)));
+        self.write(&text, rows, (tip.x + END_PX, Anchor::Start), heading.1);
+        tip
+    }
+
+    fn first_free(&self, rows: &Range<usize>) -> f64 {
+        self.free_from[rows.clone()].iter().copied().fold(0.0, f64::max)
+    }
+
+    fn write(&mut self, text: &Text, rows: Range<usize>, (x, anchor): (f64, Anchor), color: &str) {
+        let (end, alignment) = match anchor {
+            Anchor::Middle => (x + text.width / 2.0, " seq-mid"),
+            _ => (x + text.width, ""),
+        };
+        self.markup += &format!("<g class=\"{color}\">");
+        for (row, (font, line)) in rows.zip(&text.rows) {
+            self.free_from[row] = end + LABEL_SPACING_PX;
+            let class = match (font.is_bold, color) {
+                (false, _) => "seq-text",
+                (true, "rn") => "seq-text seq-bold",
+                (true, _) => "seq-text seq-bold seq-term",
+            };
+            let at = Point::new(x, self.row_middle(row) + 4.0);
+            self.markup += &render_text(&format!("{class}{alignment}"), at.x, at.y, line);
+            self.labels.push(Label { text: line.clone(), at, anchor, font: *font, class });
+        }
+        self.markup += "</g>\n";
+    }
+}
+
+/// A label that fits between two lines. A long one gets wider, so that nothing is cut off.
+struct Text {
+    rows: Vec<(Font, String)>,
+    width: f64,
+}
+
+impl Text {
+    fn new(heading: &str, note: &str) -> Text {
+        let wrap = |width: f64| -> Vec<(Font, String)> {
+            let parts = [(HEADING_FONT, heading), (NOTE_FONT, note)].into_iter().filter(|(_, text)| !text.is_empty());
+            parts.flat_map(|(font, text)| font.wrap(text, width).into_iter().map(move |row| (font, row))).collect()
+        };
+        let mut attempts = std::iter::successors(Some(WRAP_PX), |width| Some(width * 1.2)).map(wrap);
+        let rows = attempts.find(|rows| rows.len() <= LABEL_ROWS).unwrap_or_default();
+        Text { width: rows.iter().map(|(font, row)| font.width(row)).fold(0.0, f64::max), rows }
+    }
+}

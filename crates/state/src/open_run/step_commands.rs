@@ -1,0 +1,87 @@
+//! The commands of the step list.
+
+use super::OpenRun;
+use crate::step_choices::StepChoices;
+use conclave_engine::sim::{Changes, Fault, MINUTE, MessageId, MessageSelector, Micros, Simulation};
+use conclave_text::steps::has_visible_effect;
+use conclave_text::t;
+
+/// The limits of one wait. The events of that many simulation steps fit in the history.
+const MAX_WAIT: Micros = 10 * MINUTE;
+const MAX_WAIT_STEPS: u64 = 6_000;
+
+impl OpenRun {
+    pub fn step_choices(&mut self) -> StepChoices {
+        StepChoices::new(&self.words(), &mut self.player)
+    }
+
+    /// Makes `fault` the next step.
+    pub fn take_step(&mut self, fault: Fault) {
+        self.set_playing(false);
+        self.apply_action(fault);
+    }
+
+    /// Delivers `messages` in order. Each is a step, and undo takes them back together.
+    pub fn deliver_all(&mut self, messages: &[MessageId]) {
+        let first = self.player.played_actions();
+        for &id in messages {
+            if self
+                .sim()
+                .kernel()
+                .flights
+                .iter()
+                .any(|it| it.message.id() == id && self.sim().kernel().can_arrive_next(it))
+            {
+                self.take_step(Fault::Deliver(MessageSelector::One(id)));
+            }
+        }
+        self.undo_groups.record(self.now(), first..self.player.played_actions());
+    }
+
+    /// Lets time pass until something happens that isn't routine.
+    pub fn wait_for_event(&mut self) {
+        let (start, last_step) = (self.now(), self.sim().kernel().steps + MAX_WAIT_STEPS);
+        let mut has_happened = false;
+        let mut should_continue = |sim: &dyn Simulation| {
+            let mut events = sim.history().events().rev().take_while(|event| event.id >= sim.kernel().step_event());
+            has_happened = events.any(|event| has_visible_effect(sim, event));
+            !has_happened && sim.kernel().steps < last_step
+        };
+        let end = self.player.try_action(&Fault::Hold(MAX_WAIT), MAX_WAIT, &mut should_continue).now();
+        if has_happened {
+            self.take_step(Fault::Hold(end - start));
+        } else {
+            self.show_notice(t!("steps-wait-in-vain").into());
+            self.refresh(Changes::default());
+        }
+    }
+
+    /// Shows the next of the steps that have been made. After the last one, delivers the first message on the list, or
+    /// else waits.
+    pub fn next_step(&mut self) {
+        self.set_playing(false);
+        if let Some((index, _)) = self.player.next_step().or_else(|| self.next_action_now()) {
+            self.player.play_step(index);
+            return self.finish_jump();
+        }
+        match self.step_choices().messages.iter().find(|it| it.obstacle.is_none() && !it.is_folded) {
+            Some(message) => self.take_step(Fault::Deliver(MessageSelector::One(message.id))),
+            None => self.wait_for_event(),
+        }
+    }
+
+    /// The index and the time of the next recorded action, if it happens at this instant.
+    fn next_action_now(&self) -> Option<(usize, Micros)> {
+        let index = self.player.played_actions();
+        self.recording().actions.get(index).filter(|action| action.at == self.now()).map(|action| (index, action.at))
+    }
+
+    /// Shows the step before the current one, which stays in the run.
+    pub fn previous_step(&mut self) {
+        self.set_playing(false);
+        if let Some(index) = self.player.current_step() {
+            self.player.seek_action(index);
+        }
+        self.finish_jump();
+    }
+}

@@ -1,0 +1,156 @@
+//! What can happen next while the user goes step by step. Only what the real system could do is on offer.
+
+use conclave_engine::playback::player::Player;
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::network::message::{Purpose, Shape};
+use conclave_engine::sim::protocol::Transport;
+use conclave_engine::sim::{
+    Event, EventKind, Fault, FieldKind, Flight, FlightState, MessageId, ProcessId, ShortText, Simulation, Status,
+    Target, Value,
+};
+use conclave_text::steps::{MessageLabel, has_visible_effect, message_term};
+use conclave_text::{Words, message_kind, t, with_names};
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct StepChoices {
+    /// The messages in flight. The one that would arrive next is first, and the others are in order of sender.
+    pub messages: Vec<MessageChoice>,
+    /// Each node, with the action that makes it time out if it can. Empty if only waiting ends a lease or a session.
+    pub timeouts: Vec<(ProcessId, Option<Fault>)>,
+    /// In single-decree Paxos, each node, with the action that makes it propose a new value if it is running.
+    pub proposals: Vec<(ProcessId, Option<Fault>)>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct MessageChoice {
+    pub id: MessageId,
+    pub label: MessageLabel,
+    pub shape: Shape,
+    pub term: Option<Term>,
+    /// Whether it belongs in the one row for heartbeats.
+    pub is_folded: bool,
+    pub is_receiver_down: bool,
+    /// Why it can't arrive yet.
+    pub obstacle: Option<String>,
+}
+
+impl StepChoices {
+    pub(crate) fn new(words: &Words, player: &mut Player) -> StepChoices {
+        let topology = player.sim().kernel().topology;
+        let nodes = || topology.nodes().filter(|_| topology.servers == 0);
+        let mut timeouts: Vec<_> = nodes().map(|node| (node, timeout(player, node))).collect();
+        let sim = player.sim();
+        let proposals = nodes().filter(|_| !sim.elects_leader()).map(|node| (node, proposal(sim, node))).collect();
+        if !sim.elects_leader() && timeouts.iter().all(|(_, fault)| fault.is_none()) {
+            timeouts.clear();
+        }
+        StepChoices { messages: messages(words, sim), timeouts, proposals }
+    }
+
+    /// The message at the top of the list, or else the first heartbeat that can arrive.
+    pub fn next_message(&self) -> Option<MessageId> {
+        let ready = self.messages.iter().filter(|message| message.obstacle.is_none());
+        ready.min_by_key(|message| message.is_folded).map(|message| message.id)
+    }
+}
+
+fn messages(words: &Words, sim: &dyn Simulation) -> Vec<MessageChoice> {
+    let kernel = sim.kernel();
+    let mut flights: Vec<&Flight> = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free).collect();
+    flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
+    let notable: Vec<MessageId> =
+        flights.iter().filter(|flight| !is_background(sim, flight)).map(|flight| flight.message.id()).collect();
+    let choice = |flight: &Flight| {
+        let id = flight.message.id();
+        // A heartbeat that holds up another message on its connection needs a row of its own.
+        let needs_row = |other: &MessageId| {
+            let is_behind = (other.from, other.to) == (id.from, id.to) && other.nth > id.nth;
+            *other == id || flight.transport == Transport::Connection && is_behind
+        };
+        let obstacle = match flight.state {
+            FlightState::Stalled => Some(t!("steps-blocked-cut").into()),
+            FlightState::InInbox => Some(with_names(sim, t!("steps-blocked-paused", node = id.to))),
+            _ => (!kernel.can_arrive_next(flight)).then(|| t!("steps-blocked-order").into()),
+        };
+        MessageChoice {
+            id,
+            label: MessageLabel::new(words, sim, &flight.message),
+            shape: flight.shape,
+            term: message_term(sim, &flight.message),
+            is_folded: !notable.iter().any(needs_row),
+            is_receiver_down: kernel.statuses[kernel.topology.slot(id.to)] == Status::Down,
+            obstacle,
+        }
+    };
+    let mut choices: Vec<MessageChoice> = flights.into_iter().map(choice).collect();
+    let rank = |choice: &MessageChoice| (choice.obstacle.is_some(), choice.is_receiver_down, choice.is_folded);
+    choices.sort_by_key(rank);
+    if let Some(others) = choices.get_mut(1..) {
+        others.sort_by_key(|choice| (rank(choice), choice.id));
+    }
+    choices
+}
+
+/// Whether a message is routine. The acknowledgment of log entries isn't, although it has the kind of a heartbeat's.
+fn is_background(sim: &dyn Simulation, flight: &Flight) -> bool {
+    let history = sim.history();
+    let request = history.event(flight.sent_event).and_then(|sent| history.event(sent.cause?));
+    // A reply that waited for the disk is caused by the write.
+    let request = request.and_then(|event| match event.kind {
+        EventKind::Persisted { .. } => history.event(event.cause?),
+        _ => Some(event),
+    });
+    let acknowledges_entries = request.is_some_and(|event| {
+        let EventKind::Delivered { message } = event.kind else { return false };
+        let kind = message_kind(sim, message.kind);
+        kind.is_some_and(|kind| kind.has_purpose(Purpose::Replication) && !kind.is_routine(&message.values))
+    });
+    sim.kernel().is_routine(flight, sim.message_kinds()) && !acknowledges_entries
+}
+
+fn is_up(sim: &dyn Simulation, node: ProcessId) -> bool {
+    sim.kernel().statuses[sim.kernel().topology.slot(node)] == Status::Up
+}
+
+fn timeout(player: &mut Player, node: ProcessId) -> Option<Fault> {
+    let sim = player.sim();
+    let inspection = sim.inspect(node);
+    let role = inspection.role_state.role;
+    let is_idle_acceptor = !sim.elects_leader() && inspection.timer_progress.is_none();
+    if !is_up(sim, node) || role == Role::Leader || is_idle_acceptor || backs_read_lease(sim, node) {
+        return None;
+    }
+    let (forced, expired) = (Fault::TimeoutNow(Target::Process(node)), Fault::Expire(Target::Process(node)));
+    let changes_role = |_: &dyn Simulation, event: &Event| matches!(event.kind, EventKind::RoleChanged(_));
+    // A follower that declines to time out is bound by a lease. A candidate may be waiting for another kind of timer.
+    if leads_to(player, &forced, changes_role) {
+        Some(forced)
+    } else if role == Role::Candidate && leads_to(player, &expired, has_visible_effect) {
+        Some(expired)
+    } else {
+        leads_to(player, &forced, has_visible_effect).then_some(forced)
+    }
+}
+
+/// Whether `fault` would cause an event that `is_wanted` at once.
+fn leads_to(player: &mut Player, fault: &Fault, is_wanted: fn(&dyn Simulation, &Event) -> bool) -> bool {
+    let trial = player.try_action(fault, 0, &mut |_| true);
+    trial.history().events().skip(1).any(|event| is_wanted(trial.as_ref(), event))
+}
+
+/// Whether a leader may be serving reads on the assumption that `node` won't time out yet.
+fn backs_read_lease(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let reads = sim.setting_fields().iter().find(|field| field.id == "reads");
+    let uses_lease = reads.is_some_and(|field| match (field.kind, sim.setting(node, field.key)) {
+        (FieldKind::Choice(modes), Value::Choice(index)) => modes.get(usize::from(index)) == Some(&"lease"),
+        _ => false,
+    });
+    let (kernel, timer) = (sim.kernel(), sim.timer_names().iter().position(|&name| name == "heard"));
+    uses_lease && timer.is_some_and(|timer| kernel.timers.state(kernel.topology.slot(node), timer as u8).is_some())
+}
+
+fn proposal(sim: &dyn Simulation, node: ProcessId) -> Option<Fault> {
+    let earlier = sim.history().actions.iter().filter(|action| action.fault.is_write()).count();
+    let value = t!("steps-values").split(' ').nth(earlier).map_or_else(|| format!("v{}", earlier + 1), Into::into);
+    Some(Fault::Write(ShortText::new(&value)?, Target::Process(node))).filter(|_| is_up(sim, node))
+}

@@ -1,0 +1,79 @@
+//! Names a message, with the contents that tell it from its rivals.
+
+use crate::event_text::{format_field_value, message_kind};
+use crate::lookup::{Words, sentence_case};
+use crate::names::with_names;
+use crate::t;
+use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::network::message::{MessageKind, Purpose};
+use conclave_engine::sim::{MessageRef, ProcessId, Simulation};
+use std::fmt;
+
+/// Displayed as `RequestVote (term 8)` or `Accept (ballot 1·N3, "tea")`.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct MessageLabel {
+    pub name: String,
+    pub contents: String,
+}
+
+impl MessageLabel {
+    pub fn new(words: &Words, sim: &dyn Simulation, message: &MessageRef) -> MessageLabel {
+        let Some(kind) = message_kind(sim, message.kind) else { return MessageLabel::default() };
+        let field = |name| kind.field(&message.values, name);
+        let nonzero = |name| field(name).filter(|&value| value > 0);
+        let is_custom = sim.text(message.values[4]).is_some();
+        let name = match (kind.id, field("granted").filter(|_| !is_custom)) {
+            ("pre_vote", Some(granted)) => t!("steps-pre-vote", granted),
+            (_, Some(granted)) => t!("steps-vote", granted),
+            _ => capitalized_name(words, kind),
+        };
+        let token = |name| Some(Term { number: field(name)?, node: field("by").unwrap_or(0) as u8 });
+        let accepted = nonzero("accepted_slots").and(field("accepted_ballot"));
+        let accepted = accepted.map(|number| Term { number, node: field("accepted_by").unwrap_or(0) as u8 });
+        let entries = nonzero("entries").or(nonzero("count")).filter(|_| kind.has_purpose(Purpose::Replication));
+        let nominee = nonzero("candidate").or(nonzero("leader")).map(|number| ProcessId::Node(number as u8));
+        let contents = [
+            term_field(kind)
+                .zip(message_term(sim, message))
+                .map(|(id, term)| format!("{} {term}", words.name("field", id))),
+            token("token").map(|token| t!("steps-token", token)),
+            token("seen").map(|token| t!("steps-highest-token", token)),
+            nonzero("value")
+                .filter(|_| field("ballot").is_some())
+                .map(|value| t!("steps-value", value = format_field_value(kind, "value", value))),
+            accepted.map(|ballot| t!("steps-accepted-earlier", ballot)),
+            nominee.map(|node| with_names(sim, t!("steps-nominee", node))),
+            entries.map(|count| t!("steps-entries", count)),
+            field("granted").filter(|_| is_custom).map(|granted| t!("steps-granted", granted)),
+            (field("success") == Some(0)).then(|| t!("steps-granted", granted = 0)),
+        ];
+        MessageLabel { name, contents: contents.into_iter().flatten().collect::<Vec<_>>().join(", ") }
+    }
+}
+
+impl fmt::Display for MessageLabel {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.contents.as_str() {
+            "" => f.write_str(&self.name),
+            contents => write!(f, "{} ({contents})", self.name),
+        }
+    }
+}
+
+/// Names such as getChildren keep the protocol's spelling.
+fn capitalized_name(words: &Words, kind: &MessageKind) -> String {
+    let name = words.name("message", kind.id);
+    if name.contains(char::is_uppercase) { name } else { sentence_case(&name) }
+}
+
+fn term_field(kind: &MessageKind) -> Option<&'static str> {
+    ["term", "ballot", "epoch"].into_iter().find(|name| kind.fields.contains(name))
+}
+
+/// The term, ballot or epoch that a message carries.
+pub fn message_term(sim: &dyn Simulation, message: &MessageRef) -> Option<Term> {
+    let kind = message_kind(sim, message.kind)?;
+    let field = |name| kind.field(&message.values, name);
+    let number = field(term_field(kind)?)?;
+    Some(Term { number, node: field("by").unwrap_or(0) as u8 })
+}

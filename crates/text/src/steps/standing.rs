@@ -1,0 +1,44 @@
+//! Where a Raft election with rival candidates stands between two steps.
+
+use crate::event_text::message_kind;
+use crate::formatting::format_nodes;
+use crate::lookup::Words;
+use crate::names::with_names;
+use crate::t;
+use conclave_engine::sim::facts::Candidacy;
+use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::{FlightState, NodeSet, QuorumKind, Simulation, Status};
+
+/// Names the rivals in the latest term, or says that they have split the vote. `None` if there aren't several.
+pub fn election_standing(words: &Words, sim: &dyn Simulation) -> Option<String> {
+    let kernel = sim.kernel();
+    let term = kernel.role_states.iter().filter_map(|state| state.term).max()?;
+    let is_rival = |it: &&Candidacy| it.asks_for == Some(QuorumKind::Votes) && it.term == Some(term);
+    let rivals: Vec<&Candidacy> = sim.facts().candidacies.recent().iter().filter(is_rival).collect();
+    if rivals.len() < 2 || rivals.iter().any(|rival| !rival.is_open) {
+        return None;
+    }
+    let has_voted: NodeSet = rivals.iter().flat_map(|rival| rival.granted.nodes().chain([rival.node])).collect();
+    let can_win = |rival: &&Candidacy| {
+        let pending = kernel.flights.iter().filter(|it| it.state != FlightState::Free && it.term == Some(term));
+        let voters = pending.filter_map(|flight| {
+            let (message, kind) = (flight.message, message_kind(sim, flight.message.kind)?);
+            let is_alive = kernel.statuses[kernel.topology.slot(message.to)] != Status::Down;
+            let may_be_granted = kind.has_purpose(Purpose::Candidacy) && is_alive && !has_voted.contains(message.to);
+            match kind.field(&message.values, "granted") {
+                Some(1) if message.to == rival.node => Some(message.from),
+                _ => (may_be_granted && message.from == rival.node).then_some(message.to),
+            }
+        });
+        sim.is_quorum(rival.node, voters.chain(rival.votes.nodes()).chain([rival.node]).collect())
+    };
+    let term = words.term(term);
+    Some(match rivals.iter().any(can_win) {
+        true => {
+            let nodes =
+                format_nodes(&rivals.iter().map(|rival| rival.node).collect::<NodeSet>().nodes().collect::<Vec<_>>());
+            with_names(sim, t!("steps-rivals", nodes, term))
+        }
+        false => t!("steps-split-vote", term),
+    })
+}

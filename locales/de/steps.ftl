@@ -1,0 +1,108 @@
+steps-vote =
+    { $granted ->
+        [1] Stimme erteilt
+       *[0] Stimme verweigert
+    }
+steps-pre-vote =
+    { $granted ->
+        [1] PreVote erteilt
+       *[0] PreVote verweigert
+    }
+steps-granted =
+    { $granted ->
+        [1] erteilt
+       *[0] abgelehnt
+    }
+steps-token = Token { $token }
+steps-highest-token = höchstes Token { $token }
+steps-value = „{ $value }“
+steps-accepted-earlier = meldet den Wert von { $ballot }
+steps-nominee = für { $node }
+steps-entries =
+    { $count ->
+        [one] 1 Eintrag
+       *[other] { $count } Einträge
+    }
+
+steps-times-out = hat einen Timeout
+steps-timer-fires = Timer läuft ab
+steps-queues = ist pausiert, die Nachricht wartet
+steps-connection =
+    { $up ->
+        [true] verbindet sich mit { $peer }
+       *[false] verliert die Verbindung zu { $peer }
+    }
+steps-crashes = stürzt ab
+steps-restarts = startet neu
+steps-pauses = wird pausiert
+steps-resumes = läuft weiter
+steps-gets-write = soll „{ $value }“ schreiben
+steps-proposes = schlägt „{ $value }“ vor
+steps-sends-one = sendet { $message }
+steps-receives = empfängt { $message }
+steps-becomes-leader = wird Leader{ $in_term }
+steps-steps-down = tritt zurück
+steps-follows = folgt { $leader }
+steps-learns-chosen = erfährt, dass „{ $value }“ gewählt ist
+steps-adopts = übernimmt „{ $value }“
+steps-commits = committet bis Index { $index }
+steps-refuses = weist { $node } ab
+steps-would-vote = würde für { $node } stimmen
+steps-votes = stimmt für { $node }
+steps-promises = sagt Ballot { $ballot } zu
+steps-accepts = akzeptiert „{ $value }“
+steps-accepts-own = hat eine Mehrheit und akzeptiert „{ $value }“
+steps-gets-vote =
+    { $granted ->
+        [1] erhält die Stimme von { $node }
+       *[0] erhält keine Stimme von { $node }
+    }
+
+steps-number = Schritt { $number }
+steps-start-title = Du spielst das Netzwerk
+steps-start-details = Nichts geschieht, bevor du es wählst. Jeder Klick ist ein Ereignis.
+steps-title-lost = Die Nachricht von { $from } an { $to } geht verloren
+steps-nothing-changes = Nichts ändert sich
+steps-time-passes = Die Zeit rückt um { $duration } vor.
+steps-rivals = { $nodes } konkurrieren um { $term }
+steps-split-vote = ein Split Vote. Kein Kandidat kann { $term } gewinnen.
+steps-sends = { $node } sendet { $message } an { $receivers }.
+steps-status = Jetzt: { $status }
+steps-undo = Schritt zurücknehmen
+steps-start-over = Von vorn
+steps-wait-in-vain = Warten ändert nichts. Stelle eine Nachricht zu oder lass zuerst einen Knoten abstürzen.
+
+steps-list-title = Was geschieht als Nächstes?
+steps-no-messages = Es sind keine Nachrichten unterwegs.
+steps-routine =
+    { $count ->
+        [one] 1 Heartbeat oder Routinenachricht
+       *[other] { $count } Heartbeats und Routinenachrichten
+    }
+steps-deliver-all = Alle zustellen
+steps-filter = Nachrichten zeigen von
+steps-filter-all = Alle Knoten
+steps-more = { $count } weitere. Filtere nach Knoten, um sie zu sehen.
+steps-row-action = { $action }: { $message } von { $from } an { $to }
+steps-blocked-order = Ist auf der Verbindung noch nicht an der Reihe
+steps-blocked-cut = Wartet auf die Wiederherstellung der Verbindung
+steps-blocked-paused = Wartet, bis { $node } weiterläuft
+steps-receiver-down = { $node } ist ausgefallen
+steps-time-out = Timeout
+steps-propose = Vorschlagen
+steps-propose-node = { $node } schlägt „{ $value }“ vor
+steps-values = Tee Kaffee Saft Milch Wasser Kakao
+steps-wait = Warten
+steps-wait-hint = Lässt die Zeit bis zum nächsten Timeout oder Ablauf vergehen. Heartbeats fließen weiter, andere Nachrichten bleiben unterwegs.
+
+steps-diagram = Diagramm
+steps-cluster = Cluster
+steps-board = Tafel
+steps-view = Ansicht
+steps-diagram-label = Diagramm der Schritte
+steps-after = nach { $duration }
+steps-lost-to = auf dem Weg zu { $node } verloren
+steps-lost-down = verloren, weil { $node } ausgefallen ist
+steps-in-flight-to = { $message } an { $node }
+steps-key = Die Zeit läuft von links nach rechts. Gestrichelte Nachrichten sind noch unterwegs, × markiert eine verlorene.
+steps-range = Schritte { $first } bis { $last }

@@ -1,0 +1,122 @@
+### Step by step: the user chooses one event at a time.
+
+## The name and the contents of a message
+
+steps-vote =
+    { $granted ->
+        [1] Vote granted
+       *[0] Vote denied
+    }
+steps-pre-vote =
+    { $granted ->
+        [1] PreVote granted
+       *[0] PreVote denied
+    }
+steps-granted =
+    { $granted ->
+        [1] granted
+       *[0] rejected
+    }
+steps-token = token { $token }
+steps-highest-token = highest token { $token }
+steps-value = "{ $value }"
+steps-accepted-earlier = reports the value of { $ballot }
+steps-nominee = for { $node }
+steps-entries =
+    { $count ->
+        [one] 1 entry
+       *[other] { $count } entries
+    }
+
+## What a node does. Each phrase follows the node's name in a title, and stands alone in the diagram.
+
+steps-times-out = times out
+steps-timer-fires = timer fires
+steps-queues = is paused, so the message waits
+steps-connection =
+    { $up ->
+        [true] connects to { $peer }
+       *[false] loses its connection to { $peer }
+    }
+steps-crashes = crashes
+steps-restarts = restarts
+steps-pauses = is paused
+steps-resumes = resumes
+steps-gets-write = is asked to write "{ $value }"
+steps-proposes = proposes "{ $value }"
+steps-sends-one = sends { $message }
+steps-receives = receives { $message }
+# $in_term is empty or starts with a space.
+steps-becomes-leader = becomes the leader{ $in_term }
+steps-steps-down = steps down
+steps-follows = follows { $leader }
+steps-learns-chosen = learns that "{ $value }" is chosen
+steps-adopts = adopts "{ $value }"
+steps-commits = commits up to index { $index }
+steps-refuses = rejects { $node }
+steps-would-vote = would vote for { $node }
+steps-votes = votes for { $node }
+steps-promises = promises ballot { $ballot }
+steps-accepts = accepts "{ $value }"
+steps-accepts-own = has a majority and accepts "{ $value }"
+steps-gets-vote =
+    { $granted ->
+        [1] gets { $node }'s vote
+       *[0] doesn't get { $node }'s vote
+    }
+
+## The story
+
+steps-number = Step { $number }
+steps-start-title = You play the network
+steps-start-details = Nothing happens until you choose it. Each click is one event.
+steps-title-lost = { $from }'s message to { $to } is lost
+steps-nothing-changes = Nothing changes
+steps-time-passes = Time advances by { $duration }.
+steps-rivals = { $nodes } are competing for { $term }
+steps-split-vote = a split vote. No candidate can win { $term }.
+steps-sends = { $node } sends { $message } to { $receivers }.
+steps-status = Now: { $status }
+steps-undo = Undo this step
+steps-start-over = Start over
+steps-wait-in-vain = Waiting changes nothing. Deliver a message, or crash a node first.
+
+## The list
+
+steps-list-title = What happens next?
+steps-no-messages = No messages are in flight.
+steps-routine =
+    { $count ->
+        [one] 1 heartbeat or routine message
+       *[other] { $count } heartbeats and routine messages
+    }
+steps-deliver-all = Deliver all
+steps-filter = Show the messages of
+steps-filter-all = All nodes
+steps-more = { $count } more. Filter by node to see them.
+steps-row-action = { $action } { $message } from { $from } to { $to }
+steps-blocked-order = Waits its turn on the connection
+steps-blocked-cut = Waits for the link to heal
+steps-blocked-paused = Waits for { $node } to resume
+steps-receiver-down = { $node } is down
+steps-time-out = Time out
+steps-propose = Propose
+steps-propose-node = { $node } proposes "{ $value }"
+# The values that the first proposers use, separated by spaces. Each has at most 8 bytes.
+steps-values = tea coffee juice milk water cocoa
+steps-wait = Wait
+steps-wait-hint = Lets time pass until the next timeout or expiry. Heartbeats keep flowing, and other messages stay in flight.
+
+## The diagram
+
+steps-diagram = Diagram
+steps-cluster = Cluster
+steps-board = Board
+steps-view = View
+steps-diagram-label = Diagram of the steps
+steps-after = after { $duration }
+steps-lost-to = lost on the way to { $node }
+steps-lost-down = lost, because { $node } is down
+steps-in-flight-to = { $message } to { $node }
+steps-key = Time runs from left to right. A dashed message is still in flight, and × marks a lost one.
+steps-range = steps { $first } to { $last }

@@ -1,0 +1,55 @@
+//! Explains the current step, in place of the headline.
+
+use crate::ui::features::headline::is_alarming;
+use crate::ui::features::why::buttons::WhyEventButton;
+use crate::ui::session::Session;
+use conclave_text::steps::{StepStory, election_standing};
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn StepStoryView(session: Session) -> impl IntoView {
+    let current = Memo::new(move |_| {
+        session.panel_tick().track();
+        session.with_player(|player| {
+            let step = player.played_steps().pop()?;
+            Some((step.number, StepStory::new(&session.words(), player.sim(), &step)))
+        })
+    });
+    let has_step = move || current.with(Option::is_some);
+    let story = Memo::new(move |_| {
+        let introduction = || StepStory {
+            title: t!("steps-start-title").into(),
+            details: t!("steps-start-details").into(),
+            event: None,
+        };
+        current.get().map_or_else(introduction, |(_, story)| story)
+    });
+    let title = Signal::derive(move || story.get().title);
+    let headline = session.headline();
+    let status = move || {
+        let standing = session.with_sim_tracked(|sim| election_standing(&session.words(), sim));
+        standing.filter(|_| !is_alarming(headline)).unwrap_or_else(|| headline.get().title)
+    };
+    let is_untouched = move || session.now().get() == 0 && !has_step();
+    view! {
+        <div class="step-story">
+            <div aria-live="polite">
+                <p class="step-number">{move || current.get().map(|(number, _)| t!("steps-number", number))}</p>
+                <h1 class="headline-title">{title}</h1>
+                <p class="headline-why">
+                    {move || story.get().details}
+                    " "
+                    <WhyEventButton event=Signal::derive(move || story.get().event) text=t!("panel-why") label=title/>
+                </p>
+            </div>
+            <p class="step-status" class:alarming=move || is_alarming(headline)>
+                {move || t!("steps-status", status = status())}
+            </p>
+            <div class="step-undo">
+                <button class="btn" hidden=move || !has_step() on:click=move |_| session.undo()>{t!("steps-undo")}</button>
+                <button class="btn" hidden=is_untouched on:click=move |_| session.reset()>{t!("steps-start-over")}</button>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,61 @@
+// Step by step: the list, the story and the diagram. Native tests cover what each step does.
+import { ShareDialog } from "./pages/share.mjs";
+import { StepsPage } from "./pages/steps.mjs";
+import { VIEWPORTS, expectAccessible } from "./support/screens.mjs";
+import { expect, test } from "./support/test.mjs";
+
+test("one click is one event, and the steps survive undo, a reload and an export", async ({ page }) => {
+  const steps = new StepsPage(page);
+  await steps.start("#/play/raft?n=3&t=0");
+  await steps.choose("Time out N1");
+  await steps.choose("Time out N3");
+  await expect(steps.rows).toHaveCount(4);
+  await steps.rows.last().hover();
+  await expect(steps.markedMessage).toHaveCount(1);
+  await steps.choose(/^Drop RequestVote .* from N1 to N3/);
+  await steps.deliver("RequestVote", "N3", "N2");
+  await expect(steps.stepTitle).toHaveText("N2 votes for N3");
+  await expect(steps.diagram).toContainText("4. RequestVote (term 1)");
+  await expect(steps.diagram.locator(".seq-cross")).toHaveCount(1);
+  await expectAccessible(page);
+
+  await steps.undoStepButton.click();
+  await expect(steps.stepTitle).toHaveText("N1's message to N3 is lost");
+  await steps.deliver("RequestVote", "N1", "N2");
+  await steps.reload();
+  await expect(steps.stepTitle).toHaveText("N2 votes for N1");
+  await steps.press("Enter");
+  await expect(steps.diagram).toContainText("5. ");
+
+  const share = new ShareDialog(page);
+  await share.open("Image");
+  expect(decodeURIComponent(await share.previewImage.getAttribute("src"))).toContain("steps 1 to 5");
+  await share.close();
+
+  await steps.previousChangeButton.click();
+  await expect(steps.stepTitle).toHaveText("N2 votes for N1");
+  await steps.play();
+  await expect(steps.list).toBeHidden();
+  await steps.expectLeader();
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: VIEWPORTS.phone, hasTouch: true });
+
+  test("the diagram takes turns with the board, and a long list can be filtered", async ({ page }) => {
+    const steps = new StepsPage(page);
+    await steps.start("#/play/paxos?timing=single_decree&n=5&t=0");
+    await steps.choose(/^N1 proposes/);
+    await steps.choose(/^N5 proposes/);
+    await expect(steps.rows).toHaveCount(8);
+    await steps.filter.selectOption("N2");
+    await expect(steps.rows).toHaveCount(2);
+    await expect(steps.diagram).toBeHidden();
+    await steps.view("Diagram").tap();
+    await expect(steps.diagram).toContainText('2. proposes "coffee"');
+    await expect(steps.diagram).toBeInViewport({ ratio: 1 });
+    await expect(steps.list).toBeInViewport({ ratio: 1 });
+    await steps.view("Board").tap();
+    await expect(steps.diagram).toBeHidden();
+  });
+});
