@@ -58,7 +58,7 @@ steps-would-vote = would vote for { $node }
 steps-votes = votes for { $node }
 steps-promises = promises ballot { $ballot }
 steps-accepts = accepts "{ $value }"
-steps-accepts-own = has a majority and accepts "{ $value }"
+steps-accepts-own = has a majority and accepts "{ $value }" itself
 steps-gets-vote =
     { $granted ->
         [1] gets { $node }'s vote

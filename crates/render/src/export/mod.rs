@@ -28,7 +28,7 @@ mod transcript;
 
 pub use animation::export_animation;
 pub use arrows::TermColors;
-pub use blackboard::{Blackboard, export_steps};
+pub use blackboard::{Blackboard, Room, export_steps};
 pub use error::{ExportError, ReplayError};
 pub use figure::export_figure_still;
 pub(crate) use foreign_text::fit_labels;

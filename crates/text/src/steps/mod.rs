@@ -8,5 +8,5 @@ mod story;
 
 pub use message_label::{MessageLabel, message_term};
 pub use reaction::{Reaction, has_visible_effect, reactions};
-pub use standing::election_standing;
+pub use standing::describe_standing;
 pub use story::StepStory;

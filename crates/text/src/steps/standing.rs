@@ -1,7 +1,8 @@
-//! Where a Raft election with rival candidates stands between two steps.
+//! Where the cluster stands between two steps.
 
 use crate::event_text::message_kind;
 use crate::formatting::format_nodes;
+use crate::headline::{Severity, headline};
 use crate::lookup::Words;
 use crate::names::with_names;
 use crate::t;
@@ -9,8 +10,15 @@ use conclave_engine::sim::facts::Candidacy;
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{FlightState, NodeSet, QuorumKind, Simulation, Status};
 
+/// One line, which is the headline's title unless Raft candidates are competing.
+pub fn describe_standing(words: &Words, sim: &dyn Simulation) -> String {
+    let headline = headline(words, sim);
+    let rivalry = rivalry(words, sim).filter(|_| headline.severity == Severity::Normal);
+    t!("steps-status", status = rivalry.unwrap_or(headline.title))
+}
+
 /// Names the rivals in the latest term, or says that they have split the vote. `None` if there aren't several.
-pub fn election_standing(words: &Words, sim: &dyn Simulation) -> Option<String> {
+fn rivalry(words: &Words, sim: &dyn Simulation) -> Option<String> {
     let kernel = sim.kernel();
     let term = kernel.role_states.iter().filter_map(|state| state.term).max()?;
     let is_rival = |it: &&Candidacy| it.asks_for == Some(QuorumKind::Votes) && it.term == Some(term);

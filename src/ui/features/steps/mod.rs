@@ -8,14 +8,11 @@ mod story;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::features::stage::StageSignals;
 use crate::ui::session::Session;
-use conclave_render::export::Blackboard;
+use conclave_render::export::{Blackboard, Room};
 use diagram::StepDiagram;
 use leptos::prelude::*;
 use list::StepList;
 use story::StepStoryView;
-
-/// The height of the diagram's place on a laptop.
-const DIAGRAM_HEIGHT_PX: f64 = 300.0;
 
 chunk! { steps:
     pub fn load_step_story(session: Session) -> ViewFn {
@@ -34,7 +31,7 @@ fn StepPanels(session: Session, stage: StageSignals) -> impl IntoView {
     session.move_by_steps();
     let board = Memo::new(move |_| {
         session.panel_tick().track();
-        session.with_player(|player| Blackboard::new(&session.words(), player, DIAGRAM_HEIGHT_PX))
+        session.with_player(|player| Blackboard::new(&session.words(), player, Room::PAGE))
     });
     let colors = Signal::derive(move || board.with(|board| board.colors.clone()));
     view! {

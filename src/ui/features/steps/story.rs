@@ -3,7 +3,7 @@
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::why::buttons::WhyEventButton;
 use crate::ui::session::Session;
-use conclave_text::steps::{StepStory, election_standing};
+use conclave_text::steps::{StepStory, describe_standing};
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -27,10 +27,6 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
     });
     let title = Signal::derive(move || story.get().title);
     let headline = session.headline();
-    let status = move || {
-        let standing = session.with_sim_tracked(|sim| election_standing(&session.words(), sim));
-        standing.filter(|_| !is_alarming(headline)).unwrap_or_else(|| headline.get().title)
-    };
     let is_untouched = move || session.now().get() == 0 && !has_step();
     view! {
         <div class="step-story">
@@ -44,7 +40,7 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
                 </p>
             </div>
             <p class="step-status" class:alarming=move || is_alarming(headline)>
-                {move || t!("steps-status", status = status())}
+                {move || session.with_sim_tracked(|sim| describe_standing(&session.words(), sim))}
             </p>
             <div class="step-undo">
                 <button class="btn" hidden=move || !has_step() on:click=move |_| session.undo()>{t!("steps-undo")}</button>

@@ -10,9 +10,10 @@ use crate::model::{Point, fmt_num, render_text};
 use crate::picture::{Font, Label};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{MessageId, ProcessId};
-use conclave_text::steps::StepStory;
+use conclave_text::steps::{StepStory, describe_standing};
 use conclave_text::{Names, Words, t};
 use marks::{Mark, MarkKind, Message, find_marks};
+pub use sheet::Room;
 use sheet::{Sheet, Side};
 use std::collections::BTreeMap;
 
@@ -21,9 +22,8 @@ const MAX_STEPS: usize = 120;
 const MAX_NAME_PX: f64 = 96.0;
 const NAME_FONT: Font = Font::bold(14.0);
 /// How far from its sender's event a message ends that is still in flight or was lost at once.
-const STUB_PX: f64 = 30.0;
+const STUB_PX: f64 = 46.0;
 const DOT_RADIUS_PX: f64 = 4.0;
-const EXPORT_HEIGHT_PX: f64 = 560.0;
 const EXPORT_MARGIN_PX: f64 = 16.0;
 
 #[derive(PartialEq)]
@@ -39,14 +39,14 @@ pub struct Blackboard {
 }
 
 impl Blackboard {
-    /// Draws the steps that have led to the position of `player`. The lines move closer to fit `max_height`, up to a point.
-    pub fn new(words: &Words, player: &Player, max_height: f64) -> Blackboard {
+    /// Draws the steps that have led to the position of `player`.
+    pub fn new(words: &Words, player: &Player, room: Room) -> Blackboard {
         let (sim, steps) = (player.sim(), player.played_steps());
         let marks = find_marks(words, sim, &steps[steps.len().saturating_sub(MAX_STEPS)..]);
         let is_involved = |process: &ProcessId| process.is_node() || marks.iter().any(|mark| mark.involves(*process));
         let processes: Vec<ProcessId> = sim.kernel().topology.all().filter(is_involved).collect();
         let mut drawing = Drawing {
-            sheet: Sheet::new(processes.len(), max_height),
+            sheet: Sheet::new(processes.len(), room),
             processes,
             origins: BTreeMap::new(),
             colors: TermColors::default(),
@@ -163,16 +163,20 @@ pub fn export_steps(player: &Player, context: &ExportContext) -> Option<String> 
     let shown = &steps[steps.len().saturating_sub(MAX_STEPS)..];
     let range = t!("steps-range", first = shown.first()?.number, last = shown.last()?.number);
     let words = Words::for_scenario(scenario);
-    let board = Blackboard::new(&words, player, EXPORT_HEIGHT_PX);
-    let left = EXPORT_MARGIN_PX + board.names_width();
-    let width = (left + board.size.0 + EXPORT_MARGIN_PX).max(640.0);
-    let key_y = board.size.1 + 2.0 * EXPORT_MARGIN_PX;
+    let board = Blackboard::new(&words, player, Room::EXPORT);
+    let indent = EXPORT_MARGIN_PX + (Room::EXPORT.font_slack - 1.0) * board.names_width();
+    let left = indent + board.names_width();
+    let width = (left + board.size.0 + EXPORT_MARGIN_PX).max(720.0);
+    let status_y = board.size.1 + 2.0 * EXPORT_MARGIN_PX;
+    let key_y = status_y + 20.0;
     let body = format!(
-        "<g transform=\"translate({EXPORT_MARGIN_PX} 8)\">{}</g>\n<g transform=\"translate({} 8)\">{}\n{}</g>\n{}",
+        "<g transform=\"translate({} 8)\">{}</g>\n<g transform=\"translate({} 8)\">{}\n{}</g>\n{}{}",
+        fmt_num(indent),
         board.render_names(),
         fmt_num(left),
         board.render_lines(width - left - EXPORT_MARGIN_PX),
         board.markup,
+        render_text("small bold", EXPORT_MARGIN_PX, status_y, &describe_standing(&words, player.sim())),
         render_text("quiet", EXPORT_MARGIN_PX, key_y, t!("steps-key")),
     );
     let (size, body) = add_title(((width, key_y + 12.0 + FOOTER_HEIGHT_PX), body), &scenario.title);

@@ -11,14 +11,29 @@ const MAX_ROWS_BETWEEN_LINES: usize = 7;
 const ROW_PX: f64 = 13.5;
 /// The space between a line and the nearest row.
 const CLEARANCE_PX: f64 = 5.0;
-/// The least distance between consecutive events, and between neighboring labels.
-const EVENT_SPACING_PX: f64 = 60.0;
 const LABEL_SPACING_PX: f64 = 14.0;
 /// The room for the cross or the circle at the end of an arrow.
 const END_PX: f64 = 10.0;
 const WRAP_PX: f64 = 176.0;
 const HEADING_FONT: Font = Font::bold(12.0);
 const NOTE_FONT: Font = Font::regular(12.0);
+
+/// How much space the diagram may take.
+#[derive(Clone, Copy)]
+pub struct Room {
+    /// The lines move closer together to fit this height, as long as a label fits between them.
+    height: f64,
+    /// The least distance between consecutive events.
+    event_spacing: f64,
+    /// How much wider than measured the text may be.
+    pub(super) font_slack: f64,
+}
+
+impl Room {
+    pub const PAGE: Room = Room { height: 300.0, event_spacing: 60.0, font_slack: 1.0 };
+    /// The viewer of an exported image may lack the app's typeface.
+    pub const EXPORT: Room = Room { height: 560.0, event_spacing: 104.0, font_slack: 1.24 };
+}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Side {
@@ -39,6 +54,7 @@ pub(super) struct Sheet {
     /// Where the free part of each row begins. Rows are numbered from the top, across the lines.
     free_from: Vec<f64>,
     rows_between_lines: usize,
+    room: Room,
     /// The position of the latest event.
     pub cursor: f64,
     pub markup: String,
@@ -46,16 +62,17 @@ pub(super) struct Sheet {
 }
 
 impl Sheet {
-    pub fn new(line_count: usize, max_height: f64) -> Sheet {
+    pub fn new(line_count: usize, room: Room) -> Sheet {
         let with_rows = |rows_between_lines: usize| Sheet {
             free_from: vec![4.0; 2 * LABEL_ROWS + rows_between_lines * line_count.saturating_sub(1)],
             rows_between_lines,
+            room,
             cursor: 0.0,
             markup: String::new(),
             labels: Vec::new(),
         };
         let mut sheets = (LABEL_ROWS..=MAX_ROWS_BETWEEN_LINES).rev().map(with_rows);
-        sheets.find(|sheet| sheet.size().1 <= max_height).unwrap_or_else(|| with_rows(LABEL_ROWS))
+        sheets.find(|sheet| sheet.size().1 <= room.height).unwrap_or_else(|| with_rows(LABEL_ROWS))
     }
 
     pub fn line_y(&self, line: usize) -> f64 {
@@ -63,7 +80,7 @@ impl Sheet {
     }
 
     pub fn size(&self) -> (f64, f64) {
-        let width = self.free_from.iter().copied().fold(self.cursor + EVENT_SPACING_PX / 2.0, f64::max);
+        let width = self.free_from.iter().copied().fold(self.cursor + self.room.event_spacing / 2.0, f64::max);
         (width, self.row_middle(self.free_from.len() - 1) + ROW_PX)
     }
 
@@ -86,9 +103,9 @@ impl Sheet {
 
     /// Adds the next event to `line`, with its label centered on one `side` of it. Returns the event's position.
     pub fn place_event(&mut self, line: usize, side: Side, heading: Heading, note: &str) -> Point {
-        let text = Text::new(heading.0, note);
+        let text = Text::new(heading.0, note, self.room.font_slack);
         let rows = self.rows_beside(line, side, 0, text.rows.len());
-        self.cursor = (self.cursor + EVENT_SPACING_PX).max(self.first_free(&rows) + text.width / 2.0);
+        self.cursor = (self.cursor + self.room.event_spacing).max(self.first_free(&rows) + text.width / 2.0);
         self.write(&text, rows, (self.cursor, Anchor::Middle), heading.1);
         Point::new(self.cursor, self.line_y(line))
     }
@@ -96,12 +113,11 @@ impl Sheet {
     /// Adds the end of an arrow that stops on one `side` of `line`, no further left than `min_x`, with its label to the
     /// right. Returns the end's position.
     pub fn place_end(&mut self, line: usize, side: Side, min_x: f64, heading: Heading, note: &str) -> Point {
-        let text = Text::new(heading.0, note);
+        let text = Text::new(heading.0, note, self.room.font_slack);
         let count = text.rows.len();
         // The row next to the line is the last choice, because the arrow must visibly stop short.
-        let choices = (0..=(self.rows_between_lines - count).min(LABEL_ROWS))
-            .rev()
-            .map(|distance| self.rows_beside(line, side, distance, count));
+        let distances = (1..=(self.rows_between_lines - count).min(LABEL_ROWS)).chain([0]);
+        let choices = distances.map(|distance| self.rows_beside(line, side, distance, count));
         let x_in = |rows: &Range<usize>| min_x.max(self.first_free(rows) + END_PX / 2.0);
         let rows = choices.min_by(|a, b| x_in(a).total_cmp(&x_in(b))).unwrap_or_default();
         let tip = Point::new(x_in(&rows), self.row_middle(rows.start).midpoint(self.row_middle(rows.end - 1)));
@@ -141,13 +157,13 @@ struct Text {
 }
 
 impl Text {
-    fn new(heading: &str, note: &str) -> Text {
+    fn new(heading: &str, note: &str, font_slack: f64) -> Text {
         let wrap = |width: f64| -> Vec<(Font, String)> {
             let parts = [(HEADING_FONT, heading), (NOTE_FONT, note)].into_iter().filter(|(_, text)| !text.is_empty());
             parts.flat_map(|(font, text)| font.wrap(text, width).into_iter().map(move |row| (font, row))).collect()
         };
         let mut attempts = std::iter::successors(Some(WRAP_PX), |width| Some(width * 1.2)).map(wrap);
         let rows = attempts.find(|rows| rows.len() <= LABEL_ROWS).unwrap_or_default();
-        Text { width: rows.iter().map(|(font, row)| font.width(row)).fold(0.0, f64::max), rows }
+        Text { width: font_slack * rows.iter().map(|(font, row)| font.width(row)).fold(0.0, f64::max), rows }
     }
 }

@@ -11,9 +11,9 @@ use conclave_formats::Setup;
 use conclave_formats::document::{format_scenario_yaml, parse_scenario};
 use conclave_formats::link::ShareLink;
 use conclave_render::Theme;
-use conclave_render::export::{BUNDLED_STYLESHEETS, Blackboard, ExportContext, export_steps};
+use conclave_render::export::{BUNDLED_STYLESHEETS, Blackboard, ExportContext, Room, export_steps};
 use conclave_state::open_run::OpenRun;
-use conclave_text::steps::{StepStory, election_standing};
+use conclave_text::steps::{StepStory, describe_standing};
 
 fn stepping(mut run: OpenRun) -> OpenRun {
     run.offer_steps();
@@ -90,7 +90,7 @@ fn split_vote(extra_settings: &str) -> OpenRun {
 }
 
 fn diagram_text(run: &OpenRun) -> String {
-    let labels = Blackboard::new(&run.words(), run.player(), 300.0).labels;
+    let labels = Blackboard::new(&run.words(), run.player(), Room::PAGE).labels;
     labels.into_iter().map(|label| label.text).collect::<Vec<_>>().join(" ")
 }
 
@@ -102,7 +102,7 @@ fn svg(run: &OpenRun) -> String {
 fn a_split_vote_takes_one_step_per_event_and_no_time() {
     let run = split_vote("");
     assert_eq!((run.now(), run.action_count(), run.leader()), (0, 7, None));
-    assert_eq!(election_standing(&run.words(), run.sim()).unwrap(), "a split vote. No candidate can win term 1.");
+    assert_eq!(describe_standing(&run.words(), run.sim()), "Now: a split vote. No candidate can win term 1.");
     let text = diagram_text(&run);
     for expected in
         ["5. RequestVote (term 1) lost on the way to N4", "6. RequestVote (term 1) rejects N3: it has already voted"]
@@ -137,7 +137,7 @@ fn the_second_proposer_adopts_the_first_value() {
     assert_eq!(deliver(&mut run, 1, 3, "Promise"), "N3 adopts \"tea\"");
     let choices = run.step_choices().messages;
     assert!(choices.iter().any(|it| it.label.to_string() == "Accept (ballot 1·N3, \"tea\")"), "{choices:#?}");
-    let mut colors = Blackboard::new(&run.words(), run.player(), 300.0).colors;
+    let mut colors = Blackboard::new(&run.words(), run.player(), Room::PAGE).colors;
     let [first, second] = [1, 3].map(|node| choices.iter().find_map(|it| it.term.filter(|term| term.node == node)));
     assert_ne!(colors.class(first), colors.class(second));
 }
@@ -147,7 +147,7 @@ fn undo_takes_back_one_timeout_of_two() {
     let mut run = from_file("algorithm: raft");
     time_out(&mut run, 1);
     time_out(&mut run, 2);
-    assert_eq!(election_standing(&run.words(), run.sim()).unwrap(), "N1 and N2 are competing for term 1");
+    assert_eq!(describe_standing(&run.words(), run.sim()), "Now: N1 and N2 are competing for term 1");
     run.undo_action();
     assert_eq!(story(&run).title, "N1 times out");
     run.undo_action();
@@ -285,7 +285,7 @@ fn random_steps_are_single_events_that_break_no_invariant_and_draw_no_overlap() 
             let violation = reported_violation(run.sim());
             assert!(violation.is_none(), "{algorithm}, seed {seed}: {}", diagram_text(&run));
         }
-        let labels = Blackboard::new(&run.words(), run.player(), 300.0).labels;
+        let labels = Blackboard::new(&run.words(), run.player(), Room::PAGE).labels;
         for (index, label) in labels.iter().enumerate() {
             let overlapped =
                 labels[..index].iter().find(|other| other.bounds().inflate(-1.0).intersects(label.bounds()));
