@@ -40,7 +40,9 @@ pub fn survives_region_failures(sim: &dyn Simulation) -> Vec<(&Region, bool)> {
 pub fn region_loss(sim: &dyn Simulation, region: &Region) -> RegionLoss {
     let kernel = sim.kernel();
     let rest = NodeSet::up_to(kernel.topology.nodes) - region.nodes;
-    let live = kernel.topology.nodes().find(|&node| kernel.statuses[kernel.topology.slot(node)] != Status::Down);
+    let live = kernel.topology.nodes().find(|&node| {
+        kernel.statuses[kernel.topology.slot(node)] != Status::Down && sim.members_of(node) == kernel.members
+    });
     let has_quorum = match live {
         Some(node) => sim.has_election_quorum(node, rest),
         None => !sim.has_node_quorums() || kernel.members.is_majority(rest),

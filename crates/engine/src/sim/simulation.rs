@@ -11,7 +11,7 @@ use super::legend::LegendItem;
 use super::network::message::MessageKind;
 use super::protocol::ElectionRequirements;
 use super::time::Micros;
-use super::{DisableableRule, Field, InvariantStatus, NodeSet, ProcessId, Replication, Value};
+use super::{DisableableRule, Field, InvariantStatus, Members, NodeSet, ProcessId, Replication, Value};
 
 /// A simulated cluster running any protocol: the object-safe interface to `World` that the player, the web app, the lab
 /// and the CLI use.
@@ -54,6 +54,8 @@ pub trait Simulation: std::any::Any {
     fn election_requirements(&self, process: ProcessId) -> ElectionRequirements;
     /// Whether the `available` nodes are enough to elect a leader, according to `process`. True if it has crashed.
     fn has_election_quorum(&self, process: ProcessId, available: NodeSet) -> bool;
+    /// The membership that `node` goes by. After a forced recovery, it can differ from `Kernel::members` for good.
+    fn members_of(&self, node: ProcessId) -> Members;
     /// Whether `nodes` are a quorum for `leader`, by its own membership if it keeps one.
     fn is_quorum(&self, leader: ProcessId, nodes: NodeSet) -> bool;
     /// Replaces the set of disabled rules (bit `i` stands for `switches()[i]`) without logging an event or notifying

@@ -3,7 +3,7 @@
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::facts::{Fate, StepDownCause, Writes};
+use conclave_engine::sim::facts::{Election, Fate, StepDownCause, Writes};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{
     Event, EventKind, Fault, Initiator, MILLISECOND, Micros, NodeSet, Pcg, ProcessId, RequestOutcome, ResumeOrder,
@@ -129,7 +129,10 @@ fn an_election_ends_at_its_first_win() {
         for election in elections() {
             let end = election.decided_at.unwrap_or(Micros::MAX);
             assert!(election.from <= end && election.settled_at.is_none_or(|at| at >= end), "{run}: {election:?}");
-            assert!(wins.iter().all(|&(_, at)| at <= election.from || at >= end), "{run}: {election:?}");
+            // A rival can win while the votes for this winner are on their way.
+            let has_votes = election.winner.is_some_and(|winner| !winner.votes.is_empty());
+            let is_outside = |&(_, at): &(ProcessId, Micros)| at <= election.from || at >= end;
+            assert!(has_votes || wins.iter().all(is_outside), "{run}: {election:?}");
         }
         wins.len()
     });
@@ -162,6 +165,42 @@ fn votes_and_refusals_are_those_in_the_events() {
             assert!(sim.kernel().members.is_majority(winner.votes), "{run}: {winner:?}");
         }
         refusals
+    });
+}
+
+#[test]
+fn a_vote_counts_toward_the_election_that_asked_for_it() {
+    for_each_run(2, |algorithm, seed, run| {
+        let (request, reply) = match algorithm.id() {
+            "raft" => ("vote_request", "vote"),
+            "paxos" => ("prepare", "promise"),
+            _ => return 0,
+        };
+        let sim = play(algorithm, seed, 1, |_| {});
+        let elections = || sim.facts().elections.all();
+        let count = |election: &Election, id| election.messages.iter().find(|one| one.0 == id).map_or(0, |one| one.1);
+        for election in elections() {
+            let votes = election.winner.map_or(0, |winner| winner.votes.len() as u64 - 1);
+            assert!((votes..=count(election, request)).contains(&count(election, reply)), "{run}: {election:?}");
+        }
+        for (number, kind) in (0..).zip(sim.message_kinds()).filter(|(_, kind)| [request, reply].contains(&kind.id)) {
+            let total: u64 = elections().map(|election| count(election, kind.id)).sum();
+            assert_eq!(total, sim.kernel().message_counts(number).sent, "{run}: {}", kind.id);
+        }
+        elections().count()
+    });
+}
+
+#[test]
+fn only_a_served_client_divides_an_outage() {
+    for_each_run(8, |algorithm, seed, run| {
+        let sim = play(algorithm, seed, 1, |_| {});
+        let outages = sim.facts().availability.outages.all();
+        for pair in outages.windows(2).filter(|pair| pair[0].until == Some(pair[1].from)) {
+            let mut responses = sim.kernel().clients.all().filter_map(|(_, request)| request.completed);
+            assert!(responses.any(|(at, _)| at == pair[1].from), "{run}: {pair:?}");
+        }
+        outages.len()
     });
 }
 

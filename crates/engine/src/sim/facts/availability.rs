@@ -2,7 +2,7 @@
 
 use super::Periods;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::{EventId, ProcessId, RequestId, Simulation};
+use crate::sim::{EventId, Micros, ProcessId, RequestId, Simulation};
 
 #[derive(Clone, Debug, Default)]
 pub struct Availability {
@@ -16,6 +16,8 @@ pub struct Availability {
     pub overlaps: Periods,
     /// The first event after the start of the latest outage.
     outage_event: EventId,
+    /// The latest acknowledgment of a request that was sent after that event.
+    served_at: Option<Micros>,
 }
 
 impl Availability {
@@ -36,7 +38,11 @@ impl Availability {
             true => has_majority,
             false => leaders.nodes().any(|leader| kernel.is_working(kernel.topology.slot(leader))),
         };
-        if !self.outages.is_ongoing() {
+        // A leader that returns and steps down in one instant doesn't interrupt an outage, unless it serves a client.
+        if !is_available && self.served_at != Some(kernel.now) {
+            self.outages.reopen(kernel.now);
+        }
+        if !is_available && !self.outages.is_ongoing() {
             self.outage_event = kernel.event_count;
         }
         self.outages.set(kernel.now, !is_available);
@@ -48,6 +54,9 @@ impl Availability {
     pub(super) fn record_acknowledgment(&mut self, sim: &dyn Simulation, request: RequestId) {
         let kernel = sim.kernel();
         let is_new = kernel.clients.request(request).is_some_and(|request| request.invoked.1 >= self.outage_event);
+        if is_new {
+            self.served_at = Some(kernel.now);
+        }
         if is_new && self.outages.is_ongoing() && sim.elects_leader() {
             self.outages.set(kernel.now, false);
             self.outages.set(kernel.now, true);

@@ -1,5 +1,6 @@
 //! Each attempt of a node to become the leader: why it began, and how the voters answered.
 
+use super::elections::Counts;
 use super::step::{Step, has_purpose};
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
 use crate::sim::network::message::{FieldValues, Purpose, Shape};
@@ -40,11 +41,15 @@ pub struct Candidacy {
     pub asks_for: Option<QuorumKind>,
     /// The other nodes that granted the request, whether or not their replies arrived.
     pub granted: NodeSet,
-    /// The votes that the node had while it was a candidate, including its own.
+    /// The grants that reached the node while it was a candidate, and its own vote.
     pub votes: NodeSet,
     pub refusals: Vec<(ProcessId, Reason)>,
     /// Whether the node is still waiting for the result.
     pub is_open: bool,
+    /// The position of its election among all elections.
+    pub(super) election: Option<usize>,
+    /// Its vote requests and the replies to them.
+    pub(super) messages: Counts,
 }
 
 impl Candidacy {
@@ -100,6 +105,25 @@ impl Candidacies {
     /// How the node at `slot` answered the latest candidate that asked it.
     pub fn last_answer(&self, slot: usize) -> Option<CandidacyAnswer> {
         self.nodes.get(slot)?.last_answer
+    }
+
+    pub(super) fn latest_mut(&mut self, node: ProcessId) -> Option<&mut Candidacy> {
+        self.list.iter_mut().rfind(|candidacy| candidacy.node == node)
+    }
+
+    /// The candidacy, begun no later than the event `sent`, that a vote request or a reply to one belongs to.
+    pub(super) fn owner_of(
+        &mut self,
+        sim: &dyn Simulation,
+        (kind, from, to): (u8, ProcessId, ProcessId),
+        sent: EventId,
+    ) -> Option<&mut Candidacy> {
+        let is_request = has_purpose(sim, kind, Purpose::Candidacy);
+        let owns = |one: &Candidacy| match is_request {
+            true => one.node == from,
+            false => one.node == to && (one.granted | one.refusers()).contains(from),
+        };
+        self.list.iter_mut().rfind(|one| one.step <= sent && owns(one)).filter(|one| one.asks_for.is_some())
     }
 
     fn record_of(&mut self, sim: &dyn Simulation, node: ProcessId) -> &mut NodeRecord {
@@ -184,6 +208,8 @@ impl Candidacies {
             votes: node.into(),
             refusals: Vec::new(),
             is_open: after.role == Role::Candidate,
+            election: None,
+            messages: Vec::new(),
         });
     }
 }
@@ -219,6 +245,7 @@ fn find_motive(
         return prompt.map(|flight| Motive::Prompted(flight.message.from)).or(earlier);
     }
     match (before.leader.filter(|&leader| leader != node), earlier) {
+        _ if before.role == Role::Leader => None,
         (Some(leader), _) => Some(Motive::MissedLeader { leader, is_cut: sim.kernel().network.is_cut(leader, node) }),
         (None, Some(Motive::MissedLeader { .. })) => earlier,
         (None, _) => Some(Motive::TimedOut),

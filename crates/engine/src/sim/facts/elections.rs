@@ -4,9 +4,15 @@ use super::step::{Step, has_purpose};
 use super::{Candidacies, Candidacy, Periods};
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::network::message::Purpose;
-use crate::sim::{EventId, FlightState, Kernel, Micros, NodeSet, ProcessId, Simulation};
+use crate::sim::{EventId, Flight, FlightState, Kernel, Members, Micros, NodeSet, ProcessId, Simulation};
 
-/// The search for one leader, including any rounds that failed.
+/// How many messages of each kind were sent.
+pub(super) type Counts = Vec<(&'static str, u64)>;
+
+/// The kind, sender and receiver of a message.
+type Sent = (u8, ProcessId, ProcessId);
+
+/// The search for one leader, including any rounds that failed. Two overlap if rivals that ask for votes both win.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Election {
     pub from: Micros,
@@ -19,8 +25,8 @@ pub struct Election {
     /// The first node that became a candidate, and the timer that made it one.
     pub first_candidate: Option<(ProcessId, Option<u8>)>,
     pub winner: Option<Winner>,
-    /// How many messages of each kind were sent.
-    pub messages: Vec<(&'static str, u64)>,
+    /// A vote request and its reply count toward their candidate's election, and other messages toward the open one.
+    pub messages: Counts,
     began_in_outage: bool,
     /// The time and kind of each message since the win, until the election settles. They may lead to another win.
     late_messages: Vec<(Micros, &'static str)>,
@@ -32,6 +38,8 @@ pub struct Winner {
     pub term: Option<Term>,
     /// The votes that it had when it won, including its own. Empty in an algorithm without vote requests.
     pub votes: NodeSet,
+    /// The membership by which it counted them.
+    pub members: Members,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -51,21 +59,29 @@ impl Elections {
         self.all().rfind(|election| election.winner.is_some())
     }
 
-    pub(super) fn update(&mut self, sim: &dyn Simulation, step: &Step, candidacies: &Candidacies, outages: &Periods) {
+    pub(super) fn update(
+        &mut self,
+        sim: &dyn Simulation,
+        step: &Step,
+        candidacies: &mut Candidacies,
+        outages: &Periods,
+    ) {
         let (kernel, is_outage) = (sim.kernel(), outages.is_ongoing());
-        let candidacy = candidacies.recent().last().filter(|one| one.step == kernel.step_event());
+        let sent = self.route_messages(sim, step, candidacies);
+        let candidate = candidacies.recent().last().filter(|one| one.step == kernel.step_event()).map(|one| one.node);
         let has_new_tenure = self.tenure_count < kernel.metrics.tenures.len();
-        let has_message = step.sent.iter().any(|&message| is_election_message(sim, message));
-        if self.open.is_none() && candidacy.is_none() && !has_new_tenure && !has_message || !sim.elects_leader() {
+        let has_message = sent.iter().any(|&message| is_election_message(sim, message));
+        if self.open.is_none() && candidate.is_none() && !has_new_tenure && !has_message || !sim.elects_leader() {
             return;
         }
         if has_message && self.open.as_ref().is_some_and(|open| open.winner.is_some()) && starts_over(sim, step) {
             self.settle(kernel);
         }
-        if let Some(candidacy) = candidacy {
+        if let Some(candidacy) = candidate.and_then(|node| candidacies.latest_mut(node)) {
             if self.open.as_ref().is_some_and(|open| !open.includes(kernel, step, candidacy, outages)) {
                 self.settle(kernel);
             }
+            candidacy.election = Some(self.settled.len());
             let election = self.begin(kernel.now, is_outage);
             if election.winner.is_none() {
                 election.decided_at = None;
@@ -74,7 +90,7 @@ impl Elections {
             }
         }
         for index in std::mem::replace(&mut self.tenure_count, kernel.metrics.tenures.len())..self.tenure_count {
-            self.record_win(kernel, index, candidacies);
+            self.record_win(sim, index, candidacies);
         }
         if has_message {
             // A ring keeps passing on the announcement of a winner that has crashed since.
@@ -87,7 +103,7 @@ impl Elections {
             self.begin(kernel.now, is_outage && !is_late);
         }
         let Some(election) = &mut self.open else { return };
-        election.count_messages(sim, step);
+        election.count_messages(sim, &sent);
         if election.is_undecided(kernel, is_outage) {
             return;
         }
@@ -97,12 +113,51 @@ impl Elections {
         }
     }
 
+    /// Counts the step's late votes toward the settled elections that asked for them. Returns its other messages that count.
+    fn route_messages(&mut self, sim: &dyn Simulation, step: &Step, candidacies: &mut Candidacies) -> Vec<Sent> {
+        let is_vote = |kind| has_purpose(sim, kind, Purpose::Candidacy) || has_purpose(sim, kind, Purpose::DurableVote);
+        let mut request = None;
+        if let Some(Flight { message, sent_event, .. }) = step.delivery.filter(|flight| is_vote(flight.message.kind)) {
+            request = has_purpose(sim, message.kind, Purpose::Candidacy).then_some(sent_event);
+            let owner = candidacies.owner_of(sim, (message.kind, message.from, message.to), sent_event);
+            self.extend_settled(sim, owner.and_then(|one| one.election));
+        }
+        let mut rest = Vec::new();
+        for &message @ (kind, ..) in &step.sent {
+            // Rejections also answer other requests, so they never begin or prolong an election.
+            if !(is_election_message(sim, message)
+                || has_purpose(sim, kind, Purpose::Rejection) && sim.has_node_quorums())
+            {
+                continue;
+            }
+            let id = sim.message_kinds()[usize::from(kind)].id;
+            if (request.is_some() || is_vote(kind))
+                && let Some(owner) = candidacies.owner_of(sim, message, request.unwrap_or(EventId::MAX))
+            {
+                add(&mut owner.messages, id, 1);
+                if let Some(election) = self.extend_settled(sim, owner.election) {
+                    add(&mut election.messages, id, 1);
+                    continue;
+                }
+            }
+            rest.push(message);
+        }
+        rest
+    }
+
+    fn extend_settled(&mut self, sim: &dyn Simulation, position: Option<usize>) -> Option<&mut Election> {
+        let election = self.settled.get_mut(position?)?;
+        election.settled_at = Some(sim.now());
+        Some(election)
+    }
+
     /// The open election, which begins at `from` if there is none.
     fn begin(&mut self, from: Micros, began_in_outage: bool) -> &mut Election {
         self.open.get_or_insert_with(|| Election { from, began_in_outage, ..Election::default() })
     }
 
-    fn record_win(&mut self, kernel: &Kernel, tenure: usize, candidacies: &Candidacies) {
+    fn record_win(&mut self, sim: &dyn Simulation, tenure: usize, candidacies: &mut Candidacies) {
+        let kernel = sim.kernel();
         let (earlier, tenure) = (&kernel.metrics.tenures[..tenure], kernel.metrics.tenures[tenure]);
         let (node, term) = (tenure.process, tenure.term);
         // A service can give a leader a new lease or epoch without interrupting it.
@@ -110,18 +165,43 @@ impl Elections {
         if continues && kernel.topology.servers > 0 {
             return;
         }
-        let candidacy = candidacies.latest_of(node);
-        let mut own_messages = Vec::new();
-        if let Some(previous) = self.open.as_mut().filter(|open| open.winner.is_some()) {
-            own_messages = previous.take_late_messages(candidacy.map_or(kernel.now, |one| one.from));
+        let candidacy = candidacies.latest_mut(node);
+        let began = candidacy.as_ref().map(|one| one.from);
+        let campaign = candidacy.filter(|one| one.asks_for.is_some());
+        let previous = self.open.as_mut().filter(|open| open.winner.is_some());
+        let late_messages = previous.map(|previous| std::mem::take(&mut previous.late_messages));
+        if late_messages.is_some() {
             self.settle(kernel);
         }
         let previous_end = self.settled.last().and_then(|previous| previous.decided_at).unwrap_or(0);
-        let election = self.begin(candidacy.map_or(kernel.now, |one| one.from.max(previous_end)), false);
-        own_messages.into_iter().for_each(|(_, id)| election.add(id, 1));
-        let votes = candidacy.filter(|one| one.asks_for.is_some()).map(|one| one.votes).unwrap_or_default();
-        (election.winner, election.decided_at) = (Some(Winner { node, term, votes }), Some(kernel.now));
-        if candidacy.is_some() {
+        let (mut from, position) = (began.unwrap_or(kernel.now).max(previous_end), self.settled.len());
+        let (members, mut votes) = (sim.members_of(node), NodeSet::default());
+        // The winner takes its own messages from an earlier election. Without vote requests, only their times tell.
+        let (mut source, mut moved) = (None, Counts::new());
+        if let Some(one) = campaign {
+            votes = one.votes & (members.voters | members.outgoing_voters);
+            source = one.election.replace(position).and_then(|earlier| self.settled.get_mut(earlier));
+            if source.is_some() {
+                (from, moved) = (one.from, one.messages.clone());
+            }
+        } else if let Some(late_messages) = late_messages {
+            late_messages.into_iter().filter(|&(at, _)| at >= from).for_each(|(_, id)| add(&mut moved, id, 1));
+            source = self.settled.last_mut();
+            source.iter_mut().for_each(|previous| previous.settled_at = Some(from));
+        }
+        if let Some(source) = source {
+            source.messages.retain_mut(|(id, count)| {
+                *count = count.saturating_sub(moved.iter().find(|(other, _)| other == id).map_or(0, |own| own.1));
+                *count > 0
+            });
+        }
+        let election = self.begin(from, false);
+        if !moved.is_empty() {
+            (election.from, election.first_candidate) = (from.min(election.from), None);
+        }
+        moved.into_iter().for_each(|(id, count)| add(&mut election.messages, id, count));
+        (election.winner, election.decided_at) = (Some(Winner { node, term, votes, members }), Some(kernel.now));
+        if began.is_some() {
             election.candidates.insert(node);
         }
     }
@@ -139,7 +219,7 @@ impl Elections {
             && kernel.topology.servers == 0
         {
             previous.settled_at = election.settled_at;
-            election.messages.into_iter().for_each(|(id, count)| previous.add(id, count));
+            election.messages.into_iter().for_each(|(id, count)| add(&mut previous.messages, id, count));
         }
     }
 }
@@ -176,39 +256,24 @@ impl Election {
         }
     }
 
-    fn count_messages(&mut self, sim: &dyn Simulation, step: &Step) {
-        for &(kind, from, to) in &step.sent {
-            // Rejections also answer other requests, so they never begin or prolong an election.
-            let is_rejection = sim.has_node_quorums() && has_purpose(sim, kind, Purpose::Rejection);
-            if is_rejection || is_election_message(sim, (kind, from, to)) {
-                let id = sim.message_kinds()[usize::from(kind)].id;
-                self.add(id, 1);
-                if self.winner.is_some() && self.decided_at < Some(sim.now()) {
-                    self.late_messages.push((sim.now(), id));
-                }
-                if self.decided_at.is_none() && role(sim.kernel(), from) == Role::Candidate {
-                    self.candidates.insert(from);
-                }
+    fn count_messages(&mut self, sim: &dyn Simulation, sent: &[Sent]) {
+        for &(kind, from, _) in sent {
+            let id = sim.message_kinds()[usize::from(kind)].id;
+            add(&mut self.messages, id, 1);
+            if self.winner.is_some() && self.decided_at < Some(sim.now()) {
+                self.late_messages.push((sim.now(), id));
+            }
+            if self.decided_at.is_none() && role(sim.kernel(), from) == Role::Candidate {
+                self.candidates.insert(from);
             }
         }
     }
+}
 
-    /// Removes the late messages that were sent at `from` or later.
-    fn take_late_messages(&mut self, from: Micros) -> Vec<(Micros, &'static str)> {
-        let mut taken = std::mem::take(&mut self.late_messages);
-        taken.retain(|&(at, _)| at >= from);
-        self.messages.retain_mut(|(id, count)| {
-            *count -= taken.iter().filter(|(_, other)| other == id).count() as u64;
-            *count > 0
-        });
-        taken
-    }
-
-    fn add(&mut self, id: &'static str, count: u64) {
-        match self.messages.iter_mut().find(|(other, _)| *other == id) {
-            Some((_, sum)) => *sum += count,
-            None => self.messages.push((id, count)),
-        }
+fn add(counts: &mut Counts, id: &'static str, count: u64) {
+    match counts.iter_mut().find(|(other, _)| *other == id) {
+        Some((_, sum)) => *sum += count,
+        None => counts.push((id, count)),
     }
 }
 
@@ -234,7 +299,7 @@ fn role(kernel: &Kernel, process: ProcessId) -> Role {
     kernel.role_states[kernel.topology.slot(process)].role
 }
 
-fn is_election_message(sim: &dyn Simulation, (kind, from, to): (u8, ProcessId, ProcessId)) -> bool {
+fn is_election_message(sim: &dyn Simulation, (kind, from, to): Sent) -> bool {
     if !has_purpose(sim, kind, Purpose::Election) || has_purpose(sim, kind, Purpose::Routine) {
         return false;
     }

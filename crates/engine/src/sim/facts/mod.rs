@@ -55,7 +55,7 @@ impl Facts {
         if let Some(request) = self.step.acknowledged {
             self.availability.record_acknowledgment(sim, request);
         }
-        self.elections.update(sim, &self.step, &self.candidacies, &self.availability.outages);
+        self.elections.update(sim, &self.step, &mut self.candidacies, &self.availability.outages);
     }
 
     fn update_roles(&mut self, sim: &dyn Simulation) {

@@ -44,6 +44,13 @@ impl Periods {
         self.0.iter().map(share).sum()
     }
 
+    /// Continues the latest period if it ended at `now`.
+    pub(super) fn reopen(&mut self, now: Micros) {
+        if let Some(period) = self.0.last_mut() {
+            period.until.take_if(|until| *until == now);
+        }
+    }
+
     pub(super) fn set(&mut self, now: Micros, holds: bool) {
         match self.0.last_mut().filter(|period| period.until.is_none()) {
             Some(period) if !holds => period.until = Some(now),

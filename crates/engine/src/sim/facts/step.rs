@@ -1,7 +1,9 @@
 //! Collects what the facts need to know about the current step, whatever the history's capacity.
 
 use crate::sim::network::message::Purpose;
-use crate::sim::{EventKind, Flight, NodeSet, Note, ProcessId, Reason, RequestId, Response, Simulation};
+use crate::sim::{
+    EventKind, Fault, Flight, MembershipChange, NodeSet, Note, ProcessId, Reason, RequestId, Response, Simulation,
+};
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Step {
@@ -43,9 +45,12 @@ impl Step {
         matches!(self.trigger, Some(EventKind::Action { .. }))
     }
 
-    /// Whether an operator gave a command, such as to resign or to time out.
+    /// Whether an operator gave a command, such as to resign, to time out or to force a new membership.
     pub fn is_command(&self, sim: &dyn Simulation) -> bool {
-        self.is_action() && sim.history().actions.last().is_some_and(|action| action.fault.is_admin_command())
+        let is_command = |fault: &Fault| {
+            fault.is_admin_command() || matches!(fault, Fault::SetVoters(MembershipChange::ForceReplace, ..))
+        };
+        self.is_action() && sim.history().actions.last().is_some_and(|action| is_command(&action.fault))
     }
 
     pub fn timer(&self) -> Option<u8> {

@@ -1,8 +1,9 @@
 //! Why a running leader stopped leading.
 
-use super::step::Step;
+use super::step::{Step, has_purpose};
 use super::{Candidacies, Candidacy, Motive};
 use crate::sim::cluster::term_and_role::Term;
+use crate::sim::network::message::Purpose;
 use crate::sim::{EventId, EventKind, Micros, Note, ProcessId, Reason, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -66,9 +67,12 @@ impl StepDown {
                 let rivals = || recent().filter(|one| one.term == Some(term) && !one.is_pre_vote());
                 rivals().find(|one| one.node == from).or_else(|| rivals().next())
             }
-            StepDownCause::Message { from, .. } => {
+            // A rival's heartbeat says nothing about the election that it won.
+            StepDownCause::Message { from, kind } if has_purpose(sim, kind, Purpose::Election) => {
+                let sent = step.delivery.map_or(0, |flight| flight.sent_event);
+                let earlier = &candidacies.recent()[..recent().take_while(|one| one.step <= sent).count()];
                 let since = kernel.metrics.tenure_ended_at(node, kernel.now).map_or(0, |tenure| tenure.from);
-                instigator(candidacies.recent(), from, since)
+                instigator(earlier, from, since)
             }
             _ => None,
         };

@@ -7,8 +7,8 @@ use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{ElectionRequirements, Protocol, ProtocolSettings, Timer};
 use crate::sim::{
     Changes, DISABLED_RULES_KEY, DisableableRule, Fault, Field, Initiator, Inspection, InvariantChecker,
-    InvariantStatus, Kernel, Micros, NodeSet, ProcessId, Replication, Settings, Simulation, TimerProgress, Value,
-    WorldView,
+    InvariantStatus, Kernel, Members, Micros, NodeSet, ProcessId, Replication, Settings, Simulation, TimerProgress,
+    Value, WorldView,
 };
 
 impl<P: Protocol> Simulation for World<P> {
@@ -146,6 +146,10 @@ impl<P: Protocol> Simulation for World<P> {
         let slot = self.kernel.topology.slot(process);
         let instance = self.processes[slot].as_ref();
         instance.is_none_or(|instance| instance.has_election_quorum(available, &self.settings[slot]))
+    }
+
+    fn members_of(&self, node: ProcessId) -> Members {
+        self.process(node).and_then(P::members).filter(|own| !own.voters.is_empty()).unwrap_or(self.kernel.members)
     }
 
     fn is_quorum(&self, leader: ProcessId, nodes: NodeSet) -> bool {
