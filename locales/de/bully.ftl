@@ -161,7 +161,7 @@ bully-bench-none = Bully zählt keine Stimmen. Es gewinnt die höchste ID, die a
 
 bully-property-highest_live_wins = Höchste aktive ID gewinnt (ohne verspätete oder verlorene Nachrichten)
 bully-headline-highest_live_wins = Die höchste laufende ID hat nicht gewonnen
-bully-property-highest_live_wins-violated = { $a } und { $b } sind sich nicht einig, welcher laufende Knoten die höchste ID hat.
+bully-property-highest_live_wins-violated = { $a } und { $b } sind sich nicht einig, welcher Knoten der Koordinator ist.
 bully-property-partition_or_pause = Sicherheit bei Partitionen oder Pausen
 bully-property-partition_or_pause-violated = Bully garantiert das nicht.
 

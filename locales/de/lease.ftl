@@ -29,8 +29,8 @@ lease-handover-trying = { $node } versucht, die Lease per Compare-and-Set zu üb
 lease-handover-expired = Die Lease von { $previous } ist abgelaufen. { $node } versucht, sie per Compare-and-Set zu übernehmen.
 lease-handover-granted = Das Compare-and-Set von { $node } war erfolgreich. { $node } wird Leader, falls die Antwort rechtzeitig ankommt.
 lease-handover-lock-delay = Die Lease von { $previous } ist abgelaufen, aber während des Lock-Delays von { $delay } vergibt der Dienst keine neue.
-lease-won-free = Die Lease war frei, und { $node } hat sie zuerst beansprucht.
-lease-won-expired = Die Lease von { $previous } lief ab, und { $node } hat sie zuerst beansprucht.
+lease-won-free = Die Lease war frei, und { $node } hat sie zuerst erhalten.
+lease-won-expired = Die Lease von { $previous } lief ab, und { $node } hat sie zuerst erhalten.
 lease-won-again = { $node } war der letzte Inhaber und hat die Lease vor allen anderen Kandidaten erneut übernommen.
 lease-won-after-lock-delay = Das Lock-Delay hatte frühere Versuche blockiert.
 lease-algorithm-send_token = Lease-Nummer als Token
@@ -70,7 +70,7 @@ lease-patroni-ahead-unreachable = { $node } hatte mehr WAL, hat aber nicht geant
 lease-patroni-lost-nothing = Kein bestätigter Schreibzugriff ging verloren.
 lease-patroni-not-guaranteed = Bei asynchroner Replikation gilt das nur, wenn der neue Primary keinen Lag hatte.
 lease-patroni-lost-lag = Bestätigte Schreibzugriffe gingen verloren: { $node } lag { $lag } zurück.
-lease-patroni-lost-time = Etwaige Schreibzugriffe, die { $previous } { $time } lang bestätigt hat, haben { $node } nie erreicht und sind verloren.
+lease-patroni-lost-time = Etwaige Schreibzugriffe, die { $previous } in { $time } ohne Replikation bestätigt hat, haben { $node } nie erreicht und sind verloren.
 lease-patroni-no-service = Ohne den Dienst kann kein Knoten den Leader-Key verlängern oder übernehmen.
 lease-patroni-yields = { $node } lässt { $rival } den Vortritt. Dieser ist der bessere Kandidat, erreicht aber den Dienst nicht.
 lease-patroni-only-standby = Nur der synchrone Standby { $node } kann übernehmen, und er ist nicht verfügbar. Bei { $nodes } können bestätigte Schreibzugriffe fehlen.
@@ -124,6 +124,7 @@ lease-timer-status-fired = { $at } wartet nicht länger auf Statusantworten.
 ## Roles
 
 lease-value-waits = wartet
+lease-event-booted_again = { $at } startet neu.
 lease-title-holder = Inhaber
 lease-title-in_jeopardy = gefährdeter Inhaber
 lease-title-candidate = Kandidat

@@ -80,6 +80,7 @@ ring-reason-timeouts_do_not_fit = die Timeouts sind für einen Ring dieser Grö�
 
 ## Roles
 
+ring-event-booted_again = { $at } startet neu.
 ring-title-follower = Follower
 ring-title-participant = Teilnehmer
 ring-title-leader = Leader

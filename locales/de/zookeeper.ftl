@@ -190,6 +190,7 @@ zookeeper-timer-give_up-fired = { $at } ist schon so lange ohne Verbindung, dass
 
 zookeeper-step_down-no_connection = er verlor die Verbindung zu ZooKeeper
 zookeeper-step_down-session_over = er betrachtete seine Session als abgelaufen
+zookeeper-event-booted_again = { $at } startet neu.
 zookeeper-title-leader = Leader
 zookeeper-title-waiting = wartet
 zookeeper-title-entering = tritt bei

@@ -161,7 +161,7 @@ bully-bench-none = Bully does not count votes. Of the nodes that respond, the on
 
 bully-property-highest_live_wins = Highest live ID wins (if no message is delayed or lost)
 bully-headline-highest_live_wins = The highest live ID didn't win
-bully-property-highest_live_wins-violated = { $a } and { $b } disagree about which live node has the highest ID.
+bully-property-highest_live_wins-violated = { $a } and { $b } disagree about which node is the coordinator.
 bully-property-partition_or_pause = Safety during partitions or pauses
 bully-property-partition_or_pause-violated = Bully does not guarantee this.
 

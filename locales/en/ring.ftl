@@ -80,6 +80,7 @@ ring-reason-timeouts_do_not_fit = the timeouts are too short for a ring of this 
 
 ## Roles
 
+ring-event-booted_again = { $at } restarts.
 ring-title-follower = follower
 ring-title-participant = participant
 ring-title-leader = leader

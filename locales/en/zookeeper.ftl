@@ -190,6 +190,7 @@ zookeeper-timer-give_up-fired = { $at } has been disconnected for so long that i
 
 zookeeper-step_down-no_connection = it lost its connection to ZooKeeper
 zookeeper-step_down-session_over = it considered its session expired
+zookeeper-event-booted_again = { $at } restarts.
 zookeeper-title-leader = leader
 zookeeper-title-waiting = waiting
 zookeeper-title-entering = joining

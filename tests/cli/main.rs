@@ -18,5 +18,6 @@ mod readable_output;
 mod run_check_link;
 mod run_facts;
 mod run_reports;
+mod run_rivals;
 mod search;
 mod user_text;

@@ -256,10 +256,7 @@ fn a_replaced_primary_loses_writes_up_to_the_end_of_the_run() {
 #[test]
 fn a_paused_leader_and_a_late_winner_are_described_as_such() {
     let text = text("{algorithm: paxos, until: 2600ms, script: [{at: 2s, pause: leader}]}");
-    assert_in_order(
-        &text,
-        &["(N4 is paused)", "N3 won as soon as", "Unavailable:", "Recent actions:", "began in the previous election"],
-    );
+    assert_in_order(&text, &["(N4 is paused)", "N3 won as soon as", "Unavailable:", "Recent actions:"]);
 }
 
 #[test]

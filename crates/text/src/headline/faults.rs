@@ -68,7 +68,9 @@ impl ClusterView<'_> {
         let action = kernel.history.actions.iter().rfind(|action| !action.fault.is_client_request())?;
         let node = action.target.filter(|_| matches!(action.fault, Fault::Restart(_)))?;
         let is_news = kernel.metrics.tenures.last().is_none_or(|tenure| tenure.from <= action.at);
-        (is_news && self.status(node) == Status::Up).then(|| t!("headline-restarted", node))
+        // The action has no effect on a node that isn't down.
+        let has_started = kernel.runtimes[kernel.topology.slot(node)].status_since == action.at;
+        (is_news && has_started && self.status(node) == Status::Up).then(|| t!("headline-restarted", node))
     }
 
     fn is_cut_either_way(&self, a: ProcessId, b: ProcessId) -> bool {

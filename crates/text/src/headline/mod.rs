@@ -17,7 +17,7 @@ use crate::names::{Names, with_names};
 use crate::narrators::win_reason;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{Inspection, Micros, ProcessId, QuorumKind, Simulation, Status, Target};
+use conclave_engine::sim::{Inspection, Micros, NodeSet, ProcessId, QuorumKind, Simulation, Status, Target};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Severity {
@@ -138,9 +138,9 @@ impl<'a> ClusterView<'a> {
         self.sim.kernel().members.voters.len()
     }
 
-    /// The headline's word for the nodes that vote: "nodes" if every node votes, otherwise "voters".
-    fn voter_noun(&self) -> &'static str {
-        if self.voter_count() == self.nodes.len() { t!("headline-nodes") } else { t!("headline-voters") }
+    /// The headline's word for `count` voters: "nodes" if every node votes, otherwise "voters".
+    fn voter_noun(&self, count: usize) -> &'static str {
+        if count == self.nodes.len() { t!("headline-nodes") } else { t!("headline-voters") }
     }
 
     fn live_nodes_with_role(&self, role: Role) -> Vec<ProcessId> {
@@ -155,7 +155,7 @@ impl<'a> ClusterView<'a> {
 
     /// With voting weights, a minority of the nodes can be enough.
     fn reaches_quorum(&self, node: ProcessId) -> bool {
-        self.is_running_voter(node) && self.sim.is_quorum(node, self.sim.kernel().connected_nodes(node))
+        self.sim.members_of(node).may_vote(node) && has_quorum(self.sim, node)
     }
 
     fn running_voters(&self) -> usize {
@@ -218,8 +218,7 @@ impl<'a> ClusterView<'a> {
             append_sentence(&mut text, t!("headline-no-quorum-required"));
             return text;
         }
-        let has_quorum = |node| self.status(node) == Status::Up && reachable_voters(self.sim, node) >= self.quorum();
-        let with_quorum: Vec<ProcessId> = leaders.iter().copied().filter(|&node| has_quorum(node)).collect();
+        let with_quorum: Vec<ProcessId> = leaders.iter().copied().filter(|&node| has_quorum(self.sim, node)).collect();
         let quorum_note = match with_quorum.as_slice() {
             [] if two => t!("headline-neither-has-quorum").into(),
             [] => t!("headline-none-has-quorum").into(),
@@ -242,21 +241,22 @@ impl<'a> ClusterView<'a> {
             let details = t!("headline-leader-paused", next = self.handover().unwrap_or_else(|| self.next_timeout()));
             return Some(normal_headline(&default_title, details.trim_end()));
         }
-        let reachable = reachable_voters(self.sim, leader);
+        let own = self.sim.members_of(leader);
+        let count = |directions| count_connected(self.sim, leader, own.voters, directions);
+        let (reachable, outbound_count, inbound_count) =
+            (count([true, true]), count([true, false]), count([false, true]));
         // During joint consensus, a separate note explains both quorums.
-        let has_single_config = self.sim.kernel().members.outgoing_voters.is_empty();
         if self.sim.requires_majority()
-            && has_single_config
+            && own.outgoing_voters.is_empty()
             && !self.reaches_quorum(leader)
-            && reachable < self.quorum()
+            && reachable < own.quorum()
         {
-            let outbound_count = count_connected(self.sim, leader, [true, false]);
-            let inbound_count = count_connected(self.sim, leader, [false, true]);
-            let (total, members, quorum) = (self.voter_count(), self.voter_noun(), self.quorum());
+            let (total, quorum) = (own.voters.len(), own.quorum());
+            let members = self.voter_noun(total);
             let inbound = outbound_count > inbound_count && inbound_count == reachable;
             let details = t!("headline-leader-lacks-quorum", inbound, count = reachable, total, members, quorum);
             let title = match (outbound_count, inbound_count) {
-                _ if !self.sim.kernel().members.voters.contains(leader) => default_title,
+                _ if !own.voters.contains(leader) => default_title,
                 (1, _) => t!("headline-leader-unreachable", leader, all_vote = total == self.nodes.len()),
                 (_, 1) => t!("headline-leader-receives-nothing", leader),
                 _ => default_title,
@@ -275,8 +275,7 @@ impl<'a> ClusterView<'a> {
         };
         for node in self.live_nodes_with_role(Role::Candidate).into_iter().filter(is_in_pre_vote) {
             let refusals = self.describe_refusals(node);
-            let is_connected = reachable_voters(self.sim, node) >= self.quorum() && self.status(node) == Status::Up;
-            let is_ignored = refusals.is_empty() && is_connected;
+            let is_ignored = refusals.is_empty() && has_quorum(self.sim, node);
             append_sentence(&mut details, &if is_ignored { t!("headline-pre-vote-pending", node) } else { refusals });
         }
         // An isolated candidate with a higher term will depose the leader once it reconnects.
@@ -299,7 +298,9 @@ impl<'a> ClusterView<'a> {
         }
         let has_service = self.sim.kernel().topology.servers > 0;
         // Learners get a note of their own.
-        let others = self.nodes.iter().filter(|&&node| node != leader && self.is_running_voter(node));
+        let own = self.sim.members_of(leader);
+        let others =
+            self.nodes.iter().filter(|&&node| node != leader && self.status(node) == Status::Up && own.may_vote(node));
         let (following, pending): (Vec<ProcessId>, Vec<ProcessId>) =
             others.partition(|&&node| self.inspection(node).role_state.leader == Some(leader));
         // Without quorums, a node leads before the others know of it.
@@ -310,7 +311,7 @@ impl<'a> ClusterView<'a> {
         let followers = queue.unwrap_or(following);
         if followers.is_empty() {
             // A new leader has no followers until its first messages arrive, which is not worth reporting.
-            let is_alone = count_connected(self.sim, leader, [true, false]) <= 1;
+            let is_alone = count_connected(self.sim, leader, self.sim.members_of(leader).voters, [true, false]) <= 1;
             let common = if is_alone { t!("headline-no-followers") } else { "" };
             return self.words.find("algorithm.no_followers").unwrap_or(common).into();
         }
@@ -326,11 +327,12 @@ impl<'a> ClusterView<'a> {
         }
         let (total, quorum, up) = (self.voter_count(), self.quorum(), self.running_voters());
         if up < quorum {
-            let details = t!("headline-too-few-up", up, total, members = self.voter_noun(), quorum);
+            let details = t!("headline-too-few-up", up, total, members = self.voter_noun(total), quorum);
             return Some(normal_headline(t!("headline-no-quorum"), &details));
         }
         let best = self.nodes.iter().map(|&node| reachable_voters(self.sim, node)).max().unwrap_or(0);
-        let details = || t!("headline-too-few-connected", count = best, total, members = self.voter_noun(), quorum);
+        let details =
+            || t!("headline-too-few-connected", count = best, total, members = self.voter_noun(total), quorum);
         (best < quorum).then(|| normal_headline(t!("headline-no-quorum"), &details()))
     }
 
@@ -373,6 +375,12 @@ impl<'a> ClusterView<'a> {
         }
         let now = self.sim.now();
         let waiting = self.nodes.iter().copied().filter(|&node| self.is_running_voter(node));
+        // A candidate's timer may end its election instead of starting one.
+        let mut candidates = self.live_nodes_with_role(Role::Candidate);
+        candidates.retain(|&node| servers == 0 && self.is_running_voter(node));
+        if !candidates.is_empty() {
+            return t!("headline-candidates", nodes = format_nodes(&candidates), count = candidates.len());
+        }
         let deadlines =
             waiting.filter_map(|node| self.inspection(node).timer_progress.map(|timer| (timer.due_at, node)));
         match deadlines.filter(|&(due, _)| due >= now).min() {
@@ -398,25 +406,29 @@ pub(crate) fn describe_next_timeout(words: &Words, sim: &dyn Simulation, node: P
 
 /// The number of running voters connected to `node` in both directions, including itself.
 pub fn reachable_voters(sim: &dyn Simulation, node: ProcessId) -> usize {
-    count_connected(sim, node, [true, true])
+    count_connected(sim, node, sim.kernel().members.voters, [true, true])
 }
 
-/// The number of running voters, including `node`, that it can send to (`outbound`), receive from (`inbound`) or both.
-fn count_connected(sim: &dyn Simulation, node: ProcessId, [outbound, inbound]: [bool; 2]) -> usize {
+/// Whether `node` is running and connected to a quorum, by its own membership.
+fn has_quorum(sim: &dyn Simulation, node: ProcessId) -> bool {
+    sim.is_quorum(node, sim.kernel().connected_nodes(node))
+}
+
+/// The number of running `voters`, including `node`, that it can send to (`outbound`), receive from (`inbound`) or both.
+fn count_connected(sim: &dyn Simulation, node: ProcessId, voters: NodeSet, [outbound, inbound]: [bool; 2]) -> usize {
     let kernel = sim.kernel();
     let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
     let is_cut = |other: ProcessId| {
         outbound && kernel.network.is_cut(node, other) || inbound && kernel.network.is_cut(other, node)
     };
-    let voters = kernel.topology.nodes().filter(|&other| kernel.members.voters.contains(other));
-    voters.filter(|&other| other == node || is_up(other) && !is_cut(other)).count()
+    voters.nodes().filter(|&other| other == node || is_up(other) && !is_cut(other)).count()
 }
 
 /// Whether a candidate cannot reach a quorum while another node leads one, so its election is irrelevant. Only outbound
 /// links count: a candidate that can send but not receive still deposes the leader.
 pub fn is_isolated_candidate(sim: &dyn Simulation, node: ProcessId) -> bool {
-    sim.kernel().metrics.has_quorum_leader()
-        && count_connected(sim, node, [true, false]) < sim.kernel().members.quorum()
+    let own = sim.members_of(node);
+    sim.kernel().metrics.has_quorum_leader() && count_connected(sim, node, own.voters, [true, false]) < own.quorum()
 }
 
 pub(crate) fn normal_headline(title: &str, details: &str) -> Headline {

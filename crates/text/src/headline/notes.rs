@@ -56,6 +56,9 @@ pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) ->
     let kernel = sim.kernel();
     let members = kernel.members;
     let mut text = String::new();
+    if kernel.leaders().nodes().any(|leader| sim.members_of(leader) != members) {
+        return text;
+    }
     if !members.outgoing_voters.is_empty() {
         let [(old_quorum, old_nodes), (new_quorum, new_nodes)] =
             [members.outgoing_voters, members.voters].map(|all| (all.len() / 2 + 1, format_node_set(all)));

@@ -1,6 +1,6 @@
 //! Says which regions have failed, whether a quorum remains, and how long a write takes without them.
 
-use super::append_sentence;
+use super::{append_sentence, has_quorum};
 use crate::formatting::format_list;
 use crate::{format_range, t};
 use conclave_engine::lab::commit_round_trip;
@@ -18,18 +18,16 @@ pub(crate) fn describe_failures(sim: &dyn Simulation, mentions_lost_quorum: bool
         return None;
     }
     let all = NodeSet::up_to(kernel.topology.nodes);
-    let quorum = all.nodes().find_map(|node| {
-        let connected = kernel.connected_nodes(node);
-        (sim.has_node_quorums() && !connected.is_empty() && sim.has_election_quorum(node, connected))
-            .then_some(connected)
-    });
+    // After a forced recovery, each side of a partition can have a quorum of its own.
+    let centers = || {
+        all.nodes()
+            .filter(|&node| sim.has_node_quorums() && sim.members_of(node).may_vote(node) && has_quorum(sim, node))
+    };
     let (mut down, mut cut_off) = (Vec::new(), Vec::new());
     for region in kernel.labels.regions.iter().filter(|region| region.nodes != all) {
         // Of two separated sites, the one with the quorum or with the service's majority carries on.
-        let carries_on = match quorum {
-            Some(quorum) => !(quorum & region.nodes).is_empty(),
-            None => kernel.is_region_with_service(region),
-        };
+        let carries_on = centers().any(|node| !(kernel.connected_nodes(node) & region.nodes).is_empty())
+            || kernel.is_region_with_service(region);
         if kernel.is_region_down(region) {
             down.push(region.name.clone());
         } else if kernel.is_region_cut_off(region) && !carries_on {
@@ -51,8 +49,8 @@ pub(crate) fn describe_failures(sim: &dyn Simulation, mentions_lost_quorum: bool
     if text.is_empty() {
         return None;
     }
-    let voters = kernel.members.voters;
-    if let Some(quorum) = quorum {
+    if let Some(node) = centers().min_by_key(|&node| sim.members_of(node) != kernel.members) {
+        let (quorum, voters) = (kernel.connected_nodes(node), sim.members_of(node).voters);
         append_sentence(
             &mut text,
             &t!("headline-quorum-remains", count = (quorum & voters).len(), total = voters.len()),

@@ -1,6 +1,6 @@
 //! Headlines about the store: corruption, rejected writes and concurrent writers.
 
-use super::{ClusterView, Headline, Severity, append_sentence, reachable_voters};
+use super::{ClusterView, Headline, Severity, append_sentence, has_quorum};
 use crate::event_text::message_kind;
 use crate::messages::store_writes::{compare_tokens, describe_corruption, describe_fencing};
 use crate::{display_number, format_number, store_writes, t};
@@ -18,7 +18,7 @@ impl ClusterView<'_> {
         let is_unchecked = kernel.store.config.fencing == FencingMode::Off || worst.token.is_none();
         let lacks_quorum = |&node: &ProcessId| {
             let is_rival = node == worst.writer || worst.conflict.is_some_and(|other| other.writer == node);
-            is_rival && self.sim.requires_majority() && reachable_voters(self.sim, node) < self.quorum()
+            is_rival && self.sim.requires_majority() && self.status(node) == Status::Up && !has_quorum(self.sim, node)
         };
         if let Some(node) = kernel.resolve(Target::OldLeader).filter(|node| is_unchecked && lacks_quorum(node)) {
             let details = t!("headline-damage-without-quorum", node);

@@ -92,8 +92,14 @@ pub fn report_rows(sim: &dyn Simulation) -> Vec<(&'static str, String)> {
             .filter(|&node| state.is_in_failsafe && status(sim, node) == Status::Up)
             .map(|node| ("Failsafe mode", t!("lease-patroni-failsafe", node))),
     );
-    let has_lost = state.promotions.iter().any(Promotion::loses_writes);
-    rows.push(("Acknowledged writes", if has_lost { "some were lost in a failover" } else { "none lost" }.into()));
+    let losses = match state.promotions.iter().any(|promotion| promotion.lost_bytes > 0) {
+        true => "some were lost in a failover",
+        false if state.promotions.iter().any(Promotion::loses_writes) => {
+            "any that a replaced primary didn't replicate are lost"
+        }
+        false => "none lost",
+    };
+    rows.push(("Acknowledged writes", losses.into()));
     rows
 }
 

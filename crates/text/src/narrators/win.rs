@@ -13,7 +13,7 @@ pub(super) struct Win<'a> {
     /// The previous leader, if there was one.
     pub predecessor: Option<ProcessId>,
     /// When the previous leader took over, or 0.
-    since: Micros,
+    pub since: Micros,
 }
 
 impl<'a> Win<'a> {

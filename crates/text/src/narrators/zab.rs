@@ -138,7 +138,9 @@ fn describe_support(sim: &dyn Simulation, inspections: &[Inspection], node: Proc
 fn win_reason(win: &Win<'_>) -> Option<String> {
     // Every server opens an election by voting for itself, so its last such vote holds the rank that it ran with.
     let mut ranks: BTreeMap<ProcessId, ServerRank> = BTreeMap::new();
-    for vote in win.earlier_events().filter_map(|event| win.sent(event, "looking_vote")) {
+    let since = win.sim.facts().elections.latest_won()?.from;
+    let events = win.earlier_events().filter(|event| event.at >= since || event.process == win.node);
+    for vote in events.filter_map(|event| win.sent(event, "looking_vote")) {
         let [leader, epoch, zxid_epoch, zxid_counter, _] = vote.values;
         if leader == u64::from(vote.from.number()) && has_weight(win.sim, vote.from) {
             ranks.entry(vote.from).or_insert(ServerRank { epoch, zxid: (zxid_epoch, zxid_counter), server: vote.from });

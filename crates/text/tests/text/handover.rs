@@ -39,7 +39,7 @@ fn assert_ends_with(details: &[String], expected: &[&str]) {
 fn lease_handover_shows_the_write_and_its_reply() {
     let (old, new, details) = fail_over("lease", Fault::Crash);
     let (expired, granted) = (format!("{old}'s lease has expired."), format!("{new}'s compare-and-set succeeded."));
-    assert_ends_with(&details, &["haven't noticed", &expired, &granted, "was the first to claim it"]);
+    assert_ends_with(&details, &["haven't noticed", &expired, &granted, "was the first to acquire it"]);
 }
 
 #[test]

@@ -76,7 +76,9 @@ fn a_broker_that_the_controller_cannot_hear_is_replaced() {
 
 #[test]
 fn a_higher_node_that_returns_deposes_the_leader() {
-    for (algorithm, motive) in [("bully", "begun an election on startup"), ("ring", "been forced to time out")] {
+    for (algorithm, motive) in
+        [("bully", "N5 had begun an election on startup."), ("ring", "An operator had made N5 start an election.")]
+    {
         let (mut player, highest, others) = cluster(algorithm);
         player.apply_action(Fault::Crash(Target::Leader));
         player.advance(10 * SECOND);
@@ -85,6 +87,6 @@ fn a_higher_node_that_returns_deposes_the_leader() {
             player.apply_action(Fault::TimeoutNow(Target::Process(highest)));
         }
         assert_steps_down(&mut player, others[3], "it received a");
-        assert!(details(&player).contains(&format!("{highest} had {motive}.")), "{}", details(&player));
+        assert!(details(&player).contains(motive), "{}", details(&player));
     }
 }

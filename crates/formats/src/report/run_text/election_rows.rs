@@ -19,11 +19,13 @@ pub(super) fn election_rows(words: &Words, simulation: &dyn Simulation) -> Vec<(
         .map(|(number, election)| (format!("Election {}", format_number(number)), describe(words, election)))
         .collect();
     for ((_, text), (previous, election)) in rows.iter_mut().skip(1).zip(elections().zip(elections().skip(1))) {
-        if election.winner.is_some_and(|winner| previous.candidates.contains(winner.node))
+        if election.winner.is_some_and(|winner| winner.votes.is_empty() && previous.candidates.contains(winner.node))
             && previous.decided_at == Some(election.from)
             && election.first_candidate.is_none()
         {
             text.push_str(" (its campaign began in the previous election, which counts its first messages)");
+        } else if previous.decided_at > Some(election.from) {
+            text.push_str(" (it overlaps the previous election, and each counts only its own messages)");
         }
     }
     if rows.len() > 2 * ROWS_PER_END + 1 {
@@ -46,7 +48,7 @@ fn describe(words: &Words, election: &Election) -> String {
         return format!("{span}, {result}");
     }
     let stragglers = match election.settled_at {
-        at if at == election.decided_at => String::new(),
+        at if at.map(format_instant) == election.decided_at.map(format_instant) => String::new(),
         Some(at) => format!(" by {} ms", format_instant(at)),
         None => " so far".into(),
     };

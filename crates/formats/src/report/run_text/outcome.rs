@@ -35,7 +35,7 @@ pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &R
     }
     rows.extend(report_rows(simulation));
     rows.extend(safety(words, simulation, recap));
-    rows.extend(placement(simulation));
+    rows.extend(rival_memberships(simulation).unwrap_or_else(|| placement(simulation)));
     rows
 }
 
@@ -96,12 +96,14 @@ fn availability(simulation: &dyn Simulation) -> Vec<Row> {
     let (availability, now) = (&simulation.facts().availability, simulation.now());
     let problem = if simulation.has_node_quorums() { "No leader had a quorum" } else { "No node acted as leader" };
     let outages = describe_periods(&availability.outages, now, &|_| String::new());
-    let mut rows = vec![("Unavailable", outages.map_or("never".into(), |text| format!("{problem} for {text}.")))];
+    let mut rows =
+        vec![("Unavailable", outages.map_or("never without a leader".into(), |text| format!("{problem} for {text}.")))];
     let name_leaders = |period: Period| {
         let tenures = simulation.kernel().metrics.tenures.iter().filter(|tenure| {
             period.until.is_none_or(|until| tenure.from < until) && tenure.until.is_none_or(|until| until > period.from)
         });
-        format!(" ({})", format_node_set(tenures.map(|tenure| tenure.process).collect::<NodeSet>()))
+        let leaders: NodeSet = tenures.map(|tenure| tenure.process).collect();
+        format!(" ({}{})", if leaders.len() > 2 { "at least two of " } else { "" }, format_node_set(leaders))
     };
     rows.extend(
         describe_periods(&availability.overlaps, now, &name_leaders).map(|text| ("With several leaders", text)),
@@ -143,7 +145,8 @@ fn safety(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row>
             add("Store damage", damage);
         }
     }
-    if let Some(read) = check_linearizability(&kernel.clients).stale_reads.first() {
+    let stale_reads = check_linearizability(&kernel.clients).stale_reads;
+    if let Some(read) = stale_reads.first() {
         add("Stale read", describe_stale_read(&kernel.clients, read));
     }
     let mut violations = recap.violations.values().cloned();
@@ -157,12 +160,30 @@ fn safety(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row>
         add("Fencing", "The store rejected the stale writes, so no data was corrupted.".into());
     }
     for status in simulation.invariants() {
-        if let Verdict::Voided { process, violation: None, .. } = status.verdict {
+        let is_disproved = matches!(status.invariant.id, "fresh_reads" | "reads_are_fresh") && !stale_reads.is_empty();
+        if let Verdict::Voided { process, violation: None, .. } = status.verdict
+            && !is_disproved
+        {
             let property = words.name("property", status.invariant.id);
             add("Not guaranteed", format!("{property}, because {process} lost its disk"));
         }
     }
     rows
+}
+
+/// Each leader's voters, if the leaders disagree about them. No verdict on the regions then holds for all of them.
+fn rival_memberships(simulation: &dyn Simulation) -> Option<Vec<Row>> {
+    let kernel = simulation.kernel();
+    let describe = |leader| {
+        let reaches = if simulation.is_quorum(leader, kernel.connected_nodes(leader)) { "can" } else { "can't" };
+        let voters = format_node_set(simulation.members_of(leader).voters);
+        ("Voters", format!("{voters}, according to {leader}, which {reaches} reach a quorum"))
+    };
+    let leaders = kernel.leaders();
+    leaders
+        .nodes()
+        .any(|leader| simulation.members_of(leader) != kernel.members)
+        .then(|| leaders.nodes().map(describe).collect())
 }
 
 /// What the regions mean for availability and commit latency. Empty if the cluster has none.

@@ -154,7 +154,7 @@ impl Timeline {
         if let Some(winner) = recent.filter_map(|election| election.winner).find(|winner| winner.node == node) {
             let reason = lasting_win_reason(words, simulation, node).map_or(".".into(), |reason| format!(": {reason}"));
             self.recap.win_reasons.insert(node, format!("{node} took over at {} ms{reason}", format_instant(event.at)));
-            if winner.votes.len() > 1 {
+            if winner.votes.len() > 1 && winner.members.is_majority(winner.votes) {
                 line += &format!(" Its quorum is {}.", format_node_set(winner.votes));
             }
         }

@@ -65,7 +65,11 @@ fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) ->
     let (total, running) = (sim.kernel().topology.nodes, running(sim));
     let majority = format!("{} of {total}", total / 2 + 1);
     let rival = first_candidate.filter(|&first| first != new);
+    let term = sim.inspect(new).role_state.term;
+    let mut attempts = sim.facts().candidacies.recent().iter().filter(|one| one.from >= sim.kernel().last_fault_at);
+    let has_lost_before = attempts.any(|one| one.node == new && one.proposed_term() != term);
     match (protocol, rival) {
+        ("raft" | "paxos", _) if has_lost_before => format!("{new} won as soon as it had a majority: {majority}"),
         ("raft", None) => format!("{new} timed out first and won as soon as it had a majority: {majority} votes"),
         ("raft", Some(rival)) => {
             format!("{rival} started an election first, but {new} won as soon as it had a majority: {majority}")
@@ -79,7 +83,7 @@ fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) ->
         }
         ("bully", _) => format!("{} won because it had the highest ID among the live", running[running.len() - 1]),
         ("ring", _) => format!("down, {} had the highest ID", running[running.len() - 1]),
-        ("lease", _) => format!("{old}'s lease expired, and {new} was the first to claim it"),
+        ("lease", _) => format!("{old}'s lease expired, and {new} was the first to acquire it"),
         ("appointed", _) => format!("{old}'s session expired, so the controller picked {}, the first", running[0]),
         ("zookeeper", _) => {
             let queues = (1..=3).map(|server| row(sim, ProcessId::Server(server), "znodes"));
@@ -140,7 +144,10 @@ fn a_forced_election_is_not_called_a_timeout() {
     let follower = sim.kernel().resolve(Target::Follower).expect("a follower");
     inject(sim.as_mut(), Fault::TimeoutNow(Target::Process(follower)));
     step_until(sim.as_mut(), "a new leader", |sim| leader(sim).is_some_and(|new| new != old));
-    assert!(details(sim.as_ref(), "raft").contains(&format!("{follower} had been forced to time out. {follower} won")));
+    assert!(
+        details(sim.as_ref(), "raft")
+            .contains(&format!("An operator had made {follower} start an election. {follower} won"))
+    );
 }
 
 #[test]
