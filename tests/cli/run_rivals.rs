@@ -42,12 +42,19 @@ fn a_forced_membership_is_an_operators_order() {
 }
 
 #[test]
+fn a_leader_that_makes_itself_the_sole_voter_wins_without_messages() {
+    let text =
+        text("{algorithm: raft, first_leader: 1, until: 3s, script: [{at: 2s, voters: [1], by: 1, force: true}]}");
+    assert_eq!(row(&text, "Election 2"), Some("2,000 to 2,000 ms, won by N1 in term 2"));
+}
+
+#[test]
 fn a_leader_that_resumes_and_steps_down_at_once_does_not_divide_the_outage() {
     let scenario = "{algorithm: zookeeper, settings: {preset: curator}, until: 56s,
-      script: [{at: 10s, pause: leader}, {at: 55s, resume: leader, order: timers first}]}";
-    assert_in_order(&text(scenario), &["55,000 ms  N", "steps down"]);
+      script: [{at: 10s, pause: leader}, {at: 42s, resume: leader, order: timers first}]}";
+    assert_in_order(&text(scenario), &["42,000 ms  N", "steps down"]);
     let outages = &summary(scenario, &[])["outages"];
-    assert!(outages[1]["from_us"] == 10_000_000 && outages[1]["until_us"] != 55_000_000, "{outages}");
+    assert!(outages[1]["from_us"] == 10_000_000 && outages[1]["until_us"] != 42_000_000, "{outages}");
 }
 
 #[test]

@@ -181,6 +181,8 @@ impl Candidacies {
         let begins = match (before.role, after.role) {
             (Role::Candidate, Role::Candidate) => after.leader.is_none() && (before.term != after.term || is_retry),
             (_, Role::Candidate) | (Role::Follower, Role::Leader) => true,
+            // A sole voter wins a new term within one step.
+            (Role::Leader, Role::Leader) => before.term != after.term,
             _ => false,
         };
         let record = self.record_of(sim, node);
