@@ -73,7 +73,9 @@ fn overlapping_paxos_elections_each_count_their_own_messages() {
     let summary = summary(scenario, &[]);
     let [.., first, second] = &summary["elections"].as_array().expect("a list")[..] else { panic!("{summary}") };
     assert!(second["from_us"].as_u64() < first["decided_us"].as_u64(), "{second}");
-    assert_eq!((&second["messages"]["prepare"], &second["messages"]["promise"]), (&json!(4), &json!(2)));
+    for election in [first, second] {
+        assert_eq!(election["messages"], json!({"prepare": 4, "promise": 2, "nack": 1}));
+    }
     assert_in_order(&text(scenario), &["overlaps the previous election"]);
 }
 
@@ -81,6 +83,15 @@ fn overlapping_paxos_elections_each_count_their_own_messages() {
 fn a_ring_election_counts_no_messages_after_its_stated_end() {
     let text = text("{algorithm: ring, seed: 4, network: {latency: [5ms, 90ms]}, until: 3s}");
     assert_in_order(&text, &["2,156 to 2,483 ms, won by N4: 14 Election and 1 Elected messages\n"]);
+}
+
+#[test]
+fn a_watch_event_for_a_paused_client_counts() {
+    let text = text(
+        "{algorithm: zookeeper, nodes: 3, seed: 7, settings: {preset: herd}, until: 9s,
+      script: [{at: 3s, crash: leader}, {at: 3900ms, pause: follower}]}",
+    );
+    assert_in_order(&text, &["Election 2:", "2 watch event"]);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::step::{Step, has_purpose};
 use super::{Candidacies, Candidacy, Periods};
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::network::message::Purpose;
-use crate::sim::{EventId, Flight, FlightState, Kernel, Members, Micros, NodeSet, ProcessId, Simulation};
+use crate::sim::{EventId, Flight, FlightState, Kernel, Members, Micros, NodeSet, ProcessId, Simulation, Status};
 
 /// How many messages of each kind were sent.
 pub(super) type Counts = Vec<(&'static str, u64)>;
@@ -124,10 +124,12 @@ impl Elections {
         }
         let mut rest = Vec::new();
         for &message @ (kind, ..) in &step.sent {
-            // Rejections also answer other requests, so they never begin or prolong an election.
-            if !(is_election_message(sim, message)
-                || has_purpose(sim, kind, Purpose::Rejection) && sim.has_node_quorums())
-            {
+            // Rejections also answer other requests, so they never begin or prolong an election. In Paxos, only a
+            // rejected Prepare counts.
+            let is_rejection = has_purpose(sim, kind, Purpose::Rejection)
+                && sim.has_node_quorums()
+                && (request.is_some() || candidacies.recent().last().is_none_or(|one| one.asks_for.is_none()));
+            if !is_rejection && !is_election_message(sim, message) {
                 continue;
             }
             let id = sim.message_kinds()[usize::from(kind)].id;
@@ -305,5 +307,6 @@ fn is_election_message(sim: &dyn Simulation, (kind, from, to): Sent) -> bool {
     }
     // A lease is renewed with the same messages with which it is acquired, and its holder may crash before the reply.
     let (kernel, client) = (sim.kernel(), if from.is_node() { from } else { to });
-    kernel.topology.servers == 0 || role(kernel, client) != Role::Leader && kernel.is_up(client)
+    kernel.topology.servers == 0
+        || role(kernel, client) != Role::Leader && kernel.statuses[kernel.topology.slot(client)] != Status::Down
 }
