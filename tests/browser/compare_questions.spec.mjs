@@ -40,6 +40,14 @@ test.describe("with reduced motion, which opens on the result", () => {
     }
   });
 
+  test("a phone shows the seats", async ({ page }) => {
+    await page.setViewportSize(VIEWPORTS.phone);
+    await openApp(page, "#/compare/raft+bully/leader-paused");
+    const compare = new ComparePage(page);
+    await expect(compare.left.stage.view.getByText("×2")).toHaveCount(1);
+    await expect(compare.right.stage.view.getByText("×2")).toHaveCount(3);
+  });
+
   test("a leader that steps down in time leads to the paused leader and its numbers", async ({ page }) => {
     await openApp(page, "#/compare/raft+bully/leader-cut");
     const compare = new ComparePage(page);

@@ -215,7 +215,7 @@ fn arrange(state: &StageState, options: &StageOptions) -> Arrangement {
         },
         has_regions,
         side_positions: options.side_positions.clone(),
-        sorts_sides_by_size: options.sorts_sides_by_size,
+        is_compared: options.is_compared,
         sites,
         has_hub,
         has_peer_links: matches!(state.service, None | Some(ServiceKind::Controller(..))),

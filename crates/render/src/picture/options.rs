@@ -76,8 +76,9 @@ pub struct StageOptions {
     pub hides_outcome: bool,
     /// The x coordinates at which a gesture left the processes. The sides of a partition keep that order.
     pub side_positions: Vec<(ProcessId, f64)>,
-    /// Whether the sides of a partition go from small to large instead, so that compared runs look alike.
-    pub sorts_sides_by_size: bool,
+    /// Whether the run is one of two on the Compare page. The sides of a partition then go from small to large, so that
+    /// both runs look alike.
+    pub is_compared: bool,
     pub selected: Option<ProcessId>,
     pub selected_link: Option<(ProcessId, ProcessId)>,
 }

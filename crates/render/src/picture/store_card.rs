@@ -36,7 +36,7 @@ pub(super) fn store_card(context: Context) -> Vec<Mark> {
     let (font_size, padding, line_height) = match size {
         StoreSize::Full => (15.0, 9.0, 33.0),
         StoreSize::Compact => (13.0, 5.0, 25.0),
-        StoreSize::NoTitle | StoreSize::VerdictOnly => (13.0, 4.0, 22.0),
+        StoreSize::NoTitle | StoreSize::OneRow => (13.0, 4.0, 22.0),
     };
     let row =
         |top: f64, height: f64| Rect::new(rect.x + padding + 8.0, rect.y + top, rect.w - 2.0 * padding - 16.0, height);
@@ -44,28 +44,35 @@ pub(super) fn store_card(context: Context) -> Vec<Mark> {
         StoreSize::Full => (Some(row(9.0, 24.0)), Some(row(47.0, 38.0))),
         StoreSize::Compact => (Some(row(4.0, 22.0)), Some(row(37.0, 30.0))),
         StoreSize::NoTitle => (None, Some(row(12.0, 28.0))),
-        StoreSize::VerdictOnly => (None, None),
+        // The heading of a compared run already gives its verdict.
+        StoreSize::OneRow => (None, context.options.is_compared.then(|| row(3.0, 24.0))),
     };
     let class = if store.status == Status::Down { "st-down" } else { "st-card" };
     let mut marks = vec![Mark::Box(rect, padding + 8.0, class)];
     marks.extend(header.into_iter().flat_map(|header| header_marks(context, store, header, font_size)));
     marks.extend(items.into_iter().flat_map(|row| item_row(store, row)));
 
-    let line = Rect::new(rect.x + padding, rect.bottom() - padding - line_height, rect.w - 2.0 * padding, line_height);
     let (tone, texts) = verdict(context, store);
+    if size != StoreSize::OneRow || items.is_none() {
+        let top = rect.bottom() - padding - line_height;
+        let line = Rect::new(rect.x + padding, top, rect.w - 2.0 * padding, line_height);
+        marks.extend(verdict_line(line, tone, &texts, font_size));
+    }
+    let rejected = store.notable_write().filter(|_| tone == Tone::Rejected);
+    let door = rejected.and_then(|write| context.layout.route(write.writer, ProcessId::Store));
+    marks.extend(door.into_iter().flat_map(|route| shield(route.to.offset(0.0, -10.0))));
+    marks
+}
+
+fn verdict_line(line: Rect, tone: Tone, texts: &[String], font_size: f64) -> [Mark; 2] {
     let (fill, ink, font) = match tone {
         Tone::Routine => ("st-area", "st-soft", Font::regular(font_size)),
         Tone::Rejected => ("st-good-row", "st-good", Font::bold(font_size + 1.0)),
         Tone::Damage => ("st-bad-row", "st-bad", Font::bold(font_size + 1.0)),
     };
     let width = 0.92 * line.w;
-    let (font, text) =
-        font.pick_or_shrink(&texts, width).unwrap_or_else(|| (font, font.pick_or_shorten(&texts, width)));
-    marks.extend([Mark::Box(line, 8.0, fill), Mark::Text(font.label(text, line.center(), Anchor::Middle, ink))]);
-    let rejected = store.notable_write().filter(|_| tone == Tone::Rejected);
-    let door = rejected.and_then(|write| context.layout.route(write.writer, ProcessId::Store));
-    marks.extend(door.into_iter().flat_map(|route| shield(route.to.offset(0.0, -10.0))));
-    marks
+    let (font, text) = font.pick_or_shrink(texts, width).unwrap_or_else(|| (font, font.pick_or_shorten(texts, width)));
+    [Mark::Box(line, 8.0, fill), Mark::Text(font.label(text, line.center(), Anchor::Middle, ink))]
 }
 
 /// The title and the status. The highest token is drawn like a write that carries it, in the color of its holder.

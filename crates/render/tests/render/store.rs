@@ -89,3 +89,14 @@ fn a_woken_writer_looks_stale_until_its_write_lands_in_every_algorithm_and_workl
         assert!(later.nodes.iter().all(|node| !texts(&node.text).contains(&"Old leader")), "{algorithm}, {job}");
     }
 }
+
+#[test]
+fn a_small_stage_keeps_the_verdict_and_a_small_compared_run_keeps_the_seats() {
+    let mut run = ScenarioRun::builtin("raft-minority-writes");
+    step_until(&mut run, |sim| sim.kernel().store.stats.lost_updates > 0);
+    let [alone, compared] = [false, true].map(|is_compared| {
+        picture(run.sim.as_ref(), &StageOptions { width: 375.0, height: 210.0, is_compared, ..laptop() })
+    });
+    assert!(texts(&alone.store).len() == 1 && verdict(&alone).contains("sold"), "{:?}", texts(&alone.store));
+    assert_eq!(verdict(&compared), "×2");
+}

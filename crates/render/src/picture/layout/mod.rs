@@ -41,7 +41,7 @@ pub struct Arrangement {
     pub(super) groups: Vec<Vec<ProcessId>>,
     pub(super) has_regions: bool,
     pub(super) side_positions: Vec<(ProcessId, f64)>,
-    pub(super) sorts_sides_by_size: bool,
+    pub(super) is_compared: bool,
     /// The nodes of each region, if the regions share one group below a service.
     pub(super) sites: Vec<NodeSet>,
     pub(super) has_hub: bool,
@@ -121,7 +121,8 @@ pub(super) enum StoreSize {
     Full,
     Compact,
     NoTitle,
-    VerdictOnly,
+    /// The verdict, or in a compared run the items.
+    OneRow,
 }
 
 impl Arrangement {
@@ -174,7 +175,7 @@ impl StageLayout {
             StoreSize::Full => (136.0, 44.0),
             StoreSize::Compact => (102.0, if is_figure { FIGURE_STORE_PX - 102.0 } else { 30.0 }),
             StoreSize::NoTitle => (70.0, 26.0),
-            StoreSize::VerdictOnly => (30.0, 24.0),
+            StoreSize::OneRow => (30.0, 24.0),
         };
         let store_top = free.bottom() - store_height;
         if layout.arrangement.has_store {
@@ -209,7 +210,7 @@ impl StageLayout {
             _ if !self.is_compact() => StoreSize::Full,
             350.0.. => StoreSize::Compact,
             250.0.. => StoreSize::NoTitle,
-            _ => StoreSize::VerdictOnly,
+            _ => StoreSize::OneRow,
         }
     }
 
@@ -245,7 +246,7 @@ impl StageLayout {
             (1_000.0 * sum / group.len().max(1) as f64).round() as i64
         };
         if !has_regions {
-            let position = |group: &[ProcessId]| if self.arrangement.sorts_sides_by_size { 0 } else { mean_x(group) };
+            let position = |group: &[ProcessId]| if self.arrangement.is_compared { 0 } else { mean_x(group) };
             sort_by_key(&mut order, |&index| (position(&groups[index]), groups[index].len()));
         } else if groups.len() > 2 {
             // The links between regions that are not neighbors arch over the others.
