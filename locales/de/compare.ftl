@@ -171,7 +171,8 @@ compare-note-own-log = { $name } braucht eine Mehrheit, um eigene Daten zu ände
 compare-note-step-down-timer = Ein Rücktritts-Timer würde bei { $name } den Schaden begrenzen.
 compare-note-service-log = Das eigene Log von { $name } bleibt sicher.
 compare-note-timing = Ein langsamer oder pausierter Leader kann zu spät zurücktreten.
-compare-note-pause = Die Pause kam zwischen Rollenprüfung und Schreibzugriff, deshalb half kein Timer.
+compare-note-pause = N5 pausierte kurz vor einem Schreibzugriff, deshalb half kein Timer.
+compare-note-keeps-leading = Bei { $name } hat N5 die höchste ID, bleibt also Leader und verkauft weitere Plätze erneut.
 compare-note-store-tokens = { $name } hat keine Terms, also muss der Store Tokens vergeben, auch an einen alten Leader.
 compare-note-own-token =
     { $algorithm ->

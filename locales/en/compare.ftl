@@ -171,7 +171,8 @@ compare-note-own-log = { $name } needs a majority to change (commit) its own dat
 compare-note-step-down-timer = Adding a step-down timer to { $name } would limit the damage.
 compare-note-service-log = { $name }'s own log stays safe.
 compare-note-timing = A slow or paused leader can step down too late.
-compare-note-pause = The pause came between the leader's check of its role and its write, so no timer could help.
+compare-note-pause = N5 was paused just before a write, so no timer could stop it.
+compare-note-keeps-leading = In { $name }, N5 has the highest ID, so it stays the leader and resells more seats.
 compare-note-store-tokens = { $name } has no terms, so the store must issue tokens, even to an old leader.
 compare-note-own-token =
     { $algorithm ->

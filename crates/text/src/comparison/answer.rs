@@ -53,6 +53,12 @@ pub fn answer(question: Question, sides: &[Side; 2]) -> Answer {
     if question == Question::LeaderCrashes {
         notes.splice(..0, failover_note(sides));
     }
+    if matches!(question, Question::LeaderPaused { .. }) {
+        let resells =
+            |side: &&Side| side.stats.seats_sold_twice > 1 && side.stats.leaders.contains(Question::FIRST_LEADER);
+        notes.extend(sides.iter().filter(resells).map(|side| t!("compare-note-keeps-leading", name = side.name)));
+        notes.dedup();
+    }
     let lacks_timer = |side: &&Side| side.stats.elector == Elector::Majority && side.stats.seats_sold_twice > 0;
     if matches!(question, Question::LeaderCut { .. })
         && let Some(side) = sides.iter().find(lacks_timer)

@@ -13,6 +13,16 @@ pub enum Elector {
     Neighbors,
 }
 
+impl Elector {
+    pub fn of(sim: &dyn Simulation) -> Elector {
+        match sim.kernel().topology.servers {
+            0 if sim.has_node_quorums() => Elector::Majority,
+            0 => Elector::Neighbors,
+            _ => Elector::Service,
+        }
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ComparisonStats {
     pub algorithm: Algorithm,
@@ -50,11 +60,7 @@ impl ComparisonStats {
         let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
         ComparisonStats {
             algorithm: scenario.algorithm,
-            elector: match kernel.topology.servers {
-                0 if sim.has_node_quorums() => Elector::Majority,
-                0 => Elector::Neighbors,
-                _ => Elector::Service,
-            },
+            elector: Elector::of(sim),
             timeout: scenario.detection_timeout(),
             now: kernel.now,
             leaders: kernel.leaders(),

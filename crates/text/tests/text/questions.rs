@@ -128,3 +128,15 @@ fn other_faults_are_summed_up_with_their_timeout_and_real_fencing() {
     assert!(verdict(&sides[1].stats).ends_with("sold twice without fencing."));
     assert!(conclusion(&sides).starts_with("Only the store in raft checks fencing tokens."));
 }
+
+#[test]
+fn a_pause_that_costs_more_than_one_seat_is_explained() {
+    let question = Question::LeaderPaused { is_fenced: false };
+    let raft = result(question, "raft");
+    for side in results(question) {
+        let notes = answer(question, &[raft.clone(), side.clone()]).notes.join(" ");
+        let reason = format!("In {}, N5 has the highest ID", side.name);
+        assert_eq!(notes.contains(&reason), side.stats.seats_sold_twice > 1, "{}: {notes}", side.name);
+        assert!(side.stats.seats_sold_twice == 1 || side.stats.elector == Elector::Neighbors, "{}", side.name);
+    }
+}
