@@ -53,7 +53,8 @@ compare-nothing-to-heal = In diesem Lauf ist keine Verbindung getrennt, deshalb 
 ## Results table
 
 compare-results-heading = Seit dem Fehler
-compare-metric-leaderless = Zeit ohne arbeitsfähigen Leader
+compare-metric-leaderless = Zeit ohne Leader, der committen kann
+compare-metric-leaders = Knoten, die jetzt als Leader auftreten
 compare-metric-messages = Gesendete Wahlnachrichten
 compare-metric-two-leaders = Zeit mit zwei Leadern
 compare-metric-rejected = Vom Store abgelehnte veraltete Schreibzugriffe
@@ -134,15 +135,20 @@ compare-state-service-decides = N1 und N2 können nicht übernehmen
 compare-state-crashed = Leader { $node } ist abgestürzt
 compare-state-took-over = { $node } übernahm nach { $time }
 compare-state-more-crashed = Zwei weitere Knoten sind abgestürzt
-compare-state-no-majority = 2 von 5 Knoten können keinen Leader wählen
+compare-state-no-majority = Die letzten 2 Knoten können keinen Leader wählen
 compare-state-survivor-leads = { $node } führt mit nur 2 von 5 Knoten
 compare-state-leader-cut = Leader { $node } ist abgetrennt
+compare-state-cannot-commit =
+    { $count ->
+        [one] { $node } kann nicht committen, verkaufte aber einen Platz doppelt
+       *[other] { $node } kann nicht committen, verkaufte aber { $count } Plätze doppelt
+    }
 compare-state-paused = { $node } pausiert vor dem Schreiben
 compare-state-resumed = { $node } läuft weiter
 compare-state-stepped-down = { $node } trat rechtzeitig zurück
 compare-state-rejected = Der Store lehnte das alte Token von { $node } ab
 compare-state-fenced = { $node } wurde abgewiesen und trat zurück
-compare-state-fencing-each-other = Zwei Leader sperren sich gegenseitig aus
+compare-state-fencing-each-other = Zwei Leader blockieren sich gegenseitig
 compare-state-sold-twice =
     { $count ->
         [one] Zwei Leader verkauften denselben Platz
@@ -168,12 +174,14 @@ compare-note-split-brain = Bei { $name } hat dieses Split Brain { $count } Plät
 compare-note-failover = Der erste Failover dauerte bei { $left } { $left_time } und bei { $right } { $right_time }, vor allem wegen des Timeouts von { $timeout }.
 compare-note-service = Ein echter Dienst braucht eine Mehrheit seiner eigenen Server.
 compare-note-own-log = { $name } braucht eine Mehrheit, um eigene Daten zu ändern (Commit), aber nicht zum Verkaufen.
-compare-note-step-down-timer = Ein Rücktritts-Timer würde bei { $name } den Schaden begrenzen.
+compare-note-step-down-timer = In der Praxis tritt ein { $name }-Leader oft nach einem Timeout zurück, was den Schaden begrenzt.
 compare-note-service-log = Das eigene Log von { $name } bleibt sicher.
 compare-note-timing = Ein langsamer oder pausierter Leader kann zu spät zurücktreten.
 compare-note-pause = N5 pausierte kurz vor einem Schreibzugriff, deshalb half kein Timer.
-compare-note-keeps-leading = Bei { $name } hat N5 die höchste ID, bleibt also Leader und verkauft weitere Plätze erneut.
-compare-note-store-tokens = { $name } hat keine Terms, also muss der Store Tokens vergeben, auch an einen alten Leader.
+compare-note-keeps-leading = Bei { $name } hat er die höchste ID und tritt nie zurück, verkauft also weitere Plätze erneut.
+compare-note-learns-late = Bei { $name } beginnt er einen weiteren Verkauf, bevor er den neuen Leader bemerkt.
+compare-note-store-tokens = { $name } hat keine Terms, also vergibt der Store die Tokens.
+compare-note-split-brain-goes-on = Das Split Brain von { $name } geht weiter, weil jeder abgewiesene Leader vom Store ein neues Token bekommt.
 compare-note-own-token =
     { $algorithm ->
         [paxos] Paxos nutzt das Ballot als Token.

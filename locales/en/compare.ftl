@@ -53,7 +53,8 @@ compare-nothing-to-heal = This run has no links to heal, so the action was skipp
 ## Results table
 
 compare-results-heading = Since the fault
-compare-metric-leaderless = Time without a working leader
+compare-metric-leaderless = Time without a leader that can commit
+compare-metric-leaders = Nodes that now act as leader
 compare-metric-messages = Election messages sent
 compare-metric-two-leaders = Time with two leaders
 compare-metric-rejected = Stale writes rejected by the store
@@ -134,15 +135,20 @@ compare-state-service-decides = N1 and N2 can't take over
 compare-state-crashed = Leader { $node } has crashed
 compare-state-took-over = { $node } took over after { $time }
 compare-state-more-crashed = Two more nodes have crashed
-compare-state-no-majority = 2 of 5 nodes can't elect a leader
+compare-state-no-majority = The last 2 nodes can't elect a leader
 compare-state-survivor-leads = { $node } leads with 2 of 5 nodes left
 compare-state-leader-cut = Leader { $node } is cut off
+compare-state-cannot-commit =
+    { $count ->
+        [one] { $node } can't commit, but sold a seat twice
+       *[other] { $node } can't commit, but sold { $count } seats twice
+    }
 compare-state-paused = { $node } is paused before its write
 compare-state-resumed = { $node } has resumed
 compare-state-stepped-down = { $node } stepped down in time
 compare-state-rejected = The store rejected { $node }'s old token
 compare-state-fenced = { $node } was fenced and stepped down
-compare-state-fencing-each-other = Two leaders keep fencing each other
+compare-state-fencing-each-other = Two leaders keep blocking each other
 compare-state-sold-twice =
     { $count ->
         [one] Two leaders sold the same seat
@@ -168,12 +174,14 @@ compare-note-split-brain = In { $name }, this split brain has sold { $count } se
 compare-note-failover = The first failover took { $left_time } in { $left } and { $right_time } in { $right }, mostly waiting for the { $timeout } timeout.
 compare-note-service = A real service needs a majority of its own servers.
 compare-note-own-log = { $name } needs a majority to change (commit) its own data, but not to sell a seat.
-compare-note-step-down-timer = Adding a step-down timer to { $name } would limit the damage.
+compare-note-step-down-timer = In practice, a { $name } leader often steps down after a timeout, which limits the damage.
 compare-note-service-log = { $name }'s own log stays safe.
 compare-note-timing = A slow or paused leader can step down too late.
 compare-note-pause = N5 was paused just before a write, so no timer could stop it.
-compare-note-keeps-leading = In { $name }, N5 has the highest ID, so it stays the leader and resells more seats.
-compare-note-store-tokens = { $name } has no terms, so the store must issue tokens, even to an old leader.
+compare-note-keeps-leading = In { $name }, it has the highest ID and never steps down, so it resells more seats.
+compare-note-learns-late = In { $name }, it starts another sale before it notices the new leader.
+compare-note-store-tokens = { $name } has no terms, so the store issues its tokens.
+compare-note-split-brain-goes-on = { $name }'s split brain goes on, because each rejected leader gets a new token from the store.
 compare-note-own-token =
     { $algorithm ->
         [paxos] Paxos uses its ballot as the token.

@@ -54,9 +54,7 @@ pub fn answer(question: Question, sides: &[Side; 2]) -> Answer {
         notes.splice(..0, failover_note(sides));
     }
     if matches!(question, Question::LeaderPaused { .. }) {
-        let resells =
-            |side: &&Side| side.stats.seats_sold_twice > 1 && side.stats.leaders.contains(Question::FIRST_LEADER);
-        notes.extend(sides.iter().filter(resells).map(|side| t!("compare-note-keeps-leading", name = side.name)));
+        notes.extend(sides.iter().filter_map(further_damage_note));
         notes.dedup();
     }
     let lacks_timer = |side: &&Side| side.stats.elector == Elector::Majority && side.stats.seats_sold_twice > 0;
@@ -102,6 +100,14 @@ fn failover_note([left, right]: &[Side; 2]) -> Option<String> {
     Some(t!("compare-note-failover", left = left.name, left_time, right = right.name, right_time, timeout))
 }
 
+/// Why a paused leader resold more than the one seat that it was about to sell.
+fn further_damage_note(Side { name, stats }: &Side) -> Option<String> {
+    (stats.seats_sold_twice > 1).then(|| match stats.leaders.contains(Question::FIRST_LEADER) {
+        true => t!("compare-note-keeps-leading", name),
+        false => t!("compare-note-learns-late", name),
+    })
+}
+
 /// For a leader that was cut off, and stepped down in time in at least one of the runs.
 fn step_down_verdict(sides: &[Side; 2]) -> String {
     match affected(sides, |side| side.stats.is_undisturbed()) {
@@ -132,6 +138,9 @@ fn note(question: Question, Side { name, stats }: &Side) -> Option<String> {
         (Question::LeaderCut { .. }, Elector::Service) if has_damage => t!("compare-note-service-log", name),
         (Question::LeaderCut { .. }, _) if stats.is_undisturbed() => t!("compare-note-timing").into(),
         (Question::LeaderPaused { .. }, _) if has_damage => t!("compare-note-pause").into(),
+        _ if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 && stats.leaders.len() > 1 => {
+            t!("compare-note-split-brain-goes-on", name)
+        }
         _ if stats.store_issues_tokens => t!("compare-note-store-tokens", name),
         _ if stats.is_fenced => t!("compare-note-own-token", algorithm = stats.algorithm.id()),
         _ => return None,

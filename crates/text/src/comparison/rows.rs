@@ -10,6 +10,7 @@ use conclave_engine::sim::Micros;
 pub enum ResultRow {
     Timeout,
     Failover,
+    Leaders,
     Unavailable,
     TwoLeaders,
     SeatsSoldTwice,
@@ -23,14 +24,15 @@ impl ResultRow {
         use ResultRow::*;
         let count = |elector| sides.iter().filter(|side| side.stats.elector == elector).count();
         let is_comparable = |row: &ResultRow| match row {
-            // Whether an isolated leader means an outage depends on who elects it.
-            Unavailable => sides[0].stats.elector == sides[1].stats.elector,
+            // Elsewhere, a cut-off leader counts as working until it notices, which would reward not noticing.
+            Unavailable => count(Elector::Majority) == 2,
             // A service's own messages aren't part of the election.
             ElectionMessages => count(Elector::Service) == 0,
             RejectedWrites => sides.iter().any(|side| side.stats.is_fenced),
             _ => true,
         };
-        let rows = [Timeout, Failover, Unavailable, TwoLeaders, SeatsSoldTwice, RejectedWrites, ElectionMessages];
+        let rows =
+            [Timeout, Failover, Leaders, Unavailable, TwoLeaders, SeatsSoldTwice, RejectedWrites, ElectionMessages];
         rows.into_iter().filter(is_comparable).collect()
     }
 
@@ -38,6 +40,7 @@ impl ResultRow {
         match self {
             ResultRow::Timeout => t!("compare-metric-timeout"),
             ResultRow::Failover => t!("compare-metric-failover"),
+            ResultRow::Leaders => t!("compare-metric-leaders"),
             ResultRow::Unavailable => t!("compare-metric-leaderless"),
             ResultRow::TwoLeaders => t!("compare-metric-two-leaders"),
             ResultRow::SeatsSoldTwice => t!("compare-metric-seats"),
@@ -51,6 +54,7 @@ impl ResultRow {
         match self {
             ResultRow::Timeout => duration(stats.timeout),
             ResultRow::Failover => duration(stats.failover),
+            ResultRow::Leaders => stats.leaders.len().to_string(),
             ResultRow::Unavailable => format_duration(stats.unavailable),
             ResultRow::TwoLeaders => {
                 t!(

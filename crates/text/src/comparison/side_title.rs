@@ -43,7 +43,11 @@ fn after_crashes(stats: &ComparisonStats) -> String {
 
 fn with_stale_leader(stats: &ComparisonStats, is_pause: bool) -> String {
     let node = Question::FIRST_LEADER;
+    let lacks_majority = !is_pause && stats.elector == Elector::Majority;
     match (stats.fenced_nodes.len(), stats.leaders.contains(node)) {
+        (_, true) if lacks_majority && stats.seats_sold_twice > 0 => {
+            t!("compare-state-cannot-commit", node, count = stats.seats_sold_twice)
+        }
         _ if stats.seats_sold_twice > 0 => t!("compare-state-sold-twice", count = stats.seats_sold_twice),
         (2.., _) => t!("compare-state-fencing-each-other").into(),
         (1, true) => t!("compare-state-rejected", node = format_node_set(stats.fenced_nodes)),

@@ -49,9 +49,9 @@ fn every_algorithm_meets_the_fault_in_the_same_state() {
 fn raft_beside_bully_shows_each_trade_off() {
     let expected = [
         ("The minority can't elect a leader", "Each side has a leader", "Only bully elects a second leader"),
-        ("2 of 5 nodes can't elect a leader", "N3 leads with 2 of 5 nodes left", "only bully continues"),
-        ("Two leaders sold 5 seats twice", "Two leaders sold 5 seats twice", "Both sell a seat twice"),
-        ("N5 was fenced and stepped down", "Two leaders keep fencing each other", "Neither sells a seat twice"),
+        ("The last 2 nodes can't elect a leader", "N3 leads with 2 of 5 nodes left", "only bully continues"),
+        ("N5 can't commit, but sold 5 seats twice", "Two leaders sold 5 seats twice", "Both sell a seat twice"),
+        ("N5 was fenced and stepped down", "Two leaders keep blocking each other", "Neither sells a seat twice"),
     ];
     for (index, (question, (raft, bully, verdict))) in Question::MAIN.into_iter().zip(expected).enumerate() {
         let sides = ["raft", "bully"].map(|id| result(question, id));
@@ -110,9 +110,14 @@ fn a_leader_that_steps_down_in_time_leads_to_the_paused_leader() {
 
 #[test]
 fn outages_are_compared_only_under_one_definition() {
-    let has_row =
-        |ids: [&str; 2]| ResultRow::comparable(&ids.map(|id| result(CUT, id))).contains(&ResultRow::Unavailable);
-    assert_eq!([["raft", "zab"], ["raft", "bully"]].map(has_row), [true, false]);
+    let sides = results(CUT);
+    for (left, right) in sides.iter().flat_map(|left| sides.iter().map(move |right| (left, right))) {
+        let pair = [left.clone(), right.clone()];
+        // An outage that starts at the fault, as in Raft, lasts at least until the failover.
+        let counts_from_fault = |side: &Side| side.stats.unavailable + 100 * MILLISECOND > side.stats.failover.unwrap();
+        let has_row = ResultRow::comparable(&pair).contains(&ResultRow::Unavailable);
+        assert_eq!(has_row, pair.iter().all(counts_from_fault), "{} and {}", left.name, right.name);
+    }
 }
 
 #[test]
@@ -135,8 +140,17 @@ fn a_pause_that_costs_more_than_one_seat_is_explained() {
     let raft = result(question, "raft");
     for side in results(question) {
         let notes = answer(question, &[raft.clone(), side.clone()]).notes.join(" ");
-        let reason = format!("In {}, N5 has the highest ID", side.name);
-        assert_eq!(notes.contains(&reason), side.stats.seats_sold_twice > 1, "{}: {notes}", side.name);
-        assert!(side.stats.seats_sold_twice == 1 || side.stats.elector == Elector::Neighbors, "{}", side.name);
+        let is_explained = notes.contains(&format!("In {}, it ", side.name));
+        assert_eq!(is_explained, side.stats.seats_sold_twice > 1, "{}: {notes}", side.name);
+        assert_eq!(notes.contains("highest ID"), side.name == "bully", "{}: {notes}", side.name);
+    }
+}
+
+#[test]
+fn fencing_is_not_said_to_end_a_split_brain() {
+    let question = Question::LeaderCut { is_fenced: true };
+    for side in results(question) {
+        let notes = answer(question, &[side.clone(), side.clone()]).notes.join(" ");
+        assert_eq!(notes.contains("split brain goes on"), side.stats.elector == Elector::Neighbors, "{}", side.name);
     }
 }
