@@ -105,6 +105,7 @@ lab-group-trade-offs = Trade-offs
 lab-pick-timeout-trade-off = Welcher Timeout?
 lab-pick-messages = Nachrichten pro Failover
 lab-pick-algorithms = Welcher Algorithmus?
+lab-pick-faults = Welche Fehler beschädigen den Store?
 lab-pick-failover = Wie schnell ist ein Failover?
 lab-pick-quorum-loss = Recovery nach Quorumverlust
 lab-group-real-clusters = Mit echten Clustern vergleichen
@@ -171,8 +172,8 @@ lab-empty-plot =
         [one] { $runs } Läufe
        *[other] { $cases } Fälle mit je { $runs } Läufen
     }).
-lab-show-plot = Als Diagramm zeigen
-lab-show-table = Als Tabelle zeigen
+lab-show-plot = Diagramm zeigen
+lab-show-table = Alle Zahlen zeigen
 lab-copy-link = Link kopieren
 lab-copied = Kopiert
 lab-export-csv = CSV exportieren
@@ -180,7 +181,7 @@ lab-export-png = PNG exportieren
 lab-export-experiment = Experiment exportieren
 lab-export-experiment-hint = Eine Datei exportieren, die du mit conclave-cli lab ausführen kannst
 lab-findings = Zusammenfassung
-lab-notes = Anmerkungen
+lab-notes = So wurde gemessen
 lab-reference-label = Referenzdaten:{" "}
 lab-method = Jeder Fall verwendet dieselben Seeds. Solange das Experiment läuft, zeigt das Diagramm die ersten 2.000 Läufe jedes Falls. Läufe, die das Zeitlimit erreichen, zählen mit; liegt der Median unter ihnen, gilt er als unbekannt. Alle Intervalle sind 95-%-Konfidenzintervalle. Dieselben Experimente kannst du mit conclave-cli lab auf der Kommandozeile ausführen.
 
@@ -204,14 +205,17 @@ lab-column-measured-hint = An einem echten Cluster gemessen
 lab-column-formula = Formel
 lab-column-published = Veröffentlichter Median
 lab-column-failover = Median der Zeit bis zum neuen Leader
-lab-column-false-elections = Unnötige Wahlen pro Stunde (ohne Absturz)
+lab-column-two-leaders = zweiter Leader gewählt
+lab-column-sold-twice = Platz doppelt verkauft
+lab-column-timeout = Timeout
+lab-column-false-elections = Unnötige Wahlen pro Stunde
 
 ## Plots
 
 # Marks the timeout that lab-answer-timeout names.
-lab-plot-recommended = kürzester im Limit
-lab-plot-limit = Limit
-lab-limit-label = Akzeptable unnötige Wahlen pro Stunde
+lab-plot-recommended = empfohlen
+lab-timeouts-title = Was jeder Timeout kostet
+lab-limit-label = Dein Limit für unnötige Wahlen pro Stunde
 lab-plot-time = Zeit
 lab-plot-share-finished = Anteil fertiger Läufe
 lab-plot-legend-formula = Punkte: simuliert, gepunktete Linien: Formel
@@ -220,14 +224,6 @@ lab-plot-legend-measured = gepunktete Stufen: gemessen
 lab-plot-legend = { $references }; Linien: simuliert
 lab-plot-median = Median { $median }
 lab-plot-named-median = { $name }: Median { $median }
-# Labels a point with no spurious elections.
-lab-plot-none = { $name }: keine
-lab-plot-trade-off-summary = Jeder Punkt ist mit seinem Election-Timeout beschriftet. Ein längerer Timeout bedeutet weniger unnötige Wahlen, aber ein langsameres Failover.
-lab-plot-trade-off =
-    { $name }: Median { $failover }, { $elections ->
-        [one] 1 unnötige Wahl
-       *[other] { $elections } unnötige Wahlen
-    } pro Stunde
 # $name is empty or ends in a colon and a space.
 lab-plot-within = { $name }{ $share } innerhalb von { $time }
 lab-plot-over-limit = { $share } brauchten über { $time }
@@ -240,7 +236,8 @@ lab-run-title = { $title } ({ $case }), Lauf { $run }
 lab-answer-question = Welchen Election-Timeout soll ich wählen?
 lab-answer = Antwort
 lab-answer-timeout = Wähle { $name }
-lab-answer-details = Das ist der kürzeste Timeout innerhalb deines Limits für unnötige Wahlen, also Wahlen, die beginnen, obwohl der Leader nicht abgestürzt ist. Davon gibt es { $rate } pro Stunde, und der Failover dauert im Median { $failover }.
+lab-answer-details = Das ist der kürzeste Timeout innerhalb deines Limits, mit { $rate } unnötigen Wahlen pro Stunde und einem Failover von { $failover } im Median.
+lab-answer-assumption = Die Antwort hängt von deinem Netzwerk ab und davon, wie lange ein Knoten einfrieren kann, etwa bei einer Garbage-Collection-Pause. Hier sind es bis zu { $pause }.
 lab-answer-basis =
     Grundlage: { $runs ->
         [one] 1 Lauf
@@ -250,7 +247,7 @@ lab-answer-rough-basis = Grobe Antwort nach { $done } von { $total } Läufen
 lab-answer-rough-timeout = Etwa { $name }
 lab-answer-rough-range = Zwischen { $shortest } und { $longest }
 lab-answer-rough-minimum = Mindestens { $name }
-lab-answer-rough-details = Das ist eine Schätzung des kürzesten Timeouts innerhalb deines Limits für unnötige Wahlen, also Wahlen, die beginnen, obwohl der Leader nicht abgestürzt ist. Mit mehr Läufen wird sie genauer.
+lab-answer-rough-details = Das ist eine Schätzung des kürzesten Timeouts innerhalb deines Limits. Mit mehr Läufen wird sie genauer.
 lab-answer-none = Keiner dieser Timeouts
 lab-answer-none-details = Selbst der längste Timeout führt zu mehr unnötigen Wahlen als erlaubt. Erhöhe das Limit oder verkürze die Pausen und die Latenz.
 lab-answer-pending = Noch keine Antwort
@@ -258,6 +255,9 @@ lab-answer-pending-details = Eine grobe Antwort erscheint, sobald jeder Fall ein
 lab-open-trade-offs = Wann welcher Algorithmus passt
 lab-open-fair-comparison = Alle Algorithmen unter gleichen Bedingungen ansehen
 lab-bars-hint = Wähle einen Balken, um einen seiner Läufe anzusehen.
+lab-elector-majority = Eine Mehrheit wählt den Leader
+lab-elector-service = Ein eigener Dienst bestimmt den Leader
+lab-elector-neighbors = Die höchste erreichbare ID führt (der Store vergibt die Fencing-Tokens)
 lab-reading-share = { $metric } (Anteil der Läufe)
 lab-reading-median = { $metric } (Median)
 lab-reading-over = über { $limit }
@@ -266,16 +266,23 @@ lab-caveat-timeout = Timeout { $timeout }
 lab-caveat-no-tokens = keine Tokens, also kein Fencing
 lab-caveat-store-tokens = Tokens vom Store
 lab-verdict-algorithms = Wähle per Mehrheit oder über einen Dienst wie ZooKeeper, und nutze Fencing
+lab-verdict-safety-details =
+    Ohne Mehrheit oder Dienst wählen abgetrennte Follower einen zweiten Leader. Selbst mit Fencing blockieren beide immer wieder die Verkäufe des anderen.
+    Bei jedem Algorithmus kann ein pausierter Leader aufwachen und einen Platz doppelt verkaufen.
+    Fencing verhindert das: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
+lab-verdict-faults = Ohne Fencing kann jeder Algorithmus einen Platz doppelt verkaufen
 lab-verdict-algorithms-details =
-    Bully und Ring tun keins von beidem, also wählen abgetrennte Follower einen zweiten Leader.
-    Bei jedem Algorithmus kann ein alter Leader noch in einen externen Store schreiben.
-    Fencing verhindert das: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab. Ein Split Brain beendet es nicht.
-lab-advice = Nimm für einen Scheduler eine Lease (ein Lock, das abläuft) mit Fencing.
+    Follower abgetrennt: Nur Bully und Ring wählen einen zweiten Leader.
+    Leader abgetrennt: Er verkauft weiter, außer ein Timer lässt ihn rechtzeitig zurücktreten. Ein langsamer Verkauf kann den Timer überdauern.
+    Der Rücktritts-Timer von Raft kommt oft zu spät, verkürzt aber die Zeit mit zwei Leadern von { $without } auf { $with }.
+    Leader pausiert: Kein Timer hilft, nur Fencing.
+lab-advice = Nimm für einen Job-Scheduler eine Lease (ein Lock, das abläuft) mit Fencing.
+lab-advice-reason = Lies „Platz“ als „Job“. Eine Lease ist hier so sicher wie Raft und viel weniger Code, braucht aber einen Dienst wie etcd und einen Store, der Tokens prüft.
 lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
 lab-verdict-about-timeout = Ein Failover dauert etwa so lange wie der Timeout
 lab-verdict-unsuited = Diese Einstellungen ergeben keinen fairen Vergleich
 lab-verdict-unsuited-details = Wähle einen Timeout von mindestens { $timeout } und eine Latenz von höchstens { $latency }. Sonst müssten Zufallsanteil und Wiederholungen für jeden Algorithmus eigens abgestimmt werden.
-lab-verdict-failover-details = Bei 1 s Timeout brauchen die acht Algorithmen { $short }, bei { $timeout } sind es { $long }. Das meiste davon ist Warten auf den Timeout, der beim letzten Heartbeat vor dem Absturz beginnt.
+lab-verdict-failover-details = Bei { $short_timeout } Timeout brauchen alle Algorithmen { $short }, bei { $long_timeout } sind es { $long }. Das meiste davon ist Warten auf den Timeout, und die kleinen Unterschiede sind keine Rangfolge.
 lab-verdict-equal = Bei gleichen Timeouts sind die Failover-Zeiten ähnlich
 lab-verdict-equal-details = Die Mediane nach einem Absturz betragen { $others }. Zab braucht { $zab }, weil der Absturz die Verbindungen schließt und der Timeout entfällt.
 lab-verdict-random = Wähle den Election-Timeout zufällig
@@ -289,7 +296,7 @@ lab-verdict-split-details = Mit 4 von 5 Servern steigt die Rate von { $fast } au
 lab-verdict-messages = Bully kann weniger Nachrichten brauchen als Raft, oder viel mehr
 lab-verdict-messages-details = Bei 11 Knoten liegt der Median von Raft bei { $raft }. Bully braucht bestenfalls { $best } und schlimmstenfalls { $worst }. Beim ZooKeeper-Rezept fehlen die internen Nachrichten des Ensembles, und Zab wird beim Kaltstart gemessen. Die Zeiten sind nicht vergleichbar, weil Bully sofort vom Absturz erfährt.
 lab-verdict-count = In einem großen Cluster braucht Raft weniger Nachrichten als Bully
-lab-verdict-count-details = Der Median von Raft wächst von { $small } bei 3 Knoten auf { $raft } bei 11, wo Bully { $bully } und Zab { $zab } braucht. Failover sind selten, deshalb entscheidet das kaum die Wahl.
+lab-verdict-count-details = Der Median von Raft wächst von { $small } bei 3 Knoten auf { $raft } bei 11, wo Bully { $bully } und Zab { $zab } braucht, auch weil ihre Timeouts alle zugleich ablaufen. Failover sind selten, deshalb entscheidet das kaum die Wahl.
 lab-table-since-fault = Alle Spalten zählen ab dem Fehler, aber ein verlorener Schreibzugriff kann schon vorher bestätigt worden sein.
 lab-caveat-worst = bis zu { $count } pro Lauf
 lab-verdict-recovery = Hol wenn möglich einen ausgefallenen Knoten samt Festplatte zurück
@@ -304,8 +311,12 @@ lab-unlike-no-reads = Ein eigenes Experiment sendet keine Lesezugriffe und finde
 lab-unlike-clients = Ein Algorithmus, der nur einen Leader wählt, bedient keine Schreibzugriffe, bestätigt also keine und verliert keine.
 lab-unlike-outages = Wie lange ein isolierter Leader noch als Leader zählt, hängt vom Algorithmus ab.
 lab-unlike-counts = Nicht jeder Algorithmus hat Terms, und Heartbeats, Abfragen und der Verkehr eines Dienstes zählen als Nachrichten.
-lab-unlike-tokens = Fencing ist an, schützt aber nur die Presets, die Tokens haben.
-lab-unlike-faults = Hier trifft ein Absturz nur den Prozess, was Zab ohne Timeout bemerkt, und ein isolierter Leader verliert auch den Store.
+lab-unlike-faults = Hier trifft ein Absturz nur den Prozess, was Zab ohne Timeout bemerkt.
+lab-condition-isolated = Auch den Store erreicht der isolierte Leader nicht. Könnte er es, könnte der Schaden größer sein.
+lab-condition-fenced = Fencing ist an, also lehnt der Store Schreibzugriffe eines veralteten Leaders ab, wenn das Preset Tokens hat. Ohne Fencing würden sie Schaden anrichten.
+lab-condition-unfenced = Fencing ist aus.
+lab-condition-short-fault = Der Fehler dauert { $duration }. Bei einem längeren Timeout wird der Leader nie abgelöst.
+lab-condition-no-stale-leader = Weder ein Absturz noch ein Lauf ohne Fehler prüft, was ein veralteter Leader beschädigen kann. Pausiere dafür den Leader.
 lab-verdict-timeouts = Die Timeouts der Ausfallerkennung betragen { $timeouts }.
 lab-verdict-unmeasured = Kein Lauf hat den Beginn der Messung erreicht
 
@@ -313,6 +324,7 @@ lab-verdict-unmeasured = Kein Lauf hat den Beginn der Messung erreicht
 
 lab-error-not-found = Experiment nicht gefunden
 lab-error-no-case = Dieser Fall gehört nicht zum Experiment.
+lab-error-timeout = Gib einen Timeout mit Einheit ein, von 500ms bis 4s.
 lab-error-run-failed = Ein Lauf ist fehlgeschlagen: { $error }
 lab-error-not-integer = "{ $text }" ist keine ganze Zahl
 lab-error-not-json = { $field }: "{ $value }" ist kein gültiges JSON

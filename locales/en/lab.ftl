@@ -102,6 +102,7 @@ lab-group-trade-offs = Trade-offs
 lab-pick-timeout-trade-off = Which timeout?
 lab-pick-messages = Messages per failover
 lab-pick-algorithms = Which algorithm?
+lab-pick-faults = Which faults damage the store?
 lab-pick-failover = How fast is failover?
 lab-pick-quorum-loss = Recovering from quorum loss
 lab-group-real-clusters = Compare with real clusters
@@ -168,8 +169,8 @@ lab-empty-plot =
         [one] { $runs } runs
        *[other] { $cases } cases, { $runs } runs each
     }).
-lab-show-plot = Show as plot
-lab-show-table = Show as table
+lab-show-plot = Show the chart
+lab-show-table = Show all numbers
 lab-copy-link = Copy link
 lab-copied = Copied
 lab-export-csv = Export CSV
@@ -177,7 +178,7 @@ lab-export-png = Export PNG
 lab-export-experiment = Export experiment
 lab-export-experiment-hint = Export a file that you can run with conclave-cli lab
 lab-findings = Summary
-lab-notes = Notes
+lab-notes = How this was measured
 lab-reference-label = Reference data:{" "}
 lab-method = Every case uses the same seeds. While the experiment is running, the plot shows the first 2,000 runs of each case. Runs that hit the time limit are still counted. If the median falls among those runs, it is reported as unknown. All intervals are 95% confidence intervals. You can run the same experiments from the command line with conclave-cli lab.
 
@@ -201,14 +202,17 @@ lab-column-measured-hint = Measured on a real cluster
 lab-column-formula = Formula
 lab-column-published = Published median
 lab-column-failover = Median time to a new leader
-lab-column-false-elections = Spurious elections per hour (no crash)
+lab-column-two-leaders = second leader elected
+lab-column-sold-twice = seat sold twice
+lab-column-timeout = Timeout
+lab-column-false-elections = Spurious elections per hour
 
 ## Plots
 
 # Marks the timeout that lab-answer-timeout names.
-lab-plot-recommended = shortest within the limit
-lab-plot-limit = your limit
-lab-limit-label = Acceptable spurious elections per hour
+lab-plot-recommended = recommended
+lab-timeouts-title = What each timeout costs
+lab-limit-label = Your limit on spurious elections per hour
 lab-plot-time = time
 lab-plot-share-finished = share of runs finished
 lab-plot-legend-formula = dots: simulated, dotted lines: formula
@@ -217,14 +221,6 @@ lab-plot-legend-measured = dotted steps: measured
 lab-plot-legend = { $references }; lines: simulated
 lab-plot-median = median { $median }
 lab-plot-named-median = { $name }: median { $median }
-# Labels a point with no spurious elections.
-lab-plot-none = { $name }: none
-lab-plot-trade-off-summary = Each dot is labeled with its election timeout. A longer timeout means fewer spurious elections, but a slower failover.
-lab-plot-trade-off =
-    { $name }: median { $failover }, { $elections ->
-        [one] 1 spurious election
-       *[other] { $elections } spurious elections
-    } per hour
 # $name is empty or ends in a colon and a space.
 lab-plot-within = { $name }{ $share } within { $time }
 lab-plot-over-limit = { $share } took longer than { $time }
@@ -237,7 +233,8 @@ lab-run-title = { $title } ({ $case }), run { $run }
 lab-answer-question = Which election timeout should I choose?
 lab-answer = Answer
 lab-answer-timeout = Choose { $name }
-lab-answer-details = This is the shortest timeout within your limit on spurious elections, which are elections that start although the leader hasn't crashed. It has { $rate } of them per hour, and a median failover time of { $failover }.
+lab-answer-details = This is the shortest timeout within your limit, with { $rate } spurious elections per hour and a median failover of { $failover }.
+lab-answer-assumption = The answer depends on your network and on how long a node can freeze, as in a garbage collection pause. Here that is up to { $pause }.
 lab-answer-basis =
     Based on { $runs ->
         [one] 1 run
@@ -247,7 +244,7 @@ lab-answer-rough-basis = Rough answer after { $done } of { $total } runs
 lab-answer-rough-timeout = About { $name }
 lab-answer-rough-range = Between { $shortest } and { $longest }
 lab-answer-rough-minimum = At least { $name }
-lab-answer-rough-details = This is an estimate of the shortest timeout within your limit on spurious elections, which are elections that start although the leader hasn't crashed. It gets more precise with more runs.
+lab-answer-rough-details = This is an estimate of the shortest timeout within your limit. It gets more precise with more runs.
 lab-answer-none = None of these timeouts
 lab-answer-none-details = Even the longest timeout causes too many spurious elections. Raise the limit, or reduce the pauses and the latency.
 lab-answer-pending = No answer yet
@@ -255,6 +252,9 @@ lab-answer-pending-details = A rough answer appears as soon as every case has be
 lab-open-trade-offs = See when to use each algorithm
 lab-open-fair-comparison = See all algorithms on equal terms
 lab-bars-hint = Select a bar to watch one of its runs.
+lab-elector-majority = A majority elects the leader
+lab-elector-service = A separate service picks the leader
+lab-elector-neighbors = The highest reachable ID leads (the store issues the fencing tokens)
 lab-reading-share = { $metric } (share of runs)
 lab-reading-median = { $metric } (median)
 lab-reading-over = over { $limit }
@@ -263,16 +263,23 @@ lab-caveat-timeout = { $timeout } timeout
 lab-caveat-no-tokens = no tokens, so not fenced
 lab-caveat-store-tokens = store-issued tokens
 lab-verdict-algorithms = Elect by majority or through a service like ZooKeeper, and add fencing
+lab-verdict-safety-details =
+    Without a majority or a service, cut-off followers elect a second leader. Even with fencing, the two keep blocking each other's sales.
+    With any algorithm, a paused leader can wake up and sell a seat twice.
+    Fencing stops that: the store rejects writes from a replaced leader.
+lab-verdict-faults = Without fencing, every algorithm can sell a seat twice
 lab-verdict-algorithms-details =
-    Bully and Ring ask neither a majority nor a service, so cut-off followers elect a second leader.
-    With any algorithm, an old leader can still write to an external store.
-    Fencing stops that: the store rejects writes from a replaced leader. It doesn't end a split brain.
-lab-advice = For a scheduler, the simplest safe choice is a lease (a lock that expires) with fencing.
+    Followers cut off: only Bully and Ring elect a second leader.
+    Leader cut off: it keeps selling, unless a timer makes it step down in time. A slow sale can outlast the timer.
+    Raft's step-down timer is often too late, but cuts the time with two leaders from { $without } to { $with }.
+    Leader paused: no timer helps. Only fencing does.
+lab-advice = For a job scheduler, use a lease (a lock that expires) with fencing.
+lab-advice-reason = Read "seat" as "job". A lease is as safe as Raft here and far less code to write, but it needs a service such as etcd, and a store that checks tokens.
 lab-verdict-failover = The timeout matters far more than the algorithm
 lab-verdict-about-timeout = Failover takes about as long as the timeout
 lab-verdict-unsuited = These settings don't give a fair comparison
 lab-verdict-unsuited-details = Use a timeout of at least { $timeout } and a latency of at most { $latency }. Beyond that, each algorithm's jitter and retry timers need their own tuning.
-lab-verdict-failover-details = With a 1,000 ms timeout, the eight algorithms take { $short }. With { $timeout }, they take { $long }. Most of that is spent waiting for the timeout, which starts at the last heartbeat before the crash.
+lab-verdict-failover-details = With a { $short_timeout } timeout, every algorithm takes { $short }. With { $long_timeout }, they take { $long }. Most of that time is spent waiting for the timeout, and the small differences aren't a ranking.
 lab-verdict-equal = With equal timeouts, failover times are similar
 lab-verdict-equal-details = The medians after a crash are { $others }. Zab takes { $zab }, because the crash closes its connections and it skips the timeout.
 lab-verdict-random = Randomize the election timeout
@@ -286,7 +293,7 @@ lab-verdict-split-details = With 4 of 5 servers up, the rate rises from { $fast 
 lab-verdict-messages = Bully can need fewer messages than Raft, or many more
 lab-verdict-messages-details = With 11 nodes, Raft's median is { $raft }. Bully needs { $best } at best and { $worst } at worst. The ZooKeeper recipe's count leaves out the ensemble's own messages, and Zab's is for a cold start. The times aren't comparable, because Bully is told of the crash at once.
 lab-verdict-count = In a large cluster, Raft needs fewer messages than Bully
-lab-verdict-count-details = Raft's median grows from { $small } with 3 nodes to { $raft } with 11, where Bully needs { $bully } and Zab { $zab }. Failovers are rare, so this seldom decides the choice.
+lab-verdict-count-details = Raft's median grows from { $small } with 3 nodes to { $raft } with 11, where Bully needs { $bully } and Zab { $zab }, partly because their nodes all time out at once. Failovers are rare, so this seldom decides the choice.
 lab-table-since-fault = All columns count from the fault, but a lost write may have been acknowledged before it.
 lab-caveat-worst = up to { $count } per run
 lab-verdict-recovery = Bring back a failed node with its disk, if you can
@@ -301,8 +308,12 @@ lab-unlike-no-reads = A custom experiment sends no reads, so it can't find stale
 lab-unlike-clients = An algorithm that only elects a leader serves no client writes, so it neither acknowledges nor loses any.
 lab-unlike-outages = Algorithms differ in how long an isolated leader still counts as a leader.
 lab-unlike-counts = Not every algorithm has terms, and heartbeats, polls and a service's traffic count as messages.
-lab-unlike-tokens = Fencing is on, but it protects only the presets that have tokens.
-lab-unlike-faults = Here a crash kills only the process, which Zab notices without a timeout, and an isolated leader also loses the store.
+lab-unlike-faults = Here a crash kills only the process, which Zab notices without a timeout.
+lab-condition-isolated = The isolated leader can't reach the store either. If it could, it might do more damage.
+lab-condition-fenced = Fencing is on, so the store rejects a stale leader's writes if the preset has tokens. Without fencing, those writes would do damage.
+lab-condition-unfenced = Fencing is off.
+lab-condition-short-fault = The fault lasts { $duration }. With a longer timeout, the leader is never replaced.
+lab-condition-no-stale-leader = Neither a crash nor a run without faults tests what a stale leader can damage. Pause the leader for that.
 lab-verdict-timeouts = The failure detection timeouts are { $timeouts }.
 lab-verdict-unmeasured = No run reached the start of the measurement
 
@@ -310,6 +321,7 @@ lab-verdict-unmeasured = No run reached the start of the measurement
 
 lab-error-not-found = Experiment not found
 lab-error-no-case = This case isn't part of the experiment.
+lab-error-timeout = Enter a timeout with its unit, from 500ms to 4s.
 lab-error-run-failed = A run failed: { $error }
 lab-error-not-integer = "{ $text }" isn't a whole number
 lab-error-not-json = { $field }: "{ $value }" isn't valid JSON

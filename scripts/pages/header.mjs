@@ -7,7 +7,7 @@ import { Html, markup } from "./html.mjs";
 /** The Tools menu, as routes and message IDs. */
 const TOOLS = [
   ["#/compare/raft+bully/followers-cut", "nav-compare"],
-  ["#/lab/algorithms", "nav-lab"],
+  ["#/lab/safety", "nav-lab"],
   ["#/play/custom", "nav-editor"],
   ["#/logs", "nav-incident"],
 ];

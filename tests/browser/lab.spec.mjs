@@ -150,12 +150,25 @@ test("the Tools menu leads to an answer, then a chart, and the table on request"
   await openApp(page, "#/play/raft?t=2s");
   await new PlayPage(page).chooseTool(/^Lab/);
   const lab = new LabPage(page);
-  await lab.expectFinished("3,600");
+  await lab.expectFinished("2,400");
   await expect(lab.recommendation).toContainText("add fencing");
-  await expect(lab.bars.filter({ hasText: "Bully" }).getByRole("link")).toHaveText(["100%", "100%", "100%", "0%"]);
-  await expect(lab.settings.getByRole("textbox")).toHaveCount(1);
+  await expect(lab.bars.filter({ hasText: "Bully" }).getByRole("link")).toHaveText(["100%", "100%", "0%"]);
+  await expect(lab.bars.filter({ hasText: "Raft" }).getByRole("link")).toHaveText(["0%", "100%", "0%"]);
+  await expect(lab.answer).toContainText("For a job scheduler");
+  await expect(lab.bars.nth(1)).toHaveText("A majority elects the leader");
+  await expect(lab.settings.getByRole("textbox")).toHaveCount(0);
+  await expect(lab.startOrStop).toBeHidden();
   await expect(lab.rows).toHaveCount(0);
   await checkScreens(page, { viewports: ["desktop", "phone"] });
   await lab.showTable.click();
-  await expect(lab.rows).toHaveCount(36);
+  await expect(lab.rows).toHaveCount(24);
+});
+
+test("the failover chart names its timeouts, and an unusable one gets the allowed range", async ({ page }) => {
+  const lab = await openLab(page, "failover?seeds=1..1");
+  await expect(lab.bars.first()).toContainText("3,000 ms timeout");
+  const timeout = lab.settings.getByRole("textbox", { name: "Your timeout" });
+  await timeout.fill("50ms");
+  await timeout.press("Enter");
+  await expect(lab.errors).toHaveText("Enter a timeout with its unit, from 500ms to 4s.");
 });

@@ -32,13 +32,18 @@ test("on a phone, the answer is on the first screen and the settings can be expa
 test("the Lab names the shortest timeout within the limit on spurious elections", async ({ page }) => {
   test.slow();
   const lab = new LabPage(page);
-  await openApp(page, "#/lab/trade-off?seeds=1..100&table=1");
+  await openApp(page, "#/lab/trade-off?seeds=1..100");
   await expect(lab.answer).toContainText("Based on 1,800 runs", { timeout: 200_000 });
   await lab.expectFinished("1,800");
   await expect(lab.recommendation).toHaveText("Choose 500 ms");
-  await expect(lab.rows.filter({ hasText: "shortest within the limit" })).toHaveText(/^500 ms/);
+  const recommended = lab.bars.filter({ hasText: "recommended" });
+  await expect(recommended).toHaveText(/^500 ms/);
+  await expect(recommended.getByRole("link")).toHaveText([/^[0-5]\.\d$/, /^\d+ ms$/]);
   await lab.spuriousLimit.selectOption("1");
   await expect(lab.recommendation).toHaveText("Choose 800 ms");
   await lab.spuriousLimit.selectOption("50");
   await expect(lab.recommendation).toHaveText("Choose 300 ms");
+  await expect(recommended).toHaveText(/^300 ms/);
+  await lab.showTable.click();
+  await expect(lab.rows.filter({ hasText: "recommended" })).toHaveText(/^300 ms/);
 });

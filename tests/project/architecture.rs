@@ -213,6 +213,8 @@ const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "crates/logs/src/parse/unsupported.rs",
     "crates/logs/src/split/prefixes.rs",
     "crates/engine/src/sim/note.rs",
+    // The built-in experiments make claims about particular algorithms.
+    "crates/state/src/lab/claims.rs",
     "crates/text/src/catalog.rs",
     "crates/text/src/messages",
     "crates/text/src/narrators",

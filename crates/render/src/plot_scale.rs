@@ -22,8 +22,6 @@ pub struct Scale {
     pub low: f64,
     pub high: f64,
     pub is_log: bool,
-    /// On a log scale, which has no zero, labels the lower end as 0. The caller draws zeros there.
-    pub low_is_zero: bool,
     pub unit: AxisUnit,
     /// The pixel position of `low`. `to` is the position of `high`.
     pub from: f64,
@@ -48,7 +46,7 @@ impl Scale {
                 (false, AxisUnit::Count) => (0.0, 10.0),
             };
         }
-        let mut scale = Scale { low, high, is_log, low_is_zero: false, unit, from: 0.0, to: 1.0 };
+        let mut scale = Scale { low, high, is_log, unit, from: 0.0, to: 1.0 };
         if is_log {
             let multiples =
                 if high / low < 30.0 { &[1.0, 1.5, 2.0, 3.0, 5.0, 7.0, 10.0][..] } else { &[1.0, 2.0, 3.0, 5.0, 10.0] };
@@ -108,10 +106,6 @@ impl Scale {
             }
         }
         ticks.retain(|&tick| tick >= self.low * 0.9999 - 1e-9 && tick <= self.high * 1.0001 + 1e-9);
-        if self.low_is_zero {
-            ticks.retain(|&tick| tick > self.low * 1.6);
-            ticks.insert(0, self.low);
-        }
         ticks
     }
 
@@ -127,7 +121,6 @@ impl Scale {
     }
 
     pub fn format_tick(&self, value: f64) -> String {
-        let value = if self.low_is_zero && value <= self.low { 0.0 } else { value };
         match self.unit {
             AxisUnit::Time => format_time(value),
             AxisUnit::Proportion => t!("number-percent", number = format_decimal(value / 10_000.0)),

@@ -24,7 +24,7 @@ export class LabPage {
     this.recommendation = this.answer.getByRole("heading");
     this.settingsToggle = page.locator(".lab-options summary");
     this.bars = page.getByRole("figure").getByRole("row");
-    this.showTable = this.button("Show as table");
+    this.showTable = this.button("Show all numbers");
     this.rows = page.getByRole("region", { name: "Results table" }).locator("tbody").getByRole("row");
     this.runLinks = this.rows.getByRole("link");
     this.exportCsv = this.button("Export CSV");

@@ -15,11 +15,10 @@ fn a_linear_axis_ends_on_round_numbers_and_may_start_at_zero() {
 }
 
 #[test]
-fn a_log_axis_spaces_decades_evenly_and_can_label_its_end_as_zero() {
+fn a_log_axis_spaces_decades_evenly() {
     let scale = Scale::fit([0.0, 1.0, 9_000.0].into_iter(), true, AxisUnit::Count, TIGHT).with_pixel_range(0.0, 400.0);
     assert_eq!(labels(scale), ["1", "10", "100", "1,000", "10,000"]);
     assert!((scale.to_px(10.0) - 100.0).abs() < 1e-6);
-    assert_eq!(labels(Scale { low_is_zero: true, ..scale })[..2], ["0", "10"]);
 }
 
 #[test]

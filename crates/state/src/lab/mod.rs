@@ -1,6 +1,8 @@
 //! The Lab page's results, form values and plot labels.
 
 pub mod case_results;
+pub mod claims;
+mod conditions;
 pub mod label_placement;
 pub mod readings;
 pub mod result_cache;

@@ -1,8 +1,9 @@
 //! Reduces each case of an experiment to the one number that its verdict and its bar chart show.
 
 use super::case_results::CaseResults;
-use conclave_engine::lab::{CENSORED, Experiment, Metric, Plot, sorted_values, statistics};
+use conclave_engine::lab::{CENSORED, Case, Experiment, Metric, Plot, sorted_values, statistics};
 use conclave_engine::sim::{FencingMode, Job};
+use conclave_text::comparison::Elector;
 use conclave_text::messages::{format_metric, format_share, metric_name};
 use conclave_text::{format_duration, t};
 
@@ -35,6 +36,11 @@ impl<'a> Readings<'a> {
         Readings { experiment, results, metric_index: usize::from(skips_detection) }
     }
 
+    /// The readings of another metric, if the experiment measures it.
+    pub fn of_metric(self, metric: Metric) -> Option<Readings<'a>> {
+        Some(Readings { metric_index: self.experiment.metric(metric)?, ..self })
+    }
+
     pub fn metric(self) -> Metric {
         self.experiment.metrics[self.metric_index]
     }
@@ -56,6 +62,17 @@ impl<'a> Readings<'a> {
     /// Each measured case with its value.
     pub fn values(self) -> impl Iterator<Item = (usize, u64)> {
         (0..self.results.len()).filter_map(move |case| Some((case, self.of_case(case)?.value)))
+    }
+
+    /// The lowest and the highest value among the cases that `include` accepts.
+    pub fn bounds(self, include: impl Fn(&Case) -> bool) -> Option<(u64, u64)> {
+        let values = self.values().filter(|&(case, _)| include(&self.experiment.cases[case]));
+        values.map(|(_, value)| (value, value)).reduce(|(low, high), (value, _)| (low.min(value), high.max(value)))
+    }
+
+    pub fn format_bounds(self, (low, high): (u64, u64)) -> String {
+        let [low, high] = [low, high].map(|value| self.format(value));
+        if low == high { low } else { t!("lab-range", low, high) }
     }
 
     pub fn format(self, value: u64) -> String {
@@ -94,4 +111,9 @@ pub fn caveat(experiment: &Experiment, case: usize) -> String {
         parts.push(tokens.into());
     }
     parts.join(", ")
+}
+
+/// Who elects the leader in `case`. `None` if its scenario is invalid.
+pub fn elector(case: &Case) -> Option<Elector> {
+    Some(Elector::of(case.scenario.open().ok()?.as_ref()))
 }

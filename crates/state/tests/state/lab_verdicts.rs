@@ -32,7 +32,8 @@ fn verdict(id: &str, source: &str, trials: u64, measured: &[Vec<u64>]) -> Verdic
 #[test]
 fn the_results_bear_out_the_claim_of_each_built_in_experiment() {
     for (id, trials, claim) in [
-        ("algorithms", 100, "add fencing"),
+        ("safety", 100, "add fencing"),
+        ("algorithms", 20, "every algorithm can sell a seat twice"),
         ("failover", 100, "The timeout matters"),
         ("figure-16", 50, "Randomize"),
         ("figure-16-range", 50, "speeds up failover"),
@@ -45,15 +46,35 @@ fn the_results_bear_out_the_claim_of_each_built_in_experiment() {
         ("approaches", 1, "timeouts differ"),
         ("one-page", 1, "timeouts differ"),
     ] {
-        let headline = verdict(id, &source(id), trials, &[]).headline;
-        assert!(headline.contains(claim), "{id}: {headline}");
+        let mut experiment = parse(&source(id));
+        let mut results = run(&experiment, trials);
+        let verdict = Verdict::new(id, Readings::new(&experiment, &results), &[]).expect("a verdict");
+        assert!(verdict.headline.contains(claim), "{id}: {}", verdict.headline);
+        if !claim.contains("differ") {
+            reverse(&mut experiment, &mut results);
+            assert_eq!(Verdict::new(id, Readings::new(&experiment, &results), &[]), Some(verdict), "{id} in reverse");
+        }
     }
+}
+
+/// Lists the series and the points in the opposite order.
+fn reverse(experiment: &mut Experiment, results: &mut [CaseResults]) {
+    for case in &mut experiment.cases {
+        (case.series, case.point) =
+            (experiment.series.len() - 1 - case.series, experiment.points.len() - 1 - case.point);
+    }
+    experiment.series.reverse();
+    experiment.points.reverse();
+    experiment.cases.reverse();
+    results.reverse();
 }
 
 #[test]
 fn a_claim_is_dropped_when_the_results_contradict_it() {
     let unfenced = source("algorithms").replace(r#""store.fencing": "on""#, r#""store.fencing": "off""#);
     assert_eq!(verdict("algorithms", &unfenced, 2, &[]).headline, "Duplicated work (share of runs): 0% to 100%");
+    let unfenced = source("safety").replace(r#""fencing": "on""#, r#""fencing": "off""#);
+    assert!(verdict("safety", &unfenced, 2, &[]).headline.starts_with("Duplicated work"));
 }
 
 #[test]
@@ -119,4 +140,26 @@ fn a_custom_experiment_does_not_rank_two_algorithms() {
     assert_eq!(headline(&custom), "Duplicated work (share of runs): 100%", "the pause comes before a write");
     custom.apply_parameter("b", "zookeeper.quick");
     assert!(headline(&custom).contains("don't rank the two algorithms"));
+}
+
+#[test]
+fn a_custom_experiment_states_the_conditions_that_can_hide_damage() {
+    for other in [None, Some("raft.etcd"), Some("bully.lan")] {
+        for (preset, fault, metric, condition) in [
+            ("raft.paper", "cut", "duplicated_work", "can't reach the store"),
+            ("raft.paper", "cut", "corrupted_writes", "can't reach the store"),
+            ("raft.paper", "pause", "corrupted_writes", "Fencing is on"),
+            ("raft.paper", "pause", "duplicated_work", "Fencing is off"),
+            ("raft.paper", "crash", "duplicated_work", "Pause the leader"),
+            ("zab.zookeeper", "pause", "new_leader", "never replaced"),
+        ] {
+            let mut custom = CustomExperiment::default();
+            let parameters = [("a", preset), ("fault", fault), ("metric", metric), ("vary", "nothing")];
+            for (name, value) in parameters.into_iter().chain(other.map(|other| ("b", other))) {
+                custom.apply_parameter(name, value);
+            }
+            let details = verdict("own", &custom.to_document().unwrap(), 1, &[]).details;
+            assert!(details.contains(condition), "{preset} and {other:?}, {fault}, {metric}: {details}");
+        }
+    }
 }

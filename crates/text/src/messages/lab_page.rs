@@ -1,5 +1,6 @@
 //! Formats text for the Lab page.
 
+use crate::comparison::Elector;
 use crate::formatting::format_number;
 use crate::t;
 
@@ -16,7 +17,7 @@ pub fn fault_options() -> [(&'static str, &'static str); 4] {
 /// The id and label of each experiment that has its own tab.
 pub fn main_experiments() -> [(&'static str, &'static str); 3] {
     [
-        ("algorithms", t!("lab-pick-algorithms")),
+        ("safety", t!("lab-pick-algorithms")),
         ("failover", t!("lab-pick-failover")),
         ("trade-off", t!("lab-pick-timeout-trade-off")),
     ]
@@ -40,7 +41,11 @@ pub fn experiment_groups() -> [ExperimentGroup; 4] {
     [
         (
             t!("lab-group-trade-offs"),
-            vec![("message-count", t!("lab-pick-messages")), ("lost-majority", t!("lab-pick-quorum-loss"))],
+            vec![
+                ("algorithms", t!("lab-pick-faults")),
+                ("message-count", t!("lab-pick-messages")),
+                ("lost-majority", t!("lab-pick-quorum-loss")),
+            ],
         ),
         (
             t!("lab-group-published"),
@@ -97,8 +102,13 @@ pub fn completion_summary(runs: u64, milliseconds: u64) -> String {
     t!("lab-progress-done", runs = format_number(runs), milliseconds = format_number(milliseconds))
 }
 
-pub fn trade_off_label(name: &str, failover: &str, elections: u64) -> String {
-    t!("lab-plot-trade-off", name, failover, elections = format_number(elections))
+/// The heading for the algorithms that have this elector.
+pub fn elector_heading(elector: Elector) -> &'static str {
+    match elector {
+        Elector::Majority => t!("lab-elector-majority"),
+        Elector::Service => t!("lab-elector-service"),
+        Elector::Neighbors => t!("lab-elector-neighbors"),
+    }
 }
 
 pub fn legend(references: &[&str]) -> String {

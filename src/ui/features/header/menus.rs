@@ -98,6 +98,6 @@ fn switch_to(language: &Language, played: Option<Session>) {
 
 /// Compare's first question.
 pub const COMPARE_URL: &str = "#/compare/raft+bully/followers-cut";
-pub const LAB_URL: &str = "#/lab/algorithms";
+pub const LAB_URL: &str = "#/lab/safety";
 /// The cheat sheet, which starts with the table of trade-offs.
 pub const TRADE_OFFS_URL: &str = "#/learn/sheet";

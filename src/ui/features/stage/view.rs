@@ -175,7 +175,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
             layers: signals.layers.get().with(StageLayer::Log, has_log.get()),
             boxes: signals.boxes.get(),
             hides_outcome: signals.hides_outcome.get(),
-            sorts_sides_by_size: ctx.session.with_twin().count() > 1,
+            is_compared: ctx.session.with_twin().count() > 1,
             ..StageOptions::sized(area.w, area.h)
         };
         if preferences.is_some_and(|preferences| preferences.presentation.get()) {

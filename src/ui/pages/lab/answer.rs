@@ -33,12 +33,15 @@ pub fn AnswerCard(lab: LabState) -> impl IntoView {
     };
     let advice = move || {
         let loaded = lab.loaded()?;
-        let (text, url, label) = match loaded.id.as_str() {
-            "algorithms" => (t!("lab-advice"), TRADE_OFFS_URL, t!("lab-open-trade-offs")),
-            "messages" => ("", "#/lab/message-count", t!("lab-open-fair-comparison")),
-            _ => has_unequal_timeout(&loaded.experiment, 0).then(|| ("", LAB_URL, t!("lab-open-fair-comparison")))?,
+        let (text, reason, url, label) = match loaded.id.as_str() {
+            "safety" if headline() == t!("lab-verdict-algorithms") => {
+                (t!("lab-advice"), t!("lab-advice-reason"), TRADE_OFFS_URL, t!("lab-open-trade-offs"))
+            }
+            "messages" => ("", "", "#/lab/message-count", t!("lab-open-fair-comparison")),
+            _ if has_unequal_timeout(&loaded.experiment, 0) => ("", "", LAB_URL, t!("lab-open-fair-comparison")),
+            _ => return None,
         };
-        Some(view! { <p class="lab-answer-details"><b>{text}</b>" "<a href=url>{label}</a></p> })
+        Some(view! { <p class="lab-answer-details"><b>{text}</b>" "{reason}" "<a href=url>{label}</a></p> })
     };
     view! {
         <Show when=move || lab.loaded().is_some()>

@@ -17,6 +17,7 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
     let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
     view! {
         <section class="lab-sidebar" aria-label=t!("lab-experiment")>
+            <SettingFields lab is_main=true/>
             <details class="lab-options" open=is_custom>
                 <summary>{t!("lab-settings")}</summary>
                 <div class="lab-options-form">
@@ -34,19 +35,6 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
     }
 }
 
-/// The setting that the question is about, which goes right above the chart, and any errors.
-#[component]
-pub fn MainSetting(lab: LabState) -> impl IntoView {
-    view! {
-        <div class="lab-main-setting">
-            <SettingFields lab is_main=true/>
-            <ul class="lab-errors" role="alert">
-                {move || lab.errors().into_iter().map(|error| view! { <li>{error}</li> }).collect_view()}
-            </ul>
-        </div>
-    }
-}
-
 /// Input fields for the experiment's main setting, or for its other settings.
 #[component]
 fn SettingFields(lab: LabState, is_main: bool) -> impl IntoView {
@@ -57,7 +45,7 @@ fn SettingFields(lab: LabState, is_main: bool) -> impl IntoView {
         settings.filter(|setting| (main == Some(&setting.path)) == is_main).cloned().collect()
     });
     let fields = move || settings.get().into_iter().map(|setting| view! { <SettingField lab setting/> }).collect_view();
-    view! { <div class="lab-settings">{fields}</div> }
+    view! { <div class="lab-settings" class:lab-main-setting=is_main>{fields}</div> }
 }
 
 /// Inputs for the number of trials and the first seed.

@@ -4,9 +4,11 @@
 
 mod answer;
 mod bar_chart;
+mod bar_grid;
 mod controls;
 mod custom_form;
 mod export;
+mod notes;
 pub mod page;
 mod picker;
 mod plot_view;
@@ -16,4 +18,5 @@ mod results;
 mod setting_field;
 mod state;
 mod table;
+mod timeout_chart;
 pub mod worker;

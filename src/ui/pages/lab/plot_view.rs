@@ -1,8 +1,7 @@
 //! The plot component. It redraws when the results, size or theme change, and opens the trial behind a clicked point.
 
 use super::plots::canvas::PlotCanvas;
-use super::plots::{Hotspot, cdf, line_chart, trade_off};
-use super::recommendation::TradeOff;
+use super::plots::{Hotspot, cdf, line_chart};
 use super::state::LabState;
 use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::preferences::Preferences;
@@ -44,10 +43,7 @@ pub fn PlotView(lab: LabState, canvas: NodeRef<html::Canvas>, #[prop(into)] summ
         let drawn = lab.with_visible_results(|results| match loaded.experiment.display.plot {
             Plot::Cdf => cdf::draw(&plot, &loaded, results),
             Plot::Curve => line_chart::draw(&plot, &loaded, results),
-            Plot::TradeOff => {
-                trade_off::draw(&plot, &loaded.experiment, &TradeOff::new(lab, &loaded.experiment, results))
-            }
-            Plot::Table => Vec::new(),
+            Plot::TradeOff | Plot::Table => Vec::new(),
         });
         hotspots.set_value(drawn);
         hovered.set(None);

@@ -7,7 +7,7 @@ use conclave_engine::lab::trade_off::{self, TradeOffPoint};
 use conclave_state::lab::case_results::CaseResults;
 use conclave_state::lab::verdict::Verdict;
 use conclave_text::messages::format_metric;
-use conclave_text::{format_number, t};
+use conclave_text::{format_duration, format_number, t};
 use leptos::prelude::*;
 
 /// The limits that the user can choose from, in spurious elections per hour.
@@ -48,7 +48,10 @@ impl TradeOff {
             }
             (None, None) => (t!("lab-answer-none").into(), t!("lab-answer-none-details").into()),
         };
-        Some(Verdict { headline, details })
+        let pauses = experiment.cases.first().map(|case| &case.scenario.pauses).filter(|pauses| pauses.interval > 0);
+        let assumption = pauses.map(|pauses| t!("lab-answer-assumption", pause = format_duration(pauses.duration.1)));
+        let lines: Vec<String> = [details].into_iter().chain(assumption).collect();
+        Some(Verdict { headline, details: lines.join("\n") })
     }
 }
 

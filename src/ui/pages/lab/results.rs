@@ -2,19 +2,18 @@
 
 use super::answer::AnswerCard;
 use super::bar_chart::BarChart;
-use super::controls::{LabControls, MainSetting};
+use super::controls::LabControls;
 use super::export;
+use super::notes::Notes;
 use super::picker::ExperimentPicker;
 use super::plot_view::PlotView;
 use super::state::LabState;
 use super::table::ResultsTable;
 use crate::ui::browser::timers::Timer;
-use crate::ui::widgets::linked_text::render_segments;
 use conclave_engine::lab::job_scheduler::Phase;
-use conclave_engine::lab::{Experiment, Plot, ReferencePoints, Summary, sorted_values, statistics};
-use conclave_learn::link_citations;
-use conclave_text::messages::{CITATION_URLS, distance_sentence, empty_plot_hint, lab_page, summary_sentence};
-use conclave_text::{Words, rule_effects, t};
+use conclave_engine::lab::{Experiment, Plot, Summary, sorted_values, statistics};
+use conclave_text::messages::{distance_sentence, empty_plot_hint, summary_sentence};
+use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 
@@ -25,7 +24,8 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     Effect::new(move |_| title().inspect(|title| document().set_title(&t!("learn-tab-title", heading = title))));
     let has_errors = move || !lab.errors().is_empty();
     let description = move || lab.with_experiment(|experiment| experiment.description.clone());
-    let has_bars = move || lab.with_experiment(|experiment| experiment.display.plot) == Some(Plot::Table);
+    let has_bars =
+        move || matches!(lab.with_experiment(|experiment| experiment.display.plot), Some(Plot::Table | Plot::TradeOff));
     let shows_table = Memo::new(move |_| lab.with_route(|route| route.show_table));
     let hides_canvas = Memo::new(move |_| has_bars() || shows_table.get());
     let summary = Signal::derive(move || {
@@ -65,25 +65,27 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
             </header>
             <AnswerCard lab/>
             <section class="lab-plot" aria-label=t!("lab-results")>
-                <MainSetting lab/>
+                <ul class="lab-errors" role="alert">
+                    {move || lab.errors().into_iter().map(|error| view! { <li>{error}</li> }).collect_view()}
+                </ul>
                 <div class="lab-view" class:hidden=hides_canvas>
                     <PlotView lab canvas summary/>
                 </div>
                 <Show when=move || has_bars() && !shows_table.get()><BarChart lab/></Show>
                 {move || names().map(|names| view! { <ol class="lab-legend">{names.into_iter().map(|name| view! { <li>{name}</li> }).collect_view()}</ol> })}
                 {move || shows_table.get().then(|| view! { <ResultsTable lab/> })}
-                <div class="lab-exports">
-                    <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() on:click=toggle_table>
-                        {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}
-                    </button>
-                    <span class="grow"></span>
-                    <button class="btn" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { export::download_csv(lab) }>{t!("lab-export-csv")}</button>
-                    <button class="btn" data-act="SavePicture" class:hidden=hides_canvas on:click=on_export_png>{t!("lab-export-png")}</button>
-                    <button class="btn" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| export::download_experiment(lab)>{t!("lab-export-experiment")}</button>
-                    <button class="btn" data-act="CopyLab" on:click=on_copy><span aria-live="polite">{copy_label}</span></button>
-                </div>
             </section>
             <LabControls lab/>
+            <div class="lab-exports">
+                <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() on:click=toggle_table>
+                    {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}
+                </button>
+                <span class="grow"></span>
+                <button class="btn quiet" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { export::download_csv(lab) }>{t!("lab-export-csv")}</button>
+                <button class="btn quiet" data-act="SavePicture" class:hidden=hides_canvas on:click=on_export_png>{t!("lab-export-png")}</button>
+                <button class="btn quiet" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| export::download_experiment(lab)>{t!("lab-export-experiment")}</button>
+                <button class="btn quiet" data-act="CopyLab" on:click=on_copy><span aria-live="polite">{copy_label}</span></button>
+            </div>
             <Findings lab/>
             <Notes lab/>
         </main>
@@ -103,10 +105,6 @@ fn main_summary(lab: LabState, experiment: &Experiment) -> String {
     lab.with_visible_results(|results| {
         if results.iter().all(|results| results.seeds.is_empty()) {
             return empty_plot_hint(untrack(|| lab.trials()), experiment.cases.len());
-        }
-        // The recommendation has this plot's numbers.
-        if experiment.display.plot == Plot::TradeOff {
-            return t!("lab-plot-trade-off-summary").into();
         }
         let (cases, highlighted) = (&experiment.cases, &experiment.display.highlighted);
         let by_name = (0..cases.len()).find(|&case| experiment.case_name(case) == *highlighted);
@@ -154,57 +152,6 @@ fn Findings(lab: LabState) -> impl IntoView {
                 <h2>{t!("lab-findings")}</h2>
                 <ul>{lines.into_iter().map(|line| view! { <li>{line}</li> }).collect_view()}</ul>
             })}
-        </section>
-    }
-}
-
-/// Describes the protocol rules that the experiment disables, grouping configurations that disable the same ones.
-fn describe_disabled_rules(experiment: &Experiment) -> Vec<String> {
-    let mut groups: Vec<(Vec<String>, Vec<String>)> = Vec::new();
-    for case in 0..experiment.cases.len() {
-        let words = Words::for_algorithm(experiment.cases[case].scenario.algorithm.id());
-        let effects = rule_effects(&words, &experiment.disabled_rules(case)).unwrap_or_default();
-        let name = experiment.case_name(case);
-        match groups.iter_mut().find(|(other, _)| *other == effects) {
-            Some((_, names)) => names.push(name),
-            None => groups.push((effects, vec![name])),
-        }
-    }
-    let all_same = groups.len() == 1;
-    groups.retain(|(effects, _)| !effects.is_empty());
-    let describe = |(effects, names): (Vec<String>, Vec<String>)| {
-        lab_page::disabled_rules(if all_same { &[] } else { &names }, &effects)
-    };
-    groups.into_iter().map(describe).collect()
-}
-
-/// The model's simplifications, and the sources of published and measured numbers.
-#[component]
-fn Notes(lab: LabState) -> impl IntoView {
-    let notes = move || {
-        lab.with_experiment(|experiment| {
-            let display = &experiment.display;
-            let mut sources: Vec<String> = Vec::new();
-            for reference in &display.references {
-                let line = match &reference.points {
-                    ReferencePoints::Formula(_) => format!("{} ({})", reference.name, reference.source),
-                    _ => reference.source.clone(),
-                };
-                if !sources.contains(&line) {
-                    sources.push(line);
-                }
-            }
-            ([describe_disabled_rules(experiment), display.notes.clone()].concat(), sources)
-        })
-    };
-    view! {
-        <section class="lab-notes" aria-label=t!("lab-notes")>
-            {move || notes().map(|(notes, sources)| view! {
-                <Show when={let none = notes.is_empty(); move || !none}><h2>{t!("lab-notes")}</h2></Show>
-                {notes.into_iter().map(|note| view! { <p>{note}</p> }).collect_view()}
-                {(!sources.is_empty()).then(|| view! { <p class="lab-source">{t!("lab-reference-label")} {render_segments(link_citations(&sources.join("; "), CITATION_URLS))} "."</p> })}
-            })}
-            <p class="lab-source">{t!("lab-method")}</p>
         </section>
     }
 }

@@ -3,9 +3,9 @@
 use super::state::LabState;
 use crate::ui::browser::scope::scoped;
 use conclave_engine::lab::AdjustableSetting;
+use conclave_state::lab::claims::MIN_FAIR_TIMEOUT;
 use conclave_state::lab::setting_values::{FieldValue, current_value, input_to_json};
 use conclave_state::lab::slider_value::{MAX_POSITION, SliderValue, to_position};
-use conclave_state::lab::verdict::MIN_FAIR_TIMEOUT;
 use conclave_text::messages::slider_name;
 use leptos::prelude::*;
 
@@ -52,6 +52,9 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
     });
     let slider = move || text.with(|text| SliderValue::parse(text, max?));
     let thumb_count = Memo::new(move |_| slider().map_or(0, |slider| slider.values.len()));
+    // The longest pause decides the timeout, so the shortest gets no slider.
+    let skips_minimum = path.with_value(|path| path == "pauses.length");
+    let thumbs = move || usize::from(skips_minimum && thumb_count.get() > 1)..thumb_count.get();
     let name = StoredValue::new(setting.name.clone());
     let render_thumb = move |index: usize| {
         let position =
@@ -81,7 +84,7 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
                 <span>{setting.name}</span>
                 <input type="text" class="pick" prop:value=text on:input=move |_| is_typing.set_value(true) on:change=scoped(on_change) spellcheck="false" autocomplete="off"/>
             </label>
-            {move || (0..thumb_count.get()).map(render_thumb).collect_view()}
+            {move || thumbs().map(render_thumb).collect_view()}
         </div>
     }
     .into_any()

@@ -240,7 +240,7 @@ fn trade_off_table(lab: LabState, loaded: &LoadedExperiment, results: &[CaseResu
         Row {
             name: point.name.clone(),
             caveat: String::new(),
-            is_highlighted: point.name == loaded.experiment.display.highlighted,
+            is_highlighted: recommended == Some(index),
             cells: vec![
                 Cell::linked(&results[point.case], point.case, 0, point.failover, failover),
                 Cell::plain(format_rate(point.spurious_per_hour)),

@@ -15,7 +15,6 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 /// The color roles of a plot, in the order of `PlotCanvas::colors`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlotColor {
-    Strong,
     Soft,
     Faint,
     Grid,
@@ -46,7 +45,7 @@ pub struct PlotCanvas {
     /// The root font size in pixels, which scales all text.
     pub rem: f64,
     pixel_ratio: f64,
-    colors: [RGBColor; 6],
+    colors: [RGBColor; 5],
 }
 
 impl PlotCanvas {
@@ -66,7 +65,7 @@ impl PlotCanvas {
         let style = window().get_computed_style(&root).ok()??;
         let css_color = |name: &str| parse_hex_color(&style.get_property_value(name).unwrap_or_default());
         let rem = root_font_size();
-        let colors = ["--ink", "--ink-2", "--ink-3", "--line", "--sheet", "--term-1-ink"].map(css_color);
+        let colors = ["--ink-2", "--ink-3", "--line", "--sheet", "--term-1-ink"].map(css_color);
         let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
         context.set_line_join("round");
         let area = CanvasBackend::with_canvas_object(canvas.clone())?.into_drawing_area();

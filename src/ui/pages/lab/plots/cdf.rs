@@ -87,15 +87,7 @@ fn fit_axes(canvas: &PlotCanvas, loaded: &LoadedExperiment, curves: &[Curve]) ->
         values.extend(measured.first().into_iter().chain(measured.last()).map(|&micros| micros as f64));
     }
     let x = Scale::fit(values.into_iter(), display.log_x, AxisUnit::Time, TIGHT);
-    let y = Scale {
-        low: 0.0,
-        high: FULL_PPM,
-        is_log: false,
-        low_is_zero: false,
-        unit: AxisUnit::Proportion,
-        from: 0.0,
-        to: 1.0,
-    };
+    let y = Scale { low: 0.0, high: FULL_PPM, is_log: false, unit: AxisUnit::Proportion, from: 0.0, to: 1.0 };
     Axes::new(canvas, x, y, 1.5)
 }
 

@@ -6,7 +6,6 @@ mod axes;
 pub mod canvas;
 pub mod cdf;
 pub mod line_chart;
-pub mod trade_off;
 
 /// A clickable point on a lab plot. It represents one trial (a single simulated run), which a click opens.
 #[derive(Clone, PartialEq, Debug)]

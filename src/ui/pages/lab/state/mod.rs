@@ -5,13 +5,14 @@ mod dispatch;
 use crate::ui::browser::history;
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::workers::pool::WorkerPool;
-use crate::ui::features::experiments::loader::{LoadedExperiment, load_experiment};
+use crate::ui::features::experiments::loader::{LoadError, LoadedExperiment, load_experiment};
 use conclave_engine::lab::job_scheduler::{Job, JobScheduler, Phase, Progress};
 use conclave_engine::lab::{Experiment, Samples};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::url::{AppRoute, LabRoute, MAX_WEB_TRIALS, Page, RouteError, TrialId, ViewOptions};
 use conclave_state::lab::case_results::CaseResults;
 use conclave_state::lab::result_cache::{CachedResults, ResultCache};
+use conclave_text::t;
 use leptos::prelude::*;
 use std::rc::Rc;
 
@@ -106,7 +107,7 @@ impl LabState {
                 }
                 Err(error) => {
                     // Keep the previous experiment loaded, so that the user can fix the field that caused the error.
-                    lab.errors.set(error.messages());
+                    lab.errors.set(describe(&error));
                     lab.redraw();
                 }
             }
@@ -259,5 +260,15 @@ impl LabState {
 
     fn redraw(&self) {
         self.revision.update(|revision| *revision += 1);
+    }
+}
+
+fn describe(error: &LoadError) -> Vec<String> {
+    match error {
+        // Each algorithm has its own limits, so name a range that suits them all.
+        LoadError::Invalid(errors) if errors.iter().any(|error| error.path.ends_with("detection_timeout")) => {
+            vec![t!("lab-error-timeout").into()]
+        }
+        _ => error.messages(),
     }
 }
