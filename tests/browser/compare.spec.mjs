@@ -26,8 +26,8 @@ test("with the leader in a minority, Raft rejects stale writes and Bully has two
   await expect(compare.result("Stale writes")).toHaveText([/^[1-9]/, "Fencing off"]);
   await expect(compare.result("Time with two leaders").last()).toHaveText(/so far$/);
   await expect(compare.conclusion).toContainText("The timeouts differ (300 ms and 310 ms)");
-  await expect(compare.left.store.card).toContainText(/Rejected N\d's sale of seat \d+/);
-  await expect(compare.right.store.card).toContainText(/N\d sold seat \d+/);
+  await expect(compare.verdicts.first()).toContainText(/Fencing rejected \d+ write/);
+  await expect(compare.right.store.card).toContainText("×2");
 
   await checkScreens(page, { viewports: ["desktop", "phone"] });
   for (const width of [360, 320]) {
