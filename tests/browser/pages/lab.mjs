@@ -19,7 +19,7 @@ export class LabPage {
     this.plot = page.getByRole("region", { name: "Results", exact: true }).getByRole("img");
     this.readout = page.locator(".lab-readout");
     this.findings = page.getByRole("region", { name: "Summary" }).getByRole("listitem");
-    this.spuriousLimit = page.getByLabel("Acceptable spurious elections per hour");
+    this.spuriousLimit = page.getByLabel("Your limit on spurious elections per hour");
     this.answer = page.getByRole("region", { name: "Answer" });
     this.recommendation = this.answer.getByRole("heading");
     this.settingsToggle = page.locator(".lab-options summary");
