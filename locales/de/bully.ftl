@@ -149,6 +149,7 @@ bully-timer-quorum-fired = { $at } prüft, ob er noch ein Quorum hat.
 
 ## Node state
 
+bully-row-id = ID
 bully-row-coordinator = Koordinator
 bully-row-asked = Election gesendet an
 bully-row-highest_answer = Höchste ID mit Antwort

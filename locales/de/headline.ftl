@@ -113,6 +113,11 @@ headline-followers =
 headline-late-write = Ein Schreibvorgang des alten Leaders { $node } ist unterwegs zum Store.
 headline-not-running = Es gibt einen Ausfall bei { $names }.
 headline-not-following = Noch ohne diesen Leader: { $nodes }.
+headline-uninformed =
+    { $count ->
+        [one] { $nodes } weiß noch nichts von seinem Sieg.
+       *[other] { $nodes } wissen noch nichts von seinem Sieg.
+    }
 headline-isolated-candidate = { $node } hat{ $in_term } eine Wahl gestartet, erreicht aber kein Quorum.
 headline-leader-unreachable =
     { $all_vote ->

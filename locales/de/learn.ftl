@@ -473,6 +473,33 @@ homework-random-winner = Diese Aufgabe lässt sich nicht von Hand lösen, weil d
 homework-random-time = Der genaue Zeitpunkt lässt sich nicht von Hand ausrechnen, weil er vom Zufall abhängt. Die Lösung zeigt nur einen möglichen Lauf.
 homework-random-settings = Diese Einstellungen sind zufällig: { $settings }. Geh zurück zum Lauf und gib ihnen unter „Cluster einrichten“ oder „Erweiterte Einstellungen“ feste Werte.
 homework-tie = Bei { $time } erreichen zwei Ereignisse { $node } gleichzeitig, und die Antwort kann von ihrer Reihenfolge abhängen. Ändere einen Timeout oder eine Latenz, um das zu vermeiden.
+log-question-title = Wer kann gewählt werden?
+log-question-needs-logs = Diese Aufgabe braucht einen Raft-Cluster, der mit Logs startet und keine abgeschalteten Regeln hat. Gehe zurück zum Lauf und gib die Logs unter „Cluster einrichten“ ein.
+log-question-intro = Ein Raft-Cluster mit { $total } stimmberechtigten Knoten hat keinen Leader. Jedes Kästchen ist ein Log-Eintrag und zeigt den Term, in dem er entstand.
+log-question-task = Betrachte jeden Knoten der Reihe nach als einzigen Kandidaten in einem neuen Term. Keine Nachricht geht verloren. Welche Knoten stimmen für ihn, und kann er gewählt werden?
+log-question-logs = Logs
+log-question-crashed = abgestürzt
+log-question-not-a-voter = ohne Stimme
+log-question-column-candidate = Kandidat
+log-question-column-voters = Wer stimmt für ihn, und warum?
+log-question-column-verdict = Kann er gewinnen?
+log-question-answer =
+    { $count ->
+        [one] Nur { $nodes } kann gewählt werden.
+       *[other] { $nodes } können gewählt werden.
+    }
+log-question-no-winner = Kein Knoten kann gewählt werden.
+log-question-quorum = Ein Kandidat braucht eine Mehrheit ({ $quorum } von { $total }) und stimmt für sich selbst.
+log-question-rule = Ein Knoten lehnt ab, wenn sein Log aktueller ist als das des Kandidaten: Sein letzter Eintrag hat einen späteren Term oder denselben Term und einen höheren Index (Raft-Paper, Abschnitt 5.4.1).
+log-question-can-win = { $node } kann gewinnen, mit { $count } von { $total } Stimmen
+log-question-cannot-win = { $node } kann nicht gewinnen, mit { $count } von { $total } Stimmen
+log-question-yes-empty = { $voter } stimmt zu: Sein Log ist leer.
+log-question-yes-term = { $voter } stimmt zu: Sein letzter Term ist früher ({ $own } < { $other }).
+log-question-yes-length = { $voter } stimmt zu: gleicher letzter Term, kürzeres Log ({ $own } < { $other }).
+log-question-yes-same = { $voter } stimmt zu: Die Logs sind gleich aktuell.
+log-question-no-empty = { $voter } lehnt ab: Das Log des Kandidaten ist leer.
+log-question-no-term = { $voter } lehnt ab: Sein letzter Term ist später ({ $own } > { $other }).
+log-question-no-length = { $voter } lehnt ab: gleicher letzter Term, längeres Log ({ $own } > { $other }).
 
 ## The page for teachers
 
@@ -490,6 +517,7 @@ teachers-exercises-choose = Übung auswählen
 teachers-exercises-create = Aus einem Lauf erstellen
 teachers-homework = Eine Hausaufgabe stellen
 teachers-homework-about = Die Studierenden rechnen von Hand aus, welcher Knoten eine Wahl gewinnt und wann. Gib im Simulator unter „Cluster einrichten“ die Timeouts und Latenzen ein. Wähle dann im Menü „Als Hausaufgabe drucken“. Zum Handout gehört eine Lösung.
+teachers-log-question-about = Für die Prüfungsfrage, welche Raft-Knoten gewählt werden können, gib im selben Dialog die Logs ein und wähle „Handout drucken“.
 teachers-worksheets = Arbeitsblätter und Hinweise drucken
 teachers-worksheets-about = Zu jeder Lektion gibt es ein schwarz-weißes Arbeitsblatt, auf Wunsch mit Lösungen. Die Hinweise für Lehrende nennen Lernziele und häufige Missverständnisse.
 teachers-worksheets-all = Alle { $count } Lektionen

@@ -11,6 +11,17 @@ cluster-members-in = Mitglieder in { $region }
 cluster-lag = Lag (Bytes)
 cluster-patroni-hint = Ohne synchronous_mode übernimmt das Replikat mit dem geringsten Lag, bei Gleichstand entscheidet failover_priority. Mit synchronous_mode wählt Patroni das Replikat mit dem geringsten Lag als Standby, der dann aufholt.
 cluster-region-failures = Wenn eine Region ausfällt
+cluster-id = ID
+cluster-ids-hint = Die höchste ID gewinnt. Die Reihenfolge der IDs ist beliebig, etwa 7, 90, 3 und 25.
+cluster-id-taken = { $node } hat diese ID schon.
+cluster-names-are-not-ids = Die Zahlen in den Namen sind keine IDs, daher hat der letzte Knoten den höchsten Rang. Trage { $ids } in die Spalte „ID“ ein, um sie als IDs zu verwenden.
+cluster-log = Log
+cluster-log-empty = leer
+cluster-logs-hint = Um zu fragen, wer gewählt werden kann, gib den Term jedes Log-Eintrags ein, etwa 1 1 2 4.
+cluster-log-invalid = Gib Terms von 1 bis { $max } ein, getrennt durch Leerzeichen oder Kommas, etwa 1 1 2 4.
+cluster-log-decreases = Terms werden in einem Log nie kleiner, aber Eintrag { $index } hat Term { $term } nach Term { $previous }.
+cluster-log-too-long = Gib höchstens { $max } Einträge ein.
+cluster-log-removes-script = Ein Start mit anderen Logs entfernt das Skript und die Untertitel dieses Szenarios.
 
 ## What the loss of a region means
 
@@ -100,3 +111,15 @@ lease-setting-failsafe_mode-hint = Ein Primary, der den Dienst nicht erreicht, l
 lease-setting-failover_priority-hint = Von zwei Replikaten mit gleichem Lag übernimmt das mit der höheren Priorität. Eines mit Priorität 0 übernimmt nie.
 lease-setting-nofailover-hint = Der Knoten übernimmt nie.
 lease-setting-pause_in_jeopardy-hint = Während der Karenzzeit beginnt der Inhaber keine Arbeit. Nach einer erfolgreichen Verlängerung macht er weiter.
+
+## Who can be elected, and the outcomes of Figure 8
+
+hint-who-can-win = Wer kann gewählt werden? Wähle einen Kandidaten und sieh, wie die anderen abstimmen.
+hint-candidates = Kandidaten
+hint-show-answers = Lösung zeigen
+hint-hide-answers = Lösung verbergen
+hint-print-handout = Handout drucken
+hint-outcomes = Weiter ab (c) mit
+hint-outcome-d = (d) überschrieben
+hint-outcome-e = (e) committet
+log-question-create = Handout drucken: Wer kann gewählt werden?

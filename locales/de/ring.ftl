@@ -97,6 +97,7 @@ ring-timer-heartbeat-fired = Bei { $at } ist der nächste Heartbeat fällig.
 
 ## Node state
 
+ring-row-id = ID
 ring-row-leader = Leader
 ring-row-neighbour = Nächster Nachbar
 ring-row-skipped = Übersprungene Knoten

@@ -232,6 +232,7 @@ stage-node-no-followers = keine Follower
 stage-node-followers = Follower: { $nodes }
 stage-node-disk-wiped = Disk gelöscht
 stage-node-token = Token { $token }
+stage-node-id = ID { $id }
 stage-node-clock-drift = Uhr { $sign }{ $drift }
 
 ## Node roles in each protocol's own words

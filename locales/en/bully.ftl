@@ -149,6 +149,7 @@ bully-timer-quorum-fired = { $at } checks whether it still has a quorum.
 
 ## Node state
 
+bully-row-id = ID
 bully-row-coordinator = Coordinator
 bully-row-asked = Election sent to
 bully-row-highest_answer = Highest ID that replied

@@ -117,6 +117,11 @@ headline-followers =
 headline-late-write = A write from the old leader, { $node }, is on its way to the store.
 headline-not-running = Not running: { $names }.
 headline-not-following = Not following yet: { $nodes }.
+headline-uninformed =
+    { $count ->
+        [one] { $nodes } hasn't heard that it won.
+       *[other] { $nodes } haven't heard that it won.
+    }
 headline-isolated-candidate = { $node } has started an election{ $in_term } but can't reach a quorum.
 headline-leader-unreachable =
     { $all_vote ->

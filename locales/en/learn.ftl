@@ -486,6 +486,33 @@ homework-random-winner = Students can't solve this by hand, because randomness d
 homework-random-time = Students can't work out the exact time by hand, because it depends on randomness. The answer key shows only one possible run.
 homework-random-settings = These settings are random: { $settings }. Go back to the run and give them fixed values under “Set up the cluster” or “Advanced settings”.
 homework-tie = At { $time }, two events reach { $node } at once, and the answer may depend on their order. Change a timeout or a delay to avoid the tie.
+log-question-title = Who can be elected?
+log-question-needs-logs = This question needs a Raft cluster that starts with logs and has no disabled rules. Go back to the run and enter the logs under “Set up the cluster”.
+log-question-intro = A Raft cluster of { $total } voting nodes has no leader. Each box is a log entry, and shows the term in which that entry was created.
+log-question-task = Consider each node in turn as the only candidate in a new term. No message is lost. Which nodes vote for it, and can it be elected?
+log-question-logs = Logs
+log-question-crashed = crashed
+log-question-not-a-voter = not a voter
+log-question-column-candidate = Candidate
+log-question-column-voters = Nodes that vote for it, and why
+log-question-column-verdict = Can it win?
+log-question-answer =
+    { $count ->
+        [one] Only { $nodes } can be elected.
+       *[other] { $nodes } can be elected.
+    }
+log-question-no-winner = No node can be elected.
+log-question-quorum = A candidate needs a majority ({ $quorum } of { $total }), and votes for itself.
+log-question-rule = A voter refuses if its own log is more up to date than the candidate's: its last entry has a later term, or the same term and a higher index (Raft paper, section 5.4.1).
+log-question-can-win = { $node } can win, with { $count } of { $total } votes
+log-question-cannot-win = { $node } can't win, with { $count } of { $total } votes
+log-question-yes-empty = { $voter } votes yes: its log is empty.
+log-question-yes-term = { $voter } votes yes: its last term is earlier ({ $own } < { $other }).
+log-question-yes-length = { $voter } votes yes: same last term, shorter log ({ $own } < { $other }).
+log-question-yes-same = { $voter } votes yes: the logs are equally up to date.
+log-question-no-empty = { $voter } refuses: the candidate's log is empty.
+log-question-no-term = { $voter } refuses: its last term is later ({ $own } > { $other }).
+log-question-no-length = { $voter } refuses: same last term, longer log ({ $own } > { $other }).
 
 ## The page for teachers
 
@@ -503,6 +530,7 @@ teachers-exercises-choose = Choose an exercise
 teachers-exercises-create = Create one from a run
 teachers-homework = Set a homework problem
 teachers-homework-about = Students work out by hand which node wins an election, and when. On the Play page, enter the timeouts and link delays under “Set up the cluster”. Then choose “Print as homework” from the menu. The handout comes with an answer key.
+teachers-log-question-about = For an exam question on which Raft nodes can be elected, enter each node's log in the same dialog, and choose “Print a handout”.
 teachers-worksheets = Print worksheets and teacher notes
 teachers-worksheets-about = Every lesson has a black-and-white worksheet with an optional answer key. Its teacher notes list the learning objectives and common misconceptions.
 teachers-worksheets-all = All { $count } lessons

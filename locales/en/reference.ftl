@@ -11,6 +11,17 @@ cluster-members-in = Members in { $region }
 cluster-lag = Lag (bytes)
 cluster-patroni-hint = Without synchronous_mode, the replica with the least lag takes over, and failover_priority breaks a tie. With it, Patroni picks the replica with the least lag as the standby, which then catches up.
 cluster-region-failures = If a region fails
+cluster-id = ID
+cluster-ids-hint = The highest ID wins. The IDs can be in any order, such as 7, 90, 3 and 25.
+cluster-id-taken = { $node } already has this ID.
+cluster-names-are-not-ids = The numbers in the names are not IDs, so the last node ranks highest. To use them as IDs, enter { $ids } in the ID column.
+cluster-log = Log
+cluster-log-empty = empty
+cluster-logs-hint = To ask who can be elected, enter the term of each log entry, such as 1 1 2 4.
+cluster-log-invalid = Enter terms from 1 to { $max }, separated by spaces or commas, such as 1 1 2 4.
+cluster-log-decreases = Terms never decrease in a log, but entry { $index } has term { $term } after term { $previous }.
+cluster-log-too-long = Enter at most { $max } entries.
+cluster-log-removes-script = Starting with other logs removes this scenario's script and captions.
 
 ## What the loss of a region means
 
@@ -100,3 +111,15 @@ lease-setting-failsafe_mode-hint = A primary that can't reach the service keeps 
 lease-setting-failover_priority-hint = Of two replicas with the same lag, the one with the higher priority is promoted. A replica with priority 0 never is.
 lease-setting-nofailover-hint = The node is never promoted.
 lease-setting-pause_in_jeopardy-hint = A holder starts no work during its grace period, and continues once a renewal succeeds.
+
+## Who can be elected, and the outcomes of Figure 8
+
+hint-who-can-win = Who can be elected? Choose a candidate to see how the others vote.
+hint-candidates = Candidates
+hint-show-answers = Show answers
+hint-hide-answers = Hide answers
+hint-print-handout = Print a handout
+hint-outcomes = Continue from (c) with
+hint-outcome-d = (d) overwritten
+hint-outcome-e = (e) committed
+log-question-create = Print a handout: who can be elected?

@@ -97,6 +97,7 @@ ring-timer-heartbeat-fired = { $at }'s next heartbeat is due.
 
 ## Node state
 
+ring-row-id = ID
 ring-row-leader = Leader
 ring-row-neighbour = Neighbor
 ring-row-skipped = Skipped nodes

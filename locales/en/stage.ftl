@@ -238,6 +238,7 @@ stage-node-no-followers = no followers
 stage-node-followers = followed by { $nodes }
 stage-node-disk-wiped = disk wiped
 stage-node-token = token { $token }
+stage-node-id = ID { $id }
 stage-node-clock-drift = clock { $sign }{ $drift }
 
 ## Node roles in each protocol's own words

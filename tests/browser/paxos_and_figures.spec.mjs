@@ -43,4 +43,14 @@ test("Figure 7 tries a candidate with one click, and Figure 8 steps by panel", a
   await play.nextChangeButton.click();
   await expect.poll(() => play.time()).toBe(299);
   await expect(play.hint).toContainText("Figure 8(a): S1 wins term 2");
+
+  await test.step("both outcomes continue from panel (c)", async () => {
+    const outcome = play.hint.getByRole("button", { name: "(e) committed" });
+    await expect(outcome).toBeHidden();
+    await play.seek(1199);
+    await expect(play.hint).toContainText("no-op entry, which the paper omits");
+    await outcome.click();
+    await expect.poll(() => play.time()).toBe(1099);
+    await expect(play.hint).toContainText("Figure 8(e): S1's term 4 entry reaches a majority");
+  });
 });

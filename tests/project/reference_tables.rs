@@ -34,6 +34,7 @@ const FIELD_LINKS: &[(&str, &str)] = &[
     ("code_file", "#custom-code"),
     ("faults", "searching.md#how-the-search-works"),
     ("figure", "figures.md"),
+    ("ids", "clusters.md#ids"),
     ("initial", "#initial-state"),
     ("links", "clusters.md#link-delays-and-per-node-timeouts"),
     ("names", "clusters.md#names"),

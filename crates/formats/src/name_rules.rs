@@ -1,5 +1,6 @@
 //! The rules for the names and regions of a cluster, whether they come from a file, a link or a form.
 
+use crate::id_rules::{IdError, check_ids};
 use conclave_engine::scenarios::{Scenario, normalize_name, parse_target};
 use conclave_engine::sim::{
     ClusterLabels, MAX_SERVICE_MEMBERS, NodeSet, ProcessId, Region, Target, Topology, sort_by_key,
@@ -34,6 +35,8 @@ pub enum LabelError {
     /// The service can't have more members than this.
     #[error("{}", t!("error-service-members", limit = .0))]
     TooManyMembers(u8),
+    #[error(transparent)]
+    Ids(#[from] IdError),
 }
 
 /// The form in which a reference is matched with a name: `normalize_name` after Unicode normalization.
@@ -121,12 +124,15 @@ impl NameChecker {
     }
 }
 
-/// Checks a scenario's names and regions.
+/// Checks a scenario's names, IDs and regions.
 ///
 /// # Errors
 /// Returns the first problem.
 pub fn check_labels(scenario: &Scenario) -> Result<(), LabelError> {
-    let ClusterLabels { nodes, store, service, regions } = &scenario.labels;
+    let ClusterLabels { nodes, ids, store, service, regions } = &scenario.labels;
+    if !ids.0.is_empty() {
+        check_ids(&ids.0, scenario)?;
+    }
     if nodes.len() > usize::from(scenario.nodes) {
         return Err(LabelError::NotANode);
     }

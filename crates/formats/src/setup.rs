@@ -1,5 +1,6 @@
 //! The configuration of a run before any user action, as chosen in the setup bar or in a URL.
 
+use crate::id_rules::takes_ids;
 use crate::name_rules::check_labels;
 use crate::proposals::SINGLE_DECREE_PRESET;
 use conclave_engine::playback::headless::run;
@@ -30,6 +31,9 @@ const MAX_STEPS: u64 = 50_000;
 /// The values that `with_leader_writes` sends, one to each successive leader.
 const LEADER_WRITES: [&str; 9] = ["x=1", "x=2", "x=3", "x=4", "x=5", "x=6", "x=7", "x=8", "x=9"];
 
+/// The built-in scenarios for the outcomes (d) and (e) of the Raft paper's Figure 8.
+pub const FIGURE_8_OUTCOMES: [&str; 2] = ["raft-figure-8", "raft-figure-8-e"];
+
 /// The common cluster sizes. Add node stops at the largest.
 pub const CLUSTER_SIZES: [u8; 6] = [3, 4, 5, 6, 7, 9];
 
@@ -59,10 +63,10 @@ impl Setup {
         Recording::new(self.scenario.clone())
     }
 
-    /// Changes the cluster size. The remaining nodes keep their names, regions, links and settings.
+    /// Changes the cluster size. The remaining nodes keep their names, IDs, regions, links and settings.
     pub fn with_nodes(mut self, nodes: u8) -> Setup {
         self.scenario.nodes = nodes;
-        self.scenario.labels.truncate(nodes);
+        self.scenario.labels.resize(nodes);
         let exists = |process: ProcessId| !process.is_node() || process.number() <= nodes;
         self.scenario.links.retain(|&(from, to, _)| exists(from) && exists(to));
         self.scenario.initial.retain(|initial| exists(initial.process));
@@ -116,7 +120,7 @@ impl Setup {
             "wide" => (30 * MILLISECOND, 40 * MILLISECOND),
             _ => (10 * MILLISECOND, 20 * MILLISECOND),
         };
-        self.without_script()
+        self.without_script().without_unused_ids()
     }
 
     /// Switches to another algorithm, keeping the cluster size, seed, network and workload. A cluster of the user's
@@ -132,6 +136,7 @@ impl Setup {
         (next.scenario.network, next.scenario.workload, next.scenario.store) = (network, workload, store);
         links.retain(|(from, to, _)| self.builtin.is_none() && from.is_node() && to.is_node());
         (next.scenario.labels, next.scenario.links) = (labels, links);
+        let mut next = next.without_unused_ids();
         if check_labels(&next.scenario).is_err() {
             next.scenario.labels.unplace_service();
         }
@@ -178,6 +183,20 @@ impl Setup {
         self.builtin.is_some_and(|id| id.starts_with("raft-figure-"))
     }
 
+    /// Whether the run asks who can be elected: the nodes start with Raft logs, and no script decides what happens.
+    pub fn asks_who_can_win(&self) -> bool {
+        let scenario = &self.scenario;
+        let is_open = scenario.script.is_empty() && scenario.captions.is_empty() && scenario.disabled_rule_mask() == 0;
+        let has_own_story = self.builtin.is_some() && !self.is_paper_figure();
+        scenario.algorithm.compares_logs() && scenario.is_about_logs() && is_open && !has_own_story
+    }
+
+    /// The end of panel (c), where the two outcomes of the Raft paper's Figure 8 part. `None` for any other run.
+    pub fn figure_8_fork(&self) -> Option<Micros> {
+        self.builtin.filter(|id| FIGURE_8_OUTCOMES.contains(id))?;
+        self.panel_ends().get(2).copied()
+    }
+
     /// The times at which a paper figure's panels are complete: just before the next caption, and soon after the last
     /// action. Empty for any other run.
     pub fn panel_ends(&self) -> Vec<Micros> {
@@ -194,9 +213,16 @@ impl Setup {
 
     /// Wraps a scenario, and detects whether it is a built-in one.
     pub fn from_scenario(scenario: Scenario) -> Setup {
-        let may_be_builtin = !scenario.script.is_empty() || !scenario.labels.nodes.is_empty();
+        let may_be_builtin = !scenario.script.is_empty() || !scenario.initial.is_empty();
         let builtin = BuiltinScenario::all().find(|builtin| may_be_builtin && localized_scenario(builtin) == scenario);
         Setup { scenario, builtin: builtin.map(|builtin| builtin.id) }
+    }
+
+    fn without_unused_ids(mut self) -> Setup {
+        if !takes_ids(&self.scenario) {
+            self.scenario.labels.ids.0.clear();
+        }
+        self
     }
 
     /// Like `without_script`, but the nodes of the user's own cluster keep their settings.

@@ -15,6 +15,7 @@ mod incidents;
 pub mod interview;
 pub mod lecture;
 pub mod lesson;
+pub mod log_question;
 pub mod mock_attempt;
 pub mod prediction;
 pub mod pseudocode;

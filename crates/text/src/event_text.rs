@@ -291,6 +291,10 @@ fn format_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, ver
         "to" => Some(message.to.to_string()),
         "message" => Some(with_article(&words.name("message", kind.id))),
         "name" => Some(words.name("message", kind.id)),
+        // The field holds a node's number, but the ring's Election message carries that node's ID.
+        "candidate" if kind.fields.first() == Some(&key) => {
+            Some(sim.kernel().labels.ids.of_number(message.values[0]).to_string())
+        }
         // A Paxos token is a whole ballot: the round and the proposer.
         "token" | "seen" => field(key).map(|number| field("by").map_or(number.clone(), |by| format!("{number}·N{by}"))),
         _ => field(key),

@@ -25,9 +25,14 @@ export class ClusterSetup {
     for (const [name, text] of Object.entries(texts)) await this.field(name).fill(text);
   }
 
-  async start() {
+  /** A cluster with logs starts paused. */
+  async submit() {
     await this.startButton.click();
     await expect(this.dialog).toBeHidden();
+  }
+
+  async start() {
+    await this.submit();
     await this.play.expectPlaying();
   }
 }

@@ -57,6 +57,8 @@ struct ProtocolVtable {
     requires_majority: bool,
     supports_membership_changes: bool,
     supports_removal: bool,
+    compares_ids: bool,
+    compares_logs: bool,
     message_kinds: &'static [MessageKind],
     presets: fn() -> Vec<&'static str>,
     preset_value: fn(&str, u8) -> Option<Value>,
@@ -74,6 +76,8 @@ impl ProtocolVtable {
             requires_majority: P::REQUIRES_MAJORITY,
             supports_membership_changes: P::SUPPORTS_MEMBERSHIP_CHANGES,
             supports_removal: P::SUPPORTS_MEMBER_REMOVAL,
+            compares_ids: P::COMPARES_IDS,
+            compares_logs: P::COMPARES_LOGS,
             message_kinds: P::Message::KINDS,
             presets: || P::Settings::PRESETS.iter().map(|&(name, _)| name).collect(),
             preset_value: |name, key| find_preset::<P::Settings>(name).map(|settings| settings.value(key)),
@@ -171,6 +175,16 @@ impl Algorithm {
         self.0.vtable().is_some_and(|vtable| vtable.supports_removal)
     }
 
+    /// See `Protocol::COMPARES_IDS`.
+    pub fn compares_ids(self) -> bool {
+        self.0.vtable().is_some_and(|vtable| vtable.compares_ids)
+    }
+
+    /// See `Protocol::COMPARES_LOGS`.
+    pub fn compares_logs(self) -> bool {
+        self.0.vtable().is_some_and(|vtable| vtable.compares_logs)
+    }
+
     /// Checks that `mask` names only rules that can be disabled. Bit `i` stands for entry `i` of `switches`.
     ///
     /// # Errors
@@ -250,6 +264,7 @@ fn resolve_settings<P: Protocol>(scenario: &Scenario) -> Result<P::Settings, Sce
     let mut settings = find_preset::<P::Settings>(scenario.preset)
         .ok_or_else(|| ScenarioError::new("settings.preset", ValidationError::new("no_preset", &[&scenario.preset])))?;
     settings.use_code(scenario.algorithm.code());
+    settings.use_ids(&scenario.labels.ids);
     apply_overrides(&mut settings, &scenario.settings, "settings", P::Settings::set)?;
     Ok(settings)
 }

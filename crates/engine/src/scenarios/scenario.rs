@@ -21,7 +21,7 @@ pub struct Scenario {
     /// Protocol settings that differ from the preset, as pairs of a setting's number (`Field::key`) and its value.
     pub settings: Vec<(u8, Value)>,
     pub nodes: u8,
-    /// The names of the processes, and the regions.
+    /// The names of the processes, the nodes' IDs and the regions.
     pub labels: ClusterLabels,
     pub seed: u64,
     pub network: NetworkConfig,

@@ -145,7 +145,7 @@ impl Search {
         let mut rng = Pcg::new(self.seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ number, number);
         let mut scenario = self.scenario.clone();
         scenario.nodes = self.sizes[(number % self.sizes.len() as u64) as usize];
-        scenario.labels.truncate(scenario.nodes);
+        scenario.labels.resize(scenario.nodes);
         if number >= self.sizes.len() as u64 {
             scenario.seed = rng.between(1, 9_999);
         }

@@ -187,7 +187,7 @@ impl Minimizer {
             for removed in (1..=self.scenario.nodes).rev() {
                 let mut candidate = self.scenario.clone();
                 candidate.nodes -= 1;
-                candidate.labels.truncate(candidate.nodes);
+                candidate.labels.resize(candidate.nodes);
                 let renumber = |entry: Entry| Some(Entry { action: without_node(&entry.action, removed)?, ..entry });
                 candidate.script = candidate.script.into_iter().filter_map(renumber).collect();
                 if mutation > 0 {

@@ -42,6 +42,7 @@ pub use checks::leadership_metrics::{Metrics, Status, Tenure};
 pub use checks::linearizability::{LinearizabilityReport, StaleRead, check_linearizability};
 pub use cluster::labels::{ClusterLabels, MAX_SERVICE_MEMBERS, Region};
 pub use cluster::membership::{Members, MembershipChange};
+pub use cluster::node_ids::{MAX_NODE_ID, NodeIds};
 pub use cluster::node_set::NodeSet;
 pub use cluster::process_id::{MAX_NODES, ProcessId, Topology};
 pub use config::data_value::DataValue;

@@ -8,8 +8,8 @@ use super::request::{AdminCommand, Request, RequestId, Response};
 use super::rule::Reason;
 use super::time::{END_OF_TIME, Micros};
 use super::{
-    DataValue, InvariantChecker, Members, MembershipChange, NodeSet, ProcessId, Settings, Topology, ValidationError,
-    WriteDigest,
+    DataValue, InvariantChecker, Members, MembershipChange, NodeIds, NodeSet, ProcessId, Settings, Topology,
+    ValidationError, WriteDigest,
 };
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -131,6 +131,9 @@ pub trait ProtocolSettings: Settings {
         Transport::Datagram
     }
 
+    /// Receives the scenario's IDs before the run starts. See `Protocol::COMPARES_IDS`.
+    fn use_ids(&mut self, _ids: &NodeIds) {}
+
     // For the protocol that runs users' scripts.
 
     /// Receives the scenario's script, if it has one, before the run starts.
@@ -185,6 +188,10 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
     const REQUIRES_MAJORITY: bool = true;
     /// Whether the settings have a `server_count`. Other protocols leave out the code that places a service.
     const USES_SERVICE: bool = false;
+    /// Whether the highest ID wins, and a scenario can choose the IDs.
+    const COMPARES_IDS: bool = false;
+    /// Whether a voter refuses a candidate whose log is less up to date. An initial `log` then lists the entries' terms.
+    const COMPARES_LOGS: bool = false;
 
     /// Creates the process's state on first start and after every restart.
     fn on_start(disk: &Self::Disk, fx: &mut Effects<'_, Self>) -> Self;

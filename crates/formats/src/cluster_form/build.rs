@@ -1,7 +1,9 @@
 //! Checks the form and turns it into a setup.
 
+use super::ids::id_warning;
 use super::{ClusterForm, FormInput};
 use crate::Setup;
+use crate::initial_logs::log_matching_warnings;
 use crate::name_rules::{LabelError, NameChecker, Owner};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::{ClusterLabels, Fault, Field, FieldKind, ProcessId, Region, SettingScope, Target};
@@ -25,6 +27,7 @@ impl ClusterForm {
         self.write_delays(&mut scenario);
         self.write_timeouts(&mut scenario);
         self.write_patroni_settings(&mut scenario);
+        self.write_logs(&mut scenario, &mut problems);
         let button = scenario.figure.iter_mut().flat_map(|figure| &mut figure.button);
         let pressed = button.flat_map(|button| &mut button.actions);
         for action in scenario.script.iter_mut().map(|entry| &mut entry.action).chain(pressed) {
@@ -32,6 +35,13 @@ impl ClusterForm {
         }
         let builtin = self.base.builtin.filter(|_| scenario == self.base.scenario);
         if problems.is_empty() { Ok(Setup { scenario, builtin }) } else { Err(problems) }
+    }
+
+    /// The likely mistakes in `setup`, which `build` has returned, and what starting it would discard.
+    pub fn warnings(&self, Setup { scenario, .. }: &Setup) -> Vec<String> {
+        let loses_script = self.has_changed_logs() && !self.base.scenario.script.is_empty();
+        let logs = log_matching_warnings(scenario).into_iter().map(|(_, warning)| format!("{warning}."));
+        logs.chain(id_warning(scenario)).chain(loses_script.then(|| t!("cluster-log-removes-script").into())).collect()
     }
 
     fn invalid_values(&self) -> Vec<FormProblem> {
@@ -77,7 +87,7 @@ impl ClusterForm {
             })
             .collect();
         let nodes = nodes().take(count.into()).map(|node| self.name(node)).collect();
-        ClusterLabels { nodes, store, service, regions }
+        ClusterLabels { nodes, ids: self.ids(problems), store, service, regions }
     }
 
     fn write_timeouts(&self, scenario: &mut Scenario) {

@@ -1,9 +1,11 @@
-//! The form in which a user describes a cluster: its names, regions, link delays and timeouts.
+//! The form in which a user describes a cluster: its names, IDs, logs, regions, link delays and timeouts.
 //!
 //! The form keeps what was typed, valid or not. `build` turns it into a setup, or lists its problems.
 
 mod build;
 mod delays;
+mod ids;
+mod logs;
 mod patroni;
 mod service;
 
@@ -26,6 +28,9 @@ const HEARTBEAT_SETTINGS: [&str; 2] = ["heartbeat", "beat"];
 pub enum FormInput {
     /// The name of a node or of the store.
     Name(ProcessId),
+    Id(ProcessId),
+    /// The terms of the entries that a node starts with.
+    Log(ProcessId),
     ServiceName,
     RegionName(usize),
     /// The number of the service's members in a region.
@@ -54,7 +59,7 @@ pub enum FormInput {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Entry {
     text: String,
-    /// `None` for a name, and for text that is empty or invalid.
+    /// `None` for a name, an ID or a log, and for text that is empty or invalid.
     value: Option<Value>,
 }
 
@@ -86,6 +91,8 @@ impl ClusterForm {
         }
         form.read_regions_and_delays(scenario);
         form.read_patroni_settings();
+        form.read_ids(&labels.ids);
+        form.read_logs();
         form
     }
 
@@ -101,6 +108,8 @@ impl ClusterForm {
     pub fn placeholder(&self, input: FormInput) -> String {
         match input {
             FormInput::Name(process) if process.is_node() => process.to_string(),
+            FormInput::Id(node) => node.number().to_string(),
+            FormInput::Log(_) => t!("cluster-log-empty").into(),
             _ => self.inherited(input).map(format_input).unwrap_or_default(),
         }
     }
@@ -122,7 +131,11 @@ impl ClusterForm {
     pub fn field(&self, input: FormInput) -> Option<&'static Field> {
         let find = |ids: &[&str]| ids.iter().find_map(|id| field_by_id(self.base.algorithm().fields(), id));
         match input {
-            FormInput::Name(_) | FormInput::ServiceName | FormInput::RegionName(_) => None,
+            FormInput::Name(_)
+            | FormInput::ServiceName
+            | FormInput::RegionName(_)
+            | FormInput::Id(_)
+            | FormInput::Log(_) => None,
             FormInput::NodeTimeout(_) if self.shared_timeout_reason().is_some() || self.is_patroni() => None,
             FormInput::ServiceMembers(_) => Some(&service::MEMBER_COUNT).filter(|_| self.topology().servers > 0),
             FormInput::Setting(id) | FormInput::NodeSetting(_, id) => find(&[id]),
@@ -208,7 +221,7 @@ impl ClusterForm {
         let mut actions = scenario.script.iter().map(|entry| &entry.action).chain(pressed);
         let acts_on_region = actions.any(|action| !without_regions.has_regions_of(action));
         if nodes > scenario.nodes || acts_on_region {
-            self.base = self.base.clone().with_nodes(nodes);
+            self.resize(nodes);
         }
         if let Some(placed) = self.placed(layout) {
             self.read_regions_and_delays(&placed);
@@ -219,7 +232,7 @@ impl ClusterForm {
     /// the smallest region.
     pub fn set_node_count(&mut self, count: u8) {
         let (layout, before) = (self.layout(), self.topology().nodes);
-        self.base = self.base.clone().with_nodes(count);
+        self.resize(count);
         if let Some(placed) = layout.and_then(|layout| self.placed(layout)) {
             self.regions = members(&placed);
             return;
@@ -230,6 +243,13 @@ impl ClusterForm {
                 |&index: &usize| (!self.has_nodes(index) && self.member_count(index) > 0, self.regions[index].len());
             self.move_node(node, (0..self.regions.len()).min_by_key(size));
         }
+    }
+
+    fn resize(&mut self, count: u8) {
+        let before = self.topology().nodes;
+        self.clear_story_logs();
+        self.base = self.base.clone().with_nodes(count);
+        self.add_ids_after(before);
     }
 
     /// A plain cluster of this size in `layout`.
@@ -252,7 +272,11 @@ impl ClusterForm {
     fn inherited(&self, input: FormInput) -> Option<Value> {
         let scenario = &self.base.scenario;
         match input {
-            FormInput::Name(_) | FormInput::ServiceName | FormInput::RegionName(_) => None,
+            FormInput::Name(_)
+            | FormInput::ServiceName
+            | FormInput::RegionName(_)
+            | FormInput::Id(_)
+            | FormInput::Log(_) => None,
             FormInput::ServiceMembers(_) => Some(Value::Count(0)),
             FormInput::Timeout | FormInput::Heartbeat | FormInput::Setting(_) | FormInput::NodeSetting(..) => {
                 scenario.setting(self.field(input)?.key)

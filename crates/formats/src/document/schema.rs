@@ -20,6 +20,8 @@ pub struct ScenarioDocument {
     #[serde(default)]
     pub nodes: Json,
     #[serde(default, skip_serializing_if = "is_default")]
+    pub ids: Json,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub names: Json,
     #[serde(default, skip_serializing_if = "is_default")]
     pub regions: Json,

@@ -6,14 +6,17 @@ use super::kind::DocumentKind;
 use super::parse::parse_document_with;
 use super::scenario::action_parser::ActionContext;
 use super::scenario::choices::{ChoiceDocuments, expand_choices, find_choices};
+use super::scenario::initial_state::path_as_written;
 use super::scenario::targets::{find_target, processes_of};
 use super::scenario::{line_at_path, scenario_from_json, until_field};
 use super::story_warnings::{button_warnings, script_warnings};
 use super::units::duration_to_string;
+use crate::id_rules::{ids_suggested_by_names, join_numbers};
+use crate::initial_logs::log_matching_warnings;
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::playback::headless::run;
 use conclave_engine::playback::{Recording, Scheduler};
-use conclave_engine::scenarios::{Scenario, Trigger, parse_target};
+use conclave_engine::scenarios::{Scenario, Trigger, parse_target, process_key};
 use conclave_engine::sim::{Fault, MINUTE, Micros, SECOND, SettingScope, Target, field_by_id};
 use conclave_text::{Words, printable, t};
 
@@ -107,10 +110,28 @@ fn warnings_for_run(recording: &Recording, json: &Json) -> Vec<DocumentError> {
     let empty_figure = json.member("figure").filter(|figure| figure.json.value == Value::Null);
     let empty_figure = empty_figure.map(|figure| DocumentError::at_line(figure.line, t!("error-figure-empty")));
     warnings
+        .chain(misleading_names(json, scenario))
+        .chain(impossible_logs(json, scenario))
         .chain(misleading_partitions(json, scenario))
         .chain(script_warnings(recording, json))
         .chain(empty_figure)
         .collect()
+}
+
+/// Warns if the numbers in the nodes' names look like IDs, but don't decide the election.
+fn misleading_names(json: &Json, scenario: &Scenario) -> Option<DocumentError> {
+    let ids = join_numbers(&ids_suggested_by_names(scenario)?, ", ");
+    Some(DocumentError::at_line(line_at_path(json, "nodes"), t!("error-names-are-not-ids", ids)))
+}
+
+/// Warns about initial logs that break Log Matching.
+fn impossible_logs(json: &Json, scenario: &Scenario) -> Vec<DocumentError> {
+    let warning = |(node, message)| {
+        let path = format!("initial.{}.log", process_key(node));
+        let path = path_as_written(&path, &Located::root(json), ActionContext::of(scenario)).unwrap_or(path);
+        DocumentError { line: line_at_path(json, &path), path, message, code: None }
+    };
+    log_matching_warnings(scenario).into_iter().map(warning).collect()
 }
 
 /// Warns if an action changes an election timeout at 0 ms, which is too late for the first election.

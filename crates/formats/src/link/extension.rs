@@ -8,7 +8,7 @@ use super::codec::{Decoder, Encoder};
 use super::figure::{read_captions, read_choices, read_figure, write_captions, write_choices, write_figure};
 use super::scenario::builtin_with_same_texts;
 use conclave_engine::scenarios::{MAX_NODES, Scenario};
-use conclave_engine::sim::{ClusterLabels, Region};
+use conclave_engine::sim::{ClusterLabels, MAX_NODE_ID, Region};
 use conclave_text::builtin_caption;
 
 const NAMES_TAG: u8 = 0;
@@ -20,7 +20,8 @@ const CHOICES_TAG: u8 = 4;
 /// skips unknown sections with lower tags, which only change how the run is shown.
 const FIRST_REQUIRED_TAG: u8 = 128;
 const SERVICE_MEMBERS_TAG: u8 = FIRST_REQUIRED_TAG;
-const FIRST_UNKNOWN_TAG: u8 = SERVICE_MEMBERS_TAG + 1;
+const IDS_TAG: u8 = 129;
+const FIRST_UNKNOWN_TAG: u8 = IDS_TAG + 1;
 const MAX_SECTIONS: usize = 256;
 
 /// A section's tag and contents.
@@ -28,7 +29,7 @@ pub type Section = (u8, Vec<u8>);
 
 /// The sections that a scenario needs, in the order of their tags. Most scenarios need none.
 pub fn sections_for(scenario: &Scenario) -> Vec<Section> {
-    let ClusterLabels { nodes, store, service, regions } = &scenario.labels;
+    let ClusterLabels { nodes, ids, store, service, regions } = &scenario.labels;
     let mut sections = Vec::new();
     if !nodes.is_empty() || store.is_some() || service.is_some() {
         let mut encoder = Encoder::default();
@@ -72,6 +73,11 @@ pub fn sections_for(scenario: &Scenario) -> Vec<Section> {
         let mut encoder = Encoder::default();
         regions.iter().for_each(|region| write_nodes(region.members, &mut encoder));
         sections.push((SERVICE_MEMBERS_TAG, encoder.bytes));
+    }
+    if !ids.0.is_empty() {
+        let mut encoder = Encoder::default();
+        encoder.write_list(&ids.0, |&id, encoder| encoder.write_varint(id.into()));
+        sections.push((IDS_TAG, encoder.bytes));
     }
     sections
 }
@@ -126,6 +132,10 @@ fn read_sections(scenario: &mut Scenario, allows_choices: bool, decoder: &mut De
             SERVICE_MEMBERS_TAG => {
                 labels.regions.iter_mut().for_each(|region| region.members = read_nodes(&mut section));
             }
+            IDS_TAG => {
+                let read_id = |section: &mut Decoder<'_>| section.read_varint_up_to(MAX_NODE_ID.into()) as u32;
+                labels.ids.0 = section.read_list(MAX_NODES.into(), read_id);
+            }
             CAPTIONS_TAG => scenario.captions = read_captions(&mut section),
             FIGURE_TAG => scenario.figure = Some(read_figure(&mut section)),
             CHOICES_TAG if allows_choices => {
@@ -161,7 +171,7 @@ mod tests {
     fn unknown_sections_are_skipped_unless_they_change_the_run() {
         let names = || (NAMES_TAG, vec![1, 1, b'a', 0, 0]);
         assert_eq!(names_from(&[(127, vec![9, 9]), names()]), Some(vec!["a".to_owned()]));
-        assert_eq!(names_from(&[names(), (129, Vec::new())]), None);
+        assert_eq!(names_from(&[names(), (FIRST_UNKNOWN_TAG, Vec::new())]), None);
     }
 
     #[test]

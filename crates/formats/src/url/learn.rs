@@ -40,6 +40,8 @@ pub enum LearnPage {
     Worksheet(String),
     /// A printable question about the first election of a run. Holds the run's share link payload.
     Homework(String),
+    /// A printable question about which of a run's initial logs can win an election. Holds the run's share link payload.
+    LogQuestion(String),
     /// The overview for teachers.
     Teachers,
     /// The plan and speaker notes for the built-in lecture.
@@ -98,6 +100,7 @@ impl LearnPage {
             ("trainer", _) => LearnPage::Trainer,
             ("incident", _) => LearnPage::Incident(id(2)),
             ("worksheet", _) => LearnPage::Worksheet(id(2)),
+            ("homework", "logs") => LearnPage::LogQuestion(parameter("s")),
             ("homework", _) => LearnPage::Homework(parameter("s")),
             ("teachers", "lecture") => LearnPage::Lecture,
             ("teachers", _) => LearnPage::Teachers,
@@ -132,6 +135,7 @@ impl LearnPage {
             LearnPage::Incident(id) => format!("learn/incident/{id}"),
             LearnPage::Worksheet(id) => format!("learn/worksheet/{id}"),
             LearnPage::Homework(_) => "learn/homework".into(),
+            LearnPage::LogQuestion(_) => "learn/homework/logs".into(),
             LearnPage::Teachers => "learn/teachers".into(),
             LearnPage::Lecture => "learn/teachers/lecture".into(),
             LearnPage::SceneEditor => "learn/scenes".into(),
@@ -151,7 +155,9 @@ impl LearnPage {
             LearnPage::SharedExercise(payload, None)
             | LearnPage::Scenes(Some(payload))
             | LearnPage::Handout(Some(payload)) => format!("e={payload}"),
-            LearnPage::NewExercise(payload) | LearnPage::Homework(payload) => format!("s={payload}"),
+            LearnPage::NewExercise(payload) | LearnPage::Homework(payload) | LearnPage::LogQuestion(payload) => {
+                format!("s={payload}")
+            }
             LearnPage::Grade { id, .. } if !id.is_empty() => format!("exercise={}", super::percent_encode(id)),
             LearnPage::Grade { payload, .. } if !payload.is_empty() => format!("e={payload}"),
             _ => String::new(),

@@ -49,7 +49,8 @@ pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, S
     }
     // With regions of their own, students could crash several nodes in one action.
     let has_other_network = base.links != submission.links || base.labels.regions != submission.labels.regions;
-    if sorted_by_process(&base.initial) != sorted_by_process(&submission.initial) || has_other_network {
+    let has_other_state = sorted_by_process(&base.initial) != sorted_by_process(&submission.initial);
+    if has_other_state || has_other_network || base.labels.ids != submission.labels.ids {
         return Err(SetupError::InitialState);
     }
     let entries = added_entries(&base.script, &submission.script).ok_or(SetupError::Script)?;

@@ -18,7 +18,7 @@ pub fn resolve_name(sim: &dyn Simulation, name: &str) -> Option<Option<ProcessId
         "followed" => kernel.resolve(Target::MostFollowed),
         "winner" => kernel.metrics.tenures.last().map(|tenure| tenure.process),
         "target" => sim.history().actions.iter().rev().find_map(|action| action.target),
-        "highest" => nodes(sim).filter(|&node| status(sim, node) != Status::Down).max(),
+        "highest" => kernel.labels.ids.highest(nodes(sim).filter(|&node| status(sim, node) != Status::Down)),
         "impatient" => next_to_time_out(sim),
         _ if let Some(index) = nth("winner") => kernel.metrics.tenures.get(index).map(|tenure| tenure.process),
         _ if let Some(index) = nth("target") => sim.history().actions.get(index).and_then(|action| action.target),

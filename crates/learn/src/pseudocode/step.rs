@@ -4,8 +4,8 @@ use super::requirement::Configuration;
 use conclave_engine::sim::cluster::term_and_role::RoleState;
 use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::{
-    DisplayValue, Event, EventKind, Fault, Inspection, MILLISECOND, MessageRef, Micros, Note, NoteKind, ProcessId,
-    Rule, Simulation, Value, VoterStatus,
+    DisplayValue, Event, EventKind, Fault, Inspection, MILLISECOND, MessageRef, Micros, NodeIds, Note, NoteKind,
+    ProcessId, Rule, Simulation, Value, VoterStatus,
 };
 
 /// A process's state at one moment. Values are looked up by the IDs of the inspector's rows.
@@ -125,6 +125,11 @@ impl Step<'_> {
     /// The value of the field `name` in the message that the process received in this step, if any.
     pub fn field(&self, name: &str) -> Option<u64> {
         self.delivery().and_then(|message| read_field(message, name))
+    }
+
+    /// The IDs that Ring and Bully compare.
+    pub fn ids(&self) -> &NodeIds {
+        &self.sim.kernel().labels.ids
     }
 
     pub fn sent(&self) -> impl Iterator<Item = (&'static MessageKind, &MessageRef)> {

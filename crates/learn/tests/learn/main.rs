@@ -23,6 +23,7 @@ mod interview;
 mod key_moments;
 mod lecture;
 mod lesson_predictions;
+mod log_question;
 mod long {
     mod exercise_par;
 }

@@ -83,6 +83,9 @@ pub fn for_each_step(algorithm: Algorithm, mut check: impl FnMut(&dyn Simulation
     let presets = algorithm.presets();
     let scenario = |preset, seed: u64| {
         let mut scenario = Scenario { preset, seed, nodes: [3, 5, 4][seed as usize % 3], ..Scenario::new(algorithm) };
+        if algorithm.compares_ids() && seed % 4 == 2 {
+            scenario.labels.ids.0 = [25, 90, 3, 40, 7][..scenario.nodes.into()].into();
+        }
         if seed % 2 == 1 {
             scenario.network.disk_latency = (MILLISECOND, 20 * MILLISECOND);
         }

@@ -167,7 +167,7 @@ fn subtitles(context: Context, node: &NodeModel) -> Vec<String> {
     }
 }
 
-/// The name, the role and the term, as far as they fit.
+/// The name, the ID, the role and the term, as far as they fit.
 fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tally: Option<&Tally>) -> Vec<Mark> {
     let radius = place.radius;
     let (strong, soft) = match look {
@@ -207,6 +207,13 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
     if let Some(tally) = tally.filter(|_| place.slot.is_none() && radius >= 19.0) {
         rows = vec![(vec![format!("{}/{}", tally.granted(), tally.needed)], Font::bold(MIN_FONT_PX), "st-term")];
     }
+    // The ID decides the election, so it takes the place of the last row, unless the name already ends in it.
+    let name = context.name(place.process);
+    let id = context.state.labels.ids.given(place.process).map(|id| id.to_string());
+    if let Some(id) = id.filter(|id| id != trailing_digits(&name)) {
+        rows.truncate(usize::from(radius >= 31.0));
+        rows.insert(0, (vec![t!("stage-node-id", id), id], Font::bold((0.3 * radius).max(MIN_FONT_PX)), strong));
+    }
     let step = (0.37 * radius).max(13.5);
     let name_y = |rows: usize| [0.0, -0.5 * step, -1.05 * step][rows];
     // A row that doesn't fit gives its place to the others.
@@ -225,16 +232,20 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
     }
     let name_size = if rows.is_empty() { 0.72 * radius } else { (0.44 * radius).max(15.0) }.clamp(MIN_FONT_PX, 22.0);
     let name_y = name_y(rows.len());
-    let (font, name) = fit_name(context.name(place.process), place.process, name_size, |font| width_at(name_y, font));
+    let (font, name) = fit_name(name, place.process, name_size, |font| width_at(name_y, font));
     marks.push(Mark::Text(font.label(name, Point::new(0.0, name_y), Anchor::Middle, strong)));
     marks
+}
+
+fn trailing_digits(name: &str) -> &str {
+    &name[name.trim_end_matches(|ch: char| ch.is_ascii_digit()).len()..]
 }
 
 /// Shrinks a name to fit, and then drops its start, because names tend to differ at the end. The last resort is a number.
 fn fit_name(name: String, process: ProcessId, size: f64, width: impl Fn(Font) -> f64) -> (Font, String) {
     let size = (size * width(Font::bold(size)) / Font::bold(size).width(&name)).clamp(MIN_FONT_PX, size);
     let font = Font::bold(size);
-    let number = name[name.trim_end_matches(|ch: char| ch.is_ascii_digit()).len()..].to_owned();
+    let number = trailing_digits(&name).to_owned();
     let number = if number.is_empty() { process.number().to_string() } else { number };
     let mut choices: Vec<String> = (if name.is_ascii() { 4 } else { 3 }..name.chars().count().min(16))
         .rev()

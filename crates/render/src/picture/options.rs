@@ -63,6 +63,18 @@ impl Default for Layers {
     }
 }
 
+/// What the board says about which nodes' logs could win an election.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Prospects {
+    /// Explains them where the logs differ. A crashed node could restart and vote.
+    #[default]
+    Explained,
+    /// Nothing, because the user is being asked who can be elected.
+    Asked,
+    /// Answers that question with the votes of the running nodes, for every candidate.
+    Answered,
+}
+
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct StageOptions {
     /// The space available, in sixteenths of a rem. It excludes the legend.
@@ -74,6 +86,7 @@ pub struct StageOptions {
     pub is_figure: bool,
     /// Whether a question is open. The stage then shows the facts, but not what follows from them, such as "can't commit".
     pub hides_outcome: bool,
+    pub prospects: Prospects,
     /// The x coordinates at which a gesture left the processes. The sides of a partition keep that order.
     pub side_positions: Vec<(ProcessId, f64)>,
     /// Whether the sides of a partition go from small to large instead, so that compared runs look alike.

@@ -182,7 +182,11 @@ impl Picture {
     fn glyph(&self, message: &VisibleMessage) -> Glyph {
         let is_write = message.shape == Shape::Write && message.id.to == ProcessId::Store;
         match message.nominee(self.state.kinds).filter(|_| message.shape != Shape::Command) {
-            Some(node) => Glyph::Tag { text: tag_name(&self.name(node)), is_filled: message.shape == Shape::Grant },
+            Some(node) => {
+                let text =
+                    self.state.labels.ids.given(node).map_or_else(|| tag_name(&self.name(node)), |id| id.to_string());
+                Glyph::Tag { text, is_filled: message.shape == Shape::Grant }
+            }
             None if is_write && message.term.is_some() && self.context().shows_tokens() => {
                 Glyph::Tag { text: format_term(message.term), is_filled: true }
             }

@@ -171,7 +171,7 @@ impl StageState {
             let standing = |tally: &Tally| {
                 (!tally.lacks_quorum, tally.term.map(|term| term.number), tally.granted(), Reverse(process))
             };
-            (tally.map(standing), process)
+            (tally.map(standing), self.labels.ids.of(process))
         };
         ranked.or_else(|| self.with_role(Role::Candidate).max_by_key(prospects))
     }

@@ -3,7 +3,7 @@
 use crate::picture::{laptop, picture, run, texts};
 use conclave_engine::sim::Simulation;
 use conclave_render::model::motion::collect_visible_messages;
-use conclave_render::picture::{Boxes, Layers, Picture, StageOptions, labels_in};
+use conclave_render::picture::{Boxes, Layers, Picture, Prospects, StageOptions, labels_in};
 use conclave_test_support::scenario_run::{ms, n};
 
 const FIGURE_7: &str = "
@@ -106,6 +106,22 @@ fn figure_8_names_the_rival_until_an_entry_from_the_current_term_is_on_a_majorit
     let safe = board(run(&scenario("[1, 2, 4]"), ms(1)).sim.as_ref());
     assert_says(&safe, "index 3 is on a majority, and no node without it can win an election.");
     assert_eq!(row(&safe, "N5"), "N5 1 3 crashed");
+}
+
+#[test]
+fn every_candidate_gets_a_vote_count_once_the_question_is_answered() {
+    let notes = |logs: &str, prospects| {
+        let run = run(&format!("{{ algorithm: raft, nodes: 3, initial: {{ {logs} }} }}"), ms(1));
+        let shown = picture(run.sim.as_ref(), &StageOptions { prospects, ..options(840.0, 600.0) });
+        assert_eq!(shown.describe_board().contains("win"), prospects != Prospects::Asked);
+        row(&shown, "N3")
+    };
+    let rival = "1: { log: [1] }, 2: { log: [1] }, 3: { log: [2] }";
+    assert_eq!(notes(rival, Prospects::Asked), "N3 2");
+    assert_eq!(notes(rival, Prospects::Answered), "N3 2 can win: up to 3 of 3 votes");
+    assert_eq!(notes("1: { log: [1] }", Prospects::Answered), "N3 can win: up to 2 of 3 votes");
+    let tie = "1: { log: [1], down: true }, 2: { log: [1] }, 3: { log: [1] }";
+    assert_eq!(notes(tie, Prospects::Answered), "N3 1 can win: up to 2 of 3 votes");
 }
 
 #[test]

@@ -6,6 +6,7 @@
 mod actions;
 mod announcements;
 mod branches;
+mod candidates;
 mod early_actions;
 mod fast_forward;
 mod frame_throttle;
@@ -33,7 +34,7 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{MilestoneFilter, Recording, SeekTarget};
 use conclave_engine::scenarios::{Caption, Figure};
 use conclave_engine::sim::{Changes, EventId, Micros, ProcessId, Simulation, Target};
-use conclave_formats::Setup;
+use conclave_formats::{FIGURE_8_OUTCOMES, Setup};
 use conclave_render::story::Hold;
 use conclave_text::headline::Headline;
 use conclave_text::{Words, t};
@@ -151,9 +152,14 @@ impl OpenRun {
         if setup.is_paper_figure() {
             self.set_playing(false);
         }
+        // Outcome (e) of Figure 8 shares its first three panels with outcome (d).
+        let fork = setup.figure_8_fork().filter(|_| setup.builtin == Some(FIGURE_8_OUTCOMES[1]));
         self.replace_run(new_player(&setup), setup);
         if resets_speed {
             self.use_default_speed();
+        }
+        if let Some(fork) = fork {
+            self.seek(fork);
         }
     }
 

@@ -316,7 +316,25 @@ impl<'a> ClusterView<'a> {
         }
         match self.words.message("algorithm.followers") {
             Some(message) => message.format(|_| Some(format_nodes(&followers))),
-            None => t!("headline-followers", nodes = format_nodes(&followers), count = followers.len()),
+            None => {
+                let mut text = t!("headline-followers", nodes = format_nodes(&followers), count = followers.len());
+                append_sentence(&mut text, &self.describe_uninformed(leader, pending));
+                text
+            }
+        }
+    }
+
+    /// Names those of the `pending` nodes that won't learn of `leader`, because all of its messages to them are dropped.
+    fn describe_uninformed(&self, leader: ProcessId, mut pending: Vec<ProcessId>) -> String {
+        let kernel = self.sim.kernel();
+        let covers = |end: Option<Target>, node| end.is_none_or(|end| kernel.resolve(end) == Some(node));
+        pending.retain(|&node| {
+            let mut lasting = kernel.drop_filters.iter().filter(|filter| !filter.once && filter.kind.is_none());
+            lasting.any(|filter| covers(filter.from, leader) && covers(filter.to, node))
+        });
+        match pending.len() {
+            0 => String::new(),
+            count => t!("headline-uninformed", nodes = format_nodes(&pending), count),
         }
     }
 

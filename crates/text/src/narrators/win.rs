@@ -79,7 +79,8 @@ impl<'a> Win<'a> {
     /// The nodes with a higher ID than the winner's, and whether all of them are down.
     pub fn higher_nodes(&self) -> (Vec<ProcessId>, bool) {
         let kernel = self.sim.kernel();
-        let higher: Vec<ProcessId> = kernel.topology.nodes().filter(|&node| node > self.node).collect();
+        let higher: Vec<ProcessId> =
+            kernel.topology.nodes().filter(|&node| kernel.labels.ids.is_higher(node, self.node)).collect();
         let all_down = higher.iter().all(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Down);
         (higher, all_down)
     }

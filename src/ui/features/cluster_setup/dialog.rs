@@ -30,7 +30,7 @@ pub fn ClusterDialog(session: Session) -> impl IntoView {
         let Ok(setup) = result else { return focus(query(".cluster-form [aria-invalid=true]")) };
         open.set(false);
         start_run(session, move |_| {
-            session.set_playing(!prefers_reduced_motion());
+            session.set_playing(!prefers_reduced_motion() && !setup.asks_who_can_win());
             setup
         });
         session.announcer().announce(t!("announce-new-run"));

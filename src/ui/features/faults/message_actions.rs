@@ -72,6 +72,7 @@ pub fn message_fields(words: &Words, sim: &dyn Simulation, flight: &Flight) -> V
         let value = match (field, number) {
             ("granted" | "success" | "force", 0) => t!("faults-message-no").into(),
             ("granted" | "success" | "force", 1) => t!("faults-message-yes").into(),
+            ("candidate" | "leader", _) => sim.kernel().labels.ids.of_number(number).to_string(),
             _ => format_field_value(kind, field, number),
         };
         (sentence_case(&words.name("field", field)), value)

@@ -11,6 +11,7 @@ use crate::ui::session::{Session, autosave};
 use crate::ui::widgets::key_cap::KeyCap;
 use crate::ui::widgets::menu::{ButtonMenu, dialog_item, item};
 use crate::ui::widgets::menu_button::Menu;
+use conclave_formats::Setup;
 use conclave_formats::url::PageKind;
 use conclave_text::t;
 use leptos::prelude::window;
@@ -58,6 +59,10 @@ fn main_items(session: Option<Session>) -> Vec<AnyView> {
         if played.is_some() {
             let route = move || format!("/learn/homework?s={}", session.link().encode());
             items.push(item(t!("homework-create"), None, move || drop(window().location().set_hash(&route()))));
+            if session.setup().with_untracked(Setup::asks_who_can_win) {
+                let route = move || format!("/learn/homework/logs?s={}", session.link().encode());
+                items.push(item(t!("log-question-create"), None, move || drop(window().location().set_hash(&route()))));
+            }
         }
     }
     if matches!(page, PageKind::Play | PageKind::Learn) {

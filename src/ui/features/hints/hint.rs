@@ -3,11 +3,13 @@
 use super::candidate_picker::load_candidate_picker;
 use super::caption::load_caption;
 use super::next_step::NextStep;
+use super::outcome_picker::load_outcome_picker;
 use super::step_text::{click_verb, step_text};
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::session::suggestion::{next_suggestion, set_guiding};
 use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_formats::Setup;
 use conclave_learn::suggestion::Suggestion;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -22,8 +24,8 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
     let is_introduction = Memo::new(move |_| introduces && session.generation().get() == 0 && is_untouched());
     let description = move || session.setup().with(|setup| setup.scenario.description.clone());
     let has_captions = Memo::new(move |_| session.setup().with(|setup| !setup.scenario.captions.is_empty()));
-    let picks_candidate =
-        Memo::new(move |_| session.setup().with(|setup| setup.is_paper_figure() && setup.scenario.script.is_empty()));
+    let picks_candidate = Memo::new(move |_| session.setup().with(Setup::asks_who_can_win));
+    let has_outcomes = Memo::new(move |_| session.setup().with(Setup::figure_8_fork).is_some());
     // A user who has disabled a rule is following another plan.
     let is_off = Memo::new(move |_| is_dismissed.get() || !session.disabled_rules_suffix().is_empty());
     let is_held = Memo::new(move |_| session.hold().get().is_some() && !session.playing().get());
@@ -66,12 +68,13 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
         Some(view! { <a class=class href=url>{text}</a> })
     };
     let has_own_text = move || has_captions.get() || suggestion.with(Option::is_none) && !description().is_empty();
-    let is_hidden = move || is_off.get() && !has_captions.get() && !is_held.get();
-    let can_dismiss = move || !(has_captions.get() || is_introduction.get() || is_held.get());
+    let is_hidden = move || is_off.get() && !has_captions.get() && !picks_candidate.get() && !is_held.get();
+    let can_dismiss = move || !(has_captions.get() || picks_candidate.get() || is_introduction.get() || is_held.get());
     view! {
         <div class="hint-card" tabindex="-1" class:described=has_own_text hidden=is_hidden>
             {content}
             <NextStep session suggestion is_held is_finished=has_seen_fencing/>
+            {move || has_outcomes.get().then(|| view! { <Lazy load=move || load_outcome_picker(session)/> })}
             {link}
             <button
                 class="btn icon quiet"

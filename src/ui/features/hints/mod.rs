@@ -5,4 +5,5 @@ mod caption;
 mod focus;
 pub mod hint;
 mod next_step;
+mod outcome_picker;
 mod step_text;

@@ -11,6 +11,7 @@ use crate::ui::session::{Session, autosave};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::Setup;
 use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_formats::link::ShareLink;
 use conclave_formats::syntax::encoding_and_file_type::{self, detect_text_format};
@@ -168,7 +169,8 @@ fn import_text(session: Session, text: &str) -> Vec<String> {
     let at = if has_actions { SeekTarget::End } else { SeekTarget::START };
     match session.open_recording(recording, at) {
         Ok(true) => {
-            session.set_playing(!has_actions && !prefers_reduced_motion());
+            let is_question = session.setup().with_untracked(Setup::asks_who_can_win);
+            session.set_playing(!has_actions && !is_question && !prefers_reduced_motion());
             // The run opens despite any warnings.
             warnings.into_iter().map(|warning| warning.message).collect()
         }

@@ -41,6 +41,8 @@ pub struct Overlays {
     pub panels: OpenPanels,
     /// Whether the hint shows the fencing replay, which the Fencing tab then leaves out.
     pub hint_has_replay: RwSignal<bool>,
+    /// Whether the board says who can be elected, in a run that asks this.
+    pub shows_answers: RwSignal<bool>,
     /// The "Why?" question whose explanation covers the side panel, if any.
     pub question: RwSignal<Option<Question>>,
     /// What the code editor shows in the side panel's Result tab, if anything.
@@ -71,6 +73,7 @@ impl Overlays {
             stage_menu: RwSignal::new(None),
             panels: OpenPanels::load(),
             hint_has_replay: closed(),
+            shows_answers: closed(),
             question: RwSignal::new(None),
             code_result: RwSignal::new(None),
             lesson_caption: StoredValue::new(None),

@@ -7,7 +7,8 @@ use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::reactive::render_effect;
 use conclave_engine::sim::ProcessId;
-use conclave_render::picture::{Boxes, Layers, PartKey, StageLayer};
+use conclave_formats::Setup;
+use conclave_render::picture::{Boxes, Layers, PartKey, Prospects, StageLayer};
 use leptos::prelude::*;
 
 chunk! { board:
@@ -60,4 +61,13 @@ pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
     });
     render_effect(move || panels.report_board(signals.needs_board.get()));
     Memo::new(move |_| panels.board_choice.get().unwrap_or_else(|| is_default.get()))
+}
+
+/// On the Play page, a run that asks who can be elected keeps the answers off the board until the user wants them.
+pub(super) fn prospects(ctx: StageContext) -> Prospects {
+    match ctx.is_play_page && ctx.session.setup().with(Setup::asks_who_can_win) {
+        false => Prospects::Explained,
+        true if ctx.overlays.shows_answers.get() => Prospects::Answered,
+        true => Prospects::Asked,
+    }
 }

@@ -1,6 +1,6 @@
 //! Assembles the stage's layers from back to front and keeps its layout up to date.
 
-use super::board::{Board, log_layer};
+use super::board::{Board, log_layer, prospects};
 use super::context::{StageContext, Stroke};
 use super::gestures::load_preview;
 use super::line_controls::LineControls;
@@ -175,6 +175,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
             layers: signals.layers.get().with(StageLayer::Log, has_log.get()),
             boxes: signals.boxes.get(),
             hides_outcome: signals.hides_outcome.get(),
+            prospects: prospects(ctx),
             sorts_sides_by_size: ctx.session.with_twin().count() > 1,
             ..StageOptions::sized(area.w, area.h)
         };

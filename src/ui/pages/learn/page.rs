@@ -108,9 +108,11 @@ fn LearnApp() -> impl IntoView {
         LearnPage::Grade { id, payload } => view! { <LazyGradePage id payload/> }.into_any(),
         LearnPage::Trainer => view! { <TrainerPage/> }.into_any(),
         LearnPage::Incident(id) => view! { <IncidentPage id player/> }.into_any(),
-        location @ (LearnPage::Teachers | LearnPage::Lecture | LearnPage::Worksheet(_) | LearnPage::Homework(_)) => {
-            view! { <LazyTeachersPage page=location/> }.into_any()
-        }
+        location @ (LearnPage::Teachers
+        | LearnPage::Lecture
+        | LearnPage::Worksheet(_)
+        | LearnPage::Homework(_)
+        | LearnPage::LogQuestion(_)) => view! { <LazyTeachersPage page=location/> }.into_any(),
         location @ (LearnPage::SceneEditor | LearnPage::Scenes(_) | LearnPage::Handout(_)) => {
             view! { <LazyScenesPage player route page=location/> }.into_any()
         }

@@ -3,7 +3,7 @@
 use super::Session;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::{Caption, Figure, ScenarioError};
-use conclave_engine::sim::{Fault, Micros};
+use conclave_engine::sim::{Fault, Micros, ProcessId};
 use conclave_formats::Setup;
 use conclave_formats::link::ShareLink;
 use conclave_state::open_run::OpenRun;
@@ -24,6 +24,10 @@ impl Session {
 
     pub fn reset(&self) {
         self.change(OpenRun::reset);
+    }
+
+    pub fn try_candidate(&self, node: ProcessId) {
+        self.change(|run| run.try_candidate(node));
     }
 
     pub fn replay_variant(&self, recording: Recording, from: Micros) {

@@ -17,12 +17,12 @@ impl Bully {
         }
         fx.because(rule(7));
         if fx.settings.acceptance == Acceptance::NotBelowCurrent {
-            if from < self.coordinator().unwrap_or(self.me) {
+            if fx.settings.ids.is_higher(self.coordinator().unwrap_or(self.me), from) {
                 return fx.ignore(Reason("below_the_present_coordinator"));
             }
             return self.accept(from, fx);
         }
-        if from > self.me || fx.settings.switches.contains(Switch::AcceptAnyClaim) {
+        if self.higher.contains(from) || fx.settings.switches.contains(Switch::AcceptAnyClaim) {
             return self.accept(from, fx);
         }
         self.challenge(fx);
@@ -49,10 +49,10 @@ impl Bully {
         if fx.settings.switches.contains(Switch::AcceptAnyClaim) {
             return self.accept(from, fx);
         }
-        if self.coordinator().is_some_and(|current| from < current && current != self.me) {
+        if self.coordinator().is_some_and(|current| fx.settings.ids.is_higher(current, from) && current != self.me) {
             return fx.ignore(Reason("follows_a_higher_one"));
         }
-        if from > self.me {
+        if self.higher.contains(from) {
             return self.accept(from, fx);
         }
         self.challenge(fx);

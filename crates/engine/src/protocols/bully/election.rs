@@ -17,7 +17,7 @@ impl Bully {
         if fx.settings.zen_discovery {
             return self.start_pinging(fx);
         }
-        if self.me.number() == self.node_count && !fx.settings.requires_quorum() {
+        if self.higher.is_empty() && !fx.settings.requires_quorum() {
             // A recovered highest node preempts a healthy lower coordinator (B-8).
             return self.announce(fx);
         }
@@ -40,11 +40,11 @@ impl Bully {
     /// Handles an Election message: replies OK to a lower node and starts an election unless one is in progress (B-3).
     /// Ignores a higher node (B-4), or replies `Here` to it if a quorum is required (B-10).
     pub(super) fn on_election(&mut self, from: ProcessId, attempt: Attempt, fx: &mut Fx<'_>) {
-        if from > self.me && fx.settings.requires_quorum() {
+        if self.higher.contains(from) && fx.settings.requires_quorum() {
             fx.because(rule(10));
             return fx.send(from, BullyMessage::Here { attempt: Some(attempt) });
         }
-        if from > self.me {
+        if self.higher.contains(from) {
             fx.because(rule(4));
             return fx.ignore(Reason("asked_by_a_higher_node"));
         }
@@ -83,7 +83,9 @@ impl Bully {
             }
             State::Waiting { highest } => {
                 fx.because(rule(6));
-                self.state = State::Waiting { highest: highest.max(from) };
+                if fx.settings.ids.is_higher(from, highest) {
+                    self.state = State::Waiting { highest: from };
+                }
             }
             State::Follower { .. } | State::Coordinator => {
                 fx.because(rule(9));
@@ -120,7 +122,7 @@ impl Bully {
 
     /// Becomes coordinator and notifies every lower node (B-5).
     pub(super) fn announce(&mut self, fx: &mut Fx<'_>) {
-        let rule_number = if self.me.number() == self.node_count && self.attempt.number == 1 { 8 } else { 5 };
+        let rule_number = if self.higher.is_empty() && self.attempt.number == 1 { 8 } else { 5 };
         fx.because(rule(rule_number));
         self.state = State::Coordinator;
         for peer in self.lower_nodes() {

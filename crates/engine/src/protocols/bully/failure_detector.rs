@@ -52,7 +52,8 @@ impl Bully {
             self.schedule_quorum_check(fx);
         }
         // Neither kind of election can finish the other's, and only Zen discovery lets a node follow a lower one.
-        let follows_lower = self.coordinator().is_some_and(|coordinator| coordinator < self.me);
+        let follows_lower =
+            self.coordinator().is_some_and(|coordinator| fx.settings.ids.is_higher(self.me, coordinator));
         let has_switched = self.is_electing() && self.discovery.is_in_use != fx.settings.zen_discovery;
         if has_switched || follows_lower && self.discovery.is_in_use && !fx.settings.zen_discovery {
             fx.because(rule(1));

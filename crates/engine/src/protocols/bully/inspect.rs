@@ -40,6 +40,9 @@ impl Inspect for Bully {
                 inspection.subtitle_kind = SubtitleKind::Role;
             }
         }
+        if let Some(id) = self.given_id {
+            inspection.add_row("id", DisplayValue::Text(id.to_string()));
+        }
         let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
         inspection.add_row("coordinator", optional_node(self.coordinator()));
         inspection.add_row("asked", DisplayValue::Processes(contacted));

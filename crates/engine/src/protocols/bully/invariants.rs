@@ -2,7 +2,6 @@
 
 use super::message::Attempt;
 use super::process::{Bully, State};
-use super::settings::BullySettings;
 use crate::sim::{Invariant, InvariantChecker, Micros, ProcessId, Verdicts, WorldView};
 
 type View<'a> = WorldView<'a, Bully>;
@@ -116,7 +115,7 @@ impl Invariants {
         let Some(process) = &view.processes[slot] else { return };
         let me = view.topology.process_at(slot);
         if let State::Follower { coordinator: Some(lower) } = process.state
-            && lower < me
+            && view.settings[slot].ids.is_higher(me, lower)
             && !view.settings[slot].zen_discovery
         {
             self.report_violation(view, verdicts, [Some(me), Some(lower)], FOLLOWS_LOWER_NODE);
@@ -127,10 +126,12 @@ impl Invariants {
         }
         verdicts.record_check(HIGHEST_LIVE_WINS);
         // A higher node that was up for the whole attempt must have replied OK.
-        let higher = (slot + 1..self.snapshots.len())
-            .find(|&other| self.snapshots[other].up && self.snapshots[other].up_since <= snapshot.attempt_since);
+        let higher = view.topology.nodes().find(|&node| {
+            let other = self.snapshots[view.topology.slot(node)];
+            view.settings[slot].ids.is_higher(node, me) && other.up && other.up_since <= snapshot.attempt_since
+        });
         if let Some(higher) = higher {
-            self.report_violation(view, verdicts, [Some(me), Some(view.topology.process_at(higher))], BEAT_HIGHER_NODE);
+            self.report_violation(view, verdicts, [Some(me), Some(higher)], BEAT_HIGHER_NODE);
         }
     }
 
@@ -163,12 +164,11 @@ impl Invariants {
     fn find_dissenter(&self, view: &View<'_>) -> Option<ProcessId> {
         let live = view.processes.iter().flatten().count() as u64;
         let has_quorum = view.settings.iter().all(|settings| live >= settings.quorum);
-        let stays = |(process, settings): (&Option<Bully>, &BullySettings)| {
-            settings.zen_discovery && process.as_ref().is_some_and(|process| process.state == State::Coordinator)
+        let rank = |process: &&Bully| {
+            let settings = &view.settings[view.topology.slot(process.me)];
+            (settings.zen_discovery && process.state == State::Coordinator, settings.ids.of(process.me))
         };
-        let sitting = view.processes.iter().zip(view.settings).rposition(stays);
-        let highest = sitting.or_else(|| view.processes.iter().rposition(Option::is_some)).filter(|_| has_quorum);
-        let highest = highest.map(|slot| view.topology.process_at(slot));
+        let highest = view.processes.iter().flatten().max_by_key(rank).map(|process| process.me).filter(|_| has_quorum);
         let disagrees = |process: &&Bully| process.coordinator() != highest;
         view.processes.iter().flatten().find(disagrees).map(|process| process.me)
     }

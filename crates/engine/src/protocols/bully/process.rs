@@ -33,7 +33,11 @@ pub enum State {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Bully {
     pub(super) me: ProcessId,
+    /// The ID that the scenario gives this node, if any.
+    pub(super) given_id: Option<u32>,
     pub(super) node_count: u8,
+    /// The nodes with a higher ID than this one.
+    pub(super) higher: NodeSet,
     pub state: State,
     pub(super) attempt: Attempt,
     /// Latest election attempt seen from each lower node, indexed by node number minus one. Coordinator messages echo
@@ -101,11 +105,11 @@ impl Bully {
     }
 
     pub(super) fn higher_nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        (self.me.number() + 1..=self.node_count).map(ProcessId::Node)
+        self.higher.nodes()
     }
 
     pub(super) fn lower_nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        (1..self.me.number()).map(ProcessId::Node)
+        (NodeSet::up_to(self.node_count) - self.higher - self.me.into()).nodes()
     }
 }
 
@@ -117,6 +121,7 @@ impl Protocol for Bully {
     type Checker = Invariants;
 
     const REQUIRES_MAJORITY: bool = false;
+    const COMPARES_IDS: bool = true;
 
     /// Persists a new incarnation number. The node starts an election once it is durable (B-1).
     fn on_start(disk: &BullyDisk, fx: &mut Fx<'_>) -> Bully {
@@ -125,7 +130,9 @@ impl Protocol for Bully {
         let incarnation_write = Some(fx.persist(BullyRecord::Incarnation(incarnation)));
         Bully {
             me: fx.me,
+            given_id: fx.settings.ids.given(fx.me),
             node_count: fx.topology.nodes,
+            higher: fx.peers().filter(|&peer| fx.settings.ids.is_higher(peer, fx.me)).collect(),
             state: State::Follower { coordinator: None },
             attempt: Attempt { incarnation, number: 0 },
             peer_attempts: vec![None; usize::from(fx.topology.nodes)],

@@ -25,7 +25,7 @@ impl Bully {
         self.responders.insert(from);
         self.last_reply_at[usize::from(from.number()) - 1] = fx.now;
         // The highest node can't receive an OK, so it doesn't wait for the answer timeout.
-        if self.state == State::Electing && self.me.number() == self.node_count && self.has_quorum(fx) {
+        if self.state == State::Electing && self.higher.is_empty() && self.has_quorum(fx) {
             self.announce(fx);
         }
     }

@@ -3,7 +3,7 @@
 use super::rule_switches::{Switch, Switches};
 use crate::settings_table;
 use crate::sim::protocol::{ElectionRequirements, ProtocolSettings};
-use crate::sim::{DisableableRule, HOUR, MAX_NODES, MILLISECOND, Micros, SECOND, Settings};
+use crate::sim::{DisableableRule, HOUR, MAX_NODES, MILLISECOND, Micros, NodeIds, SECOND, Settings};
 use std::ops::RangeInclusive;
 
 /// Which Coordinator announcements a node accepts (B-7).
@@ -37,6 +37,7 @@ pub struct BullySettings {
     pub standby: bool,
     /// The protocol rules that are disabled in this run.
     pub switches: Switches,
+    pub ids: NodeIds,
 }
 
 impl BullySettings {
@@ -55,6 +56,7 @@ impl BullySettings {
             zen_discovery: false,
             standby: false,
             switches: Switches::default(),
+            ids: NodeIds::default(),
         }
     }
 
@@ -138,6 +140,10 @@ impl Settings for BullySettings {
 impl ProtocolSettings for BullySettings {
     fn election_requirements(&self) -> ElectionRequirements {
         ElectionRequirements { waits_for_disk: false, ..ElectionRequirements::new(self.answer_timeout) }
+    }
+
+    fn use_ids(&mut self, ids: &NodeIds) {
+        self.ids.clone_from(ids);
     }
 
     fn has_fencing_tokens(&self) -> bool {

@@ -70,14 +70,15 @@ impl Bully {
 
     /// Ends a round of pings. Joins a reported coordinator or else, given a quorum, the highest node that replied.
     pub(super) fn choose_coordinator(&mut self, fx: &mut Fx<'_>) {
-        let reported = self.discovery.reported.values().max().copied();
+        let reported = fx.settings.ids.highest(self.discovery.reported.values().copied());
         if reported.is_none() && !self.has_quorum(fx) {
             fx.because(rule(10));
             fx.ignore(Reason("too_few_answer"));
             return self.start_election(fx);
         }
         fx.because(rule(11));
-        let chosen = reported.unwrap_or_else(|| self.responders.nodes().fold(self.me, ProcessId::max));
+        let chosen =
+            reported.or_else(|| fx.settings.ids.highest(self.responders.nodes().chain([self.me]))).unwrap_or(self.me);
         self.state = State::Waiting { highest: chosen };
         fx.set_timer(BullyTimer::Coordinator, fx.settings.coordinator_timeout);
         if chosen == self.me { self.lead_if_joined(fx) } else { fx.send(chosen, BullyMessage::Join) }
@@ -121,7 +122,7 @@ impl Bully {
             return fx.ignore(Reason("still_starting"));
         }
         if self.state == State::Coordinator {
-            if (version, from) < (self.discovery.version, self.me) {
+            if (version, fx.settings.ids.of(from)) < (self.discovery.version, fx.settings.ids.of(self.me)) {
                 return fx.ignore(Reason("older_cluster_state"));
             }
             // The pings tell this node's followers to look for a coordinator too.

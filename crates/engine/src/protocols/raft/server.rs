@@ -95,6 +95,7 @@ impl Protocol for Raft {
     type Disk = Disk;
     type Checker = Invariants;
 
+    const COMPARES_LOGS: bool = true;
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
     const SUPPORTS_MEMBER_REMOVAL: bool = true;
 

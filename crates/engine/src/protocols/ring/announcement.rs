@@ -13,7 +13,7 @@ impl Ring {
         if leader == self.me || hops >= self.node_count {
             return fx.ignore(Reason("went_all_round"));
         }
-        if self.state == State::Participant && leader < self.me {
+        if self.state == State::Participant && fx.settings.ids.is_higher(self.me, leader) {
             fx.because(rule(4));
             return fx.ignore(Reason("higher_id_on_its_way"));
         }
@@ -39,7 +39,7 @@ impl Ring {
         if self.state == State::Participant {
             return fx.ignore(Reason("election_runs"));
         }
-        if self.leader().is_some_and(|current| current > leader) {
+        if self.leader().is_some_and(|current| fx.settings.ids.is_higher(current, leader)) {
             return fx.ignore(Reason("follows_a_higher_one"));
         }
         self.follow(leader, fx);

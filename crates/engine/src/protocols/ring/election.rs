@@ -41,7 +41,8 @@ impl Ring {
             fx.because(rule(9));
             return fx.ignore(Reason("went_all_round"));
         }
-        if candidate > self.me || fx.settings.switches.contains(Switch::SkipIdReplacement) && !is_participant {
+        let is_higher = fx.settings.ids.is_higher(candidate, self.me);
+        if is_higher || fx.settings.switches.contains(Switch::SkipIdReplacement) && !is_participant {
             fx.because(rule(2));
             self.become_participant(fx);
             return self.forward(RingMessage::Election { candidate, hops }.next_hop(), fx);

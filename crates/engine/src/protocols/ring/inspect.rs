@@ -22,6 +22,9 @@ impl Inspect for Ring {
         }
         inspection.ring = Some(RingPosition { successor: self.successor() });
         inspection.displayed_timer = Some(timer.number());
+        if let Some(id) = self.given_id {
+            inspection.add_row("id", DisplayValue::Text(id.to_string()));
+        }
         let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
         inspection.add_row("leader", optional_node(self.leader()));
         inspection.add_row("neighbour", optional_node(self.successor()));

@@ -107,8 +107,10 @@ impl Invariants {
         let started_at = self.snapshots[winner].participant_since;
         let had_joined =
             |snapshot: &NodeSnapshot| snapshot.up && snapshot.up_since + convergence_time(view) < started_at;
-        if let Some(higher) = (winner + 1..self.snapshots.len()).find(|&slot| had_joined(&self.snapshots[slot])) {
-            report_violation(HIGHEST_WINS, view, verdicts, [winner, higher].map(|slot| view.topology.process_at(slot)));
+        let (ids, winner) = (&view.settings[winner].ids, view.topology.process_at(winner));
+        let mut higher_nodes = view.topology.nodes().filter(|&node| ids.is_higher(node, winner));
+        if let Some(higher) = higher_nodes.find(|&node| had_joined(&self.snapshots[view.topology.slot(node)])) {
+            report_violation(HIGHEST_WINS, view, verdicts, [winner, higher]);
         }
     }
 

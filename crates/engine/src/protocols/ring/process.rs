@@ -28,6 +28,8 @@ pub enum State {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Ring {
     pub(super) me: ProcessId,
+    /// The ID that the scenario gives this node, if any.
+    pub(super) given_id: Option<u32>,
     pub(super) node_count: u8,
     pub(super) direction: Direction,
     pub state: State,
@@ -104,11 +106,13 @@ impl Protocol for Ring {
     type Checker = Invariants;
 
     const REQUIRES_MAJORITY: bool = false;
+    const COMPARES_IDS: bool = true;
 
     /// Starts as a follower, since an existing leader's heartbeat will arrive soon.
     fn on_start(_disk: &RingDisk, fx: &mut Fx<'_>) -> Ring {
         let mut ring = Ring {
             me: fx.me,
+            given_id: fx.settings.ids.given(fx.me),
             node_count: fx.topology.nodes,
             direction: fx.settings.direction,
             state: State::Follower { leader: None },

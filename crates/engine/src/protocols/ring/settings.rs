@@ -3,15 +3,15 @@
 use super::rule_switches::Switches;
 use crate::settings_table;
 use crate::sim::protocol::{ElectionRequirements, ProtocolSettings};
-use crate::sim::{DisableableRule, HOUR, MILLISECOND, Micros, SECOND, Settings};
+use crate::sim::{DisableableRule, HOUR, MILLISECOND, Micros, NodeIds, SECOND, Settings};
 use std::ops::RangeInclusive;
 
 /// The direction in which messages travel around the ring.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Direction {
-    /// Toward higher ids (N1, N2, N3): the best case, in which a candidate's id soon reaches a higher node.
+    /// In node order (N1, N2, N3). With default ids, this is the best case: an id soon reaches a higher node.
     Ascending,
-    /// Toward lower ids (N3, N2, N1): the worst case, in which a candidate's id passes every lower node first.
+    /// In reverse (N3, N2, N1). With default ids, this is the worst case: an id passes every lower node.
     Descending,
 }
 
@@ -27,6 +27,7 @@ pub struct RingSettings {
     pub direction: Direction,
     /// The protocol rules that are disabled for this run.
     pub switches: Switches,
+    pub ids: NodeIds,
 }
 
 impl RingSettings {
@@ -42,6 +43,7 @@ impl RingSettings {
             heartbeat_interval,
             direction: Direction::Ascending,
             switches: Switches::default(),
+            ids: NodeIds::default(),
         }
     }
 
@@ -84,6 +86,10 @@ impl Settings for RingSettings {
 impl ProtocolSettings for RingSettings {
     fn election_requirements(&self) -> ElectionRequirements {
         ElectionRequirements { waits_for_disk: false, ..ElectionRequirements::new(self.ack_timeout) }
+    }
+
+    fn use_ids(&mut self, ids: &NodeIds) {
+        self.ids.clone_from(ids);
     }
 
     fn has_fencing_tokens(&self) -> bool {

@@ -1,5 +1,6 @@
-//! A cluster's regions, and the names that people give to its processes. Names never affect a run's events.
+//! A cluster's regions, and the names and IDs that people give to its processes. Names never affect a run's events.
 
+use super::node_ids::NodeIds;
 use super::node_set::NodeSet;
 use super::process_id::{ProcessId, Topology};
 
@@ -30,6 +31,7 @@ impl Region {
 pub struct ClusterLabels {
     /// The names of the nodes, starting with node 1. Any further nodes keep their default names, such as N4.
     pub nodes: Vec<String>,
+    pub ids: NodeIds,
     pub store: Option<String>,
     /// The name of the coordination service.
     pub service: Option<String>,
@@ -70,8 +72,10 @@ impl ClusterLabels {
         self.regions.retain(|region| !region.nodes.is_empty());
     }
 
-    /// Forgets the nodes after the first `count`, and any region that loses its last node.
-    pub fn truncate(&mut self, count: u8) {
+    /// Forgets the nodes after the first `count`, and any region that loses its last node. New nodes get IDs if the
+    /// others have them.
+    pub fn resize(&mut self, count: u8) {
+        self.ids.resize(count);
         self.nodes.truncate(count.into());
         self.regions.retain_mut(|region| {
             let had_nodes = !region.nodes.is_empty();

@@ -2,6 +2,7 @@
 
 pub(crate) mod labels;
 pub(crate) mod membership;
+pub(crate) mod node_ids;
 pub(crate) mod node_set;
 pub(crate) mod process_id;
 mod tenure_number;

@@ -38,7 +38,9 @@ impl DataValue {
         }
     }
 
-    pub(crate) fn as_numbers(&self) -> Result<Vec<u64>, ValidationError> {
+    /// # Errors
+    /// Fails unless the value is a list of numbers.
+    pub fn as_numbers(&self) -> Result<Vec<u64>, ValidationError> {
         self.as_list()?.iter().map(DataValue::as_number).collect()
     }
 }

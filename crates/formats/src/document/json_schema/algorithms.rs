@@ -71,6 +71,9 @@ pub fn define(algorithm: Algorithm, definitions: &mut Map<String, Value>) -> Val
             },
         },
     });
+    if !algorithm.compares_ids() {
+        schema["then"]["properties"]["ids"] = json!({ "type": "null" });
+    }
     let has_code = [CODE_FIELD, CODE_FILE_FIELD]
         .map(|field| json!({ "properties": { field: { "type": "string" } }, "required": [field] }));
     if is_custom {

@@ -18,7 +18,7 @@ use super::{aliases, setting_scopes};
 use conclave_engine::protocols::STANDBY_PRESET;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::{NetworkConfig, SettingScope, Settings, field_by_id};
+use conclave_engine::sim::{MAX_NODE_ID, MAX_NODES, NetworkConfig, SettingScope, Settings, field_by_id};
 use conclave_text::Words;
 use serde_json::{Map, Value, json};
 use values::{Object, described, names, nullable, reference, setting};
@@ -69,8 +69,18 @@ fn top_level_field(name: &str) -> Value {
         "title" => ("The scenario's name.", json!({ "type": "string" })),
         "about" => ("A short description of the scenario.", json!({ "type": "string" })),
         "nodes" => (
-            "The number of nodes, or a list of their names. The default is 5, or 2 for the standby.",
+            "The number of nodes, or a list of their names. The default is 5, 2 for the standby, or the number of `ids`.",
             labels::nodes_field(),
+        ),
+        "ids" => (
+            "For `ring` and `bully`, a distinct ID for each node, in node order. The highest ID wins. The default is 1, 2, 3 and so on.",
+            json!({
+                "type": "array",
+                "items": { "type": "integer", "minimum": 0, "maximum": MAX_NODE_ID },
+                "minItems": 1,
+                "maxItems": MAX_NODES,
+                "uniqueItems": true,
+            }),
         ),
         "names" => ("Names for the store and the coordination service.", labels::names_field()),
         "regions" => ("The nodes in each region, such as a data center.", labels::regions_field()),

@@ -1,4 +1,4 @@
-//! Parses and writes the fields that name a cluster: `nodes`, `names` and `regions`.
+//! Parses and writes the fields that name a cluster: `nodes`, `ids`, `names` and `regions`.
 
 use super::action_parser::ActionContext;
 use super::targets::{expect_process, find_target, process_to_json};
@@ -6,10 +6,11 @@ use crate::document::did_you_mean::synonyms::names_service;
 use crate::document::fields::expect_fields;
 use crate::document::schema::ScenarioDocument;
 use crate::document::{ErrorList, Located, expect_integer, expect_list, expect_str};
+use crate::id_rules::check_ids;
 use crate::name_rules::{LabelError, NameChecker, Owner, max_service_members, name_key};
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::{MAX_NODES, Scenario, parse_process};
-use conclave_engine::sim::{ClusterLabels, NodeSet, ProcessId, Region, Target};
+use conclave_engine::sim::{ClusterLabels, MAX_NODE_ID, NodeSet, ProcessId, Region, Target};
 use conclave_text::t;
 
 pub const NAME_FIELDS: [&str; 2] = ["store", "service"];
@@ -23,7 +24,20 @@ pub fn parse_node_count(input: &Located<'_>, errors: &mut ErrorList) -> Option<u
     }
 }
 
-/// Parses the names and regions of `scenario`, whose size and settings must already be known.
+/// The number of nodes that the `ids` field implies in a scenario without `nodes`.
+pub fn id_count(ids: &Json) -> Option<u8> {
+    let Value::List(ids) = &ids.value else { return None };
+    (!ids.is_empty()).then_some(ids.len().min(MAX_NODES.into()) as u8)
+}
+
+fn parse_ids(input: &Located<'_>, scenario: &Scenario, errors: &mut ErrorList) -> Option<Vec<u32>> {
+    let items = expect_list(input, errors)?;
+    let parse_id = |item| expect_integer(item, 0, MAX_NODE_ID.into(), errors).map(|id| id as u32);
+    let ids: Vec<u32> = items.iter().map(parse_id).collect::<Option<_>>()?;
+    errors.capture(input, check_ids(&ids, scenario)).map(|()| ids)
+}
+
+/// Parses the names, IDs and regions of `scenario`, whose size and settings must already be known.
 pub fn parse_labels(
     document: &Located<'_>,
     raw: &ScenarioDocument,
@@ -43,6 +57,9 @@ pub fn parse_labels(
         while labels.nodes.last() == Some(&ProcessId::Node(labels.nodes.len() as u8).to_string()) {
             labels.nodes.pop();
         }
+    }
+    if let Some(ids) = document.with_child("ids", &raw.ids) {
+        labels.ids.0 = parse_ids(&ids, scenario, errors).unwrap_or_default();
     }
     if let Some(names) = document.with_child("names", &raw.names) {
         if matches!(names.json.value, Value::List(_)) {
@@ -151,8 +168,8 @@ fn member_name(member: ProcessId, labels: &ClusterLabels) -> String {
     stems.map(|stem| format!("{stem}-{}", member.number())).find(is_free).unwrap_or_else(|| member.to_string())
 }
 
-/// The values of the fields `nodes`, `names` and `regions`. The last two are null if they would be empty.
-pub fn labels_to_json(scenario: &Scenario) -> [Json; 3] {
+/// The values of the fields `nodes`, `ids`, `names` and `regions`. The last three are null if they would be empty.
+pub fn labels_to_json(scenario: &Scenario) -> [Json; 4] {
     let (labels, topology) = (&scenario.labels, scenario.topology());
     let nodes = match labels.nodes.is_empty() {
         true => u64::from(scenario.nodes).into(),
@@ -165,5 +182,6 @@ pub fn labels_to_json(scenario: &Scenario) -> [Json; 3] {
         Member::new(&region.name, Json::list(nodes.chain(region.servers().map(|one| member_name(one, labels).into()))))
     });
     let or_null = |members: Vec<Member>| if members.is_empty() { Json::default() } else { members.into() };
-    [nodes, or_null(names.collect()), or_null(regions.collect())]
+    let ids = (!labels.ids.0.is_empty()).then(|| Json::list(labels.ids.0.iter().map(|&id| u64::from(id))));
+    [nodes, ids.unwrap_or_default(), or_null(names.collect()), or_null(regions.collect())]
 }

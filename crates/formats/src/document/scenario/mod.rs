@@ -9,7 +9,7 @@ pub(crate) mod disabled_rules;
 pub(super) mod disk_timing;
 pub(super) mod figure;
 pub(super) mod first_leader;
-mod initial_state;
+pub(super) mod initial_state;
 pub(super) mod labels;
 pub(super) mod message_selector;
 pub(super) mod network_links;
@@ -185,6 +185,7 @@ fn parse_single_run(document: &Located<'_>, errors: &mut ErrorList) -> Option<Re
     // If the count is invalid, assume the maximum so that references to nodes don't cause more errors.
     let nodes = document.with_child("nodes", &raw.nodes);
     let nodes = nodes.map(|nodes| labels::parse_node_count(&nodes, errors).unwrap_or(MAX_NODES));
+    let nodes = nodes.or_else(|| labels::id_count(&raw.ids));
     let Some(algorithm) = parse_algorithm(document, &raw.algorithm, errors) else {
         // Still check the fields that don't depend on the algorithm.
         parse_environment(document, &raw, &mut Scenario::new(Algorithm::first()), errors);

@@ -52,12 +52,13 @@ impl ScenarioDocument {
         let Recording { scenario, actions: interventions } = recording;
         let algorithm = scenario.algorithm;
         let disabled = scenario.disabled_rule_mask();
-        let [nodes, names, regions] = labels_to_json(scenario);
+        let [nodes, ids, names, regions] = labels_to_json(scenario);
         ScenarioDocument {
             title: scenario.title.to_string(),
             about: scenario.description.to_string(),
             algorithm: algorithm.id().into(),
             nodes,
+            ids,
             names,
             regions,
             seed: Some(scenario.seed),

@@ -5,7 +5,7 @@ use crate::pseudocode::condition::Condition::*;
 use crate::pseudocode::listing::{Line, Listing, line};
 use crate::pseudocode::requirement::Requirement::{self, *};
 use crate::pseudocode::step::{Step, from_note, list};
-use conclave_engine::sim::{Note, NoteKind};
+use conclave_engine::sim::{Note, NoteKind, ProcessId};
 
 pub(super) static LISTING: Listing = Listing { algorithm: "bully", lines: LINES };
 
@@ -29,7 +29,7 @@ const LINES: &[Line] = &[
     line("when heartbeats stop:").requires(STANDBY).when(&[Timer("silence")]),
     line("  become the primary").rules("B-12"),
     line("on a heartbeat from j:").requires(STANDBY).when(&[Received("heartbeat")]),
-    line("  if I am the primary and my ID is below j: ignore it")
+    line("  if I am the primary and am listed before j: ignore it")
         .rules("B-12")
         .when(&[Reason("listed_first")])
         .routine(),
@@ -170,7 +170,7 @@ const LINES: &[Line] = &[
         .rules("B-7")
         .when(&[Reason("follows_a_higher_one below_the_present_coordinator")])
         .routine()
-        .shows(|s| Some(format!("j {} < {}: ignore", s.sender()?, s.before.role().leader.unwrap_or(s.me)))),
+        .shows(|s| Some(format!("j {} < {}: ignore", id(s, s.sender()?), id(s, s.before.role().leader.unwrap_or(s.me))))),
     line("  if j < my ID: start an election instead, unless one is running or I won less than T ago")
         .rules("B-7")
         .switch("any_claim")
@@ -227,11 +227,16 @@ fn was_coordinator(s: &Step<'_>) -> bool {
 }
 
 fn is_from_higher_node(s: &Step<'_>) -> bool {
-    s.sender() > Some(s.me)
+    s.sender().is_some_and(|sender| s.ids().is_higher(sender, s.me))
+}
+
+/// A node's ID if the scenario gives one, and otherwise its name.
+fn id(s: &Step<'_>, node: ProcessId) -> String {
+    s.ids().given(node).map_or_else(|| node.to_string(), |id| id.to_string())
 }
 
 fn compare_ids(s: &Step<'_>, operator: char, verdict: &str) -> Option<String> {
-    Some(format!("j {} {operator} {}: {verdict}", s.sender()?, s.me))
+    Some(format!("j {} {operator} {}: {verdict}", id(s, s.sender()?), id(s, s.me)))
 }
 
 fn unanswered(s: &Step<'_>) -> Option<String> {

@@ -34,7 +34,7 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("hops {} ≥ nodes {}: discard", s.field("hops")?, s.sim.kernel().topology.nodes))),
     line("  otherwise, if id > my ID:")
         .rules("C-2")
-        .when(&[Rule("C-2"), If(|s| s.field("candidate") > Some(s.me.number().into()))])
+        .when(&[Rule("C-2"), If(|s| received_id(s, "candidate") > Some(s.ids().of(s.me).into()))])
         .shows(|s| compare_ids(s, '>', "forward")),
     line("    participant ← true; leader ← none; forward Election(id)")
         .rules("C-2")
@@ -64,7 +64,7 @@ const LINES: &[Line] = &[
     line("  if I am a participant and id < my ID: discard it")
         .rules("C-4")
         .when(&[Reason("higher_id_on_its_way")])
-        .shows(|s| Some(format!("id {} < my ID {}: discard", s.field("leader")?, s.me.number()))),
+        .shows(|s| Some(format!("id {} < my ID {}: discard", received_id(s, "leader")?, s.ids().of(s.me)))),
     line("  otherwise: leader ← id; participant ← false; reset the timeout; forward it")
         .rules("C-6")
         .when(&[NoReason])
@@ -103,14 +103,20 @@ const LINES: &[Line] = &[
         .routine(),
 ];
 
+/// The ID of the node that the received message names in `field`.
+fn received_id(s: &Step<'_>, field: &str) -> Option<u64> {
+    Some(s.ids().of_number(s.field(field)?))
+}
+
 fn is_own_id(s: &Step<'_>) -> bool {
     s.field("candidate") == Some(s.me.number().into())
 }
 
 fn compare_ids(s: &Step<'_>, operator: char, verdict: &str) -> Option<String> {
-    Some(format!("id {} {operator} my ID {}: {verdict}", s.field("candidate")?, s.me.number()))
+    Some(format!("id {} {operator} my ID {}: {verdict}", received_id(s, "candidate")?, s.ids().of(s.me)))
 }
 
 fn sent_election(s: &Step<'_>) -> Option<String> {
-    Some(format!("Election({}) goes to {}", s.sent_field("election", "candidate")?, s.recipients("election").first()?))
+    let id = s.ids().of_number(s.sent_field("election", "candidate")?);
+    Some(format!("Election({id}) goes to {}", s.recipients("election").first()?))
 }

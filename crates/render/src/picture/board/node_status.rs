@@ -1,6 +1,6 @@
 //! The note at the end of a node's log: its role or, around an election, how it voted and why.
 
-use super::safety::Outlook;
+use super::safety::{Outlook, chances};
 use super::text_block::Phrase;
 use super::{Node, format_ballot};
 use crate::model::{Membership, role_label};
@@ -38,10 +38,10 @@ pub(super) fn status(context: Context, kind: LogKind, nodes: &[Node], node: Node
         (_, Role::Candidate) if kind == LogKind::Transactions => vote().unwrap_or_default(),
         (_, Role::Leader) if kind == LogKind::Entries && cites_voting_rule(nodes) => winner(context, nodes, node),
         (_, Role::Leader | Role::Candidate) => role(context, kind, node),
-        _ if is_rival => vote().unwrap_or_else(|| {
-            Phrase::strong([&t!("board-could-win-with", term = node.log_end().0), t!("board-could-win")])
+        _ => vote().or_else(|| chances(context, kind, nodes, node)).unwrap_or_else(|| match is_rival {
+            true => Phrase::strong([&t!("board-could-win-with", term = node.log_end().0), t!("board-could-win")]),
+            false => standing(context, node),
         }),
-        _ => vote().or_else(|| outlook?.chances(nodes, node)).unwrap_or_else(|| standing(context, node)),
     }
 }
 

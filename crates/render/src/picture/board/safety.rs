@@ -2,7 +2,7 @@
 
 use super::text_block::Phrase;
 use super::{Node, name_list};
-use crate::picture::Context;
+use crate::picture::{Context, Prospects};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{LogKind, NodeSet};
 use conclave_text::t;
@@ -20,9 +20,11 @@ pub(super) struct Outlook {
 impl Outlook {
     /// `None` if no entry is on a majority, or if the usual reasoning doesn't apply.
     pub fn of(context: Context, kind: LogKind, nodes: &[Node]) -> Option<Outlook> {
-        let (state, voters) = (context.state, context.state.members.voters);
-        let is_changing = nodes.iter().any(|node| node.facts.voter_change.is_some());
-        if kind != LogKind::Entries || is_changing || state.has_disabled_rules || context.options.hides_outcome {
+        let voters = context.state.members.voters;
+        // The answer to who can be elected leaves out crashed nodes, so it could contradict the outlook.
+        let has_other_voters =
+            context.options.prospects == Prospects::Answered && nodes.iter().any(|node| node.is_down());
+        if !compares_logs(context, kind, nodes) || has_other_voters {
             return None;
         }
         let voting = || nodes.iter().filter(|node| voters.contains(node.process));
@@ -45,20 +47,6 @@ impl Outlook {
 
     pub fn is_unsafe(&self) -> bool {
         !self.rivals.is_empty()
-    }
-
-    /// Whether `node` could win the next election. `None` while one is under way or settled, or if all logs tie.
-    pub fn chances(&self, nodes: &[Node], node: Node) -> Option<Phrase> {
-        let is_idle = nodes.iter().all(|other| other.role() == Role::Follower);
-        let is_tie = nodes.iter().all(|other| other.log_end() == node.log_end());
-        if !is_idle || is_tie || !self.voters.contains(node.process) {
-            return None;
-        }
-        let (count, total) = (supporters(nodes, self.voters, node).len(), self.voters.len());
-        Some(match 2 * count > total {
-            true => Phrase::strong([&t!("board-can-win", count, total), t!("board-can-win-short")]),
-            false => Phrase::plain([&t!("board-cannot-win", count, total), t!("board-cannot-win-short")]),
-        })
     }
 
     pub fn sentences(&self, context: Context, nodes: &[Node]) -> Vec<Phrase> {
@@ -91,6 +79,31 @@ impl Outlook {
             (false, _) => vec![Phrase::plain([&t!("board-on-majority", index)])],
         }
     }
+}
+
+/// Whether the logs alone decide who can win, and the board may say so.
+fn compares_logs(context: Context, kind: LogKind, nodes: &[Node]) -> bool {
+    let is_changing = nodes.iter().any(|node| node.facts.voter_change.is_some());
+    let is_hidden = context.options.hides_outcome || context.options.prospects == Prospects::Asked;
+    kind == LogKind::Entries && !is_changing && !context.state.has_disabled_rules && !is_hidden
+}
+
+/// Whether `node` could win the next election, and with how many votes. `None` while one is under way or settled.
+pub(super) fn chances(context: Context, kind: LogKind, nodes: &[Node], node: Node) -> Option<Phrase> {
+    let (voters, is_answer) = (context.state.members.voters, context.options.prospects == Prospects::Answered);
+    let is_idle = nodes.iter().all(|other| other.role() == Role::Follower);
+    let is_obvious = !is_answer && nodes.iter().all(|other| other.log_end() == node.log_end());
+    if !compares_logs(context, kind, nodes) || !is_idle || is_obvious || !voters.contains(node.process) {
+        return None;
+    }
+    let absent: NodeSet =
+        nodes.iter().filter(|other| is_answer && other.is_down()).map(|other| other.process).collect();
+    let (count, total) = ((supporters(nodes, voters, node) - absent).len(), voters.len());
+    let with_count = |verdict: &str| format!("{verdict}: {count}/{total}");
+    Some(match (2 * count > total, t!("board-can-win-short"), t!("board-cannot-win-short")) {
+        (true, short, _) => Phrase::strong([&t!("board-can-win", count, total), &with_count(short), short]),
+        (false, _, short) => Phrase::plain([&t!("board-cannot-win", count, total), &with_count(short), short]),
+    })
 }
 
 /// The voters whose logs are no more up to date than the candidate's, including the candidate.

@@ -2,7 +2,9 @@
 
 mod homework;
 mod lecture;
+mod log_question;
 mod overview;
+mod question_sheet;
 mod worksheet;
 
 use crate::ui::browser::loading::chunk_macro::chunk;
@@ -11,6 +13,7 @@ use conclave_formats::url::LearnPage;
 use homework::HomeworkPage;
 use lecture::LecturePage;
 use leptos::prelude::*;
+use log_question::LogQuestionPage;
 use overview::TeachersPage;
 use worksheet::WorksheetPage;
 
@@ -19,6 +22,7 @@ chunk! { teachers:
         ViewFn::from(move || match page.clone() {
             LearnPage::Worksheet(id) => view! { <WorksheetPage id/> }.into_any(),
             LearnPage::Homework(run) => view! { <HomeworkPage run/> }.into_any(),
+            LearnPage::LogQuestion(run) => view! { <LogQuestionPage run/> }.into_any(),
             LearnPage::Lecture => view! { <LecturePage/> }.into_any(),
             _ => view! { <TeachersPage/> }.into_any(),
         })

@@ -56,6 +56,7 @@ pub fn TeachersPage() -> impl IntoView {
                 <li>
                     <h2>{t!("teachers-homework")}</h2>
                     <p>{t!("teachers-homework-about")}</p>
+                    <p>{t!("teachers-log-question-about")}</p>
                     <div class="go"><a class="btn" href=last_run::url()>{t!("scenes-go-to-play")}</a></div>
                 </li>
                 <li><h2>{t!("teachers-worksheets")}</h2><p>{t!("teachers-worksheets-about")}</p>{lessons}</li>

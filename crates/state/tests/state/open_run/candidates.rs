@@ -1,0 +1,43 @@
+//! Trying candidates in a cluster with logs, and the two outcomes of Figure 8.
+
+use super::{FIGURE_8, paused_at, setup};
+use conclave_engine::sim::MILLISECOND;
+use conclave_engine::sim::ProcessId::Node;
+use conclave_formats::Setup;
+use conclave_formats::document::parse_scenario;
+use conclave_learn::log_question::LogQuestion;
+use conclave_state::open_run::OpenRun;
+
+/// The nodes start in different terms.
+const LOGS: &str = "1: { log: [1, 1, 2, 4] }, 2: { log: [1, 1, 2] }, 3: { log: [1, 1, 2, 2, 2] }, \
+                    4: { log: [1, 1, 3] }, 5: { log: [1] }";
+
+#[test]
+fn a_candidate_wins_exactly_if_the_answer_key_says_so() {
+    for fields in
+        ["", "settings: { pre_vote: true },", "network: { disk: 8ms },", "links: [{ from: 3, to: 5, latency: 40ms }],"]
+    {
+        for seed in 1..=8 {
+            let text = format!("{{ algorithm: raft, seed: {seed}, {fields} initial: {{ {LOGS} }} }}");
+            let scenario = parse_scenario(&text).expect("a valid scenario").scenario;
+            let key = LogQuestion::new(&scenario).expect("a question").candidates;
+            let mut run = OpenRun::new(Setup::from_scenario(scenario), true);
+            for (number, candidate) in (1..).zip(key) {
+                run.try_candidate(Node(number));
+                assert_eq!(run.leader(), candidate.can_win.then_some(Node(number)), "N{number} in {text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn outcome_e_of_figure_8_starts_at_the_end_of_panel_c() {
+    let mut run = paused_at(FIGURE_8, 849 * MILLISECOND);
+    assert!(
+        run.headline().details.contains("S3 follows the leader. S2 and S4 haven't heard that it won."),
+        "{:?}",
+        run.headline()
+    );
+    run.start_run(setup("raft?scenario=raft-figure-8-e"));
+    assert_eq!(run.now(), 849 * MILLISECOND);
+}

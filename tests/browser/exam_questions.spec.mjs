@@ -1,0 +1,53 @@
+// A teacher enters an exam's logs or a textbook's IDs in the setup dialog.
+import { ClusterSetup } from "./pages/cluster_setup.mjs";
+import { PlayPage } from "./pages/play.mjs";
+import { printedPageCount, PrintoutPage } from "./pages/teaching.mjs";
+import { checkScreens } from "./support/screens.mjs";
+import { expect, test } from "./support/test.mjs";
+
+test("typed logs get candidate buttons, hidden answers and a handout", async ({ page }) => {
+  const [play, sheet] = [new PlayPage(page), new PrintoutPage(page)];
+  const setup = new ClusterSetup(play);
+  const button = (name) => play.hint.getByRole("button", { name, exact: true });
+  await play.open("#/play/raft?t=0");
+  await setup.open();
+  await setup.fill({ "Log, N1": "1 2 2 4", "Log, N2": "1,1,2" });
+  await expect(setup.dialog).toContainText("N1 and N2 both have an entry from term 2 at index 3");
+  await setup.fill({ "Log, N1": "1 1 2 4", "Log, N3": "1 1 2 2 2", "Log, N4": "1 3 1", "Log, N5": "1" });
+  await expect(setup.dialog).toContainText("entry 3 has term 1 after term 3");
+  await setup.fill({ "Log, N4": "1  1 3" });
+  await setup.submit();
+
+  await expect(play.stage.view).toContainText("The numbers are terms");
+  await expect(play.stage.view).not.toContainText("win");
+  await button("N2").click();
+  await expect(play.title).toHaveText("N2 lost the election");
+  await page.reload();
+  await button("N3").click();
+  await expect(play.title).toContainText("N3 is the leader");
+  await button("Show answers").click();
+  await expect(play.stage.view).toContainText("can win: up to 4 of 5 votes");
+
+  await play.hint.getByRole("link", { name: "Print a handout" }).click();
+  await expect(sheet.sheet.getByText("N1, N3 and N4 can be elected.")).toBeHidden();
+  expect(await printedPageCount(page)).toBe(1);
+  await sheet.sheet.getByRole("checkbox").check();
+  await expect(sheet.sheet.getByText("N1, N3 and N4 can be elected.")).toBeVisible();
+  expect(await printedPageCount(page)).toBe(2);
+  await checkScreens(page, { viewports: ["desktop", "phone"] });
+});
+
+test("typed IDs appear on a ring's nodes and decide the winner", async ({ page }) => {
+  const play = new PlayPage(page);
+  const setup = new ClusterSetup(play);
+  await play.open("#/play/ring?n=4&t=0");
+  await setup.open();
+  await setup.fill({ "ID, N1": "7", "ID, N2": "90", "ID, N4": "7", "ID, N3": "3" });
+  await expect(setup.dialog).toContainText("N1 already has this ID.");
+  await setup.fill({ "ID, N4": "25" });
+  await setup.start();
+  await expect(play.stage.view).toContainText("ID 90");
+  await play.pause();
+  await play.seek(3000);
+  await expect(play.title).toContainText("N2 is the leader");
+});
