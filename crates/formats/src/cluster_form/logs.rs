@@ -11,19 +11,29 @@ const MAX_ENTRIES: usize = 60;
 /// Low enough to catch a log that was typed without spaces.
 const MAX_TERM: u64 = 99;
 
+#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
+enum LogError {
+    #[error("{}", t!("cluster-log-invalid", max = MAX_TERM))]
+    NotATerm,
+    #[error("{}", t!("cluster-log-decreases", index = .index, term = .term, previous = .previous))]
+    Decreases { index: usize, term: u64, previous: u64 },
+    #[error("{}", t!("cluster-log-too-long", max = MAX_ENTRIES))]
+    TooLong,
+}
+
 /// Parses the terms of a log, such as `1 1 2 4` or `[1, 1, 2, 4]`. No text or a dash is an empty log.
-fn parse_log(text: &str) -> Result<Vec<u64>, String> {
+fn parse_log(text: &str) -> Result<Vec<u64>, LogError> {
     let words = text.split(|c: char| c.is_whitespace() || ",;|[](){}".contains(c)).filter(|word| !word.is_empty());
     let mut log: Vec<u64> = Vec::new();
     for word in words.filter(|word| !["-", "–", "—", "∅"].contains(word)) {
         let term = word.parse().ok().filter(|term| (1..=MAX_TERM).contains(term));
-        let term = term.ok_or_else(|| t!("cluster-log-invalid", max = MAX_TERM))?;
+        let term = term.ok_or(LogError::NotATerm)?;
         if let Some(&previous) = log.last().filter(|&&previous| previous > term) {
-            return Err(t!("cluster-log-decreases", index = log.len() + 1, term, previous));
+            return Err(LogError::Decreases { index: log.len() + 1, term, previous });
         }
         log.push(term);
     }
-    if log.len() > MAX_ENTRIES { Err(t!("cluster-log-too-long", max = MAX_ENTRIES)) } else { Ok(log) }
+    if log.len() > MAX_ENTRIES { Err(LogError::TooLong) } else { Ok(log) }
 }
 
 impl ClusterForm {
@@ -43,7 +53,7 @@ impl ClusterForm {
     }
 
     /// An untouched log is valid even if a file has made it longer than the form allows.
-    fn log(&self, node: ProcessId) -> Result<Vec<u64>, String> {
+    fn log(&self, node: ProcessId) -> Result<Vec<u64>, LogError> {
         let text = self.text(FormInput::Log(node));
         let original = initial_log(&self.base.scenario, node).filter(|_| text == self.original_log(node));
         original.map_or_else(|| parse_log(text), Ok)
@@ -68,7 +78,9 @@ impl ClusterForm {
             return;
         }
         let log_or_problem = |node| {
-            let report = |message| problems.push(FormProblem { input: FormInput::Log(node), message });
+            let report = |error: LogError| {
+                problems.push(FormProblem { input: FormInput::Log(node), message: error.to_string() })
+            };
             (node, self.log(node).map_err(report).unwrap_or_default())
         };
         let logs: Vec<_> = self.topology().nodes().map(log_or_problem).collect();

@@ -5,7 +5,7 @@ use super::text_block::Phrase;
 use super::{Node, format_ballot};
 use crate::model::{Membership, role_label};
 use crate::picture::state::ServiceKind;
-use crate::picture::{Context, StageLayer};
+use crate::picture::{Context, Prospects, StageLayer};
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::facts::CandidacyAnswer;
 use conclave_engine::sim::{LogKind, ProcessId, Reason, Status};
@@ -31,6 +31,8 @@ pub(super) fn status(context: Context, kind: LogKind, nodes: &[Node], node: Node
         LogKind::Transactions => zab_vote(context, nodes, node),
         LogKind::Records => None,
     };
+    let has_chances = outlook.is_some() || context.options.prospects == Prospects::Answered;
+    let chances = || chances(context, kind, nodes, node).filter(|_| has_chances);
     match (node.model.status, node.role()) {
         (Status::Down, _) if is_rival => Phrase::strong([t!("board-crashed-could-win"), t!("board-could-win")]),
         (Status::Down, _) => Phrase::plain([t!("stage-node-crashed"), t!("stage-note-crashed-short")]),
@@ -38,7 +40,7 @@ pub(super) fn status(context: Context, kind: LogKind, nodes: &[Node], node: Node
         (_, Role::Candidate) if kind == LogKind::Transactions => vote().unwrap_or_default(),
         (_, Role::Leader) if kind == LogKind::Entries && cites_voting_rule(nodes) => winner(context, nodes, node),
         (_, Role::Leader | Role::Candidate) => role(context, kind, node),
-        _ => vote().or_else(|| chances(context, kind, nodes, node)).unwrap_or_else(|| match is_rival {
+        _ => vote().or_else(chances).unwrap_or_else(|| match is_rival {
             true => Phrase::strong([&t!("board-could-win-with", term = node.log_end().0), t!("board-could-win")]),
             false => standing(context, node),
         }),
