@@ -207,10 +207,10 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
     if let Some(tally) = tally.filter(|_| place.slot.is_none() && radius >= 19.0) {
         rows = vec![(vec![format!("{}/{}", tally.granted(), tally.needed)], Font::bold(MIN_FONT_PX), "st-term")];
     }
-    // The ID decides the election, so it takes the place of the last row, unless the name already ends in it.
+    // The ID decides the election, so it takes the place of the last row, unless the node's own name ends in it.
     let name = context.name(place.process);
     let id = context.state.labels.ids.given(place.process).map(|id| id.to_string());
-    if let Some(id) = id.filter(|id| id != trailing_digits(&name)) {
+    if let Some(id) = id.filter(|id| id != trailing_digits(&name) || name == place.process.to_string()) {
         rows.truncate(usize::from(radius >= 31.0));
         rows.insert(0, (vec![t!("stage-node-id", id), id], Font::bold((0.3 * radius).max(MIN_FONT_PX)), strong));
     }
