@@ -26,7 +26,7 @@ test("typed logs get candidate buttons, hidden answers and a handout", async ({ 
   await button("N3").click();
   await expect(play.title).toContainText("N3 is the leader");
   await button("Show answers").click();
-  await expect(play.stage.view).toContainText("can win: up to 4 of 5 votes");
+  await expect(play.stage.view).toContainText("can win: 4/5");
 
   await play.hint.getByRole("link", { name: "Print a handout" }).click();
   await expect(sheet.sheet.getByText("N1, N3 and N4 can be elected.")).toBeHidden();

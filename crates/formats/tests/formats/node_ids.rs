@@ -4,7 +4,7 @@ use crate::names::{assert_only_error, assert_round_trips, parse, run};
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::ProcessId::Node;
-use conclave_engine::sim::{EventKind, Simulation, Target};
+use conclave_engine::sim::{EventKind, Simulation, Target, Verdict};
 use conclave_formats::FormInput::{Id, Name};
 use conclave_formats::document::validate_scenario;
 use conclave_formats::link::ShareLink;
@@ -50,7 +50,7 @@ fn the_highest_live_id_wins_without_a_violation() {
             assert_eq!(run(&recording, 9_999).kernel().resolve(Target::Leader), Some(Node(2)), "{algorithm}");
             let sim = run(&recording, 30_000);
             assert_eq!(sim.kernel().resolve(Target::Leader), Some(Node(4)), "{algorithm}");
-            assert!(sim.history().events().all(|event| !format!("{:?}", event.kind).contains("Violat")), "{algorithm}");
+            assert!(!sim.invariants().iter().any(|one| matches!(one.verdict, Verdict::Violated(_))), "{algorithm}");
         }
     }
 }
