@@ -1,6 +1,6 @@
 //! Assembles the stage's layers from back to front and keeps its layout up to date.
 
-use super::board::{Board, log_layer};
+use super::board::{Board, log_layer, prospects};
 use super::context::{StageContext, Stroke};
 use super::gestures::load_preview;
 use super::line_controls::LineControls;
@@ -176,6 +176,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
             boxes: signals.boxes.get(),
             hides_outcome: signals.hides_outcome.get(),
             is_compared: ctx.session.with_twin().count() > 1,
+            prospects: prospects(ctx),
             ..StageOptions::sized(area.w, area.h)
         };
         if preferences.is_some_and(|preferences| preferences.presentation.get()) {
