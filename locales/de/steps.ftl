@@ -18,6 +18,7 @@ steps-highest-token = höchstes Token { $token }
 steps-value = „{ $value }“
 steps-accepted-earlier = meldet den Wert von { $ballot }
 steps-nominee = für { $node }
+steps-id = ID { $id }
 steps-entries =
     { $count ->
         [one] 1 Eintrag

@@ -22,6 +22,7 @@ steps-highest-token = highest token { $token }
 steps-value = "{ $value }"
 steps-accepted-earlier = reports the value of { $ballot }
 steps-nominee = for { $node }
+steps-id = ID { $id }
 steps-entries =
     { $count ->
         [one] 1 entry

@@ -42,7 +42,10 @@ impl MessageLabel {
                 .filter(|_| field("ballot").is_some())
                 .map(|value| t!("steps-value", value = format_field_value(kind, "value", value))),
             accepted.map(|ballot| t!("steps-accepted-earlier", ballot)),
-            nominee.map(|node| with_names(sim, t!("steps-nominee", node))),
+            nominee.map(|node| match sim.kernel().labels.ids.given(node) {
+                Some(id) => t!("steps-id", id),
+                None => with_names(sim, t!("steps-nominee", node)),
+            }),
             entries.map(|count| t!("steps-entries", count)),
             field("granted").filter(|_| is_custom).map(|granted| t!("steps-granted", granted)),
             (field("success") == Some(0)).then(|| t!("steps-granted", granted = 0)),
