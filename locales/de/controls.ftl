@@ -275,3 +275,10 @@ files-run-actions =
 files-run-switch = Wechseln
 files-run-switch-to = Wechseln zu { $run }
 files-run-current = aktueller Lauf
+
+## Embedded player
+
+embed-open-in-conclave = In Conclave öffnen
+embed-full-screen = Vollbild
+embed-replay = Wiederholen
+embed-skipping-idle-time = Leerlauf wird übersprungen

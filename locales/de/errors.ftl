@@ -467,3 +467,70 @@ scenes-file-too-many = hat mehr als { $limit } Szenen; verteile sie auf mehrere 
 scenes-file-text-too-long = ist länger als { $limit } Zeichen
 grade-two-runs = Dieser Link vergleicht zwei Läufe, eine Antwort muss aber ein einzelner Lauf sein.
 scenes-two-runs = Dieser Link vergleicht zwei Läufe, eine Szene kann aber nur einen zeigen.
+
+## Importing the wrong kind of file
+
+# The messages in this section follow a file name.
+files-not-a-scenario = ist offenbar { $format } und keine Conclave-Datei; ein minimales Szenario ist {"{"} "algorithm": "raft" {"}"}
+files-not-utf8 = ist kein gültiges UTF-8; speichere die Datei mit der Kodierung UTF-8
+files-invalid-utf16 = ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig
+files-is-experiment = ist ein Laborexperiment und kein Szenario; führe es mit "conclave-cli lab" aus
+files-is-exercise = ist eine Übung; bewerte Antworten mit "conclave-cli grade" oder führe das Szenario im Feld "base" aus
+files-is-scene-list = ist eine Szenenliste für den Unterricht; öffne sie in der Web-App unter Lernen > Meine Szenen
+files-is-scenario = ist ein Szenario; führe es mit "conclave-cli run" aus oder importiere es auf der Seite „Spielen“
+files-scenario-not-exercise = ist ein Szenario und keine Übung; für eine Übung setze es unter "base" und ergänze ein "goal" wie "two leaders"
+files-scenario-not-experiment = ist ein Szenario und kein Experiment; führe es mit "conclave-cli run" aus oder verwende es als "base" eines Experiments
+files-is-trainer-progress = enthält gespeicherten Trainer-Fortschritt und kein Szenario; importiere ihn in der Web-App unter Lernen > Trainer
+files-is-lesson = ist eine eingebaute Lektion und kein Szenario; führe ihren Abschnitt "run" oder "base" aus oder prüfe die Datei mit "cargo test --test learn"
+
+## File formats, inserted as $format above
+
+files-format-image = ein Bild
+files-format-pdf = eine PDF-Datei
+files-format-compressed = eine komprimierte Datei
+files-format-zip = ein ZIP-Archiv oder Office-Dokument
+files-format-office = ein Office-Dokument
+files-format-executable = ein ausführbares Programm
+files-format-media = eine Audio- oder Videodatei
+files-format-database = eine Datenbank
+files-format-binary = eine Binärdatei
+files-format-html = eine Webseite (HTML)
+files-format-xml = XML
+files-format-script = ein Skript
+files-format-log = eine Logdatei (analysiere sie mit "conclave-cli log")
+files-format-cli-output = eine Ausgabe von conclave-cli
+files-format-escaped = ein maskierter String (mit \ vor jedem Anführungszeichen)
+files-format-source = Quellcode
+files-format-diff = ein Diff
+files-format-diagram = ein Mermaid- oder Graphviz-Diagramm
+files-format-email = eine E-Mail
+files-format-table = eine Tabelle
+files-format-json-lines = JSON Lines (ein Objekt pro Zeile)
+files-format-ini = eine INI- oder TOML-Datei
+files-format-markdown = Markdown mit mehreren Codeblöcken (lesbar ist nur einer)
+files-format-plain-text = reiner Text
+files-format-other-config = die Konfiguration eines anderen Programms
+files-format-rtf = formatierter Text (RTF)
+
+## Errors of an embed. Command and parameter names are not translated.
+
+embed-command-not-string = Der Befehl muss ein String sein.
+embed-unknown-command = Unbekannter Befehl "{ $name }".
+embed-seek-invalid = seek erwartet "ms" (eine Zahl von 0 bis 3600000) oder "event" (eine Ereignisnummer).
+embed-speed-missing = setSpeed erwartet "speed", etwa 1/50.
+embed-speed-unsupported = setSpeed: Dieses Tempo wird nicht unterstützt.
+embed-speed-in-trace = setSpeed ist für Traces nicht verfügbar. Leerlaufphasen werden dort automatisch vorgespult.
+embed-theme-invalid = setTheme erwartet für "theme" den Wert auto, light oder dark.
+embed-load-missing = load erwartet "scenario" (den Namen eines eingebauten Szenarios) oder "link" (eine URL).
+embed-load-invalid-link = load: Die URL ist kein Conclave-Link.
+embed-cannot-load = Die Simulation konnte nicht geladen werden
+embed-unknown-scenario = Es gibt kein eingebautes Szenario namens "{ $name }".
+embed-no-run = Es ist kein Lauf geladen.
+embed-figure-too-long = Diese Abbildung ist zu lang für das automatische Tempo und läuft deshalb mit konstantem Tempo. Kürze sie mit start und stop.
+embed-style-invalid = setStyle erwartet Farben in der Form #rrggbb und für "font" eine Liste von Schriftfamilien mit höchstens { $limit } Bytes.
+embed-load-invalid-document = load: "document" muss ein String mit höchstens { $limit } Bytes sein.
+embed-load-needs-trace-element = load: Nur ein Element mit dem Attribut "trace" kann einen Trace anzeigen.
+embed-load-failed = load: { $reason }
+# The next two are inserted as $reason above.
+embed-link-not-a-run = Der Link verweist nicht auf einen einzelnen Lauf.
+embed-traces-only = Dieser Frame zeigt einen Trace und kann nur andere Traces laden.

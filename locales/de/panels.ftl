@@ -1,6 +1,7 @@
 ## Main menu
 
 menu-import-export = Import und Export
+nav-steps-about = Wähle, welche Nachricht ankommt oder verloren geht
 nav-compare = Vergleichen
 nav-compare-about = Zwei Algorithmen mit denselben Fehlern
 nav-lab = Labor
@@ -362,80 +363,6 @@ editor-applied = Änderungen übernommen. Der Lauf steht bei { $ms } ms.
 editor-undone = Vorheriger Lauf wiederhergestellt.
 editor-redone = Bearbeiteter Lauf wiederhergestellt.
 
-## Importing the wrong kind of file
-
-# The messages in this section follow a file name.
-files-not-a-scenario = ist offenbar { $format } und keine Conclave-Datei; ein minimales Szenario ist {"{"} "algorithm": "raft" {"}"}
-files-not-utf8 = ist kein gültiges UTF-8; speichere die Datei mit der Kodierung UTF-8
-files-invalid-utf16 = ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig
-files-is-experiment = ist ein Laborexperiment und kein Szenario; führe es mit "conclave-cli lab" aus
-files-is-exercise = ist eine Übung; bewerte Antworten mit "conclave-cli grade" oder führe das Szenario im Feld "base" aus
-files-is-scene-list = ist eine Szenenliste für den Unterricht; öffne sie in der Web-App unter Lernen > Meine Szenen
-files-is-scenario = ist ein Szenario; führe es mit "conclave-cli run" aus oder importiere es auf der Seite „Spielen“
-files-scenario-not-exercise = ist ein Szenario und keine Übung; für eine Übung setze es unter "base" und ergänze ein "goal" wie "two leaders"
-files-scenario-not-experiment = ist ein Szenario und kein Experiment; führe es mit "conclave-cli run" aus oder verwende es als "base" eines Experiments
-files-is-trainer-progress = enthält gespeicherten Trainer-Fortschritt und kein Szenario; importiere ihn in der Web-App unter Lernen > Trainer
-files-is-lesson = ist eine eingebaute Lektion und kein Szenario; führe ihren Abschnitt "run" oder "base" aus oder prüfe die Datei mit "cargo test --test learn"
-
-## File formats, inserted as $format above
-
-files-format-image = ein Bild
-files-format-pdf = eine PDF-Datei
-files-format-compressed = eine komprimierte Datei
-files-format-zip = ein ZIP-Archiv oder Office-Dokument
-files-format-office = ein Office-Dokument
-files-format-executable = ein ausführbares Programm
-files-format-media = eine Audio- oder Videodatei
-files-format-database = eine Datenbank
-files-format-binary = eine Binärdatei
-files-format-html = eine Webseite (HTML)
-files-format-xml = XML
-files-format-script = ein Skript
-files-format-log = eine Logdatei (analysiere sie mit "conclave-cli log")
-files-format-cli-output = eine Ausgabe von conclave-cli
-files-format-escaped = ein maskierter String (mit \ vor jedem Anführungszeichen)
-files-format-source = Quellcode
-files-format-diff = ein Diff
-files-format-diagram = ein Mermaid- oder Graphviz-Diagramm
-files-format-email = eine E-Mail
-files-format-table = eine Tabelle
-files-format-json-lines = JSON Lines (ein Objekt pro Zeile)
-files-format-ini = eine INI- oder TOML-Datei
-files-format-markdown = Markdown mit mehreren Codeblöcken (lesbar ist nur einer)
-files-format-plain-text = reiner Text
-files-format-other-config = die Konfiguration eines anderen Programms
-files-format-rtf = formatierter Text (RTF)
-
-## Embedded player
-
-embed-open-in-conclave = In Conclave öffnen
-embed-full-screen = Vollbild
-
-## Errors reported to the host page. Command and parameter names are not translated.
-
-embed-command-not-string = Der Befehl muss ein String sein.
-embed-unknown-command = Unbekannter Befehl "{ $name }".
-embed-seek-invalid = seek erwartet "ms" (eine Zahl von 0 bis 3600000) oder "event" (eine Ereignisnummer).
-embed-speed-missing = setSpeed erwartet "speed", etwa 1/50.
-embed-speed-unsupported = setSpeed: Dieses Tempo wird nicht unterstützt.
-embed-speed-in-trace = setSpeed ist für Traces nicht verfügbar. Leerlaufphasen werden dort automatisch vorgespult.
-embed-theme-invalid = setTheme erwartet für "theme" den Wert auto, light oder dark.
-embed-load-missing = load erwartet "scenario" (den Namen eines eingebauten Szenarios) oder "link" (eine URL).
-embed-load-invalid-link = load: Die URL ist kein Conclave-Link.
-embed-replay = Wiederholen
-embed-skipping-idle-time = Leerlauf wird übersprungen
-embed-cannot-load = Die Simulation konnte nicht geladen werden
-embed-unknown-scenario = Es gibt kein eingebautes Szenario namens "{ $name }".
-embed-no-run = Es ist kein Lauf geladen.
-embed-figure-too-long = Diese Abbildung ist zu lang für das automatische Tempo und läuft deshalb mit konstantem Tempo. Kürze sie mit start und stop.
-embed-style-invalid = setStyle erwartet Farben in der Form #rrggbb und für "font" eine Liste von Schriftfamilien mit höchstens { $limit } Bytes.
-embed-load-invalid-document = load: "document" muss ein String mit höchstens { $limit } Bytes sein.
-embed-load-needs-trace-element = load: Nur ein Element mit dem Attribut "trace" kann einen Trace anzeigen.
-embed-load-failed = load: { $reason }
-# The next two are inserted as $reason above.
-embed-link-not-a-run = Der Link verweist nicht auf einen einzelnen Lauf.
-embed-traces-only = Dieser Frame zeigt einen Trace und kann nur andere Traces laden.
-
 ## Messages of Learn, Lab and Share that other pages use too
 
 # The title of the browser tab.
@@ -455,7 +382,67 @@ share-copy-manually = Mit Strg+C kopieren
 share-copied = Kopiert
 lab-error-no-workers = Das Labor braucht Web Worker, die dieser Browser nicht erlaubt.
 lab-error-no-module = Das Labor kann nicht starten, weil es sein WebAssembly-Modul nicht findet.
-lab-custom-fault-crash = Leader stürzt ab
-lab-custom-fault-pause = Leader pausiert 5 s
-lab-custom-fault-isolate = Leader ist 5 s isoliert
-lab-custom-fault-none = Kein Fehler
+
+## Fencing tab
+
+store-no-writes = {" "}Noch keine Schreibvorgänge.
+store-writes-label = Schreibvorgänge, neueste zuerst
+store-summary = { $accepted } angenommen, { $rejected } abgelehnt, { $damage }.{ $stale_leader }
+store-no-corruption = kein Schaden
+store-fencing-label = Fencing
+store-issues-tokens = Store vergibt Tokens
+store-spoken-token = , Token { $token }
+store-spoken-no-token = , ohne Token
+store-spoken-accepted = , angenommen
+store-jump-to-write = Zu diesem Schreibvorgang springen
+store-replay-issued-tokens = Mit Tokens vom Store wiederholen
+store-replay-fencing-on = Mit Fencing wiederholen
+store-replay-fence-first = Mit Fencing vor dem Lesen wiederholen
+store-replay-correct-fencing = Mit korrektem Fencing wiederholen
+store-replay-fencing-off = Ohne Fencing wiederholen
+store-workload = Workload
+store-fencing-about = Mit Fencing lehnt der Store einen Schreibzugriff ab, wenn er schon ein höheres Token gesehen hat.
+store-workload-hint = Wähle, was der Leader in den Store schreibt (startet einen neuen Lauf)
+ledger-workload-none = Kein Workload
+ledger-workload-database = Platzverkauf (Datenbank)
+ledger-workload-scheduler = Job-Scheduler
+ledger-workload-partition = Log-Partition
+ledger-about-database = Der Leader liest den zuletzt verkauften Platz und verkauft dann den nächsten.
+ledger-about-scheduler = Jeder Job soll genau einmal starten und bis zum Ende laufen.
+ledger-about-partition = Der Leader hängt an jedem Offset einen Record an.
+ledger-writes = schreibt
+ledger-sells = verkauft an { $customer }
+ledger-starts = startet { $job }
+ledger-finishes = beendet { $job }
+ledger-appends = hängt { $node }-{ $offset } an
+ledger-rejected = abgelehnt
+ledger-rejected-because = abgelehnt: Token { $comparison }
+ledger-stale = veraltet
+ledger-stale-because = veraltet: Token { $token } kam nach { $highest }
+ledger-conflict = Konflikt
+ledger-token-unseen = Token { $token } noch unbekannt
+ledger-retry = doppelter Retry
+ledger-unfinished = nicht beendet
+ledger-overwritten-by = von { $node } überschrieben
+ledger-rerun-by = von { $node } wiederholt
+ledger-diverges-from = widerspricht dem Record von { $node }
+ledger-highest-token = Höchstes Token
+ledger-highest-token-value = Höchstes Token: { $token }
+ledger-total-seats =
+    { $count ->
+        [one] { $count } Platz doppelt verkauft
+       *[other] { $count } Plätze doppelt verkauft
+    }
+ledger-total-offsets =
+    { $count ->
+        [one] { $count } Offset mit zwei Records
+       *[other] { $count } Offsets mit zwei Records
+    }
+ledger-total-duplicate-jobs =
+    { $count ->
+        [one] { $count } Job lief doppelt
+       *[other] { $count } Jobs liefen doppelt
+    }
+ledger-total-skipped-jobs = { $count } nie gestartet
+ledger-total-unfinished-jobs = { $count } nie beendet
+ledger-stale-leader = { $node } hielt sich nach seiner Ablösung noch { $duration } lang für den Leader.

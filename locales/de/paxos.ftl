@@ -74,6 +74,16 @@ paxos-single-event-asked_write = Ein Client bittet { $at }, „{ $value }“ vor
 paxos-single-event-written = { $at } meldet dem Client, dass sein Wert gewählt ist.
 paxos-single-message-prepare-sent = { $from } sendet Prepare für Ballot { $ballot }·N{ $by } an { $to }.
 paxos-single-message-prepare-delivered = { $to } erhält Prepare für Ballot { $ballot }·N{ $by }.
+paxos-single-message-promise-sent =
+    { $accepted_slots ->
+        [0] { $from } sendet für Ballot { $ballot }·N{ $by } ein Promise an { $to } und meldet keinen akzeptierten Wert.
+       *[other] { $from } sendet für Ballot { $ballot }·N{ $by } ein Promise an { $to } und meldet den in Ballot { $accepted_ballot }·N{ $accepted_by } akzeptierten Wert.
+    }
+paxos-single-message-promise-delivered =
+    { $accepted_slots ->
+        [0] { $to } empfängt das Promise von { $from } für Ballot { $ballot }·N{ $by }, das keinen akzeptierten Wert meldet.
+       *[other] { $to } empfängt das Promise von { $from } für Ballot { $ballot }·N{ $by }, das den in Ballot { $accepted_ballot }·N{ $accepted_by } akzeptierten Wert meldet.
+    }
 paxos-single-message-accept-sent = { $from } sendet Accept mit „{ $value }“ in Ballot { $ballot }·N{ $by } an { $to }.
 paxos-single-message-accept-delivered = { $to } erhält von { $from } Accept mit „{ $value }“ in Ballot { $ballot }·N{ $by }.
 paxos-single-message-accepted-sent = { $from } sendet Accepted mit „{ $value }“ in Ballot { $ballot }·N{ $by } an { $to }.

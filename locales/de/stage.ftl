@@ -542,39 +542,14 @@ store-title = Gemeinsamer Store
 store-all-writes = Alle Schreibvorgänge
 store-hide-writes = Schreibvorgänge ausblenden
 store-no-token = Noch kein Token gesehen
-store-no-writes = {" "}Noch keine Schreibvorgänge.
-store-writes-label = Schreibvorgänge, neueste zuerst
-store-summary = { $accepted } angenommen, { $rejected } abgelehnt, { $damage }.{ $stale_leader }
-store-no-corruption = kein Schaden
-store-fencing-label = Fencing
-store-issues-tokens = Store vergibt Tokens
-store-spoken-token = , Token { $token }
-store-spoken-no-token = , ohne Token
-store-spoken-accepted = , angenommen
-store-jump-to-write = Zu diesem Schreibvorgang springen
 store-needs-workload = Fencing braucht einen Store, den es schützen kann. Füge zuerst einen Workload hinzu.
-store-replay-issued-tokens = Mit Tokens vom Store wiederholen
-store-replay-fencing-on = Mit Fencing wiederholen
-store-replay-fence-first = Mit Fencing vor dem Lesen wiederholen
-store-replay-correct-fencing = Mit korrektem Fencing wiederholen
-store-replay-fencing-off = Ohne Fencing wiederholen
 store-hint-resume = Was wird aus dem Schreibzugriff, den er gerade senden wollte?
-store-workload = Workload
-store-fencing-about = Mit Fencing lehnt der Store einen Schreibzugriff ab, wenn er schon ein höheres Token gesehen hat.
-store-workload-hint = Wähle, was der Leader in den Store schreibt (startet einen neuen Lauf)
 
 ## Workloads
 
-ledger-workload-none = Kein Workload
-ledger-workload-database = Platzverkauf (Datenbank)
-ledger-workload-scheduler = Job-Scheduler
-ledger-workload-partition = Log-Partition
 ledger-title-database = Platzbuchungen
 ledger-title-scheduler = Job-Verlauf
 ledger-title-partition = Partitions-Log
-ledger-about-database = Der Leader liest den zuletzt verkauften Platz und verkauft dann den nächsten.
-ledger-about-scheduler = Jeder Job soll genau einmal starten und bis zum Ende laufen.
-ledger-about-partition = Der Leader hängt an jedem Offset einen Record an.
 ledger-customers = Ada Ben Cleo Dirk Eva Finn Gina Hugo Ida
 ledger-job-invoices = Rechnungen
 ledger-job-reminders = Mahnungen
@@ -583,26 +558,8 @@ ledger-job-backup = Backup
 
 ## Writes to the store
 
-ledger-writes = schreibt
-ledger-sells = verkauft an { $customer }
-ledger-starts = startet { $job }
-ledger-finishes = beendet { $job }
-ledger-appends = hängt { $node }-{ $offset } an
-ledger-rejected = abgelehnt
-ledger-rejected-because = abgelehnt: Token { $comparison }
 ledger-token-lower = { $token } ist kleiner als { $highest }
 ledger-token-not-higher = { $token } ist nicht größer als { $highest }
-ledger-stale = veraltet
-ledger-stale-because = veraltet: Token { $token } kam nach { $highest }
-ledger-conflict = Konflikt
-ledger-token-unseen = Token { $token } noch unbekannt
-ledger-retry = doppelter Retry
-ledger-unfinished = nicht beendet
-ledger-overwritten-by = von { $node } überschrieben
-ledger-rerun-by = von { $node } wiederholt
-ledger-diverges-from = widerspricht dem Record von { $node }
-ledger-highest-token = Höchstes Token
-ledger-highest-token-value = Höchstes Token: { $token }
 
 ## Store corruption
 
@@ -613,24 +570,6 @@ ledger-damage-overwrite = { $node } hat die Daten überschrieben, die { $first }
 ledger-damage-seat = Platz { $number } wurde doppelt verkauft: { $first } hat ihn bei { $time } ms an { $first_customer } verkauft, dann hat { $node } die Buchung mit { $customer } überschrieben.
 ledger-damage-job = Job { $number } ({ $job }) lief doppelt: { $first } hat ihn bei { $time } ms gestartet, dann { $node } noch einmal.
 ledger-damage-offset = Offset { $number } hat zwei Records: { $first } hat bei { $time } ms { $first }-{ $number } geschrieben, dann { $node } { $node }-{ $number }.
-ledger-total-seats =
-    { $count ->
-        [one] { $count } Platz doppelt verkauft
-       *[other] { $count } Plätze doppelt verkauft
-    }
-ledger-total-offsets =
-    { $count ->
-        [one] { $count } Offset mit zwei Records
-       *[other] { $count } Offsets mit zwei Records
-    }
-ledger-total-duplicate-jobs =
-    { $count ->
-        [one] { $count } Job lief doppelt
-       *[other] { $count } Jobs liefen doppelt
-    }
-ledger-total-skipped-jobs = { $count } nie gestartet
-ledger-total-unfinished-jobs = { $count } nie beendet
-ledger-stale-leader = { $node } hielt sich nach seiner Ablösung noch { $duration } lang für den Leader.
 
 ## Fencing modes
 

@@ -17,6 +17,8 @@ steps-token = Token { $token }
 steps-highest-token = höchstes Token { $token }
 steps-value = „{ $value }“
 steps-accepted-earlier = meldet den Wert von { $ballot }
+steps-reports-value = meldet „{ $value }“ aus { $ballot }
+steps-message-from = { $message } von { $node }
 steps-nominee = für { $node }
 steps-id = ID { $id }
 steps-entries =
@@ -45,7 +47,7 @@ steps-becomes-leader = wird Leader{ $in_term }
 steps-steps-down = tritt zurück
 steps-follows = folgt { $leader }
 steps-learns-chosen = erfährt, dass „{ $value }“ gewählt ist
-steps-adopts = übernimmt „{ $value }“
+steps-adopts = muss „{ $value }“ übernehmen
 steps-commits = committet bis Index { $index }
 steps-refuses = weist { $node } ab
 steps-would-vote = würde für { $node } stimmen
@@ -56,7 +58,7 @@ steps-accepts-own = hat eine Mehrheit und akzeptiert „{ $value }“
 steps-gets-vote =
     { $granted ->
         [1] erhält die Stimme von { $node }
-       *[0] erhält keine Stimme von { $node }
+       *[0] erfährt, dass { $node } abgelehnt hat
     }
 
 steps-number = Schritt { $number }
@@ -69,11 +71,13 @@ steps-rivals = { $nodes } konkurrieren um { $term }
 steps-split-vote = ein Split Vote. Kein Kandidat kann { $term } gewinnen.
 steps-sends = { $node } sendet { $message } an { $receivers }.
 steps-status = Jetzt: { $status }
+steps-switch-run = Zu { $name } wechseln
 steps-undo = Schritt zurücknehmen
 steps-start-over = Von vorn
 steps-wait-in-vain = Warten ändert nichts. Stelle eine Nachricht zu oder lass zuerst einen Knoten abstürzen.
 
 steps-list-title = Was geschieht als Nächstes?
+steps-count = { $count } unterwegs
 steps-no-messages = Es sind keine Nachrichten unterwegs.
 steps-routine =
     { $count ->
@@ -106,4 +110,5 @@ steps-lost-to = auf dem Weg zu { $node } verloren
 steps-lost-down = verloren, weil { $node } ausgefallen ist
 steps-in-flight-to = { $message } an { $node }
 steps-key = Die Zeit läuft von links nach rechts. Gestrichelte Nachrichten sind noch unterwegs, × markiert eine verlorene.
+steps-animation-hint = Eine Animation folgt der simulierten Zeit und zeigt daher alle Schritte eines Augenblicks auf einmal. Ein Link spielt sie nacheinander ab.
 steps-range = Schritte { $first } bis { $last }

@@ -286,3 +286,10 @@ files-run-actions =
 files-run-switch = Switch
 files-run-switch-to = Switch to { $run }
 files-run-current = current run
+
+## Embedded player
+
+embed-open-in-conclave = Open in Conclave
+embed-full-screen = Full screen
+embed-replay = Replay
+embed-skipping-idle-time = Skipping idle time

@@ -467,3 +467,70 @@ scenes-file-too-many = has more than { $limit } scenes; split it into several fi
 scenes-file-text-too-long = is longer than { $limit } characters
 grade-two-runs = This link compares two runs, but an answer must be a single run.
 scenes-two-runs = This link compares two runs, but a scene can show only one.
+
+## Importing the wrong kind of file
+
+# The messages in this section follow a file name.
+files-not-a-scenario = appears to be { $format }, not a Conclave file; a minimal scenario is {"{"} "algorithm": "raft" {"}"}
+files-not-utf8 = is not valid UTF-8; save the file with UTF-8 encoding
+files-invalid-utf16 = is truncated or corrupt: it contains an incomplete UTF-16 character
+files-is-experiment = is a lab experiment, not a scenario; run it with "conclave-cli lab"
+files-is-exercise = is an exercise; grade answers with "conclave-cli grade", or run the scenario in its "base" field
+files-is-scene-list = is a list of scenes for a class; open it in the web app under Learn > My scenes
+files-is-scenario = is a scenario; run it with "conclave-cli run" or import it on the Play page
+files-scenario-not-exercise = is a scenario, not an exercise; to create an exercise, put the scenario under "base" and add a "goal" such as "two leaders"
+files-scenario-not-experiment = is a scenario, not an experiment; run it with "conclave-cli run", or use it as the "base" of an experiment
+files-is-trainer-progress = contains saved Trainer progress, not a scenario; import it in the web app under Learn > Trainer
+files-is-lesson = is a built-in lesson file, not a scenario; run its "run" or "base" section, or validate the file with "cargo test --test learn"
+
+## File formats, inserted as $format above
+
+files-format-image = an image
+files-format-pdf = a PDF file
+files-format-compressed = a compressed file
+files-format-zip = a ZIP archive or an office document
+files-format-office = an office document
+files-format-executable = an executable
+files-format-media = an audio or video file
+files-format-database = a database
+files-format-binary = a binary file
+files-format-html = a web page (HTML)
+files-format-xml = XML
+files-format-script = a script
+files-format-log = a log file (use "conclave-cli log" to analyze it)
+files-format-cli-output = output from conclave-cli
+files-format-escaped = an escaped string (with a \ before each quote)
+files-format-source = source code
+files-format-diff = a diff
+files-format-diagram = a Mermaid or Graphviz diagram
+files-format-email = an email
+files-format-table = a table
+files-format-json-lines = JSON Lines (one object per line)
+files-format-ini = an INI or TOML file
+files-format-markdown = Markdown with multiple code blocks (only one can be read)
+files-format-plain-text = plain text
+files-format-other-config = configuration for another program
+files-format-rtf = rich text (RTF)
+
+## Errors of an embed. Command and parameter names are not translated.
+
+embed-command-not-string = The command must be a string.
+embed-unknown-command = Unknown command "{ $name }".
+embed-seek-invalid = seek requires "ms" (a number from 0 to 3600000) or "event" (an event number).
+embed-speed-missing = setSpeed requires a "speed" value, such as 1/50.
+embed-speed-unsupported = setSpeed: this speed is not supported.
+embed-speed-in-trace = setSpeed is not available for traces, which fast-forward through idle periods automatically.
+embed-theme-invalid = setTheme requires "theme" to be auto, light or dark.
+embed-load-missing = load requires either "scenario" (the name of a built-in scenario) or "link" (a URL).
+embed-load-invalid-link = load: the URL is not a Conclave link.
+embed-cannot-load = The simulation could not be loaded
+embed-unknown-scenario = There is no built-in scenario named "{ $name }".
+embed-no-run = No run has been loaded.
+embed-figure-too-long = This figure is too long to pace, so it plays at a constant speed. Shorten it with start and stop.
+embed-style-invalid = setStyle requires colors in the form #rrggbb, and a "font" that is a list of font families of at most { $limit } bytes.
+embed-load-invalid-document = load: "document" must be a string of at most { $limit } bytes.
+embed-load-needs-trace-element = load: only an element with a "trace" attribute can show a trace.
+embed-load-failed = load: { $reason }
+# The next two are inserted as $reason above.
+embed-link-not-a-run = The link does not point to a single run.
+embed-traces-only = this frame shows a trace, so it can load only traces.

@@ -3,6 +3,7 @@
 ## Main menu
 
 menu-import-export = Import or export
+nav-steps-about = Choose which message arrives or is lost
 nav-compare = Compare
 nav-compare-about = Two algorithms under the same faults
 nav-lab = Lab
@@ -372,80 +373,6 @@ editor-applied = Changes applied. The run is at { $ms } ms.
 editor-undone = Restored the previous run.
 editor-redone = Restored the edited run.
 
-## Importing the wrong kind of file
-
-# The messages in this section follow a file name.
-files-not-a-scenario = appears to be { $format }, not a Conclave file; a minimal scenario is {"{"} "algorithm": "raft" {"}"}
-files-not-utf8 = is not valid UTF-8; save the file with UTF-8 encoding
-files-invalid-utf16 = is truncated or corrupt: it contains an incomplete UTF-16 character
-files-is-experiment = is a lab experiment, not a scenario; run it with "conclave-cli lab"
-files-is-exercise = is an exercise; grade answers with "conclave-cli grade", or run the scenario in its "base" field
-files-is-scene-list = is a list of scenes for a class; open it in the web app under Learn > My scenes
-files-is-scenario = is a scenario; run it with "conclave-cli run" or import it on the Play page
-files-scenario-not-exercise = is a scenario, not an exercise; to create an exercise, put the scenario under "base" and add a "goal" such as "two leaders"
-files-scenario-not-experiment = is a scenario, not an experiment; run it with "conclave-cli run", or use it as the "base" of an experiment
-files-is-trainer-progress = contains saved Trainer progress, not a scenario; import it in the web app under Learn > Trainer
-files-is-lesson = is a built-in lesson file, not a scenario; run its "run" or "base" section, or validate the file with "cargo test --test learn"
-
-## File formats, inserted as $format above
-
-files-format-image = an image
-files-format-pdf = a PDF file
-files-format-compressed = a compressed file
-files-format-zip = a ZIP archive or an office document
-files-format-office = an office document
-files-format-executable = an executable
-files-format-media = an audio or video file
-files-format-database = a database
-files-format-binary = a binary file
-files-format-html = a web page (HTML)
-files-format-xml = XML
-files-format-script = a script
-files-format-log = a log file (use "conclave-cli log" to analyze it)
-files-format-cli-output = output from conclave-cli
-files-format-escaped = an escaped string (with a \ before each quote)
-files-format-source = source code
-files-format-diff = a diff
-files-format-diagram = a Mermaid or Graphviz diagram
-files-format-email = an email
-files-format-table = a table
-files-format-json-lines = JSON Lines (one object per line)
-files-format-ini = an INI or TOML file
-files-format-markdown = Markdown with multiple code blocks (only one can be read)
-files-format-plain-text = plain text
-files-format-other-config = configuration for another program
-files-format-rtf = rich text (RTF)
-
-## Embedded player
-
-embed-open-in-conclave = Open in Conclave
-embed-full-screen = Full screen
-
-## Errors reported to the host page. Command and parameter names are not translated.
-
-embed-command-not-string = The command must be a string.
-embed-unknown-command = Unknown command "{ $name }".
-embed-seek-invalid = seek requires "ms" (a number from 0 to 3600000) or "event" (an event number).
-embed-speed-missing = setSpeed requires a "speed" value, such as 1/50.
-embed-speed-unsupported = setSpeed: this speed is not supported.
-embed-speed-in-trace = setSpeed is not available for traces, which fast-forward through idle periods automatically.
-embed-theme-invalid = setTheme requires "theme" to be auto, light or dark.
-embed-load-missing = load requires either "scenario" (the name of a built-in scenario) or "link" (a URL).
-embed-load-invalid-link = load: the URL is not a Conclave link.
-embed-replay = Replay
-embed-skipping-idle-time = Skipping idle time
-embed-cannot-load = The simulation could not be loaded
-embed-unknown-scenario = There is no built-in scenario named "{ $name }".
-embed-no-run = No run has been loaded.
-embed-figure-too-long = This figure is too long to pace, so it plays at a constant speed. Shorten it with start and stop.
-embed-style-invalid = setStyle requires colors in the form #rrggbb, and a "font" that is a list of font families of at most { $limit } bytes.
-embed-load-invalid-document = load: "document" must be a string of at most { $limit } bytes.
-embed-load-needs-trace-element = load: only an element with a "trace" attribute can show a trace.
-embed-load-failed = load: { $reason }
-# The next two are inserted as $reason above.
-embed-link-not-a-run = The link does not point to a single run.
-embed-traces-only = this frame shows a trace, so it can load only traces.
-
 ## Messages of Learn, Lab and Share that other pages use too
 
 # The title of the browser tab.
@@ -465,7 +392,69 @@ share-copy-manually = Press Ctrl+C to copy
 share-copied = Copied
 lab-error-no-workers = The Lab needs web workers, which this browser doesn't allow.
 lab-error-no-module = The Lab can't start because it couldn't locate its WebAssembly module.
-lab-custom-fault-crash = Leader crashes
-lab-custom-fault-pause = Leader pauses for 5 s
-lab-custom-fault-isolate = Leader is isolated for 5 s
-lab-custom-fault-none = No fault
+
+## Fencing tab
+
+store-no-writes = {" "}No writes yet.
+store-writes-label = Writes, newest first
+# $stale_leader is empty or a sentence with a leading space.
+store-summary = { $accepted } accepted, { $rejected } rejected, { $damage }.{ $stale_leader }
+store-no-corruption = no corruption
+store-fencing-label = Fencing
+store-issues-tokens = Store issues tokens
+store-spoken-token = , token { $token }
+store-spoken-no-token = , no token
+store-spoken-accepted = , accepted
+store-jump-to-write = Jump to this write
+store-replay-issued-tokens = Replay with store-issued tokens
+store-replay-fencing-on = Replay with fencing on
+store-replay-fence-first = Replay with fencing before reads
+store-replay-correct-fencing = Replay with correct fencing
+store-replay-fencing-off = Replay with fencing off
+store-workload = Workload
+store-fencing-about = With fencing on, the store rejects a write whose token is lower than one that it has seen.
+store-workload-hint = Choose what the leader writes to the store (starts a new run)
+ledger-workload-none = No workload
+ledger-workload-database = Seat sales (database)
+ledger-workload-scheduler = Job scheduler
+ledger-workload-partition = Log partition
+ledger-about-database = The leader looks up the last seat sold, then sells the next one.
+ledger-about-scheduler = Each job should start exactly once and run to completion.
+ledger-about-partition = The leader appends one record at each offset.
+# These five follow the name of the writer: "N1 sells to Ada".
+ledger-writes = writes
+ledger-sells = sells to { $customer }
+ledger-starts = starts { $job }
+ledger-finishes = finishes { $job }
+ledger-appends = appends { $node }-{ $offset }
+ledger-rejected = rejected
+ledger-rejected-because = rejected: token { $comparison }
+ledger-stale = stale
+ledger-stale-because = stale: token { $token } arrived after { $highest }
+ledger-conflict = conflict
+ledger-token-unseen = token { $token } not seen yet
+ledger-retry = duplicate retry
+ledger-unfinished = unfinished
+ledger-overwritten-by = overwritten by { $node }
+ledger-rerun-by = rerun by { $node }
+ledger-diverges-from = conflicts with { $node }'s record
+ledger-highest-token = Highest token seen
+ledger-highest-token-value = Highest token seen: { $token }
+ledger-total-seats =
+    { $count ->
+        [one] { $count } seat sold twice
+       *[other] { $count } seats sold twice
+    }
+ledger-total-offsets =
+    { $count ->
+        [one] { $count } offset with conflicting records
+       *[other] { $count } offsets with conflicting records
+    }
+ledger-total-duplicate-jobs =
+    { $count ->
+        [one] { $count } job ran twice
+       *[other] { $count } jobs ran twice
+    }
+ledger-total-skipped-jobs = { $count } never ran
+ledger-total-unfinished-jobs = { $count } never finished
+ledger-stale-leader = After being replaced, { $node } still thought it was the leader for { $duration }.

@@ -74,6 +74,16 @@ paxos-single-event-asked_write = A client asks { $at } to propose "{ $value }".
 paxos-single-event-written = { $at } tells the client that its value is chosen.
 paxos-single-message-prepare-sent = { $from } sends Prepare to { $to } for ballot { $ballot }·N{ $by }.
 paxos-single-message-prepare-delivered = { $to } receives Prepare for ballot { $ballot }·N{ $by }.
+paxos-single-message-promise-sent =
+    { $accepted_slots ->
+        [0] { $from } sends Promise to { $to } for ballot { $ballot }·N{ $by }, reporting no accepted value.
+       *[other] { $from } sends Promise to { $to } for ballot { $ballot }·N{ $by }, reporting the value that it accepted in ballot { $accepted_ballot }·N{ $accepted_by }.
+    }
+paxos-single-message-promise-delivered =
+    { $accepted_slots ->
+        [0] { $to } receives { $from }'s Promise for ballot { $ballot }·N{ $by }, which reports no accepted value.
+       *[other] { $to } receives { $from }'s Promise for ballot { $ballot }·N{ $by }, which reports the value accepted in ballot { $accepted_ballot }·N{ $accepted_by }.
+    }
 paxos-single-message-accept-sent = { $from } sends Accept with "{ $value }" to { $to } in ballot { $ballot }·N{ $by }.
 paxos-single-message-accept-delivered = { $to } receives Accept with "{ $value }" from { $from } in ballot { $ballot }·N{ $by }.
 paxos-single-message-accepted-sent = { $from } sends Accepted with "{ $value }" to { $to } in ballot { $ballot }·N{ $by }.

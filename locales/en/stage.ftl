@@ -564,40 +564,14 @@ store-title = Shared store
 store-all-writes = All writes
 store-hide-writes = Hide writes
 store-no-token = No token seen yet
-store-no-writes = {" "}No writes yet.
-store-writes-label = Writes, newest first
-# $stale_leader is empty or a sentence with a leading space.
-store-summary = { $accepted } accepted, { $rejected } rejected, { $damage }.{ $stale_leader }
-store-no-corruption = no corruption
-store-fencing-label = Fencing
-store-issues-tokens = Store issues tokens
-store-spoken-token = , token { $token }
-store-spoken-no-token = , no token
-store-spoken-accepted = , accepted
-store-jump-to-write = Jump to this write
 store-needs-workload = Fencing needs a store to protect. Add a workload first.
-store-replay-issued-tokens = Replay with store-issued tokens
-store-replay-fencing-on = Replay with fencing on
-store-replay-fence-first = Replay with fencing before reads
-store-replay-correct-fencing = Replay with correct fencing
-store-replay-fencing-off = Replay with fencing off
 store-hint-resume = What happens to the write that it was about to send?
-store-workload = Workload
-store-fencing-about = With fencing on, the store rejects a write whose token is lower than one that it has seen.
-store-workload-hint = Choose what the leader writes to the store (starts a new run)
 
 ## Workloads
 
-ledger-workload-none = No workload
-ledger-workload-database = Seat sales (database)
-ledger-workload-scheduler = Job scheduler
-ledger-workload-partition = Log partition
 ledger-title-database = Seat bookings
 ledger-title-scheduler = Job history
 ledger-title-partition = Partition log
-ledger-about-database = The leader looks up the last seat sold, then sells the next one.
-ledger-about-scheduler = Each job should start exactly once and run to completion.
-ledger-about-partition = The leader appends one record at each offset.
 # Exactly nine short first names, separated by spaces.
 ledger-customers = Ada Ben Cleo Dev Eva Finn Gia Hugo Ida
 ledger-job-invoices = invoicing
@@ -607,27 +581,8 @@ ledger-job-backup = backup
 
 ## Writes to the store
 
-# These five follow the name of the writer: "N1 sells to Ada".
-ledger-writes = writes
-ledger-sells = sells to { $customer }
-ledger-starts = starts { $job }
-ledger-finishes = finishes { $job }
-ledger-appends = appends { $node }-{ $offset }
-ledger-rejected = rejected
-ledger-rejected-because = rejected: token { $comparison }
 ledger-token-lower = { $token } is lower than { $highest }
 ledger-token-not-higher = { $token } is not higher than { $highest }
-ledger-stale = stale
-ledger-stale-because = stale: token { $token } arrived after { $highest }
-ledger-conflict = conflict
-ledger-token-unseen = token { $token } not seen yet
-ledger-retry = duplicate retry
-ledger-unfinished = unfinished
-ledger-overwritten-by = overwritten by { $node }
-ledger-rerun-by = rerun by { $node }
-ledger-diverges-from = conflicts with { $node }'s record
-ledger-highest-token = Highest token seen
-ledger-highest-token-value = Highest token seen: { $token }
 
 ## Store corruption
 
@@ -638,24 +593,6 @@ ledger-damage-overwrite = { $node } overwrote the data that { $first } wrote at 
 ledger-damage-seat = Seat { $number } was sold twice: { $first } sold it to { $first_customer } at { $time } ms, and then { $node } sold it again to { $customer }.
 ledger-damage-job = Job { $number } ({ $job }) ran twice: { $first } started it at { $time } ms, and then { $node } started it again.
 ledger-damage-offset = Offset { $number } has conflicting records: { $first } wrote { $first }-{ $number } at { $time } ms, and then { $node } wrote { $node }-{ $number }.
-ledger-total-seats =
-    { $count ->
-        [one] { $count } seat sold twice
-       *[other] { $count } seats sold twice
-    }
-ledger-total-offsets =
-    { $count ->
-        [one] { $count } offset with conflicting records
-       *[other] { $count } offsets with conflicting records
-    }
-ledger-total-duplicate-jobs =
-    { $count ->
-        [one] { $count } job ran twice
-       *[other] { $count } jobs ran twice
-    }
-ledger-total-skipped-jobs = { $count } never ran
-ledger-total-unfinished-jobs = { $count } never finished
-ledger-stale-leader = After being replaced, { $node } still thought it was the leader for { $duration }.
 
 ## Fencing modes
 

@@ -21,6 +21,8 @@ steps-token = token { $token }
 steps-highest-token = highest token { $token }
 steps-value = "{ $value }"
 steps-accepted-earlier = reports the value of { $ballot }
+steps-reports-value = reports "{ $value }" from { $ballot }
+steps-message-from = { $message } from { $node }
 steps-nominee = for { $node }
 steps-id = ID { $id }
 steps-entries =
@@ -52,7 +54,7 @@ steps-becomes-leader = becomes the leader{ $in_term }
 steps-steps-down = steps down
 steps-follows = follows { $leader }
 steps-learns-chosen = learns that "{ $value }" is chosen
-steps-adopts = adopts "{ $value }"
+steps-adopts = must adopt "{ $value }"
 steps-commits = commits up to index { $index }
 steps-refuses = rejects { $node }
 steps-would-vote = would vote for { $node }
@@ -63,7 +65,7 @@ steps-accepts-own = has a majority and accepts "{ $value }" itself
 steps-gets-vote =
     { $granted ->
         [1] gets { $node }'s vote
-       *[0] doesn't get { $node }'s vote
+       *[0] learns that { $node } refused
     }
 
 ## The story
@@ -78,6 +80,7 @@ steps-rivals = { $nodes } are competing for { $term }
 steps-split-vote = a split vote. No candidate can win { $term }.
 steps-sends = { $node } sends { $message } to { $receivers }.
 steps-status = Now: { $status }
+steps-switch-run = Switch to { $name }
 steps-undo = Undo this step
 steps-start-over = Start over
 steps-wait-in-vain = Waiting changes nothing. Deliver a message, or crash a node first.
@@ -85,6 +88,7 @@ steps-wait-in-vain = Waiting changes nothing. Deliver a message, or crash a node
 ## The list
 
 steps-list-title = What happens next?
+steps-count = { $count } in flight
 steps-no-messages = No messages are in flight.
 steps-routine =
     { $count ->
@@ -120,4 +124,5 @@ steps-lost-to = lost on the way to { $node }
 steps-lost-down = lost, because { $node } is down
 steps-in-flight-to = { $message } to { $node }
 steps-key = Time runs from left to right. A dashed message is still in flight, and × marks a lost one.
+steps-animation-hint = An animation follows simulated time, so it shows all steps of one instant at once. A link plays them one by one.
 steps-range = steps { $first } to { $last }

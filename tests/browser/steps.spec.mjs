@@ -15,7 +15,7 @@ test("one click is one event, and the steps survive undo, a reload and an export
   await steps.choose(/^Drop RequestVote .* from N1 to N3/);
   await steps.deliver("RequestVote", "N3", "N2");
   await expect(steps.stepTitle).toHaveText("N2 votes for N3");
-  await expect(steps.diagram).toContainText("4. RequestVote (term 1)");
+  await expect(steps.diagram).toContainText("4. RequestVote from N3");
   await expect(steps.diagram.locator(".seq-cross")).toHaveCount(1);
   await expectAccessible(page);
 
@@ -34,7 +34,10 @@ test("one click is one event, and the steps survive undo, a reload and an export
 
   await steps.previousChangeButton.click();
   await expect(steps.stepTitle).toHaveText("N2 votes for N1");
-  await steps.play();
+  await steps.playButton.click();
+  await expect(steps.diagram).toContainText("5. ");
+  await steps.expectPaused();
+  await steps.playButton.click();
   await expect(steps.list).toBeHidden();
   await steps.expectLeader();
 });

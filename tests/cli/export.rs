@@ -269,7 +269,7 @@ const SPLIT_VOTE: &str = "docs/examples/split-vote.yaml";
 #[test]
 fn steps_export_as_their_own_sequence_diagram() {
     let svg = export(&[SPLIT_VOTE, "--sequence"]);
-    for label in ["1. times out", "3. RequestVote (term 1)", "votes for N1", "lost on the way to N4", "steps 1 to 5"] {
+    for label in ["1. times out", "3. RequestVote from N1", "votes for N1", "lost on the way to N4", "steps 1 to 5"] {
         assert!(svg.contains(label), "{label} in {svg}");
     }
 }

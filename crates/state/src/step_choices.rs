@@ -38,12 +38,9 @@ impl StepChoices {
     pub(crate) fn new(words: &Words, player: &mut Player) -> StepChoices {
         let topology = player.sim().kernel().topology;
         let nodes = || topology.nodes().filter(|_| topology.servers == 0);
-        let mut timeouts: Vec<_> = nodes().map(|node| (node, timeout(player, node))).collect();
+        let timeouts = nodes().map(|node| (node, timeout(player, node))).collect();
         let sim = player.sim();
         let proposals = nodes().filter(|_| !sim.elects_leader()).map(|node| (node, proposal(sim, node))).collect();
-        if !sim.elects_leader() && timeouts.iter().all(|(_, fault)| fault.is_none()) {
-            timeouts.clear();
-        }
         StepChoices { messages: messages(words, sim), timeouts, proposals }
     }
 

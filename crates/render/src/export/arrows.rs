@@ -23,7 +23,8 @@ impl TermColors {
         let known = self.0.iter().find(|(other, _)| *other == term).map(|&(_, color)| color);
         let color = known.unwrap_or_else(|| {
             let is_free = |color: &u64| term.node == 0 || self.0.iter().all(|(_, taken)| taken != color);
-            let mut colors = (0..COLOR_COUNT).map(|offset| (term.number - 1 + offset) % COLOR_COUNT);
+            // The next round's color is the last choice.
+            let mut colors = [0, 2, 4, 3, 5, 1].into_iter().map(|offset| (term.number - 1 + offset) % COLOR_COUNT);
             colors.find(is_free).unwrap_or(self.0.len() as u64 % COLOR_COUNT)
         });
         self.0.extend(known.is_none().then_some((term, color)));

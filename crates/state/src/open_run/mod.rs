@@ -198,8 +198,8 @@ impl OpenRun {
     }
 
     fn replace_run(&mut self, player: Player, setup: Setup) {
-        self.step_mode.is_on |= player.is_among_steps();
         self.player = player;
+        self.step_mode.is_on |= self.is_at_steps();
         self.setup = setup;
         self.generation += 1;
         self.is_own_run = true;

@@ -21,11 +21,13 @@ impl OpenRun {
 
     pub fn seek(&mut self, to: Micros) {
         self.player.seek(to);
+        self.rewind_steps_at_start();
         self.finish_jump();
     }
 
     pub fn seek_to_latest(&mut self) {
-        self.seek(self.latest_time());
+        self.player.seek(self.latest_time());
+        self.finish_jump();
         self.announce(t!("announce-live").into());
     }
 
@@ -33,6 +35,9 @@ impl OpenRun {
     pub fn seek_bounded(&mut self, at: SeekTarget) -> bool {
         self.set_playing(false);
         let has_arrived = self.player.seek_bounded(at);
+        if at == SeekTarget::START {
+            self.rewind_steps_at_start();
+        }
         self.finish_jump();
         has_arrived
     }

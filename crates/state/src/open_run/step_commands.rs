@@ -76,11 +76,19 @@ impl OpenRun {
         self.recording().actions.get(index).filter(|action| action.at == self.now()).map(|action| (index, action.at))
     }
 
-    /// Shows the step before the current one, which stays in the run.
+    /// Returns to the start. Any actions stay in the run until a different step replaces them with a new branch.
+    pub fn start_over(&mut self) {
+        self.set_playing(false);
+        if self.action_count() == 0 { self.reset() } else { self.seek(0) }
+    }
+
+    /// Shows the step before the current one, which stays in the run. If time has passed, returns to the latest step.
     pub fn previous_step(&mut self) {
         self.set_playing(false);
         if let Some(index) = self.player.current_step() {
             self.player.seek_action(index);
+        } else if let Some(last) = self.player.played_actions().checked_sub(1) {
+            self.player.play_step(last);
         }
         self.finish_jump();
     }

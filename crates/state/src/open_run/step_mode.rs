@@ -43,6 +43,18 @@ impl OpenRun {
         self.finish_jump();
     }
 
+    /// Whether the playback position is among steps or just before them.
+    pub(super) fn is_at_steps(&self) -> bool {
+        self.player.is_among_steps() || self.player.next_step().is_some_and(|(_, at)| at == self.now())
+    }
+
+    /// Call this after a seek to a time. The start of a run is before the steps that were made at time 0.
+    pub(super) fn rewind_steps_at_start(&mut self) {
+        if self.now() == 0 && self.player.is_among_steps() {
+            self.player.seek_action(0);
+        }
+    }
+
     /// Plays the rest of the step that began with the event `first`, including the disk writes that it waits for.
     pub(super) fn complete_step(&mut self, first: EventId) {
         self.player.finish_step();
@@ -69,7 +81,12 @@ impl OpenRun {
         let next = self.player.next_step().filter(|&(_, at)| at <= self.now());
         if let Some((index, _)) = next {
             self.player.play_step(index);
-            self.step_mode.time_left = STEP_DURATION;
+            if self.step_mode.is_offered && !self.player.has_pending_actions() {
+                // What follows the last step is nobody's choice, so it takes another press of Play.
+                self.set_playing(false);
+            } else {
+                self.step_mode.time_left = STEP_DURATION;
+            }
         }
         if next.is_some() || self.step_mode.is_on {
             self.step_mode.is_on = next.is_some();

@@ -75,7 +75,7 @@ impl OpenRun {
     /// Call this after the player has moved by any means but playback.
     pub(super) fn finish_jump(&mut self) {
         self.hold = None;
-        self.step_mode.is_on = self.step_mode.is_on && (self.step_mode.is_offered || self.player.is_among_steps());
+        self.step_mode.is_on = self.step_mode.is_on && (self.step_mode.is_offered || self.is_at_steps());
         self.refresh(Changes::all());
     }
 

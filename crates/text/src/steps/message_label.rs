@@ -6,7 +6,7 @@ use crate::names::with_names;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{MessageKind, Purpose};
-use conclave_engine::sim::{MessageRef, ProcessId, Simulation};
+use conclave_engine::sim::{EventKind, MessageRef, ProcessId, Simulation};
 use std::fmt;
 
 /// Displayed as `RequestVote (term 8)` or `Accept (ballot 1·N3, "tea")`.
@@ -41,7 +41,10 @@ impl MessageLabel {
             nonzero("value")
                 .filter(|_| field("ballot").is_some())
                 .map(|value| t!("steps-value", value = format_field_value(kind, "value", value))),
-            accepted.map(|ballot| t!("steps-accepted-earlier", ballot)),
+            accepted.map(|ballot| match proposed_value(sim, ballot) {
+                Some(value) => t!("steps-reports-value", value, ballot),
+                None => t!("steps-accepted-earlier", ballot),
+            }),
             nominee.map(|node| match sim.kernel().labels.ids.given(node) {
                 Some(id) => t!("steps-id", id),
                 None => with_names(sim, t!("steps-nominee", node)),
@@ -61,6 +64,18 @@ impl fmt::Display for MessageLabel {
             contents => write!(f, "{} ({contents})", self.name),
         }
     }
+}
+
+/// The one value that single-decree Paxos proposed in `ballot`, if the history still has its Accept.
+fn proposed_value(sim: &dyn Simulation, ballot: Term) -> Option<String> {
+    if sim.elects_leader() {
+        return None;
+    }
+    sim.history().events().rev().find_map(|event| {
+        let EventKind::Sent { message, .. } = event.kind else { return None };
+        let kind = message_kind(sim, message.kind).filter(|_| message_term(sim, &message) == Some(ballot))?;
+        Some(format_field_value(kind, "value", kind.field(&message.values, "value")?))
+    })
 }
 
 /// Names such as getChildren keep the protocol's spelling.

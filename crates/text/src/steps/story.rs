@@ -9,6 +9,7 @@ use crate::lookup::{Words, sentence_case};
 use crate::names::{Names, with_names};
 use crate::t;
 use conclave_engine::playback::Step;
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::{EventId, EventKind, Fault, MessageRef, ProcessId, Simulation};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -90,6 +91,9 @@ fn sentences(words: &Words, sim: &dyn Simulation, reaction: &Reaction) -> Vec<St
                 }
             }
             EventKind::RoleChanged(_) if !sim.elects_leader() => {}
+            // A follower that only adopts a term has no new role to report.
+            EventKind::RoleChanged(RoleState { role: Role::Follower, leader: None, .. })
+                if sim.facts().step_down_in(event).is_none() => {}
             EventKind::ClientResponse { .. } if !sim.elects_leader() => {}
             EventKind::ClientRequest { .. } | EventKind::Paused { .. } => {}
             _ => sentences.push(describe_event(words, sim, event).text),

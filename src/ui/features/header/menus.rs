@@ -20,9 +20,20 @@ use leptos::prelude::*;
 #[component]
 pub fn HeaderMenus(session: Option<Session>) -> impl IntoView {
     view! {
-        <ButtonMenu menu=Menu::Tools label=t!("nav-tools")>{tool_links()}</ButtonMenu>
+        <ButtonMenu menu=Menu::Tools label=t!("nav-tools")>{steps_tool(session)}{tool_links()}</ButtonMenu>
         <ButtonMenu menu=Menu::Main label=t!("menu-title")>{main_items(session)}</ButtonMenu>
     }
+}
+
+fn steps_tool(session: Option<Session>) -> Option<impl IntoView> {
+    let (session, menu) = (session.filter(|session| session.offers_steps())?, Overlays::from_context().menu);
+    let start = move |_| {
+        menu.set(None);
+        session.set_stepping(true);
+    };
+    Some(view! {
+        <button class="menu-item described" on:click=start><b>{t!("playback-step-by-step")}</b><small>{t!("nav-steps-about")}</small></button>
+    })
 }
 
 fn tool_links() -> impl IntoView {

@@ -63,13 +63,17 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let selected = RwSignal::new(Some(if has_steps(session) { ImageKind::Sequence } else { ImageKind::Still }));
     let is_gif = Memo::new(move |_| selected.get().is_none());
     let kind = Memo::new(move |_| selected.get().unwrap_or(ImageKind::Still));
-    let kind_buttons = image_kinds().into_iter().map(|(option, name)| {
+    // No time passes between steps, so a time axis would show nothing.
+    let is_offered = |(kind, _): &(Option<ImageKind>, &str)| *kind != Some(ImageKind::SpaceTime) || !has_steps(session);
+    let skips_steps = move || has_steps(session) && matches!(selected.get(), None | Some(ImageKind::Animation));
+    let kind_buttons = image_kinds().into_iter().filter(is_offered).map(|(option, name)| {
         view! {
             <button class="chip-button" data-kind=name aria-pressed=move || (selected.get() == option).to_string() on:click=move |_| selected.set(option)>{name}</button>
         }
     });
     view! {
         <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
+        <p class="hint" hidden=move || !skips_steps()>{t!("steps-animation-hint")}</p>
         {move || match is_gif.get() {
             true => view! { <Lazy load=move || load_gif_panel(session, base_url, session.recording())/> }.into_any(),
             false => view! { <SvgPanel session base_url kind/> }.into_any(),

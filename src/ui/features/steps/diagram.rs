@@ -32,7 +32,12 @@ pub fn StepDiagram(board: Memo<Blackboard>) -> impl IntoView {
         }
     });
     let scroller = NodeRef::<html::Div>::new();
-    let show_latest = move || scroller.get_untracked().into_iter().for_each(|it| it.set_scroll_left(it.scroll_width()));
+    let show_latest = move || {
+        let Some(element) = scroller.get_untracked() else { return };
+        let share = board.with_untracked(|board| board.latest_y / board.size.1);
+        element.set_scroll_left(element.scroll_width());
+        element.set_scroll_top((share * f64::from(element.scroll_height())) as i32 - element.client_height() / 2);
+    };
     render_effect(move || {
         board.track();
         on_next_frame(show_latest);

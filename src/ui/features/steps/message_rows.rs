@@ -12,7 +12,7 @@ use leptos::prelude::*;
 
 const MAX_ROWS: usize = 40;
 /// A list with more rows than this offers the filter.
-const SHORT_LIST_ROWS: usize = 5;
+const SHORT_LIST_ROWS: usize = 4;
 
 #[component]
 pub fn MessageRows(
@@ -62,6 +62,7 @@ pub fn MessageRows(
     view! {
         <header class="step-list-head">
             <h2 id="step-list-title">{t!("steps-list-title")}</h2>
+            <span class="step-note" hidden=is_short>{move || t!("steps-count", count = notable.with(Vec::len))}</span>
             <select class="pick" aria-label=t!("steps-filter") hidden=is_short on:change=on_filter>
                 <option value="all">{t!("steps-filter-all")}</option>
                 {move || processes.get().into_iter().enumerate().map(option).collect_view()}

@@ -7,6 +7,9 @@ use conclave_text::steps::{StepStory, describe_standing};
 use conclave_text::t;
 use leptos::prelude::*;
 
+/// Import and export lists all of the runs.
+const MAX_OTHER_RUNS: usize = 3;
+
 #[component]
 pub fn StepStoryView(session: Session) -> impl IntoView {
     let current = Memo::new(move |_| {
@@ -27,6 +30,18 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
     });
     let title = Signal::derive(move || story.get().title);
     let headline = session.headline();
+    let other_runs = Memo::new(move |_| {
+        session.panel_tick().track();
+        let others = session.runs().into_iter().filter(|run| run.branched_at.is_some() && run.action_count > 0);
+        others.take(MAX_OTHER_RUNS).map(|run| (run.number, run.name)).collect::<Vec<_>>()
+    });
+    let run_button = move |(number, name): (u32, String)| {
+        let switch = move |_| {
+            session.switch_to_run(number);
+            session.seek_to_latest();
+        };
+        view! { <button class="linkish" on:click=switch>{t!("steps-switch-run", name)}</button> }
+    };
     let is_untouched = move || session.now().get() == 0 && !has_step();
     view! {
         <div class="step-story">
@@ -42,9 +57,10 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
             <p class="step-status" class:alarming=move || is_alarming(headline)>
                 {move || session.with_sim_tracked(|sim| describe_standing(&session.words(), sim))}
             </p>
+            <p class="step-runs">{move || other_runs.get().into_iter().map(run_button).collect_view()}</p>
             <div class="step-undo">
                 <button class="btn" hidden=move || !has_step() on:click=move |_| session.undo()>{t!("steps-undo")}</button>
-                <button class="btn" hidden=is_untouched on:click=move |_| session.reset()>{t!("steps-start-over")}</button>
+                <button class="btn" hidden=is_untouched on:click=move |_| session.start_over()>{t!("steps-start-over")}</button>
             </div>
         </div>
     }

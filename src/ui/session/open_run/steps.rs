@@ -40,6 +40,10 @@ impl Session {
         self.change(OpenRun::wait_for_event);
     }
 
+    pub fn start_over(self) {
+        self.change(OpenRun::start_over);
+    }
+
     /// Makes Back, Next and the arrow keys move by whole steps, until the current owner ends.
     pub fn move_by_steps(self) {
         let on_step =

@@ -89,6 +89,13 @@ impl Finder<'_> {
         MessageLabel::new(self.words, self.sim, message)
     }
 
+    /// The label with the sender's name, because arrows can run close together.
+    fn heading(&self, message: &MessageRef) -> String {
+        let label = self.label(message);
+        let name = t!("steps-message-from", message = label.name, node = self.names.of(message.from));
+        MessageLabel { name, ..label }.to_string()
+    }
+
     /// The reaction itself, and the messages that were lost in it.
     fn marks(&self, reaction: &Reaction) -> Vec<Mark> {
         let is_loss = reaction.is_loss(self.sim);
@@ -106,16 +113,14 @@ impl Finder<'_> {
             LossReason::ReceiverDown => t!("steps-lost-down", node),
             _ => t!("steps-lost-to", node),
         };
-        let (kind, heading) = (MarkKind::Lost(self.message(message)), self.label(message).to_string());
+        let (kind, heading) = (MarkKind::Lost(self.message(message)), self.heading(message));
         Mark { kind, heading, note, sent: Vec::new(), unfinished: Vec::new() }
     }
 
     fn event(&self, reaction: &Reaction) -> Mark {
         let summary = reaction.summary(self.words, self.sim);
         let (kind, heading, note) = match (reaction.received(), reaction.process()) {
-            (Some(message), _) => {
-                (MarkKind::Received(self.message(&message)), self.label(&message).to_string(), summary)
-            }
+            (Some(message), _) => (MarkKind::Received(self.message(&message)), self.heading(&message), summary),
             (None, process) => {
                 let (trigger, outcome) = summary.split_once("; ").unwrap_or((&summary, ""));
                 (process.map_or(MarkKind::Network, MarkKind::Local), trigger.to_owned(), outcome.to_owned())

@@ -36,6 +36,8 @@ pub struct Blackboard {
     pub markup: String,
     pub labels: Vec<Label>,
     pub colors: TermColors,
+    /// The height of the latest event.
+    pub latest_y: f64,
 }
 
 impl Blackboard {
@@ -52,7 +54,7 @@ impl Blackboard {
             colors: TermColors::default(),
             shapes: String::new(),
         };
-        marks.iter().for_each(|mark| drawing.add(mark));
+        let latest_y = marks.iter().fold(0.0, |_, mark| drawing.add(mark).y);
         let Drawing { sheet, processes, colors, shapes, .. } = drawing;
         let names = Names::from_sim(sim);
         let line = |(index, &process)| (NAME_FONT.shorten_name(&names.of(process), MAX_NAME_PX), sheet.line_y(index));
@@ -62,6 +64,7 @@ impl Blackboard {
             markup: shapes + &sheet.markup,
             labels: sheet.labels,
             colors,
+            latest_y,
         }
     }
 
@@ -105,19 +108,20 @@ impl Drawing {
         self.origins.get(&message.id).copied().unwrap_or(Point::new(x, sender_y))
     }
 
-    fn add(&mut self, mark: &Mark) {
+    /// Returns the position of the mark.
+    fn add(&mut self, mark: &Mark) -> Point {
         let start = match &mark.kind {
             MarkKind::Lost(message) => {
                 let place = (self.line(message.id.to), self.approach(message));
-                self.sheet.cursor = self.add_unfinished(message, Fate::Lost, place, (&mark.heading, &mark.note)).x;
-                return;
+                let tip = self.add_unfinished(message, Fate::Lost, place, (&mark.heading, &mark.note));
+                self.sheet.cursor = tip.x;
+                return tip;
             }
             MarkKind::Network => {
-                let x = self.sheet.place_event(0, Side::Above, (&mark.heading, "rn"), &mark.note).x;
-                let [x, top, bottom] =
-                    [x, self.sheet.line_y(0), self.sheet.line_y(self.processes.len() - 1)].map(fmt_num);
+                let at = self.sheet.place_event(0, Side::Above, (&mark.heading, "rn"), &mark.note);
+                let [x, top, bottom] = [at.x, at.y, self.sheet.line_y(self.processes.len() - 1)].map(fmt_num);
                 self.shapes += &format!("<path class=\"seq-line\" d=\"M{x} {top}V{bottom}\"/>");
-                return;
+                return at;
             }
             MarkKind::Received(message) => {
                 let (origin, color) = (self.origin(message), self.colors.class(message.term));
@@ -140,6 +144,7 @@ impl Drawing {
             let place = (self.line(message.id.from), self.approach(message).opposite());
             self.add_unfinished(message, *fate, place, ("", label));
         }
+        start
     }
 
     /// Adds an arrow that stops on one side of a line, and returns its end.

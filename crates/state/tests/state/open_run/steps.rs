@@ -1,6 +1,6 @@
 //! Going step by step: what is on offer, what one step does, and how steps are undone, shared and played back.
 
-use super::{FRAME, assert_told, crash, paused_at, setup};
+use super::{FRAME, assert_told, crash, paused_at, play_until, setup};
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::search::reported_violation;
@@ -104,9 +104,10 @@ fn a_split_vote_takes_one_step_per_event_and_no_time() {
     assert_eq!((run.now(), run.action_count(), run.leader()), (0, 7, None));
     assert_eq!(describe_standing(&run.words(), run.sim()), "Now: a split vote. No candidate can win term 1.");
     let text = diagram_text(&run);
-    for expected in
-        ["5. RequestVote (term 1) lost on the way to N4", "6. RequestVote (term 1) rejects N3: it has already voted"]
-    {
+    for expected in [
+        "5. RequestVote from N1 (term 1) lost on the way to N4",
+        "6. RequestVote from N3 (term 1) rejects N3: it has already voted",
+    ] {
         assert!(text.contains(expected), "{expected:?} in {text}");
     }
     let svg = svg(&run);
@@ -123,7 +124,7 @@ fn a_step_includes_the_disk_write_and_the_reply() {
     run.undo_action();
     assert_eq!(story(&run).title, "N1's message to N4 is lost");
     run.redo_action();
-    assert_eq!(deliver(&mut run, 2, 3, "Vote denied"), "N3 doesn't get N2's vote");
+    assert_eq!(deliver(&mut run, 2, 3, "Vote denied"), "N3 learns that N2 refused");
 }
 
 #[test]
@@ -134,7 +135,8 @@ fn the_second_proposer_adopts_the_first_value() {
     deliver(&mut run, 2, 1, "Promise");
     assert_eq!(propose(&mut run, 3), "N3 proposes \"coffee\"");
     deliver(&mut run, 3, 1, "Prepare");
-    assert_eq!(deliver(&mut run, 1, 3, "Promise"), "N3 adopts \"tea\"");
+    assert!(run.step_choices().messages.iter().any(|it| it.label.contents.ends_with("reports \"tea\" from 1·N1")));
+    assert_eq!(deliver(&mut run, 1, 3, "Promise"), "N3 must adopt \"tea\"");
     let choices = run.step_choices().messages;
     assert!(choices.iter().any(|it| it.label.to_string() == "Accept (ballot 1·N3, \"tea\")"), "{choices:#?}");
     let mut colors = Blackboard::new(&run.words(), run.player(), Room::PAGE).colors;
@@ -180,13 +182,32 @@ fn playback_shows_the_steps_of_one_instant_in_turn_and_then_continues() {
     run.seek(900 * MILLISECOND);
     run.play();
     let mut frames_per_step = [0; 4];
-    while run.now() < 1_200 * MILLISECOND {
+    while run.is_playing() {
         run.advance(FRAME, 1, None);
         frames_per_step[run.player().played_steps().len()] += 1;
-        assert_eq!(run.is_stepping(), run.player().current_step().is_some());
     }
-    assert!(frames_per_step[1..].iter().all(|&frames| frames * FRAME >= SECOND), "{frames_per_step:?}");
+    assert!(frames_per_step[1..3].iter().all(|&frames| frames * FRAME >= SECOND), "{frames_per_step:?}");
+    assert_eq!((run.now(), story(&run).title), (SECOND, "N4 votes for N2".into()));
+
+    play_until(&mut run, None, 1_200 * MILLISECOND);
+    assert!(!run.is_stepping());
     assert_eq!(run.leader(), Some(Node(2)));
+    run.set_stepping(true);
+    run.previous_step();
+    assert_eq!(story(&run).title, "N4 votes for N2");
+}
+
+#[test]
+fn the_beginning_is_before_the_steps_at_time_zero() {
+    let mut run = split_vote("");
+    let mut opened = OpenRun::new(setup("raft"), true);
+    opened.open_link(&run.link(), 0, Some(SeekTarget::START)).unwrap();
+    run.start_over();
+    for run in [&mut run, &mut opened] {
+        assert_eq!((run.is_stepping(), run.player().played_actions(), run.action_count()), (true, 0, 7));
+        run.next_step();
+        assert_eq!(story(run).title, "N1 times out");
+    }
 }
 
 #[test]
