@@ -54,7 +54,7 @@ bully-won-highest-running =
         [one] { $node } hatte die höchste ID unter den laufenden Knoten. { $higher } war ausgefallen und hat nicht geantwortet.
        *[other] { $node } hatte die höchste ID unter den laufenden Knoten. { $higher } waren ausgefallen und haben nicht geantwortet.
     }
-bully-won-unanswered = { $node } hat gewonnen, weil kein Knoten mit höherer ID ({ $higher }) rechtzeitig auf Election geantwortet hat.
+bully-won-unanswered = { $node } hat gewonnen, weil von keinem Knoten mit höherer ID ({ $higher }) rechtzeitig ein OK eintraf.
 bully-won-discovery = { $node } hatte den höchsten Rang unter den Knoten, die sich in einer Ping-Runde fanden.
 bully-won-listed-first = { $node } ist der Primary, weil der Knoten an erster Stelle steht.
 bully-won-silence = { $node } hat sich selbst zum Primary ernannt, ohne einen anderen Knoten zu fragen.

@@ -54,7 +54,7 @@ bully-won-highest-running =
         [one] { $node } won because it had the highest ID among the live nodes. { $higher } was down and didn't answer.
        *[other] { $node } won because it had the highest ID among the live nodes. { $higher } were down and didn't answer.
     }
-bully-won-unanswered = { $node } won because no node with a higher ID ({ $higher }) answered its Election message in time.
+bully-won-unanswered = { $node } won because no OK from a node with a higher ID ({ $higher }) reached it in time.
 bully-won-discovery = { $node } ranked highest among the nodes that found each other in a round of pings.
 bully-won-listed-first = { $node } is the primary because it is listed first.
 bully-won-silence = { $node } appointed itself primary without asking any other node.

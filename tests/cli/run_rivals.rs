@@ -140,3 +140,22 @@ fn a_stale_read_is_not_listed_as_merely_unguaranteed() {
     );
     assert!(row(&text, "Stale read").is_some() && !text.contains("Linearizable reads, because"), "{text}");
 }
+
+#[test]
+fn an_election_settles_when_its_late_nacks_arrive() {
+    let text = text(
+        "{algorithm: paxos, nodes: 3, until: 6s, work: {job: database, pace: 200ms, takes: 60ms}, script: [
+          {at: 2s, request: x=1}, {when: at work, pause: leader}, {after: 2s, resume: leader}]}",
+    );
+    assert!(text.contains("3 Nack and 1 Promise messages by 4,018"), "{text}");
+}
+
+#[test]
+fn a_pre_vote_and_its_vote_are_one_campaign() {
+    let text = text(
+        "{algorithm: raft, settings: {preset: etcd, members: 3}, until: 13s, script: [
+          {at: 2s, add: 4}, {at: 6s, add: 4, learner: true}, {at: 7s, promote: 4}, {at: 8s, transfer: 4},
+          {at: 9s, pause: leader}, {at: 12s, resume: leader}]}",
+    );
+    assert!(text.contains("N3 campaigns for leadership."), "{text}");
+}

@@ -121,6 +121,15 @@ impl Elections {
             request = has_purpose(sim, message.kind, Purpose::Candidacy).then_some(sent_event);
             let owner = candidacies.owner_of(sim, (message.kind, message.from, message.to), sent_event);
             self.extend_settled(sim, owner.and_then(|one| one.election));
+        } else if let Some(Flight { message, sent_event, sent_at, .. }) = step.delivery
+            && has_purpose(sim, message.kind, Purpose::Rejection)
+            && sim.has_node_quorums()
+        {
+            // A rejection that an election has counted was sent before that election settled.
+            let owner = candidacies.owner_of(sim, (message.kind, message.from, message.to), sent_event);
+            let has_counted =
+                |&position: &usize| self.settled.get(position).is_some_and(|it| it.settled_at >= Some(sent_at));
+            self.extend_settled(sim, owner.and_then(|one| one.election).filter(has_counted));
         }
         let mut rest = Vec::new();
         for &message @ (kind, ..) in &step.sent {

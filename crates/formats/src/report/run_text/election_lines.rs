@@ -19,6 +19,8 @@ pub(super) struct ElectionLines {
     group: Option<Group>,
     /// The nodes that were last mentioned without a leader.
     unsettled: NodeSet,
+    /// The nodes whose latest candidacy was a PreVote round.
+    pre_candidates: NodeSet,
 }
 
 /// A line about several nodes that do the same, one after another.
@@ -61,11 +63,16 @@ impl ElectionLines {
         let situation = (simulation.kernel().metrics.tenures.len(), simulation.kernel().last_fault_at);
         self.streak = (situation, if self.streak.0 == situation { self.streak.1 + 1 } else { 1 });
         self.unsettled = self.unsettled | candidacy.node.into();
+        let node = NodeSet::from(candidacy.node);
+        // The vote that follows a PreVote round is part of the same campaign.
+        let is_new_campaign = candidacy.is_pre_vote() || !self.pre_candidates.contains(candidacy.node);
+        self.pre_candidates =
+            if candidacy.is_pre_vote() { self.pre_candidates | node } else { self.pre_candidates - node };
         if candidacy.asks_for.is_some() && self.streak.1 <= MAX_DETAILED {
             lines.push(candidacy.from, &describe_candidacy(words, candidacy));
             self.detailed.insert(candidacy.step, lines.count());
         } else {
-            self.add_to_group(candidacy.from, candidacy.node, None, lines);
+            self.add_to_group(candidacy.from, (candidacy.node, is_new_campaign), None, lines);
         }
     }
 
@@ -81,7 +88,7 @@ impl ElectionLines {
                 (Role::Leader, _) => self.unsettled = self.unsettled - node.into(),
                 (Role::Follower, Some(_)) if self.unsettled.contains(node) => {
                     self.unsettled = self.unsettled - node.into();
-                    self.add_to_group(event.at, node, state.leader, lines);
+                    self.add_to_group(event.at, (node, false), state.leader, lines);
                 }
                 (_, None) if simulation.facts().step_down_in(event).is_some() => {
                     self.unsettled = self.unsettled | node.into()
@@ -92,13 +99,21 @@ impl ElectionLines {
         }
     }
 
-    fn add_to_group(&mut self, at: Micros, node: ProcessId, leader: Option<ProcessId>, lines: &mut Lines) {
+    fn add_to_group(
+        &mut self,
+        at: Micros,
+        (node, is_new_campaign): (ProcessId, bool),
+        leader: Option<ProcessId>,
+        lines: &mut Lines,
+    ) {
         self.group.take_if(|group| (group.line, group.leader) != (lines.count(), leader));
         let group = self.group.get_or_insert_with(|| {
             lines.push(at, "");
             Group { line: lines.count(), from: at, leader, nodes: NodeSet::default(), repeaters: NodeSet::default() }
         });
-        group.repeaters = group.repeaters | group.nodes & node.into();
+        if is_new_campaign {
+            group.repeaters = group.repeaters | group.nodes & node.into();
+        }
         group.nodes = group.nodes | node.into();
         lines.rewrite(group.line, group.describe(at));
     }

@@ -159,7 +159,12 @@ struct Text {
 impl Text {
     fn new(heading: &str, note: &str, font_slack: f64) -> Text {
         let wrap = |width: f64| -> Vec<(Font, String)> {
-            let parts = [(HEADING_FONT, heading), (NOTE_FONT, note)].into_iter().filter(|(_, text)| !text.is_empty());
+            // A long heading breaks before the message's contents.
+            let split = heading.find(" (").filter(|_| HEADING_FONT.width(heading) > width);
+            let (name, contents) = heading.split_at(split.unwrap_or(heading.len()));
+            let parts = [(HEADING_FONT, name), (HEADING_FONT, contents), (NOTE_FONT, note)]
+                .into_iter()
+                .filter(|(_, text)| !text.is_empty());
             parts.flat_map(|(font, text)| font.wrap(text, width).into_iter().map(move |row| (font, row))).collect()
         };
         let mut attempts = std::iter::successors(Some(WRAP_PX), |width| Some(width * 1.2)).map(wrap);
