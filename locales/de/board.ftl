@@ -73,8 +73,8 @@ board-rival-won = { $node } hat ohne ihn gewonnen und kann ihn überschreiben.
 board-on-majority = Eintrag { $index } liegt auf einer Mehrheit, und ohne ihn kann kein Knoten eine Wahl gewinnen.
 board-committed =
     { $count ->
-        [one] Die Einträge bis { $index } sind committet. { $nodes } hat nicht alle und kann keine Wahl gewinnen.
-       *[other] Die Einträge bis { $index } sind committet. { $nodes } haben nicht alle und können keine Wahl gewinnen.
+        [one] Die Einträge bis Index { $index } sind committet. { $nodes } hat nicht alle und kann keine Wahl gewinnen.
+       *[other] Die Einträge bis Index { $index } sind committet. { $nodes } haben nicht alle und können keine Wahl gewinnen.
     }
 board-committed-short = Die Einträge bis { $index } sind committet.
 

@@ -262,6 +262,7 @@ error-ids-count = erwartet wird eine ID pro Knoten ({ $nodes }), gefunden: { $co
 error-ids-duplicate = zwei Knoten haben die ID { $id }; jeder Knoten braucht eine eigene
 error-names-are-not-ids = die Zahlen in den Namen sind keine IDs, daher hat der letzte Knoten der Liste den höchsten Rang; ergänze ids: [{ $ids }], um sie als IDs zu verwenden
 error-log-matching = { $first } und { $second } haben an Index { $index } beide einen Eintrag aus Term { $term }, unterscheiden sich aber an Index { $earlier } (Terms { $first_term } und { $second_term }); das verletzt Log Matching, daher kann Raft diese Logs nicht erzeugen
+error-log-term-start = Term { $term } beginnt im Log von { $first } an Index { $first_index }, im Log von { $second } aber an Index { $second_index }; ein Term hat nur einen Leader, daher kann Raft diese Logs nicht erzeugen
 error-region-overlap = dieser Knoten gehört schon zur Region "{ $region }"
 error-region-not-allowed = "{ $name }" ist eine Region, aber dieses Feld erwartet einen einzelnen Knoten
 error-no-such-region = eine Aktion betrifft eine Region, die es im Szenario nicht gibt

@@ -115,8 +115,8 @@ headline-not-running = Es gibt einen Ausfall bei { $names }.
 headline-not-following = Noch ohne diesen Leader: { $nodes }.
 headline-uninformed =
     { $count ->
-        [one] { $nodes } weiß noch nichts von seinem Sieg.
-       *[other] { $nodes } wissen noch nichts von seinem Sieg.
+        [one] { $nodes } weiß noch nichts vom neuen Leader.
+       *[other] { $nodes } wissen noch nichts vom neuen Leader.
     }
 headline-isolated-candidate = { $node } hat{ $in_term } eine Wahl gestartet, erreicht aber kein Quorum.
 headline-leader-unreachable =

@@ -2,6 +2,8 @@
 
 menu-import-export = Import und Export
 nav-steps-about = Wähle, welche Nachricht ankommt oder verloren geht
+nav-exam = Wer kann gewählt werden?
+nav-exam-about = Gib für eine Klausurfrage das Log jedes Knotens ein
 nav-compare = Vergleichen
 nav-compare-about = Zwei Algorithmen mit denselben Fehlern
 nav-lab = Labor

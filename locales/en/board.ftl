@@ -73,8 +73,8 @@ board-rival-won = { $node } won the election without it, and can overwrite it.
 board-on-majority = The entry at index { $index } is on a majority, and no node without it can win an election.
 board-committed =
     { $count ->
-        [one] Entries up to { $index } are committed. { $nodes } lacks some, so it can't win an election.
-       *[other] Entries up to { $index } are committed. { $nodes } lack some, so they can't win an election.
+        [one] Entries up to index { $index } are committed. { $nodes } lacks some, so it can't win an election.
+       *[other] Entries up to index { $index } are committed. { $nodes } lack some, so they can't win an election.
     }
 board-committed-short = Entries up to { $index } are committed.
 

@@ -262,6 +262,7 @@ error-ids-count = expected one ID for each node ({ $nodes }), but found { $count
 error-ids-duplicate = two nodes have the ID { $id }; each node needs its own
 error-names-are-not-ids = the numbers in the names are not IDs, so the last node in the list ranks highest; to use them as IDs, add ids: [{ $ids }]
 error-log-matching = { $first } and { $second } both have an entry from term { $term } at index { $index }, but differ at index { $earlier } (terms { $first_term } and { $second_term }); this breaks Log Matching, so Raft can't produce these logs
+error-log-term-start = term { $term } starts at index { $first_index } in { $first }'s log but at index { $second_index } in { $second }'s; a term has only one leader, so Raft can't produce these logs
 error-region-overlap = this node is already in the region "{ $region }"
 error-region-not-allowed = "{ $name }" is a region, but this field takes a single node
 error-no-such-region = an action targets a region that the scenario doesn't have

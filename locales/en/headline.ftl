@@ -119,8 +119,8 @@ headline-not-running = Not running: { $names }.
 headline-not-following = Not following yet: { $nodes }.
 headline-uninformed =
     { $count ->
-        [one] { $nodes } hasn't heard that it won.
-       *[other] { $nodes } haven't heard that it won.
+        [one] { $nodes } hasn't heard from the new leader.
+       *[other] { $nodes } haven't heard from the new leader.
     }
 headline-isolated-candidate = { $node } has started an election{ $in_term } but can't reach a quorum.
 headline-leader-unreachable =

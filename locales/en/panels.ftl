@@ -4,6 +4,8 @@
 
 menu-import-export = Import or export
 nav-steps-about = Choose which message arrives or is lost
+nav-exam = Who can be elected?
+nav-exam-about = Enter each node's log for an exam question
 nav-compare = Compare
 nav-compare-about = Two algorithms under the same faults
 nav-lab = Lab

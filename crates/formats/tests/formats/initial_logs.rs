@@ -71,6 +71,13 @@ fn logs_that_break_log_matching_get_a_warning_that_names_the_entries() {
 }
 
 #[test]
+fn a_term_that_starts_at_two_indexes_gets_a_warning() {
+    let form = form_with(&raft(), &["1 2", "1 1 2"]);
+    let warnings = form.warnings(&form.build().expect("a valid form"));
+    assert!(warnings[0].contains("2 starts at index 2 in N1's log but at index 3 in N2's"), "{warnings:?}");
+}
+
+#[test]
 fn other_logs_replace_a_scenarios_story() {
     let asking =
         BuiltinScenario::all().filter(|one| Setup::from_scenario(Setup::from_builtin(one).scenario).asks_who_can_win());

@@ -20,20 +20,25 @@ use leptos::prelude::*;
 #[component]
 pub fn HeaderMenus(session: Option<Session>) -> impl IntoView {
     view! {
-        <ButtonMenu menu=Menu::Tools label=t!("nav-tools")>{steps_tool(session)}{tool_links()}</ButtonMenu>
+        <ButtonMenu menu=Menu::Tools label=t!("nav-tools")>{tool_links()}{teaching_tools(session)}</ButtonMenu>
         <ButtonMenu menu=Menu::Main label=t!("menu-title")>{main_items(session)}</ButtonMenu>
     }
 }
 
-fn steps_tool(session: Option<Session>) -> Option<impl IntoView> {
-    let (session, menu) = (session.filter(|session| session.offers_steps())?, Overlays::from_context().menu);
-    let start = move |_| {
-        menu.set(None);
-        session.set_stepping(true);
+/// The tools for the run on the Play page.
+fn teaching_tools(session: Option<Session>) -> Option<impl IntoView> {
+    let (session, overlays) = (session.filter(|session| session.offers_steps())?, Overlays::from_context());
+    let tool = move |name: &'static str, description: &'static str, open: fn(Session, Overlays)| {
+        let on_click = move |_| {
+            overlays.menu.set(None);
+            open(session, overlays);
+        };
+        view! { <button class="menu-item described" on:click=on_click><b>{name}</b><small>{description}</small></button> }
     };
-    Some(view! {
-        <button class="menu-item described" on:click=start><b>{t!("playback-step-by-step")}</b><small>{t!("nav-steps-about")}</small></button>
-    })
+    let steps = tool(t!("playback-step-by-step"), t!("nav-steps-about"), |session, _| session.set_stepping(true));
+    let has_logs = session.setup().with_untracked(|setup| setup.algorithm().compares_logs());
+    let exam = || tool(t!("nav-exam"), t!("nav-exam-about"), |_, overlays| overlays.cluster.set(true));
+    Some((steps, has_logs.then(exam)))
 }
 
 fn tool_links() -> impl IntoView {

@@ -42,7 +42,10 @@ pub fn StagePane(
     let is_question_open = Memo::new(move |_| player.is_question_open());
     let (signals, layers) = (StageSignals::new(), Memo::new(move |_| player.layers()));
     render_effect(move || signals.layers.set(layers.get().unwrap_or_default()));
-    render_effect(move || signals.hides_outcome.set(is_question_open.get()));
+    // A class may want to work out for itself who can win with the initial logs.
+    let shows_initial_logs =
+        Memo::new(move |_| session.now().get() == 0 && session.setup().with(|setup| setup.scenario.is_about_logs()));
+    render_effect(move || signals.hides_outcome.set(is_question_open.get() || shows_initial_logs.get()));
     let track_text = move || {
         session.headline().track();
         player.track_position();

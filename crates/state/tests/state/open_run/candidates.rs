@@ -34,7 +34,7 @@ fn a_candidate_wins_exactly_if_the_answer_key_says_so() {
 fn outcome_e_of_figure_8_starts_at_the_end_of_panel_c() {
     let mut run = paused_at(FIGURE_8, 849 * MILLISECOND);
     assert!(
-        run.headline().details.contains("S3 follows the leader. S2 and S4 haven't heard that it won."),
+        run.headline().details.contains("S3 follows the leader. S2 and S4 haven't heard from the new leader."),
         "{:?}",
         run.headline()
     );
