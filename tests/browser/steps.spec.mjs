@@ -30,6 +30,8 @@ test("one click is one event, and the steps survive undo, a reload and an export
   const share = new ShareDialog(page);
   await share.open("Image");
   expect(decodeURIComponent(await share.previewImage.getAttribute("src"))).toContain("steps 1 to 5");
+  await share.chooseExport("Transcript");
+  await expect(share.preview).toContainText("N2");
   await share.close();
 
   await steps.previousChangeButton.click();

@@ -82,6 +82,15 @@ impl OpenRun {
         if self.action_count() == 0 { self.reset() } else { self.seek(0) }
     }
 
+    /// Plays the steps that have led here again.
+    pub fn replay_steps(&mut self) {
+        while let Some(index) = self.player.current_step() {
+            self.player.seek_action(index);
+        }
+        self.finish_jump();
+        self.play();
+    }
+
     /// Shows the step before the current one, which stays in the run. If time has passed, returns to the latest step.
     pub fn previous_step(&mut self) {
         self.set_playing(false);

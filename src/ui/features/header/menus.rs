@@ -29,11 +29,7 @@ pub fn HeaderMenus(session: Option<Session>) -> impl IntoView {
 fn teaching_tools(session: Option<Session>) -> Option<impl IntoView> {
     let (session, overlays) = (session.filter(|session| session.offers_steps())?, Overlays::from_context());
     let tool = move |name: &'static str, description: &'static str, open: fn(Session, Overlays)| {
-        let on_click = move |_| {
-            overlays.menu.set(None);
-            open(session, overlays);
-        };
-        view! { <button class="menu-item described" on:click=on_click><b>{name}</b><small>{description}</small></button> }
+        view! { <button class="menu-item described" on:click=move |_| open(session, overlays)><b>{name}</b><small>{description}</small></button> }
     };
     let steps = tool(t!("playback-step-by-step"), t!("nav-steps-about"), |session, _| session.set_stepping(true));
     let has_logs = session.setup().with_untracked(|setup| setup.algorithm().compares_logs());

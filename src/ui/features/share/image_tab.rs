@@ -14,12 +14,12 @@ use crate::ui::features::image_export::png_export::save_svg_as_png;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use crate::ui::session::Session;
 use crate::ui::widgets::copy_button::CopyButton;
-use conclave_engine::playback::SeekTarget;
+use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::MILLISECOND;
 use conclave_render::Theme;
 use conclave_render::export::{
-    ExportContext, ExportError, ImageSize, export_animation, export_mermaid, export_sequence, export_snapshot,
-    export_spacetime, export_steps, export_transcript, replay_until,
+    ExportContext, ExportError, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
+    export_snapshot, export_spacetime, export_steps, export_transcript, replay_until,
 };
 use conclave_render::story::{key_moment, key_span};
 use conclave_state::export_range;
@@ -56,6 +56,17 @@ fn range_until_now(session: Session) -> (u64, u64) {
 /// Whether the sequence diagram is the one of the user's steps, which needs no time range.
 fn has_steps(session: Session) -> bool {
     session.stepping().get_untracked() && session.with_player(|player| player.current_step().is_some())
+}
+
+/// The run without any later steps, and the time span of the steps that have been played.
+fn played_steps(session: Session) -> Option<(Recording, TimeSpan)> {
+    session.with_player(|player| {
+        let first = player.sim().history().event(player.played_steps().first()?.events.start)?;
+        let mut recording = player.recording().clone();
+        recording.actions.truncate(player.played_actions());
+        // A span can't be empty.
+        Some((recording, TimeSpan { from: first.at, to: player.now() + 1 })).filter(|_| has_steps(session))
+    })
 }
 
 #[component]
@@ -100,13 +111,20 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
     let (from, to) = default_range();
     let range = TimeRange::new(from, to);
     let span = move || range.span();
-    let shows_steps = move || kind.get() == ImageKind::Sequence && has_steps(session);
+    let shows_steps = move || matches!(kind.get(), ImageKind::Sequence | ImageKind::Transcript) && has_steps(session);
     // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
     let render = move |kind: Option<ImageKind>| -> Option<Result<String, ExportError>> {
         sheets.with(|sheets| {
             let context =
                 export_context(sheets.as_ref()?, session, &recording.read_value(), theme.get(), base_url.url.get());
             let context = ExportContext { image_size: format.get(), ..context };
+            match (kind, played_steps(session)) {
+                (None, Some((recording, span))) => return Some(export_mermaid(&recording, span, &context)),
+                (Some(ImageKind::Transcript), Some((recording, span))) => {
+                    return Some(export_transcript(&recording, span, &context));
+                }
+                _ => {}
+            }
             Some(recording.with_value(|recording| {
                 match kind {
                     Some(ImageKind::Still) if shows_key.get() => key_moment(recording)

@@ -3,6 +3,7 @@
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::why::buttons::WhyEventButton;
 use crate::ui::session::Session;
+use conclave_engine::playback::player::Player;
 use conclave_text::steps::{StepStory, describe_standing};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -42,6 +43,17 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
         };
         view! { <button class="linkish" on:click=switch>{t!("steps-switch-run", name)}</button> }
     };
+    let has_recorded_steps = Memo::new(move |_| {
+        session.panel_tick().track();
+        !session.playing().get() && session.with_player(|player| player.next_step().is_some())
+    });
+    let can_replay = move || {
+        let has_several = current.with(|current| current.as_ref().is_some_and(|&(number, _)| number > 1));
+        has_several
+            && !has_recorded_steps.get()
+            && !session.playing().get()
+            && session.with_player(Player::is_among_steps)
+    };
     let is_untouched = move || session.now().get() == 0 && !has_step();
     view! {
         <div class="step-story">
@@ -57,7 +69,11 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
             <p class="step-status" class:alarming=move || is_alarming(headline)>
                 {move || session.with_sim_tracked(|sim| describe_standing(&session.words(), sim))}
             </p>
-            <p class="step-runs">{move || other_runs.get().into_iter().map(run_button).collect_view()}</p>
+            <p class="step-runs">
+                <button class="linkish" hidden=move || !has_recorded_steps.get() on:click=move |_| session.play()>{t!("steps-play-recorded")}</button>
+                <button class="linkish" hidden=move || !can_replay() on:click=move |_| session.replay_steps()>{t!("steps-replay")}</button>
+                {move || other_runs.get().into_iter().map(run_button).collect_view()}
+            </p>
             <div class="step-undo">
                 <button class="btn" hidden=move || !has_step() on:click=move |_| session.undo()>{t!("steps-undo")}</button>
                 <button class="btn" hidden=is_untouched on:click=move |_| session.start_over()>{t!("steps-start-over")}</button>

@@ -44,6 +44,10 @@ impl Session {
         self.change(OpenRun::start_over);
     }
 
+    pub fn replay_steps(self) {
+        self.change(OpenRun::replay_steps);
+    }
+
     /// Makes Back, Next and the arrow keys move by whole steps, until the current owner ends.
     pub fn move_by_steps(self) {
         let on_step =

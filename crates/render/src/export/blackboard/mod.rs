@@ -118,7 +118,7 @@ impl Drawing {
                 return tip;
             }
             MarkKind::Network => {
-                let at = self.sheet.place_event(0, Side::Above, (&mark.heading, "rn"), &mark.note);
+                let at = self.sheet.place_event((0, Side::Above), None, (&mark.heading, "rn"), &mark.note);
                 let [x, top, bottom] = [at.x, at.y, self.sheet.line_y(self.processes.len() - 1)].map(fmt_num);
                 self.shapes += &format!("<path class=\"seq-line\" d=\"M{x} {top}V{bottom}\"/>");
                 return at;
@@ -126,7 +126,7 @@ impl Drawing {
             MarkKind::Received(message) => {
                 let (origin, color) = (self.origin(message), self.colors.class(message.term));
                 let (line, side) = (self.line(message.id.to), self.approach(message).opposite());
-                let at = self.sheet.place_event(line, side, (&mark.heading, color), &mark.note);
+                let at = self.sheet.place_event((line, side), Some(origin), (&mark.heading, color), &mark.note);
                 let tip = at.lerp(origin, DOT_RADIUS_PX / at.distance(origin).max(DOT_RADIUS_PX));
                 self.shapes += &render_arrow(origin, tip, Fate::Delivered, color);
                 at
@@ -134,7 +134,7 @@ impl Drawing {
             MarkKind::Local(process) => {
                 let line = self.line(*process);
                 let side = if 2 * line < self.processes.len() { Side::Above } else { Side::Below };
-                self.sheet.place_event(line, side, (&mark.heading, "rn"), &mark.note)
+                self.sheet.place_event((line, side), None, (&mark.heading, "rn"), &mark.note)
             }
         };
         let [x, y] = [start.x, start.y].map(fmt_num);
@@ -152,11 +152,11 @@ impl Drawing {
         &mut self,
         message: &Message,
         fate: Fate,
-        (line, side): (usize, Side),
+        place: (usize, Side),
         (heading, note): (&str, &str),
     ) -> Point {
         let (origin, color) = (self.origin(message), self.colors.class(message.term));
-        let tip = self.sheet.place_end(line, side, self.sheet.cursor + STUB_PX, (heading, color), note);
+        let tip = self.sheet.place_end(place, origin, self.sheet.cursor + STUB_PX, (heading, color), note);
         self.shapes += &render_arrow(origin, tip, fate, color);
         tip
     }

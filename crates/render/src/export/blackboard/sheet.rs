@@ -2,7 +2,7 @@
 
 use crate::anchor::Anchor;
 use crate::model::{Point, render_text};
-use crate::picture::{Font, Label};
+use crate::picture::{Font, Label, Route};
 use std::ops::Range;
 
 /// The most rows of text in one label. There are that many beyond the outer lines, and at least as many between lines.
@@ -14,6 +14,9 @@ const CLEARANCE_PX: f64 = 5.0;
 const LABEL_SPACING_PX: f64 = 14.0;
 /// The room for the cross or the circle at the end of an arrow.
 const END_PX: f64 = 10.0;
+const ARROW_CLEARANCE_PX: f64 = 16.0;
+const NUDGE_PX: f64 = 16.0;
+const MAX_NUDGES: u8 = 8;
 const WRAP_PX: f64 = 176.0;
 const HEADING_FONT: Font = Font::bold(12.0);
 const NOTE_FONT: Font = Font::regular(12.0);
@@ -55,6 +58,8 @@ pub(super) struct Sheet {
     free_from: Vec<f64>,
     rows_between_lines: usize,
     room: Room,
+    /// The events and the ends of arrows.
+    points: Vec<Point>,
     /// The position of the latest event.
     pub cursor: f64,
     pub markup: String,
@@ -67,6 +72,7 @@ impl Sheet {
             free_from: vec![4.0; 2 * LABEL_ROWS + rows_between_lines * line_count.saturating_sub(1)],
             rows_between_lines,
             room,
+            points: Vec::new(),
             cursor: 0.0,
             markup: String::new(),
             labels: Vec::new(),
@@ -101,18 +107,34 @@ impl Sheet {
         start..start + count
     }
 
-    /// Adds the next event to `line`, with its label centered on one `side` of it. Returns the event's position.
-    pub fn place_event(&mut self, line: usize, side: Side, heading: Heading, note: &str) -> Point {
+    /// Adds the next event to `line`, with its label centered on one `side` of it. An arrow may lead to it from `origin`.
+    /// Returns the event's position.
+    pub fn place_event(
+        &mut self,
+        (line, side): (usize, Side),
+        origin: Option<Point>,
+        heading: Heading,
+        note: &str,
+    ) -> Point {
         let text = Text::new(heading.0, note, self.room.font_slack);
         let rows = self.rows_beside(line, side, 0, text.rows.len());
-        self.cursor = (self.cursor + self.room.event_spacing).max(self.first_free(&rows) + text.width / 2.0);
+        let x = (self.cursor + self.room.event_spacing).max(self.first_free(&rows) + text.width / 2.0);
+        let at = self.reserve_point(Point::new(x, self.line_y(line)), origin);
+        self.cursor = at.x;
         self.write(&text, rows, (self.cursor, Anchor::Middle), heading.1);
-        Point::new(self.cursor, self.line_y(line))
+        at
     }
 
     /// Adds the end of an arrow that stops on one `side` of `line`, no further left than `min_x`, with its label to the
     /// right. Returns the end's position.
-    pub fn place_end(&mut self, line: usize, side: Side, min_x: f64, heading: Heading, note: &str) -> Point {
+    pub fn place_end(
+        &mut self,
+        (line, side): (usize, Side),
+        origin: Point,
+        min_x: f64,
+        heading: Heading,
+        note: &str,
+    ) -> Point {
         let text = Text::new(heading.0, note, self.room.font_slack);
         let count = text.rows.len();
         // The row next to the line is the last choice, because the arrow must visibly stop short.
@@ -121,8 +143,22 @@ impl Sheet {
         let x_in = |rows: &Range<usize>| min_x.max(self.first_free(rows) + END_PX / 2.0);
         let rows = choices.min_by(|a, b| x_in(a).total_cmp(&x_in(b))).unwrap_or_default();
         let tip = Point::new(x_in(&rows), self.row_middle(rows.start).midpoint(self.row_middle(rows.end - 1)));
+        let tip = self.reserve_point(tip, Some(origin));
         self.write(&text, rows, (tip.x + END_PX, Anchor::Start), heading.1);
         tip
+    }
+
+    /// Moves `at` to the right until the arrow from `origin` clears the earlier events, which it would seem to start from.
+    fn reserve_point(&mut self, at: Point, origin: Option<Point>) -> Point {
+        let clearance = |tip: &Point| {
+            let Some(origin) = origin else { return ARROW_CLEARANCE_PX };
+            let others = self.points.iter().filter(|&&point| point != origin);
+            others.map(|&point| Route::straight(origin, *tip).distance_to(point)).fold(ARROW_CLEARANCE_PX, f64::min)
+        };
+        let candidates = (0..=MAX_NUDGES).map(|nudges| at.offset(NUDGE_PX * f64::from(nudges), 0.0));
+        let point = candidates.min_by(|a, b| clearance(b).total_cmp(&clearance(a))).unwrap_or(at);
+        self.points.push(point);
+        point
     }
 
     fn first_free(&self, rows: &Range<usize>) -> f64 {

@@ -198,6 +198,16 @@ fn playback_shows_the_steps_of_one_instant_in_turn_and_then_continues() {
 }
 
 #[test]
+fn a_replay_ends_at_the_last_step() {
+    let mut run = split_vote("");
+    let before = svg(&run);
+    run.replay_steps();
+    assert_eq!(run.player().played_actions(), 0);
+    play_until(&mut run, None, SECOND);
+    assert_eq!(svg(&run), before);
+}
+
+#[test]
 fn the_beginning_is_before_the_steps_at_time_zero() {
     let mut run = split_vote("");
     let mut opened = OpenRun::new(setup("raft"), true);
