@@ -87,6 +87,7 @@ compare-verdict-leaderless = Der Cluster hat keinen Leader.
 compare-verdict-healthy = Kein Platz wurde doppelt verkauft.
 compare-verdict-failover = Der Failover dauerte { $time } bei { $timeout } Timeout.
 compare-timeouts-differ = Die Timeouts sind verschieden ({ $left } und { $right }), Zeiten und Anzahlen also nicht vergleichbar.
+compare-skips-timeout = { $algorithm } hat seinen Timeout nicht abgewartet: Nur der Prozess des Leaders ist gestorben, seine Verbindungen wurden daher sofort geschlossen.
 compare-without-fencing = ohne Fencing
 compare-despite-fencing = trotz Fencing
 compare-cause-unfenced = Keine der beiden Wahlen schützt den Store, denn kein Store prüft Fencing-Tokens.

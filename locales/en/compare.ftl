@@ -87,6 +87,7 @@ compare-verdict-leaderless = The cluster has no leader.
 compare-verdict-healthy = No seat has been sold twice.
 compare-verdict-failover = Failover took { $time } with a { $timeout } timeout.
 compare-timeouts-differ = The timeouts differ ({ $left } and { $right }), so times and counts aren't comparable.
+compare-skips-timeout = { $algorithm } didn't wait for its timeout: only the leader's process died, so its connections closed at once.
 compare-without-fencing = without fencing
 compare-despite-fencing = despite fencing
 compare-cause-unfenced = Neither election protects the store, because neither store checks fencing tokens.

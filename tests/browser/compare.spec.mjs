@@ -199,3 +199,8 @@ test("the copied link restores both runs and their faults, however it is opened"
   await expect(compare.left.headline).toHaveText(HAS_LEADER);
   await expectAccessible(page);
 });
+
+test("a side that skips its timeout says so", async ({ page }) => {
+  const { compare } = await openCompare(page, "zab+raft/crash?sync=1&t=8000");
+  await expect(compare.conclusion).toContainText("Zab didn't wait for its timeout");
+});

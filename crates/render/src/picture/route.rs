@@ -11,7 +11,7 @@ pub struct Route {
 }
 
 impl Route {
-    pub(super) fn straight(from: Point, to: Point) -> Route {
+    pub(crate) fn straight(from: Point, to: Point) -> Route {
         Route { from, control: from.lerp(to, 0.5), to }
     }
 

@@ -1,11 +1,12 @@
 //! What each built-in experiment claims, and the results that must bear the claim out. A claim finds its cases by their
 //! scenarios, because their names are translated and their order means nothing.
 
-use super::readings::{Readings, elector};
+use super::readings::{ALL_RUNS, Readings, elector};
 use super::verdict::Verdict;
-use conclave_engine::lab::{Case, Metric};
+use conclave_engine::lab::{Case, Metric, sorted_values};
 use conclave_engine::sim::{Fault, FencingMode, MILLISECOND, Micros, Target, Value};
 use conclave_text::comparison::Elector;
+use conclave_text::messages::format_share;
 use conclave_text::{format_duration, t};
 
 /// The default retry timers of Paxos, Bully and Ring assume at most this one-way latency.
@@ -150,7 +151,28 @@ fn failover_follows_timeout(readings: Readings<'_>) -> Option<Verdict> {
     let headline = if is_far_apart { t!("lab-verdict-failover") } else { t!("lab-verdict-about-timeout") };
     let [short_timeout, long_timeout] = [short_timeout, long_timeout].map(format_duration);
     let [short, long] = [short, long].map(|bounds| readings.format_bounds(bounds));
-    Verdict::if_true(is_true, headline, t!("lab-verdict-failover-details", short_timeout, short, long_timeout, long))
+    let details = t!("lab-verdict-failover-details", short_timeout, short, long_timeout, long);
+    Verdict::if_true(is_true, headline, [details].into_iter().chain(slow_tail(readings)).collect::<Vec<_>>().join("\n"))
+}
+
+/// Names the case with the most runs that take half as long again as its median, because the median hides them.
+fn slow_tail(readings: Readings<'_>) -> Option<String> {
+    let slow_runs = |(case, median): (usize, u64)| {
+        let sorted = sorted_values(readings.results[case].values(readings.metric_index));
+        let count = sorted.iter().filter(|&&time| time > median.saturating_add(median / 2)).count();
+        Some((count as u64 * ALL_RUNS / sorted.len() as u64, *sorted.last()?, case)).filter(|_| count > 0)
+    };
+    let (share, slowest, case) = readings.values().filter_map(slow_runs).max()?;
+    let case = &readings.experiment.cases[case];
+    let (name, timeout) =
+        (&readings.experiment.series[case.series], format_duration(case.scenario.detection_timeout()?));
+    Some(t!(
+        "lab-verdict-failover-tail",
+        name,
+        timeout,
+        share = format_share(share),
+        slowest = readings.format(slowest)
+    ))
 }
 
 fn equal_timeouts(readings: Readings<'_>) -> Option<Verdict> {

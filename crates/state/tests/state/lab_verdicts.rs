@@ -132,6 +132,12 @@ fn the_failover_verdict_claims_no_more_than_the_chosen_timeout_shows() {
 }
 
 #[test]
+fn the_failover_verdict_names_the_slow_runs_that_a_median_hides() {
+    let details = verdict("failover", &source("failover"), 100, &[]).details;
+    assert!(details.contains("11% of Raft's runs") && details.contains("the slowest takes 2,233"), "{details}");
+}
+
+#[test]
 fn a_custom_experiment_does_not_rank_two_algorithms() {
     let mut custom = CustomExperiment::default();
     let headline = |custom: &CustomExperiment| verdict("own", &custom.to_document().unwrap(), 3, &[]).headline;
