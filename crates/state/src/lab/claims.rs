@@ -165,7 +165,7 @@ fn slow_tail(readings: Readings<'_>) -> Option<String> {
     let (share, slowest, case) = readings.values().filter_map(slow_runs).max()?;
     let case = &readings.experiment.cases[case];
     let (name, timeout) =
-        (&readings.experiment.series[case.series], format_duration(case.scenario.detection_timeout()?));
+        (&readings.experiment.series[case.series].name, format_duration(case.scenario.detection_timeout()?));
     Some(t!(
         "lab-verdict-failover-tail",
         name,
