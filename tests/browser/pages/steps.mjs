@@ -15,7 +15,7 @@ export class StepsPage extends PlayPage {
   }
 
   async start(route) {
-    await this.open(route);
+    await this.open(route, { firstVisit: true });
     await this.speed.selectOption({ label: "Step by step" });
     await this.list.waitFor();
   }

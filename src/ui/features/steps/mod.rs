@@ -6,6 +6,7 @@ mod message_rows;
 mod story;
 
 use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::features::overlays::Overlays;
 use crate::ui::features::stage::StageSignals;
 use crate::ui::session::Session;
 use conclave_render::export::{Blackboard, Room};
@@ -29,6 +30,8 @@ chunk! { steps:
 #[component]
 fn StepPanels(session: Session, stage: StageSignals) -> impl IntoView {
     session.move_by_steps();
+    // The timeline's diagram would squeeze all steps into one instant.
+    Overlays::from_context().panels.show_diagram(false);
     let board = Memo::new(move |_| {
         session.panel_tick().track();
         session.with_player(|player| Blackboard::new(&session.words(), player, Room::PAGE))
