@@ -74,7 +74,6 @@ playback-next = Vor
 playback-previous-change = Vorherige Änderung
 playback-next-change = Nächste Änderung
 playback-pause = Pause
-playback-pause-tooltip = Simulation anhalten
 playback-speed = Tempo
 playback-speed-tooltip = Simulationstempo im Verhältnis zur Echtzeit
 playback-controls = Wiedergabesteuerung

@@ -74,7 +74,6 @@ playback-next = Next
 playback-previous-change = Previous change
 playback-next-change = Next change
 playback-pause = Pause
-playback-pause-tooltip = Pause the simulation
 playback-speed = Speed
 playback-speed-tooltip = Simulation speed relative to real time
 playback-controls = Playback controls

@@ -32,11 +32,11 @@ fn diagrams_show_tokens_and_fold_routine_writes() {
     for format in ["--mermaid", "--sequence"] {
         let text = output(&["export", FIGURE, format, "--from=0s", "--to=5.8s"], "");
         for expected in
-            ["A fenced write", "write request (token 2)", "rejection (highest token 2)", "routine writes and other"]
+            ["A fenced write", "Write request (token 2)", "Rejection (highest token 2)", "routine writes and other"]
         {
             assert!(text.contains(expected), "{expected}: {text}");
         }
-        assert_eq!(text.matches("write request (token 1)").count(), 2, "the first one and the stale one: {text}");
+        assert_eq!(text.matches("Write request (token 1)").count(), 2, "the first one and the stale one: {text}");
     }
     let text = output(&["export", FIGURE, "--mermaid"], "");
     assert!(

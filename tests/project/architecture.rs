@@ -215,6 +215,8 @@ const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "crates/engine/src/sim/note.rs",
     // The built-in experiments make claims about particular algorithms.
     "crates/state/src/lab/claims.rs",
+    // One of Raft's read modes shares its name with the lease protocol.
+    "crates/state/src/read_lease.rs",
     "crates/text/src/catalog.rs",
     "crates/text/src/messages",
     "crates/text/src/narrators",

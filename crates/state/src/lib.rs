@@ -8,6 +8,7 @@ pub mod grading;
 pub mod job_queue;
 pub mod lab;
 pub mod open_run;
+mod read_lease;
 pub mod scenario_menu;
 pub mod scenario_texts;
 pub mod search;

@@ -1,12 +1,12 @@
 //! What can happen next while the user goes step by step. Only what the real system could do is on offer.
 
+use crate::read_lease::backs_read_lease;
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::{Purpose, Shape};
 use conclave_engine::sim::protocol::Transport;
 use conclave_engine::sim::{
-    Event, EventKind, Fault, FieldKind, Flight, FlightState, MessageId, ProcessId, ShortText, Simulation, Status,
-    Target, Value,
+    Event, EventKind, Fault, Flight, FlightState, MessageId, ProcessId, ShortText, Simulation, Status, Target,
 };
 use conclave_text::steps::{MessageLabel, has_visible_effect, message_term};
 use conclave_text::{Words, message_kind, t, with_names};
@@ -133,17 +133,6 @@ fn timeout(player: &mut Player, node: ProcessId) -> Option<Fault> {
 fn leads_to(player: &mut Player, fault: &Fault, is_wanted: fn(&dyn Simulation, &Event) -> bool) -> bool {
     let trial = player.try_action(fault, 0, &mut |_| true);
     trial.history().events().skip(1).any(|event| is_wanted(trial.as_ref(), event))
-}
-
-/// Whether a leader may be serving reads on the assumption that `node` won't time out yet.
-fn backs_read_lease(sim: &dyn Simulation, node: ProcessId) -> bool {
-    let reads = sim.setting_fields().iter().find(|field| field.id == "reads");
-    let uses_lease = reads.is_some_and(|field| match (field.kind, sim.setting(node, field.key)) {
-        (FieldKind::Choice(modes), Value::Choice(index)) => modes.get(usize::from(index)) == Some(&"lease"),
-        _ => false,
-    });
-    let (kernel, timer) = (sim.kernel(), sim.timer_names().iter().position(|&name| name == "heard"));
-    uses_lease && timer.is_some_and(|timer| kernel.timers.state(kernel.topology.slot(node), timer as u8).is_some())
 }
 
 fn proposal(sim: &dyn Simulation, node: ProcessId) -> Option<Fault> {

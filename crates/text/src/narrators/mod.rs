@@ -12,6 +12,7 @@ pub mod raft;
 pub mod ring;
 mod single_decree;
 mod state;
+pub(crate) mod step_messages;
 mod vote_count;
 mod win;
 pub mod zab;

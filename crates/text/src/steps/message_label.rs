@@ -3,6 +3,7 @@
 use crate::event_text::{format_field_value, message_kind};
 use crate::lookup::{Words, sentence_case};
 use crate::names::with_names;
+use crate::narrators::step_messages::SpecialMessage;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{MessageKind, Purpose};
@@ -22,8 +23,8 @@ impl MessageLabel {
         let field = |name| kind.field(&message.values, name);
         let nonzero = |name| field(name).filter(|&value| value > 0);
         let is_custom = sim.text(message.values[4]).is_some();
-        let name = match (kind.id, field("granted").filter(|_| !is_custom)) {
-            ("pre_vote", Some(granted)) => t!("steps-pre-vote", granted),
+        let name = match (SpecialMessage::of(kind), field("granted").filter(|_| !is_custom)) {
+            (Some(SpecialMessage::PreVote), Some(granted)) => t!("steps-pre-vote", granted),
             (_, Some(granted)) => t!("steps-vote", granted),
             _ => capitalized_name(words, kind),
         };

@@ -5,6 +5,7 @@ use super::reaction::Reaction;
 use crate::event_text::{describe_event, format_field_value, message_kind, role_title};
 use crate::lookup::Words;
 use crate::names::with_names;
+use crate::narrators::step_messages::SpecialMessage;
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
@@ -110,13 +111,14 @@ fn answer(words: &Words, sim: &dyn Simulation, reaction: &Reaction, request: &Me
     let reason = reaction.trigger.reason.map(|reason| words.name("reason", reason.0));
     let node = with_names(sim, request.from.to_string());
     let reply_field = |name| reply.and_then(|(kind, message)| kind.field(&message.values, name));
-    // Bully's OK ends a candidacy, but it isn't a refusal.
-    let is_rejection = reply.is_some_and(|(kind, _)| kind.has_purpose(Purpose::Rejection) && kind.id != "ok");
-    let text = match (reply.map(|(kind, _)| kind.id), reply_field("granted").or(reply_field("success"))) {
+    let special = reply.and_then(|(kind, _)| SpecialMessage::of(kind));
+    let is_rejection = reply.is_some_and(|(kind, _)| kind.has_purpose(Purpose::Rejection))
+        && special != Some(SpecialMessage::Takeover);
+    let text = match (special, reply_field("granted").or(reply_field("success"))) {
         (_, Some(0)) => t!("steps-refuses", node),
         _ if is_rejection && reason.is_some() => t!("steps-refuses", node),
-        (Some("pre_vote"), _) => t!("steps-would-vote", node),
-        (Some("promise"), _) => t!("steps-promises", ballot = message_term(sim, request)?),
+        (Some(SpecialMessage::PreVote), _) => t!("steps-would-vote", node),
+        (Some(SpecialMessage::Promise), _) => t!("steps-promises", ballot = message_term(sim, request)?),
         _ if reply_field("granted").is_some() => t!("steps-votes", node),
         _ => return acceptance(sim, reaction).or_else(|| receipt(sim, request, node, reason)),
     };
@@ -126,16 +128,16 @@ fn answer(words: &Words, sim: &dyn Simulation, reaction: &Reaction, request: &Me
 
 /// A Paxos acceptor accepts a value. A proposer accepts its own as soon as it has enough promises.
 fn acceptance(sim: &dyn Simulation, reaction: &Reaction) -> Option<Outcome> {
-    let sent = |id: &str| {
+    let sent = |wanted: SpecialMessage| {
         reaction.effects.iter().find_map(|event| {
             let EventKind::Sent { message, .. } = event.kind else { return None };
-            let kind = message_kind(sim, message.kind).filter(|kind| kind.id == id)?;
+            let kind = message_kind(sim, message.kind).filter(|kind| SpecialMessage::of(kind) == Some(wanted))?;
             let value = kind.field(&message.values, "value").filter(|&value| value != 0)?;
             Some(format_field_value(kind, "value", value))
         })
     };
-    let value = sent("accepted")?;
-    Some(match sent("accept") {
+    let value = sent(SpecialMessage::Accepted)?;
+    Some(match sent(SpecialMessage::Accept) {
         Some(_) => Outcome::phrase(Weight::Note, t!("steps-accepts-own", value)),
         None => Outcome::phrase(Weight::Answer, t!("steps-accepts", value)),
     })

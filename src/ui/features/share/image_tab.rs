@@ -54,7 +54,7 @@ fn range_until_now(session: Session) -> (u64, u64) {
 }
 
 /// Whether the sequence diagram is the one of the user's steps, which needs no time range.
-fn has_steps(session: Session) -> bool {
+pub(super) fn has_steps(session: Session) -> bool {
     session.stepping().get_untracked() && session.with_player(|player| player.current_step().is_some())
 }
 

@@ -3,7 +3,6 @@
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::why::buttons::WhyEventButton;
 use crate::ui::session::Session;
-use conclave_engine::playback::player::Player;
 use conclave_text::steps::{StepStory, describe_standing};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -49,10 +48,7 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
     });
     let can_replay = move || {
         let has_several = current.with(|current| current.as_ref().is_some_and(|&(number, _)| number > 1));
-        has_several
-            && !has_recorded_steps.get()
-            && !session.playing().get()
-            && session.with_player(Player::is_among_steps)
+        has_several && !has_recorded_steps.get() && !session.playing().get() && session.is_among_steps()
     };
     let is_untouched = move || session.now().get() == 0 && !has_step();
     view! {

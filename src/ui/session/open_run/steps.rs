@@ -24,6 +24,10 @@ impl Session {
         self.with_run(|run| read(run.player()))
     }
 
+    pub fn is_among_steps(self) -> bool {
+        self.with_player(Player::is_among_steps)
+    }
+
     pub fn step_choices(self) -> StepChoices {
         self.state().run.borrow_mut().step_choices()
     }

@@ -179,7 +179,7 @@ fn zab_names_the_zxid_when_it_outranks_the_server_id() {
 
 #[test]
 fn an_unreachable_higher_id_is_not_said_to_be_down() {
-    for (protocol, expected) in [("bully", "no node with a higher ID (N5) answered"), ("ring", "every higher ID (N5)")]
+    for (protocol, expected) in [("bully", "no OK from a node with a higher ID (N5)"), ("ring", "every higher ID (N5)")]
     {
         let mut sim = open_sim(protocol, |_| ());
         wait_for_leader(sim.as_mut());
