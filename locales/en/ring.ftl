@@ -37,7 +37,7 @@ ring-participants =
     }
 ring-headline-during = The highest ID is passed on until it returns to its owner.
 ring-won-highest = { $node } has the highest ID, so its ID went all the way around the ring.
-ring-won-highest-running = With { $higher } down, { $node } had the highest ID, so its ID went all the way around the ring.
+ring-won-highest-running = With { $higher } down at the time, { $node } had the highest ID, so its ID went all the way around the ring.
 ring-won-skipped = { $node }'s ID went all the way around the ring because it skipped every higher ID ({ $higher }).
 ring-won-alone = { $node } couldn't reach another node, so it elected itself.
 

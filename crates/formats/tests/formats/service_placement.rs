@@ -109,7 +109,7 @@ fn headline_and_report_say_why_a_replica_won_or_none_can() {
             PATRONI,
             "4: { failover_priority: 2 }",
             crash,
-            "as N3 and a higher failover_priority. No acknowledged write was lost in this failover. With asynchronous replication,",
+            "as N3 and a higher failover_priority. No acknowledged write was lost in the failover from N1. With asynchronous replication,",
         ),
         (
             PATRONI,
@@ -124,7 +124,7 @@ fn headline_and_report_say_why_a_replica_won_or_none_can() {
             SYNCHRONOUS,
             "",
             "{ at: 20s, crash: 1 }",
-            "N2 was promoted because it was the synchronous standby. No acknowledged write was lost in this failover.",
+            "N2 was promoted because it was the synchronous standby. No acknowledged write was lost in the failover from N1.",
         ),
     ] {
         let (report, sim) = play(&format!("{system}, initial: {{ {south} }}"), MAJORITY_IN_SOUTH, script);

@@ -161,7 +161,7 @@ pub(super) fn describe_cost(promotion: &Promotion) -> String {
             .then(|| t!("lease-patroni-lost-lag", node, lag = format_bytes(promotion.lost_bytes))),
         (promotion.unreplicated > 0)
             .then(|| t!("lease-patroni-lost-time", node, previous, time = format_duration(promotion.unreplicated))),
-        (!promotion.loses_writes()).then(|| t!("lease-patroni-lost-nothing").into()),
+        (!promotion.loses_writes()).then(|| t!("lease-patroni-lost-nothing", previous)),
         (!promotion.loses_writes() && !winner.is_synchronous).then(|| t!("lease-patroni-not-guaranteed").into()),
     ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
