@@ -1,6 +1,6 @@
 // Random keys and clicks on the Play page. RANDOM_ACTIONS sets their number.
-import { PlayPage } from "./pages/play.mjs";
 import { performRandomActions } from "./pages/random_actions.mjs";
+import { StepsPage } from "./pages/steps.mjs";
 import { expect, test } from "./support/test.mjs";
 
 const ACTIONS = Number(process.env.RANDOM_ACTIONS ?? 1000);
@@ -9,7 +9,7 @@ const MIN_HITS = ACTIONS / 200;
 
 test("random actions cause no panic and violate no safety property", async ({ page }) => {
   test.setTimeout(60_000 + 120 * ACTIONS);
-  const play = new PlayPage(page);
+  const play = new StepsPage(page);
   await play.open();
   // These dialogs and menus load lazily, and the random actions don't wait for a download.
   await play.press("l");
@@ -20,6 +20,9 @@ test("random actions cause no panic and violate no safety property", async ({ pa
   await play.moreButton.click();
   await expect(play.menu).toBeVisible();
   await play.press("Escape");
+  await play.speed.selectOption({ label: "Step by step" });
+  await expect(play.list).toBeVisible();
+  await play.speed.selectOption("auto");
 
   const hits = await performRandomActions(page, ACTIONS);
   for (const [group, count] of Object.entries(hits)) {

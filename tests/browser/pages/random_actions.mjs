@@ -7,7 +7,7 @@ const CLICK_TARGETS = {
   "inspector actions": ".panel-content .linkish",
   events: ".ev",
   "link actions": "[data-link-act]",
-  "message actions": "[data-message-act]",
+  steps: "[data-step]",
   "More menu": ".menu-item",
   "context menu": ".menu-item",
   nodes: ".node .hit",
@@ -24,7 +24,7 @@ const OPENERS = {
   "inspector actions": CLOSED_INSPECT_TAB,
   events: CLOSED_INSPECT_TAB,
   "link actions": { key: "l" },
-  "message actions": { key: "l" },
+  steps: { speed: "steps" },
   "event log filters": { key: "e" },
   "More menu": { selector: ".action-bar [data-menu]" },
   "context menu": { selector: ".node .hit" },
@@ -46,6 +46,11 @@ export function performRandomActions(page, count) {
       const press = (key, modifiers) =>
         document.body.dispatchEvent(new KeyboardEvent("keydown", { key, ...options, ...modifiers }));
       const click = (element) => element?.dispatchEvent(new MouseEvent("click", options));
+      const chooseSpeed = (value) => {
+        const select = document.querySelector("select.speed");
+        select.value = value;
+        select.dispatchEvent(new Event("change", options));
+      };
       const closeDialogs = () => document.querySelectorAll("dialog[open]").forEach((dialog) => dialog.close());
       const render = () => new Promise((done) => setTimeout(done));
 
@@ -54,6 +59,7 @@ export function performRandomActions(page, count) {
         const opener = openers[name];
         if (opener?.key) press(opener.key);
         if (opener?.selector) click(pick(document.querySelectorAll(opener.selector)));
+        if (opener?.speed) chooseSpeed(opener.speed);
         if (opener) await render();
         const target = pick([...document.querySelectorAll(targets[name])].filter((one) => isWanted(one.textContent)));
         if (target) hits[name] += 1;
@@ -61,6 +67,7 @@ export function performRandomActions(page, count) {
         // A dialog that the click opens appears after the next render.
         await render();
         closeDialogs();
+        if (opener?.speed) chooseSpeed("auto");
         await render();
       }
 
