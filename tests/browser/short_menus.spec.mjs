@@ -2,14 +2,14 @@
 import { PlayPage } from "./pages/play.mjs";
 import { expect, test } from "./support/test.mjs";
 
-test("the speed menu has Auto and six speeds, including a link's own", async ({ page }) => {
+test("the speed menu has Auto, Step by step and six speeds, including a link's own", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open("#/play/raft?t=900&speed=1/8");
   const options = play.speed.getByRole("option");
-  await expect(options).toHaveCount(7);
+  await expect(options).toHaveCount(8);
   await expect(play.speed.getByRole("option", { selected: true })).toHaveText("1/8×");
   await play.speed.selectOption("auto");
-  await expect(options).toHaveText(["Auto", "1/200×", "1/50×", "1/10×", "1/2×", "1×", "5×"]);
+  await expect(options).toHaveText(["Auto", "Step by step", "1/200×", "1/50×", "1/10×", "1/2×", "1×", "5×"]);
   await expect(play.speed).toHaveValue("auto");
 });
 

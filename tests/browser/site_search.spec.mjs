@@ -7,6 +7,7 @@ import { createSearch } from "../../assets/site_search/site_search.js";
 import { QUESTION_SETS } from "../scripts/site_search_questions.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { SearchPage } from "./pages/site_search.mjs";
+import { StepsPage } from "./pages/steps.mjs";
 import { appStarted, openApp } from "./support/app.mjs";
 import { openFromDisk } from "./support/offline_export.mjs";
 import { checkScreens } from "./support/screens.mjs";
@@ -76,6 +77,12 @@ test("every action leads to a control or a dialog", async ({ page }) => {
   for (const { heading, control } of passages.filter((passage) => passage.control)) {
     await search.field.fill(heading);
     await search.suggestions.filter({ hasText: heading }).click();
+    if (control.labels.includes("playback-step-by-step")) {
+      const steps = new StepsPage(page);
+      await expect(steps.list).toBeVisible();
+      await steps.speed.selectOption("auto");
+      continue;
+    }
     const opened = control.labels.length === 0 && control.place !== "timeline" ? search.menu : search.dialog;
     await expect(control.place === "header" ? opened : search.control.or(opened), heading).toBeVisible();
     await page.keyboard.press("Escape");

@@ -32,9 +32,10 @@ test("the app leads to the guide, which has the same header, theme and search", 
           ...["x", "width", "height"].map((side) => Math.round(item.getBoundingClientRect()[side])),
         ]),
       );
+  // The buttons among the tools act on the open run, so only the Play page has them.
   const tools = () =>
     page
-      .locator(".site-header .menu-item.described")
+      .locator(".site-header a.menu-item.described")
       .evaluateAll((links) => links.map((link) => [link.textContent, link.href]));
   const play = new PlayPage(page);
   await play.open("", { firstVisit: true });
