@@ -77,7 +77,7 @@ test("every action leads to a control or a dialog", async ({ page }) => {
   for (const { heading, control } of passages.filter((passage) => passage.control)) {
     await search.field.fill(heading);
     await search.suggestions.filter({ hasText: heading }).click();
-    if (control.labels.includes("playback-step-by-step")) {
+    if (heading.startsWith("Step by step")) {
       const steps = new StepsPage(page);
       await expect(steps.list).toBeVisible();
       await steps.speed.selectOption("auto");
