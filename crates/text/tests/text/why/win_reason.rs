@@ -82,7 +82,7 @@ fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) ->
             format!("{} and {} tied on previous epoch", running[running.len() - 1], running[running.len() - 2])
         }
         ("bully", _) => format!("{} won because it had the highest ID among the live", running[running.len() - 1]),
-        ("ring", _) => format!("down, {} had the highest ID", running[running.len() - 1]),
+        ("ring", _) => format!("down at the time, {} had the highest ID", running[running.len() - 1]),
         ("lease", _) => format!("{old}'s lease expired, and {new} was the first to acquire it"),
         ("appointed", _) => format!("{old}'s session expired, so the controller picked {}, the first", running[0]),
         ("zookeeper", _) => {
