@@ -57,11 +57,15 @@ compare-metric-leaderless = Zeit ohne Leader, der committen kann
 compare-metric-leaders = Knoten, die jetzt als Leader auftreten
 compare-metric-messages = Gesendete Wahlnachrichten
 compare-metric-two-leaders = Zeit mit zwei Leadern
+compare-metric-step-down = Alter Leader trat zurück
 compare-metric-rejected = Vom Store abgelehnte veraltete Schreibzugriffe
 compare-metric-timeout = Timeout der Ausfallerkennung
 compare-metric-failover = Zeit, bis ein anderer Knoten führte
 compare-metric-seats = Doppelt verkaufte Plätze
 compare-value-none = –
+compare-value-timer = nach Timer
+compare-value-fenced = durch Fencing
+compare-value-told = nach Mitteilung
 compare-one-run = Diese Zahlen stammen aus einem Lauf pro Seite.
 compare-open-lab = Viele Läufe im Labor ansehen
 compare-value-duration =
@@ -92,8 +96,14 @@ compare-without-fencing = ohne Fencing
 compare-despite-fencing = trotz Fencing
 compare-cause-unfenced = Keine der beiden Wahlen schützt den Store, denn kein Store prüft Fencing-Tokens.
 compare-cause-one-stale-leader = Kein Store prüft Fencing-Tokens. Bisher hat nur bei { $name } ein alter Leader Schaden angerichtet.
-compare-cause-fenced = Die Token-Prüfung schützt den Store in beiden Läufen, beendet aber kein Split Brain. Das kann nur die Wahl.
+compare-cause-fenced = Die Token-Prüfung schützt den Store in beiden Läufen.
 compare-cause-fencing-differs = Nur bei { $name } prüft der Store Fencing-Tokens. Diese Prüfung schützt ihn, nicht die Wahl.
+compare-cause-rejection = Bei { $name } tritt der alte Leader zurück, weil der Store ihn abweist. Das verkürzt die Zeit mit zwei Leadern.
+compare-cause-timer =
+    { $can_add_timer ->
+        [true] Nur bei { $name } tritt der Leader nach einem Timer zurück. Echte { $other }-Systeme ergänzen oft einen, etwa CheckQuorum.
+       *[false] Nur bei { $name } tritt der Leader nach einem Timer zurück. Das verkürzt die Zeit mit zwei Leadern.
+    }
 compare-fence-both = Fencing für beide an
 compare-unfence-both = Fencing für beide aus
 
@@ -175,7 +185,7 @@ compare-note-split-brain = Bei { $name } hat dieses Split Brain { $count } Plät
 compare-note-failover = Der erste Failover dauerte bei { $left } { $left_time } und bei { $right } { $right_time }, vor allem wegen des Timeouts von { $timeout }.
 compare-note-service = Ein echter Dienst braucht eine Mehrheit seiner eigenen Server.
 compare-note-own-log = { $name } braucht eine Mehrheit, um eigene Daten zu ändern (Commit), aber nicht zum Verkaufen.
-compare-note-step-down-timer = In der Praxis tritt ein { $name }-Leader oft nach einem Timeout zurück, was den Schaden begrenzt.
+compare-note-step-down-timer = Dieser { $name }-Leader hat keinen Rücktritts-Timer. Echte haben oft einen, was den Schaden begrenzt.
 compare-note-service-log = Das eigene Log von { $name } bleibt sicher.
 compare-note-timing = Ein langsamer oder pausierter Leader kann zu spät zurücktreten.
 compare-note-pause = N5 pausierte kurz vor einem Schreibzugriff, deshalb half kein Timer.

@@ -57,11 +57,15 @@ compare-metric-leaderless = Time without a leader that can commit
 compare-metric-leaders = Nodes that now act as leader
 compare-metric-messages = Election messages sent
 compare-metric-two-leaders = Time with two leaders
+compare-metric-step-down = Old leader stepped down
 compare-metric-rejected = Stale writes rejected by the store
 compare-metric-timeout = Failure detection timeout
 compare-metric-failover = Time until another node led
 compare-metric-seats = Seats sold twice
 compare-value-none = –
+compare-value-timer = on a timer
+compare-value-fenced = when fenced
+compare-value-told = when told
 compare-one-run = These numbers come from one run per side.
 compare-open-lab = See many runs in the Lab
 compare-value-duration =
@@ -92,8 +96,14 @@ compare-without-fencing = without fencing
 compare-despite-fencing = despite fencing
 compare-cause-unfenced = Neither election protects the store, because neither store checks fencing tokens.
 compare-cause-one-stale-leader = Neither store checks fencing tokens. So far, only the old leader in { $name } has done damage.
-compare-cause-fenced = The token check protects the store in both runs, but it doesn't end a split brain. Only the election can do that.
+compare-cause-fenced = The token check protects the store in both runs.
 compare-cause-fencing-differs = Only the store in { $name } checks fencing tokens. That check protects it, not the election.
+compare-cause-rejection = In { $name }, the store's rejection makes the old leader step down, which cuts the time with two leaders.
+compare-cause-timer =
+    { $can_add_timer ->
+        [true] Only the leader in { $name } steps down on a timer. Real { $other } systems often add one, such as CheckQuorum.
+       *[false] Only the leader in { $name } steps down on a timer, which cuts the time with two leaders.
+    }
 compare-fence-both = Turn fencing on for both
 compare-unfence-both = Turn fencing off for both
 
@@ -175,7 +185,7 @@ compare-note-split-brain = In { $name }, this split brain has sold { $count } se
 compare-note-failover = The first failover took { $left_time } in { $left } and { $right_time } in { $right }, mostly waiting for the { $timeout } timeout.
 compare-note-service = A real service needs a majority of its own servers.
 compare-note-own-log = { $name } needs a majority to change (commit) its own data, but not to sell a seat.
-compare-note-step-down-timer = In practice, a { $name } leader often steps down after a timeout, which limits the damage.
+compare-note-step-down-timer = This { $name } leader has no step-down timer. Real ones often do, which limits the damage.
 compare-note-service-log = { $name }'s own log stays safe.
 compare-note-timing = A slow or paused leader can step down too late.
 compare-note-pause = N5 was paused just before a write, so no timer could stop it.

@@ -1,6 +1,6 @@
 //! Answers a question from what happened in its two runs.
 
-use super::{Elector, Side};
+use super::{Elector, Ousting, Side};
 use crate::formatting::format_duration;
 use crate::t;
 use conclave_engine::scenarios::Question;
@@ -57,7 +57,9 @@ pub fn answer(question: Question, sides: &[Side; 2]) -> Answer {
         notes.extend(sides.iter().filter_map(further_damage_note));
         notes.dedup();
     }
-    let lacks_timer = |side: &&Side| side.stats.elector == Elector::Majority && side.stats.seats_sold_twice > 0;
+    let lacks_timer = |Side { stats, .. }: &&Side| {
+        stats.elector == Elector::Majority && stats.seats_sold_twice > 0 && stats.ousting != Some(Ousting::Timer)
+    };
     if matches!(question, Question::LeaderCut { .. })
         && let Some(side) = sides.iter().find(lacks_timer)
     {

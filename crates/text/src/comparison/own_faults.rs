@@ -1,6 +1,6 @@
 //! Sums up a comparison whose faults aren't those of a question.
 
-use super::{ComparisonStats, Side};
+use super::{ComparisonStats, Elector, Ousting, Side};
 use crate::formatting::format_duration;
 use crate::t;
 
@@ -12,11 +12,32 @@ pub fn conclusion([left, right]: &[Side; 2]) -> String {
     if a.is_undisturbed() && b.is_undisturbed() || is_fence_broken {
         return String::new();
     }
-    match (a.is_fenced, b.is_fenced) {
+    let cause = match (a.is_fenced, b.is_fenced) {
         (true, true) => t!("compare-cause-fenced").into(),
         (false, false) if a.seats_sold_twice.min(b.seats_sold_twice) > 0 => t!("compare-cause-unfenced").into(),
         (false, false) => t!("compare-cause-one-stale-leader", name = name_of(a.seats_sold_twice > 0)),
         (is_left, _) => t!("compare-cause-fencing-differs", name = name_of(is_left)),
+    };
+    let notes = [(left, right), (right, left)].into_iter().filter_map(|(side, other)| overlap_note(side, other));
+    let mut sentences: Vec<String> = std::iter::once(cause).chain(notes).collect();
+    sentences.dedup();
+    sentences.join(" ")
+}
+
+/// What ended the time with two leaders on `side`, or didn't, if that sets it apart from `other`.
+fn overlap_note(Side { name, stats }: &Side, other: &Side) -> Option<String> {
+    if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 {
+        return Some(t!("compare-note-split-brain-goes-on", name));
+    }
+    let is_shorter = stats.two_leaders < other.stats.two_leaders / 2;
+    match stats.ousting.filter(|_| is_shorter)? {
+        Ousting::Store => Some(t!("compare-cause-rejection", name)),
+        Ousting::Timer if other.stats.ousting == Some(Ousting::Timer) => None,
+        Ousting::Timer => {
+            let can_add_timer = other.stats.elector == Elector::Majority;
+            Some(t!("compare-cause-timer", name, other = other.name, can_add_timer))
+        }
+        Ousting::Message => None,
     }
 }
 

@@ -1,6 +1,6 @@
 //! The table of numbers on the Compare page.
 
-use super::{ComparisonStats, Elector, Side};
+use super::{ComparisonStats, Elector, Ousting, Side};
 use crate::formatting::format_duration;
 use crate::lookup::Words;
 use crate::t;
@@ -13,6 +13,7 @@ pub enum ResultRow {
     Leaders,
     Unavailable,
     TwoLeaders,
+    StepDown,
     SeatsSoldTwice,
     RejectedWrites,
     ElectionMessages,
@@ -29,10 +30,20 @@ impl ResultRow {
             // A service's own messages aren't part of the election.
             ElectionMessages => count(Elector::Service) == 0,
             RejectedWrites => sides.iter().any(|side| side.stats.is_fenced),
+            StepDown => sides.iter().any(|side| side.stats.ousting.is_some()),
             _ => true,
         };
-        let rows =
-            [Timeout, Failover, Leaders, Unavailable, TwoLeaders, SeatsSoldTwice, RejectedWrites, ElectionMessages];
+        let rows = [
+            Timeout,
+            Failover,
+            Leaders,
+            Unavailable,
+            TwoLeaders,
+            StepDown,
+            SeatsSoldTwice,
+            RejectedWrites,
+            ElectionMessages,
+        ];
         rows.into_iter().filter(is_comparable).collect()
     }
 
@@ -43,6 +54,7 @@ impl ResultRow {
             ResultRow::Leaders => t!("compare-metric-leaders"),
             ResultRow::Unavailable => t!("compare-metric-leaderless"),
             ResultRow::TwoLeaders => t!("compare-metric-two-leaders"),
+            ResultRow::StepDown => t!("compare-metric-step-down"),
             ResultRow::SeatsSoldTwice => t!("compare-metric-seats"),
             ResultRow::RejectedWrites => t!("compare-metric-rejected"),
             ResultRow::ElectionMessages => t!("compare-metric-messages"),
@@ -63,6 +75,12 @@ impl ResultRow {
                     ongoing = stats.leaders.len() > 1
                 )
             }
+            ResultRow::StepDown => String::from(match stats.ousting {
+                Some(Ousting::Timer) => t!("compare-value-timer"),
+                Some(Ousting::Store) => t!("compare-value-fenced"),
+                Some(Ousting::Message) => t!("compare-value-told"),
+                None => t!("compare-value-none"),
+            }),
             ResultRow::SeatsSoldTwice => stats.seats_sold_twice.to_string(),
             ResultRow::RejectedWrites if !stats.is_fenced => t!("compare-fencing-off").into(),
             ResultRow::RejectedWrites => stats.rejected.to_string(),

@@ -2,6 +2,7 @@
 
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Question, Scenario};
+use conclave_engine::sim::facts::StepDownCause;
 use conclave_engine::sim::{FencingMode, Job, Micros, NodeSet, Simulation, WriteOutcome};
 
 /// Whose consent a node needs to become the leader.
@@ -23,6 +24,26 @@ impl Elector {
     }
 }
 
+/// What made the leader at the time of the fault step down.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Ousting {
+    /// It noticed by itself that it had lost its quorum, lease or session.
+    Timer,
+    Store,
+    /// Another node or the service told it.
+    Message,
+}
+
+impl Ousting {
+    fn of(cause: StepDownCause) -> Ousting {
+        match cause {
+            StepDownCause::LostQuorum { .. } | StepDownCause::Stated(_) | StepDownCause::Unstated => Ousting::Timer,
+            StepDownCause::Fenced => Ousting::Store,
+            _ => Ousting::Message,
+        }
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ComparisonStats {
     pub algorithm: Algorithm,
@@ -34,6 +55,7 @@ pub struct ComparisonStats {
     pub failover: Option<Micros>,
     pub unavailable: Micros,
     pub two_leaders: Micros,
+    pub ousting: Option<Ousting>,
     pub election_messages: u64,
     pub seats_sold_twice: u64,
     /// The number of writes that the store rejected.
@@ -55,6 +77,8 @@ impl ComparisonStats {
         let tenures = &kernel.metrics.tenures;
         let (before, after) = tenures.split_at(tenures.partition_point(|tenure| tenure.from <= fault));
         let successor = after.iter().find(|next| before.last().is_none_or(|last| last.process != next.process));
+        let old_leader = before.last().map(|tenure| tenure.process);
+        let step_down = facts.step_downs.iter().find(|one| one.at >= fault && Some(one.node) == old_leader);
         let elections = facts.elections.all().filter(|election| election.from >= fault);
         let rejections = store.ledger.iter().filter(|write| write.outcome == WriteOutcome::Rejected);
         let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
@@ -67,6 +91,7 @@ impl ComparisonStats {
             failover: successor.map(|tenure| tenure.from - fault),
             unavailable: facts.availability.outages.total_between(fault, kernel.now),
             two_leaders: facts.availability.overlaps.total_between(fault, kernel.now),
+            ousting: step_down.map(|one| Ousting::of(one.cause)),
             election_messages: elections.flat_map(|election| &election.messages).map(|&(_, count)| count).sum(),
             seats_sold_twice: store.stats.lost_updates,
             rejected: store.stats.rejected,

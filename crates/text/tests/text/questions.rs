@@ -154,3 +154,22 @@ fn fencing_is_not_said_to_end_a_split_brain() {
         assert_eq!(notes.contains("split brain goes on"), side.stats.elector == Elector::Neighbors, "{}", side.name);
     }
 }
+
+#[test]
+fn a_gap_in_the_time_with_two_leaders_is_put_down_to_its_cause() {
+    let side = |id: &str, fencing, schedule: &str| {
+        let (algorithm, schedule) = (Algorithm::by_id(id).unwrap(), FaultSchedule::by_id(schedule).unwrap());
+        let scenario = comparison_scenario(algorithm, fencing, schedule);
+        Side { name: id.into(), stats: ComparisonStats::new(play(&scenario, 12 * SECOND).sim(), &scenario, None) }
+    };
+    for id in ["zab", "lease", "zookeeper"] {
+        let sides = ["raft", id].map(|id| side(id, FencingMode::Off, "alone"));
+        let expected = format!("Only the leader in {id} steps down on a timer. Real raft systems often add one");
+        assert!(conclusion(&sides).contains(&expected), "{}", conclusion(&sides));
+        assert_eq!(sides.each_ref().map(|side| ResultRow::StepDown.value(&side.stats)), ["when told", "on a timer"]);
+    }
+    let sides = [FencingMode::On, FencingMode::Off].map(|fencing| side("raft", fencing, "minority"));
+    assert!(conclusion(&sides).contains("the store's rejection makes the old leader step down"));
+    let sides = ["raft", "lease"].map(|id| side(id, FencingMode::Off, "pause"));
+    assert!(!conclusion(&sides).contains("timer"), "no timer helps a paused leader: {}", conclusion(&sides));
+}
