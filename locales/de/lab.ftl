@@ -205,7 +205,8 @@ lab-column-measured-hint = An einem echten Cluster gemessen
 lab-column-formula = Formel
 lab-column-published = Veröffentlichter Median
 lab-column-failover = Median der Zeit bis zum neuen Leader
-lab-column-two-leaders = zweiter Leader gewählt
+lab-column-two-leaders = Zweiter Leader gewählt
+lab-column-followers-cut = Zwei Follower abgetrennt
 lab-column-sold-twice = Platz doppelt verkauft
 lab-column-timeout = Timeout
 lab-column-false-elections = Unnötige Wahlen pro Stunde
@@ -277,7 +278,7 @@ lab-verdict-algorithms-details =
     Der Rücktritts-Timer von Raft kommt oft zu spät, verkürzt aber die Zeit mit zwei Leadern von { $without } auf { $with }.
     Leader pausiert: Kein Timer hilft, nur Fencing.
 lab-advice = Nimm für einen Job-Scheduler eine Lease (ein Lock, das abläuft) mit Fencing.
-lab-advice-reason = Lies „Platz“ als „Job“. Eine Lease ist hier so sicher wie Raft und viel weniger Code, braucht aber einen Dienst wie etcd und einen Store, der Tokens prüft.
+lab-advice-reason = Lies „Platz“ als „Job“. Eine Lease ist hier so sicher wie Raft und viel weniger Code, braucht aber einen funktionierenden Dienst wie etcd und einen Store, der Tokens prüft.
 lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
 lab-verdict-about-timeout = Ein Failover dauert etwa so lange wie der Timeout
 lab-verdict-unsuited = Diese Einstellungen ergeben keinen fairen Vergleich

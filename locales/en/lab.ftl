@@ -202,8 +202,9 @@ lab-column-measured-hint = Measured on a real cluster
 lab-column-formula = Formula
 lab-column-published = Published median
 lab-column-failover = Median time to a new leader
-lab-column-two-leaders = second leader elected
-lab-column-sold-twice = seat sold twice
+lab-column-two-leaders = Second leader elected
+lab-column-followers-cut = Two followers cut off
+lab-column-sold-twice = Seat sold twice
 lab-column-timeout = Timeout
 lab-column-false-elections = Spurious elections per hour
 
@@ -274,7 +275,7 @@ lab-verdict-algorithms-details =
     Raft's step-down timer is often too late, but cuts the time with two leaders from { $without } to { $with }.
     Leader paused: no timer helps. Only fencing does.
 lab-advice = For a job scheduler, use a lease (a lock that expires) with fencing.
-lab-advice-reason = Read "seat" as "job". A lease is as safe as Raft here and far less code to write, but it needs a service such as etcd, and a store that checks tokens.
+lab-advice-reason = Read "seat" as "job". A lease is as safe as Raft here and far less code to write, but it stops without a healthy service such as etcd, and it needs a store that checks tokens.
 lab-verdict-failover = The timeout matters far more than the algorithm
 lab-verdict-about-timeout = Failover takes about as long as the timeout
 lab-verdict-unsuited = These settings don't give a fair comparison

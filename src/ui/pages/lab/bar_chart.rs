@@ -69,12 +69,14 @@ fn chart(lab: LabState, id: &str, readings: Readings<'_>) -> BarGrid {
     };
     let heading = |point: usize| {
         let timeout = timeout_heading(experiment, point).filter(|_| id == "failover");
-        let unit = match experiment.case_at(0, point) {
-            Some(case) if shows_leaders(case) => t!("lab-column-two-leaders"),
-            _ if id == "safety" => t!("lab-column-sold-twice"),
-            _ => "",
-        };
-        (timeout.unwrap_or_else(|| experiment.points[point].name.clone()), unit)
+        let name = timeout.unwrap_or_else(|| experiment.points[point].name.clone());
+        match experiment.case_at(0, point) {
+            Some(case) if shows_leaders(case) => {
+                (t!("lab-column-two-leaders").into(), t!("lab-column-followers-cut").into())
+            }
+            _ if id == "safety" => (t!("lab-column-sold-twice").into(), name),
+            _ => (name, String::new()),
+        }
     };
     BarGrid { title, corner: "", columns: (0..experiment.points.len()).map(heading).collect(), groups }
 }

@@ -23,8 +23,8 @@ pub struct BarGrid {
     pub title: String,
     /// The heading above the rows' names.
     pub corner: &'static str,
-    /// Each column's heading, and what it measures if the title doesn't say.
-    pub columns: Vec<(String, &'static str)>,
+    /// Each column's heading, and a second line.
+    pub columns: Vec<(String, String)>,
     /// The rows, in groups that may have a heading.
     pub groups: Vec<(Option<&'static str>, Vec<BarRow>)>,
 }
@@ -33,7 +33,7 @@ impl BarGrid {
     pub fn view(self) -> AnyView {
         let span = self.columns.len() + 1;
         let names =
-            self.columns.into_iter().map(|(name, unit)| view! { <th scope="col">{name}" "<small>{unit}</small></th> });
+            self.columns.into_iter().map(|(name, note)| view! { <th scope="col">{name}" "<small>{note}</small></th> });
         let header = (span > 2).then(|| view! { <thead><tr><td>{self.corner}</td>{names.collect_view()}</tr></thead> });
         let group = |(heading, rows): (Option<&'static str>, Vec<BarRow>)| {
             let heading = heading.map(|heading| view! { <tr><th scope="rowgroup" colspan=span>{heading}</th></tr> });

@@ -48,7 +48,9 @@ pub fn timeout_chart(lab: LabState, experiment: &Experiment, results: &[CaseResu
     BarGrid {
         title: t!("lab-timeouts-title").into(),
         corner: t!("lab-column-timeout"),
-        columns: vec![(t!("lab-column-false-elections").into(), ""), (t!("lab-column-failover").into(), "")],
+        columns: [t!("lab-column-false-elections"), t!("lab-column-failover")]
+            .map(|it| (it.into(), String::new()))
+            .into(),
         groups: vec![(None, (0..experiment.points.len()).map(row).collect())],
     }
 }
