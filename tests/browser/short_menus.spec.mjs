@@ -1,5 +1,6 @@
 // The speed menu and the scenario list stay short, and the algorithm picker keeps the cluster's size.
 import { PlayPage } from "./pages/play.mjs";
+import { VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 test("the speed menu has Auto, Step by step and six speeds, including a link's own", async ({ page }) => {
@@ -33,4 +34,19 @@ test("the cluster gets its size back after single-decree Paxos", async ({ page }
   await expect(play.clusterPicker).toHaveText("3 nodes");
   await play.chooseAlgorithm("bully");
   await expect(play.clusterPicker).toHaveText("7 nodes");
+});
+
+test.describe("with a touch screen", () => {
+  test.use({ viewport: VIEWPORTS.phone, hasTouch: true });
+
+  test("tapping a menu's button again closes the menu", async ({ page }) => {
+    await new PlayPage(page).open();
+    const button = page.getByRole("button", { name: "Menu", exact: true });
+    await button.tap();
+    await expect(button).toHaveAttribute("aria-expanded", "true");
+    const { x, y, width, height } = await button.boundingBox();
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
+    await expect(button).toHaveAttribute("aria-expanded", "false");
+    await expect(button).toBeFocused();
+  });
 });

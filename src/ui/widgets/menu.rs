@@ -97,7 +97,7 @@ pub fn Popup(
         }
     };
     view! {
-        {has_backdrop.then(|| view! { <div class="menu-backdrop" on:pointerdown=move |_| on_close.run(())></div> })}
+        {has_backdrop.then(|| view! { <div class="menu-backdrop" on:click=move |_| close() on:contextmenu=move |_| close()></div> })}
         <div
             node_ref=menu
             class=format!("menu {class}")
