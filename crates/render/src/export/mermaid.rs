@@ -55,6 +55,7 @@ pub fn format_mermaid(diagram: &SequenceDiagram, options: &MermaidOptions) -> St
         [first, .., last] => format!("{},{}", participant(*first), participant(*last)),
         one => one.first().map_or_else(String::new, |process| participant(*process)),
     };
+    let mut in_flight = String::new();
     for row in &diagram.rows {
         match &row.kind {
             RowKind::Note { process, text: note, .. } => {
@@ -78,18 +79,20 @@ pub fn format_mermaid(diagram: &SequenceDiagram, options: &MermaidOptions) -> St
             }
             RowKind::Sent { message } => {
                 let arrow = &diagram.arrows[*message];
-                // Mermaid arrows are horizontal, so a message is listed when it ends. One that does not end in the span
-                // is listed when it is sent.
+                // Mermaid arrows are horizontal, so a message is listed when it ends. One that is still in flight
+                // comes last, because it has had no effect yet.
                 if arrow.ended.is_none() {
                     let (arrowhead, suffix) =
                         if arrow.lost { ("--x", "") } else { ("-)", t!("picture-still-in-flight")) };
                     let (from, to) = (participant(arrow.from), participant(arrow.to));
                     let label = escape_mermaid(&arrow.label);
-                    let _ = writeln!(text, "    {from}{arrowhead}{to}: {label} [{}{suffix}]", time(row.at));
+                    let list = if arrow.lost { &mut text } else { &mut in_flight };
+                    let _ = writeln!(list, "    {from}{arrowhead}{to}: {label} [{}{suffix}]", time(row.at));
                 }
             }
         }
     }
+    text += &in_flight;
     for omitted in diagram.omissions() {
         let _ = writeln!(text, "    Note over {all}: {}", escape_mermaid(&omitted));
     }

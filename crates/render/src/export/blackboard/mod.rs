@@ -21,8 +21,8 @@ use std::collections::BTreeMap;
 const MAX_STEPS: usize = 120;
 const MAX_NAME_PX: f64 = 96.0;
 const NAME_FONT: Font = Font::bold(14.0);
-/// How far from its sender's event a message ends that is still in flight or was lost at once.
-const STUB_PX: f64 = 46.0;
+/// The least distance between the previous event and the end of a lost message.
+const LOSS_SPACING_PX: f64 = 46.0;
 const DOT_RADIUS_PX: f64 = 4.0;
 const EXPORT_MARGIN_PX: f64 = 16.0;
 
@@ -55,6 +55,7 @@ impl Blackboard {
             shapes: String::new(),
         };
         let latest_y = marks.iter().fold(0.0, |_, mark| drawing.add(mark).y);
+        marks.iter().flat_map(|mark| &mark.unfinished).for_each(|stub| drawing.add_stub(stub));
         let Drawing { sheet, processes, colors, shapes, .. } = drawing;
         let names = Names::from_sim(sim);
         let line = |(index, &process)| (NAME_FONT.shorten_name(&names.of(process), MAX_NAME_PX), sheet.line_y(index));
@@ -113,7 +114,10 @@ impl Drawing {
         let start = match &mark.kind {
             MarkKind::Lost(message) => {
                 let place = (self.line(message.id.to), self.approach(message));
-                let tip = self.add_unfinished(message, Fate::Lost, place, (&mark.heading, &mark.note));
+                let (origin, color) = (self.origin(message), self.colors.class(message.term));
+                let min_x = self.sheet.cursor + LOSS_SPACING_PX;
+                let tip = self.sheet.place_end(place, origin, min_x, (&mark.heading, color), &mark.note);
+                self.shapes += &render_arrow(origin, tip, Fate::Lost, color);
                 self.sheet.cursor = tip.x;
                 return tip;
             }
@@ -139,26 +143,18 @@ impl Drawing {
         };
         let [x, y] = [start.x, start.y].map(fmt_num);
         self.sheet.markup += &format!("<circle class=\"seq-dot\" cx=\"{x}\" cy=\"{y}\" r=\"{DOT_RADIUS_PX}\"/>");
+        // Colors go to the ballots in the order in which they are first sent.
+        mark.unfinished.iter().for_each(|(message, ..)| _ = self.colors.class(message.term));
         self.origins.extend(mark.sent.iter().map(|&id| (id, start)));
-        for (message, fate, label) in &mark.unfinished {
-            let place = (self.line(message.id.from), self.approach(message).opposite());
-            self.add_unfinished(message, *fate, place, ("", label));
-        }
         start
     }
 
-    /// Adds an arrow that stops on one side of a line, and returns its end.
-    fn add_unfinished(
-        &mut self,
-        message: &Message,
-        fate: Fate,
-        place: (usize, Side),
-        (heading, note): (&str, &str),
-    ) -> Point {
+    /// Adds the short arrow of a message that is still in flight or was lost at once.
+    fn add_stub(&mut self, (message, fate, label): &(Message, Fate, String)) {
         let (origin, color) = (self.origin(message), self.colors.class(message.term));
-        let tip = self.sheet.place_end(place, origin, self.sheet.cursor + STUB_PX, (heading, color), note);
-        self.shapes += &render_arrow(origin, tip, fate, color);
-        tip
+        let place = (self.line(message.id.from), self.approach(message).opposite());
+        let tip = self.sheet.place_stub(place, origin, color, label);
+        self.shapes += &render_arrow(origin, tip, *fate, color);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Places the diagram's labels, from left to right, in the rows of text between its lines. No two labels overlap.
 
 use crate::anchor::Anchor;
-use crate::model::{Point, render_text};
+use crate::model::{Point, Rect, render_text};
 use crate::picture::{Font, Label, Route};
 use std::ops::Range;
 
@@ -17,6 +17,10 @@ const END_PX: f64 = 10.0;
 const ARROW_CLEARANCE_PX: f64 = 16.0;
 const NUDGE_PX: f64 = 16.0;
 const MAX_NUDGES: u8 = 8;
+/// The horizontal distances from its sender's event at which a short arrow may end.
+const STUB_OFFSETS_PX: [f64; 9] = [22.0, 38.0, 10.0, 54.0, 78.0, 102.0, 134.0, 166.0, 214.0];
+/// A crossing of an arrow and a label is as bad as this much extra length.
+const CROSSING_COST_PX: f64 = 400.0;
 const WRAP_PX: f64 = 176.0;
 const HEADING_FONT: Font = Font::bold(12.0);
 const NOTE_FONT: Font = Font::regular(12.0);
@@ -60,6 +64,9 @@ pub(super) struct Sheet {
     room: Room,
     /// The events and the ends of arrows.
     points: Vec<Point>,
+    arrows: Vec<Route>,
+    /// The space that each label takes, with room for a wider typeface.
+    boxes: Vec<Rect>,
     /// The position of the latest event.
     pub cursor: f64,
     pub markup: String,
@@ -73,6 +80,8 @@ impl Sheet {
             rows_between_lines,
             room,
             points: Vec::new(),
+            arrows: Vec::new(),
+            boxes: Vec::new(),
             cursor: 0.0,
             markup: String::new(),
             labels: Vec::new(),
@@ -144,8 +153,52 @@ impl Sheet {
         let rows = choices.min_by(|a, b| x_in(a).total_cmp(&x_in(b))).unwrap_or_default();
         let tip = Point::new(x_in(&rows), self.row_middle(rows.start).midpoint(self.row_middle(rows.end - 1)));
         let tip = self.reserve_point(tip, Some(origin));
+        self.boxes.push(Rect::from_center(tip, END_PX, END_PX));
         self.write(&text, rows, (tip.x + END_PX, Anchor::Start), heading.1);
         tip
+    }
+
+    /// Adds a short arrow from the event at `origin` on `line`, where its label is clear of the other labels and, if
+    /// possible, of the arrows. Call this after all events are placed. Returns the arrow's end.
+    pub fn place_stub(&mut self, (line, side): (usize, Side), origin: Point, color: &str, note: &str) -> Point {
+        let text = Text::new("", note, self.room.font_slack);
+        let count = text.rows.len();
+        let reach = Rect::from_center(origin, 2.0 * (text.width + 240.0), 2.0 * self.size().1);
+        let boxes: Vec<Rect> = self.boxes.iter().copied().filter(|other| other.intersects(reach)).collect();
+        let arrows: Vec<&Route> = self.arrows.iter().filter(|arrow| arrow.crosses(reach)).collect();
+        let mut best: Option<(f64, Range<usize>, Point, f64)> = None;
+        for distance in 1..self.rows_between_lines - count {
+            let rows = self.rows_beside(line, side, distance, count);
+            let y = self.row_middle(rows.start).midpoint(self.row_middle(rows.end - 1));
+            for (offset, is_left) in STUB_OFFSETS_PX.into_iter().map(|it| (it, false)).chain([(10.0, true)]) {
+                let tip = Point::new(origin.x + offset, y);
+                let left = if is_left { tip.x - END_PX - text.width } else { tip.x + END_PX };
+                let area = self.area(&rows, left.min(tip.x - END_PX / 2.0), text.width + 1.5 * END_PX);
+                if area.x < 0.0 || boxes.iter().any(|other| other.intersects(area)) {
+                    continue;
+                }
+                let stub = Route::straight(origin, tip);
+                let crossings = arrows.iter().filter(|arrow| arrow.crosses(area)).count()
+                    + boxes.iter().filter(|&&other| stub.crosses(other)).count();
+                let cost = origin.distance(tip) + CROSSING_COST_PX * crossings as f64;
+                if best.as_ref().is_none_or(|(least, ..)| cost < *least) {
+                    best = Some((cost, rows.clone(), tip, left));
+                }
+            }
+        }
+        let Some((_, rows, tip, left)) = best else {
+            return self.place_end((line, side), origin, origin.x + STUB_OFFSETS_PX[0], ("", color), note);
+        };
+        self.arrows.push(Route::straight(origin, tip));
+        self.boxes.push(Rect::from_center(tip, END_PX, END_PX));
+        let anchor = if left < tip.x { (left + text.width, Anchor::End) } else { (left, Anchor::Start) };
+        self.write(&text, rows, anchor, color);
+        tip
+    }
+
+    fn area(&self, rows: &Range<usize>, left: f64, width: f64) -> Rect {
+        let [top, bottom] = [rows.start, rows.end - 1].map(|row| self.row_middle(row));
+        Rect::new(left, top - ROW_PX / 2.0 + 0.5, width, bottom - top + ROW_PX - 1.0)
     }
 
     /// Moves `at` to the right until the arrow from `origin` clears the earlier events, which it would seem to start from.
@@ -158,6 +211,7 @@ impl Sheet {
         let candidates = (0..=MAX_NUDGES).map(|nudges| at.offset(NUDGE_PX * f64::from(nudges), 0.0));
         let point = candidates.min_by(|a, b| clearance(b).total_cmp(&clearance(a))).unwrap_or(at);
         self.points.push(point);
+        self.arrows.extend(origin.map(|origin| Route::straight(origin, point)));
         point
     }
 
@@ -168,11 +222,13 @@ impl Sheet {
     fn write(&mut self, text: &Text, rows: Range<usize>, (x, anchor): (f64, Anchor), color: &str) {
         let (end, alignment) = match anchor {
             Anchor::Middle => (x + text.width / 2.0, " seq-mid"),
-            _ => (x + text.width, ""),
+            Anchor::End => (x, " seq-end"),
+            Anchor::Start => (x + text.width, ""),
         };
+        self.boxes.push(self.area(&rows, end - text.width - END_PX / 2.0, text.width + END_PX));
         self.markup += &format!("<g class=\"{color}\">");
         for (row, (font, line)) in rows.zip(&text.rows) {
-            self.free_from[row] = end + LABEL_SPACING_PX;
+            self.free_from[row] = self.free_from[row].max(end + LABEL_SPACING_PX);
             let class = match (font.is_bold, color) {
                 (false, _) => "seq-text",
                 (true, "rn") => "seq-text seq-bold",
