@@ -1,13 +1,29 @@
 //! Shows the election that one node would get with the logs that the cluster starts with.
 
 use super::OpenRun;
-use conclave_engine::sim::{Fault, Micros, ProcessId, Target};
+use conclave_engine::sim::{Fault, Micros, ProcessId, Status, Target};
 
 impl OpenRun {
-    /// Starts over with `node` as the first candidate, and pauses when its election is decided.
-    pub fn try_candidate(&mut self, node: ProcessId) {
+    /// Pauses at the logs that the cluster starts with. The nodes that are down now stay down.
+    pub fn return_to_question(&mut self) {
+        let is_down = |run: &OpenRun, node| {
+            let kernel = run.sim().kernel();
+            kernel.statuses[kernel.topology.slot(node)] == Status::Down
+        };
+        let nodes: Vec<_> = self.sim().kernel().topology.nodes().map(|node| (node, is_down(self, node))).collect();
         self.start_run(self.setup.clone());
         self.set_playing(false);
+        for (node, was_down) in nodes {
+            if was_down != is_down(self, node) {
+                let target = Target::Process(node);
+                self.apply_action(if was_down { Fault::Crash(target) } else { Fault::Restart(target) });
+            }
+        }
+    }
+
+    /// Starts over with `node` as the first candidate, and pauses when its election is decided.
+    pub fn try_candidate(&mut self, node: ProcessId) {
+        self.return_to_question();
         let term = |process| self.sim().inspect(process).role_state.term;
         let is_behind = self.sim().kernel().topology.nodes().any(|other| term(other) > term(node));
         self.run_election(node);

@@ -5,7 +5,8 @@ use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
-use conclave_engine::sim::ProcessId;
+use conclave_engine::scenarios::{InitialState, Scenario};
+use conclave_engine::sim::{NodeSet, ProcessId, Simulation, Status};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::LearnPage;
 use conclave_text::t;
@@ -15,6 +16,21 @@ chunk! { panels:
     pub fn load_candidate_picker(session: Session) -> ViewFn {
         ViewFn::from(move || view! { <CandidatePicker session/> })
     }
+}
+
+fn down_nodes(sim: &dyn Simulation) -> NodeSet {
+    let kernel = sim.kernel();
+    kernel.topology.nodes().filter(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Down).collect()
+}
+
+/// `scenario` with exactly the nodes in `down` crashed from the start.
+fn starting_without(mut scenario: Scenario, down: NodeSet) -> Scenario {
+    let listed: NodeSet = scenario.initial.iter().map(|state| state.process).filter(|it| it.is_node()).collect();
+    scenario.initial.extend((down - listed).nodes().map(InitialState::new));
+    for state in scenario.initial.iter_mut().filter(|state| state.process.is_node()) {
+        state.down = down.contains(state.process);
+    }
+    scenario
 }
 
 #[component]
@@ -32,22 +48,20 @@ fn CandidatePicker(session: Session) -> impl IntoView {
         let name = session.with_names(node.to_string());
         view! { <button class="btn" on:click=move |_| session.try_candidate(node)>{name}</button> }
     };
+    let down = Memo::new(move |_| session.with_sim_tracked(down_nodes));
     let buttons = move || {
-        let scenario = scenario.get();
-        let voters = scenario.open().ok()?.kernel().members.voters;
-        let is_up = |&node: &ProcessId| !scenario.initial.iter().any(|initial| initial.process == node && initial.down);
-        Some(voters.nodes().filter(is_up).map(button).collect_view())
+        let voters = scenario.get().open().ok()?.kernel().members.voters;
+        Some((voters - down.get()).nodes().map(button).collect_view())
     };
     let toggle_answers = move |_| {
         // The answers are about the logs before any election.
         if !shows_answers.get_untracked() {
-            session.pause();
-            session.reset();
+            session.return_to_question();
         }
         shows_answers.update(|is_shown| *is_shown = !*is_shown);
     };
     let handout_url = move || {
-        let link = ShareLink::from_recording(Recording::new(scenario.get()), 0);
+        let link = ShareLink::from_recording(Recording::new(starting_without(scenario.get(), down.get())), 0);
         LearnPage::LogQuestion(link.encode()).to_fragment()
     };
     view! {

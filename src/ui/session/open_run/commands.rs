@@ -26,6 +26,10 @@ impl Session {
         self.change(OpenRun::reset);
     }
 
+    pub fn return_to_question(&self) {
+        self.change(OpenRun::return_to_question);
+    }
+
     pub fn try_candidate(&self, node: ProcessId) {
         self.change(|run| run.try_candidate(node));
     }

@@ -1,8 +1,8 @@
 //! Trying candidates in a cluster with logs, and the two outcomes of Figure 8.
 
 use super::{FIGURE_8, paused_at, setup};
-use conclave_engine::sim::MILLISECOND;
 use conclave_engine::sim::ProcessId::Node;
+use conclave_engine::sim::{Fault, MILLISECOND, Target};
 use conclave_formats::Setup;
 use conclave_formats::document::parse_scenario;
 use conclave_learn::log_question::LogQuestion;
@@ -28,6 +28,18 @@ fn a_candidate_wins_exactly_if_the_answer_key_says_so() {
             }
         }
     }
+}
+
+#[test]
+fn a_crashed_node_stays_down_and_casts_no_vote() {
+    let scenario = parse_scenario(&format!("{{ algorithm: raft, initial: {{ {LOGS} }} }}")).unwrap().scenario;
+    let mut run = OpenRun::new(Setup::from_scenario(scenario), true);
+    run.try_candidate(Node(3));
+    assert_eq!(run.leader(), Some(Node(3)));
+    run.apply_action(Fault::Crash(Target::Process(Node(5))));
+    run.return_to_question();
+    run.try_candidate(Node(3));
+    assert_eq!(run.leader(), None, "N3 needed N5's vote");
 }
 
 #[test]
