@@ -15,6 +15,7 @@ authoring-next = Nächstes Ereignis
 authoring-play = Von vorn abspielen
 
 authoring-captions = Bildtexte
+authoring-step-captions = Die Abbildung zeigt deine Schritte nacheinander, jeden mit eigenem Bildtext.
 authoring-captions-hint = Wähle mit dem Regler einen Zeitpunkt und beschreibe, was passiert. Jeder Bildtext bleibt bis zum nächsten stehen.
 authoring-caption-new = Neuer Bildtext bei { $time }
 authoring-caption-placeholder = Was passiert hier?

@@ -23,6 +23,7 @@ authoring-play = Play from start
 ## Captions
 
 authoring-captions = Captions
+authoring-step-captions = The figure shows your steps one by one, each with its own caption.
 authoring-captions-hint = Move to a moment with the slider, and describe what happens. Each caption stays until the next one.
 authoring-caption-new = New caption at { $time }
 authoring-caption-placeholder = What happens here?

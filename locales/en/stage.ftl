@@ -550,7 +550,7 @@ picture-still-in-flight = , still in flight
 picture-message-lost = { $message }, lost: { $reason }
 picture-no-writes = No writes yet.
 picture-open-link = Open in Conclave
-picture-recent-events = Recent events (time in ms)
+picture-recent-events = Recent events (ms)
 picture-alt-text =
     { $count ->
         [one] { $algorithm }, { $count } node. { $title }. { $details }

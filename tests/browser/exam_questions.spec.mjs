@@ -1,6 +1,7 @@
 // A teacher enters an exam's logs or a textbook's IDs in the setup dialog.
 import { ClusterSetup } from "./pages/cluster_setup.mjs";
 import { PlayPage } from "./pages/play.mjs";
+import { ShareDialog } from "./pages/share.mjs";
 import { printedPageCount, PrintoutPage } from "./pages/teaching.mjs";
 import { checkScreens } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -20,6 +21,12 @@ test("typed logs get candidate buttons, hidden answers and a handout", async ({ 
 
   await expect(play.stage.view).toContainText("The numbers are terms");
   await expect(play.stage.view).not.toContainText("win");
+  const share = new ShareDialog(page);
+  await share.open("Image");
+  const image = decodeURIComponent(await share.previewImage.getAttribute("src"));
+  expect(image).toContain("The numbers are terms");
+  expect(image).not.toMatch(/can(.{1,6}t)? win/);
+  await share.close();
   await button("N2").click();
   await expect(play.title).toHaveText("N2 lost the election");
   await page.reload();
@@ -35,6 +42,24 @@ test("typed logs get candidate buttons, hidden answers and a handout", async ({ 
   await expect(sheet.sheet.getByText("N1, N3 and N4 can be elected.")).toBeVisible();
   expect(await printedPageCount(page)).toBe(2);
   await checkScreens(page, { viewports: ["desktop", "phone"] });
+});
+
+test("a node that the teacher crashes is down in the answers and on the handout", async ({ page }) => {
+  const [play, sheet] = [new PlayPage(page), new PrintoutPage(page)];
+  const setup = new ClusterSetup(play);
+  await play.open("#/play/raft?n=3&t=0");
+  await setup.open();
+  await setup.fill({ "Log, N1": "1 1", "Log, N2": "1 1 1", "Log, N3": "1" });
+  await setup.submit();
+  await play.stage.node(3).click();
+  await page.locator(".menu").getByRole("button", { name: /^Crash/ }).click();
+  await play.hint.getByRole("button", { name: "Show answers" }).click();
+  await expect(play.hint.getByRole("button", { name: "N3" })).toBeHidden();
+  await expect(play.stage.view).toContainText("can win: 2/3");
+  await play.hint.getByRole("link", { name: "Print a handout" }).click();
+  await sheet.sheet.getByRole("checkbox").check();
+  await expect(sheet.sheet).toContainText("N2 can be elected.");
+  await expect(sheet.sheet).not.toContainText("N1 and N2 can");
 });
 
 test("typed IDs appear on a ring's nodes and decide the winner", async ({ page }) => {

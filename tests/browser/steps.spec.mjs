@@ -44,6 +44,21 @@ test("one click is one event, and the steps survive undo, a reload and an export
   await steps.expectLeader();
 });
 
+test("a figure plays the steps one by one, and leaves the run where it is", async ({ page }) => {
+  const [steps, share] = [new StepsPage(page), new ShareDialog(page)];
+  await steps.start("#/play/raft?n=3&t=0");
+  await steps.choose("Time out N1");
+  await steps.deliver("RequestVote", "N1", "N2");
+  await steps.deliver("", "N2", "N1");
+  await share.open("Figure");
+  await share.button("Play from start").click();
+  for (const caption of ["Step 1: N1 times out.", "Step 2: N2 votes for N1."]) {
+    await expect(share.preview.getByText(caption).filter({ visible: true }).first()).toBeVisible();
+  }
+  await share.close();
+  await expect(steps.diagram).toContainText("3. ");
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: VIEWPORTS.phone, hasTouch: true });
 

@@ -282,3 +282,17 @@ fn a_dropped_message_is_one_arrow_with_the_only_cross() {
     let svg = export(&[&range[..], &["--space-time"]].concat());
     assert!(svg.contains("stroke-dasharray=\"4 3\""), "messages in flight are dashed");
 }
+
+#[test]
+fn an_animation_shows_each_step_in_turn_and_ends_with_the_last() {
+    let svg = export(&[SPLIT_VOTE, "--animated-svg"]);
+    let start_of = |caption: &str| {
+        let before = &svg[..svg.rfind(caption).unwrap_or_else(|| panic!("no {caption}"))];
+        let name = before.rsplit("animation-name:").next().unwrap().split('"').next().unwrap();
+        let keyframes = svg.split(&format!("@keyframes {name}{{0%{{visibility:hidden}}")).nth(1).unwrap();
+        keyframes.split('%').next().unwrap().parse::<f64>().unwrap()
+    };
+    let starts = [1, 2, 3, 4, 5].map(|number| start_of(&format!(">Step {number}: ")));
+    assert!(starts.windows(2).all(|pair| pair[1] - pair[0] > 5.0), "{starts:?}");
+    assert!(svg.contains("Step 3: N2 votes for N1.") && !svg.contains("is the leader"), "{svg}");
+}

@@ -4,7 +4,7 @@ use crate::RunSource;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_render::export::{ExportContext, ExportError, ReplayError, TimeSpan};
-use conclave_render::story::{Story, key_span};
+use conclave_render::story::{Story, after_steps, key_span};
 use std::error::Error;
 
 /// How a format shows time.
@@ -74,7 +74,13 @@ impl SpanRequest {
         let is_narrated = recording.scenario.is_narrated();
         let end = source.figure_end().filter(|_| is_narrated && source.view.start.is_none());
         let has_time = source.has_position() || source.view.stop.is_some();
-        if self.from.or(self.to).or(self.at).is_some() || has_time && end.is_none() {
+        if self.from.or(self.to).or(self.at).is_some() {
+            return Ok(None);
+        }
+        if let Some(player) = source.steps_player().filter(|_| self.kind == SpanKind::Animation && !is_narrated) {
+            return Ok(Some(Story::plan(recording, None, Some(after_steps(player.now())))?.span()));
+        }
+        if has_time && end.is_none() {
             return Ok(None);
         }
         Ok(match self.kind {

@@ -12,10 +12,13 @@ use conclave_engine::sim::{Fault, MILLISECOND, Micros, SECOND};
 const COMPARED_TIME: Micros = 10 * SECOND;
 
 /// The user's actions as script entries, at whole milliseconds if that tells the same story. `None` if no script does,
-/// which can happen if the user acted between two events of the same instant.
+/// which can happen if the user acted between two events of the same instant, or went step by step.
 pub fn actions_as_script(recording: &Recording) -> Option<Vec<Entry>> {
     if recording.actions.is_empty() {
         return Some(Vec::new());
+    }
+    if recording.step_sequences().next().is_some() {
+        return None;
     }
     let original = replay(recording.clone(), last_action_time(recording) + COMPARED_TIME)?;
     // A message may have arrived by the next whole millisecond.

@@ -38,7 +38,7 @@ impl Clip {
         if span.from >= span.to {
             return Err(ClipError::EmptySpan);
         }
-        let story = Story::plan_within(recording, Some(span.from), Some(span.to), MAX_PLAYING_TIME)?;
+        let story = Story::plan_animation(recording, Some(span.from), Some(span.to), MAX_PLAYING_TIME)?;
         if story.cut() == Some(Cut::Events) {
             return Err(ClipError::TooManyEvents { limit: event_limit(recording) });
         }
@@ -59,11 +59,11 @@ impl Clip {
 
     /// Draws the frames in order, one per call to `next`.
     pub fn frames<'a>(&'a self, context: &ExportContext<'a>) -> impl Iterator<Item = Frame> + use<'a> {
-        let context = raster_context(context);
+        let context = raster_context(&self.story.narrate(context));
         let mut player = player_at(&self.recording, self.span.from).expect("planning replayed the same run");
         let (mut played, total) = (0, self.playing_time());
         self.story.frames().iter().map(move |&PlannedFrame { at, duration, pace }| {
-            player.advance(at - player.now());
+            self.story.slides().seek(&mut player, at);
             played += duration;
             let speed_note = match pace {
                 Pace::Normal => "",
@@ -73,7 +73,7 @@ impl Clip {
             // While fast-forwarding, messages would only flicker.
             let shows_messages = pace != Pace::FastForward;
             let progress = played as f64 / total as f64;
-            let options = FrameOptions { span: self.span, progress, speed_note, shows_messages };
+            let options = FrameOptions { span: self.span, at, progress, speed_note, shows_messages };
             let svg = export_frame(player.sim(), &context, options);
             Frame { svg: replace_missing_glyphs(&svg), at, duration }
         })

@@ -56,8 +56,12 @@ fn whole_run(recording: &Recording) -> Result<ChosenSpan, ClipError> {
 
 /// The span from `from` until the cluster has settled, or as much of it as makes a short animation.
 fn span_from(recording: &Recording, from: Option<Micros>) -> Result<ChosenSpan, ClipError> {
-    let limit = if recording.scenario.is_narrated() { CAPTIONED_PLAYING_TIME } else { DEFAULT_PLAYING_TIME };
-    let story = Story::plan_within(recording, from, None, limit)?;
+    let limit = match recording.steps_end() {
+        Some(_) => MAX_PLAYING_TIME,
+        None if recording.scenario.is_narrated() => CAPTIONED_PLAYING_TIME,
+        None => DEFAULT_PLAYING_TIME,
+    };
+    let story = Story::plan_animation(recording, from, None, limit)?;
     let TimeSpan { from, to } = story.span();
     let span = TimeSpan { from, to: if whole_ms(to) > from { whole_ms(to) } else { to } };
     Ok(ChosenSpan { span, is_shortened: story.cut().is_some() })

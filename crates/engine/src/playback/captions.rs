@@ -29,8 +29,11 @@ pub struct CaptionTrack {
 impl CaptionTrack {
     /// Simulates as much of `recording` as it takes to time its captions, which is nothing if it has none.
     pub fn resolve(recording: &Recording) -> CaptionTrack {
-        let mut cues = find_cues(recording).unwrap_or_default();
-        // Of several captions at the same time, the one written last wins.
+        CaptionTrack::from_cues(find_cues(recording).unwrap_or_default())
+    }
+
+    /// Of several cues at the same time, the last one wins.
+    pub fn from_cues(mut cues: Vec<Cue>) -> CaptionTrack {
         cues.reverse();
         sort_by_key(&mut cues, |cue| cue.at);
         cues.dedup_by_key(|cue| cue.at);

@@ -5,7 +5,7 @@
 
 use super::headless;
 use super::player::Player;
-use super::recording::UserAction;
+use super::recording::{Recording, UserAction};
 use super::scheduler::NextStep;
 use crate::sim::{DEFAULT_CAPACITY, END_OF_TIME, EventId, EventKind, Fault, Initiator, Micros, Simulation};
 use std::ops::Range;
@@ -21,11 +21,11 @@ pub struct Step {
 }
 
 impl UserAction {
-    fn ends_at(&self) -> Micros {
+    pub fn ends_at(&self) -> Micros {
         self.at.saturating_add(if let Fault::Hold(duration) = self.fault { duration } else { 0 })
     }
 
-    fn starts_step(&self) -> bool {
+    pub fn starts_step(&self) -> bool {
         !matches!(self.fault, Fault::Flush(_))
     }
 }
@@ -34,11 +34,11 @@ fn is_same_sequence(previous: &UserAction, next: &UserAction) -> bool {
     previous.ends_at() == next.at
 }
 
-impl Player {
+impl Recording {
     /// The indexes of the actions in each sequence that was made step by step. Dropping a single message isn't one.
-    fn step_sequences(&self) -> impl Iterator<Item = Range<usize>> {
+    pub fn step_sequences(&self) -> impl Iterator<Item = Range<usize>> {
         let mut end = 0;
-        self.recording.actions.chunk_by(is_same_sequence).filter_map(move |actions| {
+        self.actions.chunk_by(is_same_sequence).filter_map(move |actions| {
             end += actions.len();
             let is_single_message = matches!(actions, [UserAction { fault: Fault::Deliver(_) | Fault::Drop(_), .. }]);
             let has_choice = actions.iter().any(|action| action.fault.chooses_event());
@@ -46,6 +46,14 @@ impl Player {
         })
     }
 
+    /// The time at which the last action ends, if it was made step by step.
+    pub fn steps_end(&self) -> Option<Micros> {
+        self.step_sequences().last().filter(|steps| steps.end == self.actions.len())?;
+        self.actions.last().map(UserAction::ends_at)
+    }
+}
+
+impl Player {
     /// The number of user actions before the playback position.
     pub fn played_actions(&self) -> usize {
         self.scheduler.next_action
@@ -54,14 +62,16 @@ impl Player {
     /// The index and the time of the next action that was made step by step.
     pub fn next_step(&self) -> Option<(usize, Micros)> {
         let played = self.played_actions();
-        let sequence = self.has_pending_actions().then(|| self.step_sequences().find(|it| it.end > played))??;
+        let sequence =
+            self.has_pending_actions().then(|| self.recording.step_sequences().find(|it| it.end > played))??;
         let index = sequence.start.max(played);
         Some((index, self.recording.actions[index].at))
     }
 
     /// Whether the playback position is within a sequence that was made step by step, or at its end.
     pub fn is_among_steps(&self) -> bool {
-        self.current_step().is_some_and(|index| self.step_sequences().any(|sequence| sequence.contains(&index)))
+        self.current_step()
+            .is_some_and(|index| self.recording.step_sequences().any(|sequence| sequence.contains(&index)))
     }
 
     /// The index of the action with which the latest step began, unless time has passed since that step.

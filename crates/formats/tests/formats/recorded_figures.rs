@@ -113,3 +113,12 @@ fn a_right_to_left_caption_says_so() {
     let (html, _) = render("algorithm: raft\nscript: [{ at: 1s, caption: 'etcd בחר מנהיג חדש!' }]\nfigure: {}", "");
     assert!(html.contains("<li dir=\"rtl\">etcd"));
 }
+
+#[test]
+fn a_figure_of_steps_tells_each_one_and_stops_at_the_last() {
+    let (html, warnings) =
+        render(&format!("{}figure: {{}}", include_str!("../../../../docs/examples/split-vote.yaml")), "");
+    assert!(is_recorded(&html) && warnings.is_empty(), "{warnings:?}");
+    let captions = items(&html);
+    assert_eq!((captions.len(), captions[2]), (5, "Step 3: N2 votes for N1."));
+}

@@ -139,3 +139,15 @@ fn a_long_session_shows_its_latest_actions() {
     let ChosenSpan { span, is_shortened } = choose_span(&run, None, None).expect("a span");
     assert!(is_shortened && span.from > 50 * SECOND && span.to > 60 * SECOND, "{span:?}");
 }
+
+#[test]
+fn steps_get_one_frame_each_and_end_the_animation() {
+    let recording = recording(include_str!("../../../../docs/examples/split-vote.yaml"));
+    let frames: Vec<_> = default_clip(&recording).frames(&context(&recording, Theme::Light)).collect();
+    assert_eq!(frames.len(), 6, "the start and five steps");
+    for (number, frame) in frames.iter().enumerate().skip(1) {
+        assert!(frame.svg.contains(&format!(">Step {number}: ")) && frame.duration >= SECOND, "step {number}");
+    }
+    let candidates = |index: usize| frames[index].svg.matches(">Candidate").count();
+    assert!(candidates(0) < candidates(1) && candidates(1) < candidates(2));
+}

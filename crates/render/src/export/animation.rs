@@ -6,13 +6,13 @@ use super::error::ExportError;
 use super::image_size::ImageSize;
 use super::keyframes::{AnimationClock, AnimationWriter, Layer};
 use super::side_column::render_side_column;
-use super::span::{TimeSpan, try_replay_span};
+use super::span::TimeSpan;
 use super::stage_area::{StageArea, visible_messages};
 use super::svg_document::ExportContext;
 use crate::model::motion::VisibleMessage;
 use crate::model::{Point, fmt_num, format_ms, render_text, ring_remaining};
 use crate::picture::{Legend, PartKey, Picture, Sprite, StageState, render_marks, render_timer, timer_dashes};
-use crate::story::{Pace, Story};
+use crate::story::{MAX_PLANNED_TIME, Pace, Story};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, Simulation, TimerProgress};
 use conclave_text::messages::captions::{playback_speed, time_range};
@@ -33,28 +33,33 @@ fn play_duration_ms(span: TimeSpan) -> u64 {
     ((span.to - span.from) / MILLISECOND * 20).clamp(4_000, 10_000 - HOLD_MS)
 }
 
-/// Renders `span` as a looping SVG animation. A run with captions or a figure is paced as a `Story`, and any other run
-/// plays at a constant speed.
+/// Renders `span` as a looping SVG animation. A run with captions, a figure or steps is paced as a `Story`, and any
+/// other run plays at a constant speed.
 ///
 /// # Errors
 /// Fails if `replay_span` fails or the span has too many messages.
 pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     let clock = choose_clock(recording, span)?;
-    check_limits(recording, span, &clock)?;
+    check_limits(recording, &clock)?;
+    let context = &clock.story.as_ref().map_or_else(|| context.clone(), |story| story.narrate(context));
     let (mut animation, area) = (Animation::default(), StageArea::new(context));
     let cues: Vec<Micros> = context.captions.cues().iter().map(|cue| cue.at).collect();
-    let end = try_replay_span(recording, span, &cues, &mut |sim| {
-        if let Some(messages) = messages_to_draw(sim, &clock) {
-            animation.capture(sim, &messages, context, &area, span);
+    let end = replay(recording, &clock, &cues, &mut |sim, now| {
+        if let Some(messages) = messages_to_draw(sim, now, &clock) {
+            animation.capture((sim, now), &messages, context, &area, span);
         }
         Ok(())
     })?;
     animation.capture_countdown(span.to, span);
     let image_size = context.image_size;
     let speed = playback_speed(span.to - span.from, clock.play_ms * MILLISECOND);
+    let has_only_steps = clock.story.as_ref().is_some_and(|story| story.has_only_steps());
     let mut writer = AnimationWriter::new(clock);
     let body = animation.render(&area, image_size, &mut writer);
-    let time_label = format!("{}, {speed}", time_range(span.from, span.to));
+    let time_label = match has_only_steps {
+        true => t!("steps-one-by-one").into(),
+        false => format!("{}, {speed}", time_range(span.from, span.to)),
+    };
     let style = writer.stylesheet(area.small_screen_css());
     let size = area.image_size(image_size, image_size.clock_height());
     Ok(area.document(context, size, &time_label, &context.description(end.as_ref()), &style, &body))
@@ -65,36 +70,53 @@ fn choose_clock(recording: &Recording, span: TimeSpan) -> Result<AnimationClock,
     if from >= to {
         return Err(ExportError::EmptySpan);
     }
-    let story = recording.scenario.is_narrated().then(|| Story::plan(recording, Some(from), Some(to))).transpose()?;
-    let story = story.filter(|story| story.cut().is_none()).map(Rc::new);
+    let is_narrated = recording.scenario.is_narrated();
+    let plan = || Story::plan_animation(recording, Some(from), Some(to), MAX_PLANNED_TIME);
+    let story = (is_narrated || recording.step_sequences().next().is_some()).then(plan).transpose()?;
+    let story = story.filter(|story| story.cut().is_none() && (is_narrated || !story.slides().is_empty())).map(Rc::new);
+    // A story that ends in steps stops at the last one.
+    let last_frame = story.as_ref().filter(|story| !story.slides().is_empty()).and_then(|story| story.frames().last());
+    let to = last_frame.map_or(to, |last| last.at + 1);
     let (play_ms, hold_ms) =
         story.as_ref().map_or((play_duration_ms(span), HOLD_MS), |it| (it.duration() / MILLISECOND, 0));
     Ok(AnimationClock { from, to, play_ms, hold_ms, story })
 }
 
+/// Replays the animated span, and passes each state to `observe` with the time at which it is shown.
+fn replay(
+    recording: &Recording,
+    clock: &AnimationClock,
+    stops: &[Micros],
+    observe: &mut dyn FnMut(&dyn Simulation, Micros) -> Result<(), ExportError>,
+) -> Result<Box<dyn Simulation>, ExportError> {
+    let slides = clock.story.as_ref().map(|story| story.slides().clone()).unwrap_or_default();
+    slides.replay(recording, TimeSpan { from: clock.from, to: clock.to }, stops, observe)
+}
+
 /// The messages to draw for the state `sim`, or `None` to skip that state. While a story is fast-forwarded, only the
 /// last state before each of its frames is drawn, and without messages.
-fn messages_to_draw(sim: &dyn Simulation, clock: &AnimationClock) -> Option<Vec<VisibleMessage>> {
-    let Some(story) = clock.story.as_ref().filter(|story| story.pace_at(sim.now()) == Pace::FastForward) else {
+fn messages_to_draw(sim: &dyn Simulation, now: Micros, clock: &AnimationClock) -> Option<Vec<VisibleMessage>> {
+    let Some(story) = clock.story.as_ref().filter(|story| story.pace_at(now) == Pace::FastForward) else {
         return Some(visible_messages(sim));
     };
     let frame_of = |at: Micros| story.frames().partition_point(|frame| frame.at < at);
-    sim.next_event_at().is_none_or(|next| frame_of(next) != frame_of(sim.now())).then(Vec::new)
+    sim.next_event_at().is_none_or(|next| frame_of(next) != frame_of(now)).then(Vec::new)
 }
 
-/// Counts the messages and events in `span` without drawing them, so that a span that is too long fails quickly.
-fn check_limits(recording: &Recording, span: TimeSpan, clock: &AnimationClock) -> Result<(), ExportError> {
+/// Counts the messages and events without drawing them, so that a span that is too long fails quickly.
+fn check_limits(recording: &Recording, clock: &AnimationClock) -> Result<(), ExportError> {
+    let span = TimeSpan { from: clock.from, to: clock.to };
     let (mut count, mut previous) = (0, Vec::new());
-    let mut count_messages = |sim: &dyn Simulation| {
-        let messages = messages_to_draw(sim, clock).unwrap_or_default();
+    let mut count_messages = |sim: &dyn Simulation, now: Micros| {
+        let messages = messages_to_draw(sim, now, clock).unwrap_or_default();
         count += messages.iter().filter(|message| !previous.contains(*message)).count();
         previous = messages;
         match count > MAX_MESSAGES {
-            true => Err(span.too_long(t!("picture-limit-messages"), MAX_MESSAGES, sim.now())),
+            true => Err(span.too_long(t!("picture-limit-messages"), MAX_MESSAGES, now)),
             false => Ok(()),
         }
     };
-    try_replay_span(recording, span, &[], &mut count_messages).map(drop)
+    replay(recording, clock, &[], &mut count_messages).map(drop)
 }
 
 /// Everything that an animation shows over time.
@@ -129,17 +151,16 @@ struct AnimatedMessage {
 impl Animation {
     fn capture(
         &mut self,
-        sim: &dyn Simulation,
+        (sim, now): (&dyn Simulation, Micros),
         messages: &[VisibleMessage],
         context: &ExportContext,
         area: &StageArea,
         span: TimeSpan,
     ) {
-        let now = sim.now();
         self.capture_countdown(now, span);
         let previous = self.latest.as_ref().map(|(picture, _)| picture);
         let picture = Picture::after(previous, StageState::from_sim(sim), &area.options);
-        self.headline.record(now, area.story(sim, context));
+        self.headline.record(now, area.story(sim, context, now));
         if let Some(rect) = area.side_column {
             self.side_column.record(now, render_side_column(&context.words, sim, rect));
         }
@@ -249,7 +270,7 @@ impl AnimationWriter {
             let moving = format!("<g class=\"m\" {slide} transform=\"translate({end})\">{glyph}</g>");
             self.write_during(body, &[(from, stops_at)], &moving, "");
         }
-        if sprite.stop < 1.0 && until > stops_at {
+        if sprite.stays() && until > stops_at {
             self.write_during(body, &[(stops_at, until)], &sprite.render(until), "");
         }
     }

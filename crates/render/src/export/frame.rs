@@ -4,7 +4,7 @@ use super::span::TimeSpan;
 use super::stage_area::StageArea;
 use super::svg_document::ExportContext;
 use crate::model::{fmt_num, format_ms, render_text};
-use conclave_engine::sim::Simulation;
+use conclave_engine::sim::{Micros, Simulation};
 use conclave_text::messages::captions::time_range;
 
 /// How a frame relates to the rest of its animation.
@@ -12,6 +12,8 @@ use conclave_text::messages::captions::time_range;
 pub struct FrameOptions<'a> {
     /// The simulated time that the whole animation covers.
     pub span: TimeSpan,
+    /// The time of the frame in its story, which chooses the caption.
+    pub at: Micros,
     /// The fraction of the animation's playing time that has passed, from 0 to 1.
     pub progress: f64,
     /// A note on the playback speed, shown above the clock. May be empty.
@@ -40,7 +42,7 @@ pub fn export_frame(sim: &dyn Simulation, context: &ExportContext, options: Fram
     };
     let clock = [render_text("bold", area.clock_x(), bottom - 12.0, &format_ms(sim.now())), note].join("\n");
     let body = [
-        area.story(sim, context),
+        area.story(sim, context, options.at),
         area.render_with(sim, context, size.header_height(), options.shows_messages),
         if area.figure.is_some() { String::new() } else { clock },
         bar("whole", width),

@@ -17,7 +17,7 @@ pub const HEADER_HEIGHT_PX: f64 = 76.0;
 pub fn export_snapshot(sim: &dyn Simulation, context: &ExportContext) -> String {
     let area = StageArea::new(context);
     let stage = area.render(sim, context, context.image_size.header_height());
-    let body = format!("{}\n{stage}", area.story(sim, context));
+    let body = format!("{}\n{stage}", area.story(sim, context, sim.now()));
     let description = context.description(sim);
     let size = area.image_size(context.image_size, 0.0);
     area.document(context, size, &timestamp(sim.now()), &description, area.small_screen_css(), &body)

@@ -8,7 +8,7 @@ use super::svg_document::{ExportContext, render_document};
 use crate::model::motion::{VisibleMessage, collect_visible_messages, rest_messages};
 use crate::model::{Rect, fmt_num};
 use crate::picture::{Boxes, LEGEND_HEIGHT_PX, Layers, Legend, Picture, StageLayer, StageOptions, StageState};
-use conclave_engine::sim::Simulation;
+use conclave_engine::sim::{Fault, Micros, Simulation};
 use conclave_text::headline::headline;
 
 /// The width of a desktop image.
@@ -44,7 +44,12 @@ impl StageArea {
         let column = Rect::new(width + 16.0, 8.0, SIDE_COLUMN_PX - 32.0, size.stage_height() - 64.0);
         let legend_inset = MARGIN_PX - left;
         StageArea {
-            options: StageOptions { layers, boxes: Boxes::ALL, ..StageOptions::sized(width, height) },
+            options: StageOptions {
+                layers,
+                boxes: Boxes::ALL,
+                prospects: context.prospects,
+                ..StageOptions::sized(width, height)
+            },
             legend: Rect::new(legend_inset, height, width - 2.0 * legend_inset, legend_height),
             side_column: is_desktop.then_some(column),
             figure: None,
@@ -58,9 +63,9 @@ impl StageArea {
         self.figure.as_ref().map_or((size.width(), height), |figure| figure.size)
     }
 
-    /// Draws the author's caption, or else the headline.
-    pub fn story(&self, sim: &dyn Simulation, context: &ExportContext) -> String {
-        match (&self.figure, context.caption(sim)) {
+    /// Draws the caption for the time `at`, or else the headline.
+    pub fn story(&self, sim: &dyn Simulation, context: &ExportContext, at: Micros) -> String {
+        match (&self.figure, context.captions.at(at)) {
             (Some(figure), caption) => figure.caption(caption.unwrap_or_default()),
             (None, Some(caption)) => render_caption(caption, context.image_size),
             (None, None) => render_headline(&headline(&context.words, sim), context.image_size),
@@ -132,7 +137,10 @@ impl StageArea {
 pub(crate) fn visible_messages(sim: &dyn Simulation) -> Vec<VisibleMessage> {
     let mut messages = Vec::new();
     collect_visible_messages(sim.kernel(), sim.now(), &mut messages);
-    let mut actions_now = sim.history().actions.iter().rev().take_while(|action| action.at == sim.now());
+    let mut actions_now = sim.history().actions.iter().rev().take_while(|action| match action.fault {
+        Fault::Hold(duration) => action.at.saturating_add(duration) == sim.now(),
+        _ => action.at == sim.now(),
+    });
     if actions_now.any(|action| action.fault.chooses_event()) {
         rest_messages(sim.kernel(), &mut messages);
     }

@@ -4,6 +4,7 @@ use super::image_size::ImageSize;
 use super::stylesheet::{Stylesheets, build_stylesheet};
 use crate::figure::FigureStage;
 use crate::model::{escape_xml, fmt_num, render_text, wrap_text};
+use crate::picture::Prospects;
 use crate::theme::Theme;
 use conclave_engine::playback::{CaptionTrack, Recording, UserAction};
 use conclave_engine::sim::Simulation;
@@ -29,6 +30,7 @@ pub struct ExportContext<'a> {
     pub theme: Theme,
     /// Whether to draw each node's log next to it.
     pub logs: bool,
+    pub prospects: Prospects,
     pub image_size: ImageSize,
     /// The stage of a scenario that has a `figure` section.
     pub figure: Option<FigureStage>,
@@ -51,6 +53,7 @@ impl<'a> ExportContext<'a> {
             sheets,
             theme,
             logs: scenario.involves_logs() || recording.actions.iter().any(writes),
+            prospects: Prospects::default(),
             image_size: ImageSize::default(),
             figure: scenario.figure.is_some().then(|| FigureStage::new(scenario)),
         }

@@ -241,6 +241,11 @@ impl Sprite {
         self.sent_at + (self.duration as f64 * self.stop) as Micros
     }
 
+    /// Whether the message stays in view once it has stopped: it is lost, stalled or waiting for a step.
+    pub fn stays(&self) -> bool {
+        self.stop < 1.0 || self.rests_at.is_some()
+    }
+
     /// The time at which to draw the message if it must not move: halfway, or where it is lost.
     pub fn still_time(&self) -> Micros {
         if self.stop < 1.0 { self.stops_at() } else { self.sent_at + self.duration / 2 }

@@ -1,7 +1,7 @@
 //! Replays a figure's story, and notes each change of its picture.
 
 use super::ClickTargets;
-use crate::export::{try_replay_span, visible_messages};
+use crate::export::visible_messages;
 use crate::model::motion::VisibleMessage;
 use crate::model::{Point, escape_xml};
 use crate::picture::{Hotspot, Mark, PartKey, Picture, Sprite, StageOptions, StageState, render_marks};
@@ -73,7 +73,7 @@ pub struct StageTracks {
     airborne: Vec<((Sprite, String), Micros)>,
 }
 
-/// Records `story` once for each of `layouts`, and passes every recorded state to `observe`.
+/// Records `story` once for each of `layouts`, and passes every recorded state and its time to `observe`.
 ///
 /// # Errors
 /// Fails if the story has too many events or messages.
@@ -81,22 +81,21 @@ pub fn record_stages(
     story: &FigureStory,
     layouts: &[StageOptions],
     targets: &ClickTargets,
-    observe: &mut dyn FnMut(&dyn Simulation),
+    observe: &mut dyn FnMut(&dyn Simulation, Micros),
 ) -> Result<Vec<StageTracks>, RecordError> {
     let (span, frames) = (story.span(), &story.frames);
     let mut stages: Vec<StageTracks> = layouts.iter().cloned().map(StageTracks::new).collect();
     let mut stops: Vec<Micros> = frames.iter().map(|frame| frame.at).collect();
     stops.dedup();
     let mut previous = None;
-    try_replay_span(&story.recording, span, &stops, &mut |sim| {
-        let now = sim.now();
+    story.slides.replay(&story.recording, span, &stops, &mut |sim, now| {
         let index = frames.partition_point(|frame| frame.at < now).min(frames.len() - 1);
         let (is_frame, is_skipped) = (frames[index].at == now, frames[index].pace == Pace::FastForward);
         // While idle time is skipped, the player shows only the frames, and no messages.
         if is_skipped && !is_frame {
             return Ok(());
         }
-        observe(sim);
+        observe(sim, now);
         let messages = if is_skipped { Vec::new() } else { visible_messages(sim) };
         let state = StageState::from_sim(sim);
         let rests = is_frame && (frames[index].hold() > 0 || story.pressed_at == Some(now + 1));
@@ -198,7 +197,7 @@ impl StageTracks {
         let segments = if sprite.route.is_straight() { 1 } else { CURVE_SEGMENTS };
         let corner = |index| from + (stops_at - from) * index / segments;
         let moving = (0..segments).map(|index| (corner(index), corner(index + 1)));
-        let stopped = (sprite.stop < 1.0).then_some((stops_at, until));
+        let stopped = sprite.stays().then_some((stops_at, until));
         for (from, until) in moving.chain(stopped).filter(|(from, until)| from < until) {
             let middle = from.midpoint(until);
             let path = [from, middle, until].map(|at| sprite.position(at));

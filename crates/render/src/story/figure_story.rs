@@ -1,7 +1,7 @@
 //! The complete story of a recorded figure: its script, and then the press of its button.
 
 use super::schedule::PlannedFrame;
-use super::{Story, player_at};
+use super::{Slides, Story, player_at};
 use crate::export::{ExportError, ReplayError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
@@ -35,6 +35,7 @@ pub struct FigureStory {
     /// The run, including the press.
     pub recording: Recording,
     pub captions: CaptionTrack,
+    pub slides: Slides,
     /// There is at least one frame.
     pub frames: Vec<PlannedFrame>,
     /// The branch point, which is the end of the script's story. Earlier frames don't show the press.
@@ -56,15 +57,16 @@ impl FigureStory {
         let script = plan_whole(recording, from, to)?;
         // A link may already contain the press.
         if !presses_button || recording.scenario.button().is_none() || !recording.button_presses().is_empty() {
-            let Story { captions, frames, .. } = script;
-            return Ok(FigureStory { recording: recording.clone(), captions, frames, pressed_at: None });
+            let Story { captions, slides, frames, .. } = script;
+            return Ok(FigureStory { recording: recording.clone(), captions, slides, frames, pressed_at: None });
         }
         let at = script.span.to;
         let recording = press_button(recording, at)?;
         let Story { captions, frames: after, .. } = plan_whole(&recording, Some(at), None)?;
+        let captions = script.slides.add_captions(&captions);
         let before_press = |frame: PlannedFrame| PlannedFrame { at: frame.at.min(at.saturating_sub(1)), ..frame };
         let frames = script.frames.into_iter().map(before_press).chain(after).collect();
-        Ok(FigureStory { recording, captions, frames, pressed_at: Some(at) })
+        Ok(FigureStory { recording, captions, slides: script.slides, frames, pressed_at: Some(at) })
     }
 
     pub fn span(&self) -> TimeSpan {
@@ -73,7 +75,7 @@ impl FigureStory {
 }
 
 fn plan_whole(recording: &Recording, from: Option<Micros>, to: Option<Micros>) -> Result<Story, RecordError> {
-    let story = Story::plan_within(recording, from, to, MAX_PLAYING_TIME)?;
+    let story = Story::plan_animation(recording, from, to, MAX_PLAYING_TIME)?;
     if story.cut.is_some() { Err(RecordError::TooLong) } else { Ok(story) }
 }
 

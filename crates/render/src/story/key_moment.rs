@@ -2,7 +2,7 @@
 
 use super::scan::{KeyEvent, KeyEventKind, event_limit, player_at, scan};
 use super::tempo::Tempo;
-use super::whole_ms;
+use super::{last_step_time, whole_ms};
 use crate::export::{ReplayError, TimeSpan, default_time};
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording, is_overloaded, step_budget};
@@ -64,7 +64,8 @@ pub fn shortly_before(player: &mut Player, at: Micros) -> Micros {
     whole_ms(tempo.simulated_at(tempo.real_at(at).saturating_sub(INTRO)))
 }
 
-/// The moment that stands for the whole run in a still image. It is the first of these that the run has:
+/// The moment that stands for the whole run in a still image. It is the last step of a run that ends step by step,
+/// and otherwise the first of these that the run has:
 ///
 /// 1. a corrupting or lost write
 /// 2. a write that the store rejects
@@ -76,7 +77,7 @@ pub fn shortly_before(player: &mut Player, at: Micros) -> Micros {
 /// # Errors
 /// Fails if the scenario is invalid.
 pub fn key_moment(recording: &Recording) -> Result<Micros, ReplayError> {
-    Ok(find_key_span(recording, &CaptionTrack::resolve(recording))?.to)
+    last_step_time(recording).map_or_else(|| Ok(find_key_span(recording, &CaptionTrack::resolve(recording))?.to), Ok)
 }
 
 /// The time span that a diagram of the whole story covers: from its start to its key moment or its last caption.

@@ -11,6 +11,7 @@ mod key_moment;
 mod reading_time;
 mod scan;
 mod schedule;
+mod slides;
 mod speed;
 mod tempo;
 mod time_map;
@@ -21,9 +22,10 @@ pub use holds::Hold;
 pub use key_moment::{default_start, key_moment, key_span, shortly_before};
 pub use scan::{event_limit, player_at};
 pub use schedule::{Pace, PlannedFrame};
+pub use slides::{Slides, after_steps};
 pub use speed::{SPEEDS, default_speed, menu_speeds};
 
-use crate::export::{ReplayError, TimeSpan};
+use crate::export::{ExportContext, ReplayError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording, last_action_time};
 use conclave_engine::sim::{END_OF_TIME, MILLISECOND, Micros, SECOND};
 use schedule::{FRAME_TIME, Schedule};
@@ -33,7 +35,7 @@ use time_map::TimeMap;
 /// A story with neither captions nor a given end is cut after this much real time.
 pub const DEFAULT_PLAYING_TIME: Micros = 45 * SECOND;
 /// No more real time than this is planned. The rest of a longer story plays without skips or holds.
-const MAX_PLANNED_TIME: Micros = 600 * SECOND;
+pub(crate) const MAX_PLANNED_TIME: Micros = 600 * SECOND;
 /// Extra real time for the last frame, which marks the end of a loop.
 const FINAL_PAUSE: Micros = 2 * SECOND;
 
@@ -53,6 +55,7 @@ pub struct Story {
     map: TimeMap,
     tempo: Tempo,
     captions: CaptionTrack,
+    slides: Slides,
     cut: Option<Cut>,
     /// The real time played so far, and the simulated time that `advance` last returned.
     played: Micros,
@@ -110,7 +113,43 @@ impl Story {
         let cut = if misses_events { Some(Cut::Events) } else { is_too_long.then_some(Cut::PlayingTime) };
         let span = TimeSpan { from, to: to.or(frames.last().map(|last| last.at)).unwrap_or(from) };
         let (map, tempo) = (schedule::time_map(&frames), schedule.into_tempo());
-        Ok(Story { span, frames, map, tempo, captions, cut, played: 0, position: from })
+        Ok(Story { span, frames, map, tempo, captions, slides: Slides::default(), cut, played: 0, position: from })
+    }
+
+    /// Like `plan_within`, for an animation that plays without the engine. It shows the user's steps one by one. By
+    /// default, it ends with them unless the user or a caption has more to say.
+    ///
+    /// # Errors
+    /// Fails if the run can't be replayed as far as the start.
+    pub fn plan_animation(
+        recording: &Recording,
+        from: Option<Micros>,
+        to: Option<Micros>,
+        limit: Micros,
+    ) -> Result<Story, ReplayError> {
+        let steps_end = last_step_time(recording).filter(|&end| from.is_none_or(|from| from <= end));
+        let mut story = Story::plan_within(recording, from, to.or(steps_end.map(after_steps)), limit)?;
+        story.slides = Slides::new(recording, story.span, limit)?;
+        if !story.slides.is_empty() {
+            story.slides.insert_frames(&mut story.frames, FINAL_PAUSE);
+            story.captions = story.slides.add_captions(&story.captions);
+            story.map = schedule::time_map(&story.frames);
+            story.cut = story.cut.or((story.duration() > limit).then_some(Cut::PlayingTime));
+        }
+        Ok(story)
+    }
+
+    /// `context` with the captions of the steps, if there are any.
+    pub fn narrate<'a>(&self, context: &ExportContext<'a>) -> ExportContext<'a> {
+        ExportContext { captions: self.slides.add_captions(&context.captions), ..context.clone() }
+    }
+
+    pub fn has_only_steps(&self) -> bool {
+        self.frames.iter().all(|frame| self.slides.replaces(frame.at))
+    }
+
+    pub fn slides(&self) -> &Slides {
+        &self.slides
     }
 
     pub fn span(&self) -> TimeSpan {
@@ -188,6 +227,14 @@ impl Story {
     pub fn real_time_at(&self, at: Micros) -> Micros {
         self.map.real_at(at)
     }
+}
+
+/// The time of the user's last step, if no action or caption follows it.
+pub fn last_step_time(recording: &Recording) -> Option<Micros> {
+    let is_last = |end: &Micros| {
+        last_action_time(recording) <= *end && CaptionTrack::resolve(recording).cues().iter().all(|cue| cue.at <= *end)
+    };
+    recording.steps_end().filter(is_last)
 }
 
 /// Rounds a time down to whole milliseconds, which is how the Share dialog shows it.

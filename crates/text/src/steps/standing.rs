@@ -40,6 +40,8 @@ fn rivalry(words: &Words, sim: &dyn Simulation) -> Option<String> {
         });
         sim.is_quorum(rival.node, voters.chain(rival.votes.nodes()).chain([rival.node]).collect())
     };
+    let is_undecided = |node| !has_voted.contains(node) && kernel.statuses[kernel.topology.slot(node)] != Status::Down;
+    let has_undecided_voter = sim.members_of(rivals[0].node).voters.nodes().any(is_undecided);
     let term = words.term(term);
     Some(match rivals.iter().any(can_win) {
         true => {
@@ -47,6 +49,7 @@ fn rivalry(words: &Words, sim: &dyn Simulation) -> Option<String> {
                 format_nodes(&rivals.iter().map(|rival| rival.node).collect::<NodeSet>().nodes().collect::<Vec<_>>());
             with_names(sim, t!("steps-rivals", nodes, term))
         }
+        false if has_undecided_voter => t!("steps-split-vote-unless-resent", term),
         false => t!("steps-split-vote", term),
     })
 }

@@ -3,7 +3,7 @@
 use super::authoring::load_figure_tab;
 use super::base_url::{BaseUrl, BaseUrlField};
 use super::embed_tab::EmbedTab;
-use super::image_tab::{ImageTab, has_steps};
+use super::image_tab::ImageTab;
 use super::link_tab::LinkTab;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::features::overlays::Overlays;
@@ -45,11 +45,7 @@ pub fn ShareDialog(session: Session) -> impl IntoView {
                 {move || match tab.get() {
                     0 => view! { <LinkTab session base_url/> }.into_any(),
                     1 => view! { <EmbedTab session base_url/> }.into_any(),
-                    2 => view! {
-                        <p class="hint" hidden=!has_steps(session)>{t!("steps-animation-hint")}</p>
-                        <Lazy load=move || load_figure_tab(session, base_url, typed_caption)/>
-                    }
-                    .into_any(),
+                    2 => view! { <Lazy load=move || load_figure_tab(session, base_url, typed_caption)/> }.into_any(),
                     _ => view! { <ImageTab session base_url/> }.into_any(),
                 }}
             </div>

@@ -53,8 +53,8 @@ fn range_until_now(session: Session) -> (u64, u64) {
     export_range::ending_at(now_ms(session), last_action_ms)
 }
 
-/// Whether the sequence diagram is the one of the user's steps, which needs no time range.
-pub(super) fn has_steps(session: Session) -> bool {
+/// Whether the exports show the user's steps, which need no time range.
+fn has_steps(session: Session) -> bool {
     session.stepping().get_untracked() && session.with_player(|player| player.current_step().is_some())
 }
 
@@ -76,7 +76,7 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let kind = Memo::new(move |_| selected.get().unwrap_or(ImageKind::Still));
     // No time passes between steps, so a time axis would show nothing.
     let is_offered = |(kind, _): &(Option<ImageKind>, &str)| *kind != Some(ImageKind::SpaceTime) || !has_steps(session);
-    let skips_steps = move || has_steps(session) && matches!(selected.get(), None | Some(ImageKind::Animation));
+    let gif_run = move || played_steps(session).map_or_else(|| session.recording(), |(recording, _)| recording);
     let kind_buttons = image_kinds().into_iter().filter(is_offered).map(|(option, name)| {
         view! {
             <button class="chip-button" data-kind=name aria-pressed=move || (selected.get() == option).to_string() on:click=move |_| selected.set(option)>{name}</button>
@@ -84,9 +84,8 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     });
     view! {
         <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
-        <p class="hint" hidden=move || !skips_steps()>{t!("steps-animation-hint")}</p>
         {move || match is_gif.get() {
-            true => view! { <Lazy load=move || load_gif_panel(session, base_url, session.recording())/> }.into_any(),
+            true => view! { <Lazy load=move || load_gif_panel(session, base_url, gif_run())/> }.into_any(),
             false => view! { <SvgPanel session base_url kind/> }.into_any(),
         }}
     }
@@ -111,7 +110,7 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
     let (from, to) = default_range();
     let range = TimeRange::new(from, to);
     let span = move || range.span();
-    let shows_steps = move || matches!(kind.get(), ImageKind::Sequence | ImageKind::Transcript) && has_steps(session);
+    let shows_steps = move || kind.get() != ImageKind::Still && has_steps(session);
     // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
     let render = move |kind: Option<ImageKind>| -> Option<Result<String, ExportError>> {
         sheets.with(|sheets| {
@@ -122,6 +121,9 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
                 (None, Some((recording, span))) => return Some(export_mermaid(&recording, span, &context)),
                 (Some(ImageKind::Transcript), Some((recording, span))) => {
                     return Some(export_transcript(&recording, span, &context));
+                }
+                (Some(ImageKind::Animation), Some((recording, span))) => {
+                    return Some(export_animation(&recording, span, &context));
                 }
                 _ => {}
             }

@@ -2,14 +2,17 @@
 
 use crate::ui::browser::history::app_base_url;
 use crate::ui::features::image_export::style_sheets::AppStyles;
+use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::MILLISECOND;
+use conclave_formats::Setup;
 use conclave_formats::embed::EmbedConfig;
 use conclave_formats::url::playback_parameters::format_url_time;
 use conclave_formats::url::{fits_short_url, short_url};
 use conclave_render::Theme;
 use conclave_render::export::ExportContext;
+use conclave_render::picture::Prospects;
 use conclave_text::messages::share_dialog;
 use leptos::prelude::*;
 
@@ -79,5 +82,11 @@ pub fn export_context<'a>(
     if !frame.run_query.starts_with("s=") {
         frame.options.push(("t", time_parameter(session)));
     }
-    ExportContext::new(run, &frame.play_url(), styles.sheets(), theme)
+    let shows_answers = use_context::<Overlays>().is_some_and(|overlays| overlays.shows_answers.get_untracked());
+    let prospects = match session.setup().with_untracked(Setup::asks_who_can_win) {
+        false => Prospects::Explained,
+        true if shows_answers => Prospects::Answered,
+        true => Prospects::Asked,
+    };
+    ExportContext { prospects, ..ExportContext::new(run, &frame.play_url(), styles.sheets(), theme) }
 }

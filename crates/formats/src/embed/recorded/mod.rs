@@ -88,8 +88,8 @@ fn encode_run(
     let layouts = [FIGURE_WIDTH_PX, NARROW_FIGURE_WIDTH_PX]
         .map(|width| StageOptions { boxes: Boxes::ALL, ..stage.options(width) });
     let mut status = Track::default();
-    let stages = record_stages(story, &layouts, targets, &mut |sim| {
-        status.record(sim.now(), EventTracker::default().poll(sim).iter().map(lasting_fields).collect::<Vec<Value>>());
+    let stages = record_stages(story, &layouts, targets, &mut |sim, now| {
+        status.record(now, EventTracker::default().poll(sim).iter().map(lasting_fields).collect::<Vec<Value>>());
     })?;
     let mut captions = Track::default();
     for cue in story.captions.cues().iter().filter(|cue| cue.at <= span.to) {
@@ -103,7 +103,7 @@ fn encode_run(
         "title": printable(&scenario.title),
         "speed": format!("{numerator}/{denominator}"),
         "start": span.from,
-        "poster": poster,
+        "poster": story.slides.shown_at(*poster),
         "button": button.map(|(at, button)| json!({ "at": at, "label": printable(&button.label) })),
         "clock": clock::encode(&story.frames),
         "captions": encode_track(&captions, |_, text| json!([text, if is_right_to_left(text) { "rtl" } else { "ltr" }])),

@@ -51,6 +51,11 @@ impl Draft {
         self.figure
     }
 
+    /// Whether the figure is a series of steps, which the time controls can't tell apart.
+    pub fn ends_in_steps(self) -> bool {
+        self.figure.with(|figure| figure.steps_end().is_some())
+    }
+
     /// When each of the scenario's captions appears.
     pub fn times(self) -> Memo<Vec<Option<Micros>>> {
         self.times

@@ -53,7 +53,11 @@ fn FigureTab(session: Session, base_url: BaseUrl, typed: RwSignal<String>) -> im
     // The fields keep what the author types, so they start afresh when a figure from the gallery replaces the run.
     let fields = move || {
         session.generation().track();
-        untrack(|| view! { <CaptionList draft preview typed/><LayerFields draft/><ButtonFields draft/> }.into_any())
+        let captions = || match draft.ends_in_steps() && draft.with_scenario(|it| it.captions.is_empty()) {
+            true => view! { <p class="hint">{t!("authoring-step-captions")}</p> }.into_any(),
+            false => view! { <CaptionList draft preview typed/> }.into_any(),
+        };
+        untrack(|| view! { {captions()}<LayerFields draft/><ButtonFields draft/> }.into_any())
     };
     view! {
         <div class="author">

@@ -37,13 +37,15 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
             }
         }
     };
+    let has_steps = move || draft.ends_in_steps();
     view! {
         <div class="author-time">
-            <button class="btn icon" aria-label=t!("authoring-previous") title=t!("authoring-previous") on:click=move |_| step(false)>
+            <button class="btn icon" class:gone=has_steps aria-label=t!("authoring-previous") title=t!("authoring-previous") on:click=move |_| step(false)>
                 <Icon glyph=Glyph::StepBack/>
             </button>
             <input
                 type="range"
+                class:gone=has_steps
                 min="0"
                 max=end_ms
                 step="any"
@@ -52,7 +54,7 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
                 prop:value=move || (draft.moment() / MILLISECOND).min(end_ms()).to_string()
                 on:input=on_slide
             />
-            <button class="btn icon" aria-label=t!("authoring-next") title=t!("authoring-next") on:click=move |_| step(true)>
+            <button class="btn icon" class:gone=has_steps aria-label=t!("authoring-next") title=t!("authoring-next") on:click=move |_| step(true)>
                 <Icon glyph=Glyph::StepForward/>
             </button>
             {Preview::is_available().then(|| view! {
@@ -61,7 +63,7 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
                 </button>
             })}
         </div>
-        <p class="hint author-now">
+        <p class="hint author-now" class:gone=has_steps>
             <b>{move || format_time(draft.moment())}</b> " "
             {move || session.headline().with(|headline| headline.title.clone())}
         </p>

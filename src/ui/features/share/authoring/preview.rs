@@ -1,6 +1,7 @@
 //! The preview: the `<leader-election>` element with a recording of the draft, as readers will get it.
 //!
-//! The preview shows the session's current moment. While it plays, the session follows it instead.
+//! The preview shows the session's current moment. While it plays, the session follows it instead. A series of
+//! steps has its own captions, and leaves the session where it is.
 
 use super::draft::Draft;
 use crate::ui::browser::dom;
@@ -93,7 +94,9 @@ impl Preview {
         let (text, state) = (self.text.get_untracked(), self.state.get_value());
         let Some(element) = self.element().filter(|_| !state.is_loading) else { return };
         let moment = untrack(|| self.draft.moment());
+        let has_steps = untrack(|| self.draft.ends_in_steps());
         let start = match state.run.0 == text {
+            _ if has_steps => None,
             true if state.span.contains(&moment) && !state.should_play => state.run.1,
             // The author may look at a moment that the story leaves out.
             _ => Some(moment).filter(|_| !state.should_play && !self.span(None).contains(&moment)),
@@ -108,7 +111,9 @@ impl Preview {
             self.call("play", &JsValue::UNDEFINED);
         } else {
             self.pause();
-            seek(moment);
+            if !has_steps {
+                seek(moment);
+            }
         }
     }
 
@@ -136,7 +141,7 @@ impl Preview {
         let detail = Reflect::get(event, &"detail".into()).unwrap_or_default();
         let field = |name: &str| Reflect::get(&detail, &name.into()).unwrap_or_default();
         let was_playing = self.state.with_value(|state| state.is_playing && !state.is_loading);
-        if let Some(ms) = field("ms").as_f64().filter(|_| was_playing) {
+        if let Some(ms) = field("ms").as_f64().filter(|_| was_playing && !untrack(|| self.draft.ends_in_steps())) {
             self.draft.session().seek_bounded(SeekTarget::At(ms as Micros * MILLISECOND));
         }
         match event.type_().as_str() {
