@@ -19,6 +19,7 @@ headline-same-term =
        *[false] Alle beanspruchen { $term_word } { $term }.
     }
 headline-no-quorum-required = Jeder von ihnen hält sich für den Leader (Split Brain).
+headline-rival-paused = { $node } ist pausiert und kann weder als Leader handeln noch zurücktreten.
 headline-neither-has-quorum = Keiner der beiden erreicht ein Quorum.
 headline-none-has-quorum = Keiner von ihnen erreicht ein Quorum.
 headline-only-one-has-quorum = Nur { $node } erreicht ein Quorum.

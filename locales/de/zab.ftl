@@ -44,7 +44,11 @@ zab-stalled-details = Jeder Server, der ein Quorum erreicht ({ $nodes }), stimmt
 zab-won-without-best = { $best } lag vorn, bekam aber kein Quorum. Deshalb gewann { $node }.
 zab-beats-by-epoch = Die bisherige Epoche entscheidet: { $epoch } bei { $node } schlägt { $rival_epoch } bei { $rival }.
 zab-beats-by-zxid = Die bisherige Epoche ({ $epoch }) ist gleich, also entscheidet die letzte zxid: { $zxid } bei { $node } schlägt { $rival_zxid } bei { $rival }.
-zab-beats-by-id = Bei { $node } und { $rival } sind bisherige Epoche und letzte Transaktions-ID (zxid) gleich, also gewinnt die höhere Server-ID.
+zab-beats-by-id =
+    { $two ->
+        [true] Bei { $nodes } sind bisherige Epoche und letzte Transaktions-ID (zxid) gleich, also gewinnt die höhere Server-ID.
+       *[false] Bei { $nodes } sind bisherige Epoche und letzte Transaktions-ID (zxid) gleich, also gewinnt die höchste Server-ID.
+    }
 
 ## Rule numbers that explanations cite. Do not translate.
 

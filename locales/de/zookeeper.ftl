@@ -50,6 +50,8 @@ zookeeper-split-brain-paused = { $node } ist pausiert und weiß nicht, dass sein
 zookeeper-token = Token { $token } stammt vom Transaktionszähler von ZooKeeper und wächst daher mit jedem neuen Leader.
 zookeeper-won = { $node } stand vorn in der Warteschlange: Sein Znode hatte die niedrigste Sequenznummer ({ $sequence }).
 zookeeper-won-after-watch = Znode { $deleted } wurde gelöscht, also hatte { $node } die niedrigste Sequenznummer ({ $sequence }).
+zookeeper-kept-session = { $node } war vor Ablauf seiner Session wieder verbunden und behielt daher seinen Znode und Token { $token }.
+zookeeper-action-timeout_now = die Session von { $who } beendet
 
 ## Client requests
 
@@ -189,6 +191,7 @@ zookeeper-timer-give_up-fired = { $at } ist schon so lange ohne Verbindung, dass
 ## Roles
 
 zookeeper-step_down-no_connection = er verlor die Verbindung zu ZooKeeper
+zookeeper-step_down-session_ended = seine Session war beendet, und ZooKeeper hatte die Verbindung geschlossen
 zookeeper-step_down-session_over = er betrachtete seine Session als abgelaufen
 zookeeper-event-booted_again = { $at } startet neu.
 zookeeper-title-leader = Leader

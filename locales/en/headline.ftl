@@ -22,6 +22,7 @@ headline-same-term =
        *[false] They all claim { $term_word } { $term }.
     }
 headline-no-quorum-required = Each of them considers itself the leader (split brain).
+headline-rival-paused = { $node } is paused, so it can neither act as leader nor step down.
 headline-neither-has-quorum = Neither can reach a quorum.
 headline-none-has-quorum = None of them can reach a quorum.
 headline-only-one-has-quorum = Only { $node } can reach a quorum.

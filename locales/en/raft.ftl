@@ -33,6 +33,7 @@ raft-won =
         [timeout] { $node } timed out first and won as soon as it had a majority: { $count } of { $total } votes.
         [later] { $rival } started an election first, but { $node } won as soon as it had a majority: { $count } of { $total } votes.
         [tie] Several nodes started an election at once, and { $node } won with a majority: { $count } of { $total } votes.
+        [transfer] { $rival } transferred leadership to { $node }, which won { $count } of { $total } votes.
        *[other] { $node } won as soon as it had a majority: { $count } of { $total } votes.
     }
 

@@ -44,7 +44,11 @@ zab-stalled-details = Every server that can reach a quorum ({ $nodes }) votes fo
 zab-won-without-best = { $best } ranked higher but didn't gather a quorum, so { $node } won.
 zab-beats-by-epoch = The previous epoch decides: { $node }'s { $epoch } beats { $rival }'s { $rival_epoch }.
 zab-beats-by-zxid = The previous epoch ({ $epoch }) is a tie, so the last zxid decides: { $node }'s { $zxid } beats { $rival }'s { $rival_zxid }.
-zab-beats-by-id = { $node } and { $rival } tied on previous epoch and last transaction ID (zxid), so the higher server ID wins.
+zab-beats-by-id =
+    { $two ->
+        [true] { $nodes } tied on previous epoch and last transaction ID (zxid), so the higher server ID wins.
+       *[false] { $nodes } tied on previous epoch and last transaction ID (zxid), so the highest server ID wins.
+    }
 
 ## Rule numbers that explanations cite. Do not translate.
 

@@ -50,6 +50,8 @@ zookeeper-split-brain-paused = { $node } is paused, so it doesn't know that its 
 zookeeper-token = Token { $token } comes from ZooKeeper's transaction counter, so it grows with each new leader.
 zookeeper-won = { $node } was first in the queue: its znode had the lowest sequence number ({ $sequence }).
 zookeeper-won-after-watch = Znode { $deleted } was deleted, so { $node } had the lowest sequence number ({ $sequence }).
+zookeeper-kept-session = { $node } reconnected before its session expired, so it kept its znode and token { $token }.
+zookeeper-action-timeout_now = made { $who } close its session
 
 ## Client requests
 
@@ -189,6 +191,7 @@ zookeeper-timer-give_up-fired = { $at } has been disconnected for so long that i
 ## Roles
 
 zookeeper-step_down-no_connection = it lost its connection to ZooKeeper
+zookeeper-step_down-session_ended = its session had ended, and ZooKeeper had closed the connection
 zookeeper-step_down-session_over = it considered its session expired
 zookeeper-event-booted_again = { $at } restarts.
 zookeeper-title-leader = leader

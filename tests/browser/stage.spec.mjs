@@ -9,7 +9,7 @@ test("a Zab election shows each vote, each zxid and the deciding comparison", as
   const play = new PlayPage(page);
   const { stage } = play;
   await play.open("#/play/zab?seed=1&t=150", { firstVisit: true });
-  await expect(play.headline).toContainText(/Election phase.*N5 and N4 tied on .*so the higher server ID wins\./);
+  await expect(play.headline).toContainText(/Election phase.*N4 and N5 tied on .*so the highest server ID wins\./);
   await expect(stage.boxes).toHaveAccessibleName(/N5 > N4/);
   for (const viewport of ["desktop", "phone"]) {
     await showOn(page, viewport);

@@ -15,6 +15,7 @@ mod log_input;
 mod mdbook;
 mod names_and_regions;
 mod readable_output;
+mod run_causes;
 mod run_check_link;
 mod run_facts;
 mod run_reports;

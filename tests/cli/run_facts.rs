@@ -160,7 +160,7 @@ fn an_expired_lease_has_a_lock_delay_and_no_other_holder() {
               script: [{{at: 10s, pause: S1}}, {{at: 35s, resume: S1}}]}}"
         ))
     };
-    assert_in_order(&run("11s"), &["Current state:", "Not running: S1."]);
+    assert_eq!(row(&run("11s"), "Not running"), Some("S1 (paused)"));
     assert_in_order(&run("40s"), &["lock delay of 60 s", "stepped down: it no longer holds the lease"]);
     assert_in_order(&run("120s"), &["The lock delay had blocked", "Recent actions:", "paused S1 (10,000 ms)"]);
 }

@@ -73,7 +73,9 @@ fn format_argument(
             ("to", FieldRef::Successor(to)) => {
                 to.map_or(t!("action-target-best-successor").into(), |to| format_target(sim, to))
             }
-            ("ends", FieldRef::Endpoints(from, to, both)) => format_link(words, sim, *from, *to, *both),
+            ("ends", FieldRef::Endpoints(from, to, both)) => {
+                format_link(words, sim, target.filter(|from| from != to).unwrap_or(*from), *to, *both)
+            }
             ("groups", FieldRef::Groups(groups)) => format_groups(sim, groups),
             ("wires", FieldRef::LinkConfig(config)) => format_link_config(*config),
             ("message", FieldRef::Messages(filter, _)) => format_message_filter(words, sim, *filter),

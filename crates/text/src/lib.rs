@@ -29,7 +29,8 @@ mod user_text;
 pub mod why;
 
 pub use action_text::{
-    describe_disabled_rules, describe_fault, format_disk, format_drift, format_range, format_setting, rule_effects,
+    describe_action, describe_disabled_rules, describe_fault, format_disk, format_drift, format_range, format_setting,
+    rule_effects,
 };
 pub use builtin_scenarios::{builtin_caption, localized_scenario, title_and_summary};
 pub use client_reads::{describe_stale_read, read_value};

@@ -34,6 +34,7 @@ fn describe_cause(words: &Words, sim: &dyn Simulation, step_down: &StepDown) -> 
         StepDownCause::Ordered => t!("headline-cause-ordered").into(),
         StepDownCause::Replaced(Some(leader)) => t!("headline-cause-replaced", leader),
         StepDownCause::Replaced(None) => t!("headline-cause-dismissed").into(),
+        StepDownCause::SessionEnded => words.name("step_down", "session_ended"),
         StepDownCause::Stated(reason) => match words.find(&["step_down.", reason.0].concat()) {
             Some(text) => text.into(),
             None => words.name("reason", reason.0),

@@ -1,9 +1,7 @@
 //! Conditions that a script entry can wait for. They are evaluated after every event.
 
 use crate::sim::cluster::term_and_role::{Role, Term};
-use crate::sim::{
-    Kernel, Micros, ProcessId, Simulation, Status, Target, Verdict, VoterStatus, WorkerStage, WriteOutcome,
-};
+use crate::sim::{Kernel, Micros, ProcessId, Simulation, Status, Target, VoterStatus, WorkerStage, WriteOutcome};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Condition {
@@ -65,7 +63,7 @@ impl Condition {
             Condition::TwoLeaders => kernel.metrics.has_multiple_leaders(),
             Condition::QuorumFollows => kernel.metrics.has_quorum_leader(),
             Condition::SplitVote => is_split_vote(simulation),
-            Condition::Violation => simulation.invariants().iter().any(|status| is_violated(&status.verdict)),
+            Condition::Violation => simulation.invariants().iter().any(|status| status.verdict.violation().is_some()),
             Condition::Working(writes) => is_leader_working(kernel) && kernel.store.stats.accepted >= u64::from(writes),
             Condition::WriteRejected => kernel.store.stats.rejected > 0,
             Condition::StoreCorrupted => kernel.store.stats.corrupted > 0,
@@ -99,14 +97,6 @@ fn is_leader_working(kernel: &Kernel) -> bool {
         is_active_leader(kernel, slot)
             && matches!(kernel.workers[slot].stage, WorkerStage::Processing { finishes: false, .. })
     })
-}
-
-fn is_violated(verdict: &Verdict) -> bool {
-    match verdict {
-        Verdict::Violated(_) => true,
-        Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation.is_some(),
-        _ => false,
-    }
 }
 
 fn is_live(kernel: &Kernel, slot: usize) -> bool {

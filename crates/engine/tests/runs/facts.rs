@@ -6,8 +6,8 @@ use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::facts::{Election, Fate, StepDownCause, Writes};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{
-    Event, EventKind, Fault, Initiator, MILLISECOND, Micros, NodeSet, Pcg, ProcessId, RequestOutcome, ResumeOrder,
-    SECOND, Simulation, Target,
+    Event, EventKind, Fault, Initiator, MILLISECOND, Micros, NodeSet, Note, Pcg, ProcessId, RequestOutcome,
+    ResumeOrder, SECOND, Simulation, Target,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -259,6 +259,25 @@ fn a_committed_write_is_never_later_uncommitted() {
     });
 }
 
+/// Whether the latest session of the client in `event` had expired or been closed by then.
+fn has_session_ended(sim: &dyn Simulation, event: &Event) -> bool {
+    let (mut current, mut has_ended) = (None, false);
+    for earlier in sim.history().events().take_while(|earlier| earlier.id < event.id) {
+        let is_own = earlier.process == event.process;
+        match earlier.kind {
+            EventKind::Note(Note::SessionOpened { session, .. }) if is_own => {
+                (current, has_ended) = (Some(session), false)
+            }
+            EventKind::Note(Note::SessionExpired { session }) => has_ended |= current == Some(session),
+            EventKind::Sent { message, .. } if is_own => {
+                has_ended |= sim.message_kinds()[usize::from(message.kind)].id == "close_session"
+            }
+            _ => {}
+        }
+    }
+    has_ended
+}
+
 #[test]
 fn every_step_down_has_the_cause_that_the_events_show() {
     for_each_run(8, |algorithm, seed, run| {
@@ -281,6 +300,7 @@ fn every_step_down_has_the_cause_that_the_events_show() {
                 (StepDownCause::Replaced(leader), EventKind::Delivered { message }) => {
                     !message.from.is_node() && leader != Some(event.process)
                 }
+                (StepDownCause::SessionEnded, EventKind::Delivered { .. }) => has_session_ended(sim.as_ref(), trigger),
                 (StepDownCause::Stated(reason), _) => trigger.reason == Some(reason),
                 (StepDownCause::Ordered, EventKind::Action { .. }) => true,
                 _ => false,

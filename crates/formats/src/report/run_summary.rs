@@ -45,8 +45,10 @@ pub struct RunSummary {
     messages: OrderedMap<&'static str, MessageCounts>,
     #[serde(flatten)]
     facts: FactsJson,
-    #[serde(rename = "broken")]
+    /// The first violation of each invariant, whether or not it was guaranteed at the time.
     violations: Vec<ViolatedInvariant>,
+    /// The violations of invariants that were guaranteed.
+    broken: Vec<ViolatedInvariant>,
     withdrawn: Vec<WithdrawnInvariant>,
     suspended: Vec<SuspendedInvariant>,
     nodes: Vec<ProcessSummary>,
@@ -64,13 +66,13 @@ impl RunSummary {
         let (metrics, clients) = (&kernel.metrics, &kernel.clients);
         let writes = clients.write_counts();
         let LinearizabilityReport { stale_reads: stale, incomplete } = check_linearizability(clients);
-        let (mut violations, mut withdrawn, mut suspended) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut broken, mut withdrawn, mut suspended) = (Vec::new(), Vec::new(), Vec::new());
         let details = |violation| ViolationDetails::new(violation, simulation);
         for status in simulation.invariants() {
             let invariant = status.invariant.id;
             match status.verdict {
                 Verdict::Violated(violation) => {
-                    violations.push(ViolatedInvariant { invariant, violation: details(violation) })
+                    broken.push(ViolatedInvariant { invariant, violation: details(violation) })
                 }
                 Verdict::Voided { at, process, violation } => {
                     let then = violation.map(details);
@@ -83,6 +85,9 @@ impl RunSummary {
                 _ => {}
             }
         }
+        let violations = simulation.facts().violations.iter().filter_map(|status| {
+            Some(ViolatedInvariant { invariant: status.invariant.id, violation: details(status.verdict.violation()?) })
+        });
         let replication = simulation.replication();
         let summarize = |process| ProcessSummary::new(simulation, process);
         RunSummary {
@@ -113,7 +118,8 @@ impl RunSummary {
             store: store_counts(kernel.store.stats),
             messages: message_counts(kernel, algorithm),
             facts: FactsJson::new(simulation),
-            violations,
+            violations: violations.collect(),
+            broken,
             withdrawn,
             suspended,
             nodes: kernel.topology.nodes().map(summarize).collect(),

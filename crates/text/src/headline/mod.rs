@@ -84,10 +84,10 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     Headline { title: names.apply(result.title), details: names.apply(result.details), ..result }
 }
 
-/// Says who leads, or why no node does, and which links are cut. Unlike `headline`, it leaves out the past and any damage.
-/// Pass its text through `with_names`.
+/// Says who leads, or why no node does, and which links are cut. Unlike `headline`, it leaves out the past, any damage
+/// and the list of stopped servers. Pass its text through `with_names`.
 pub fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
-    let cluster = ClusterView::new(words, sim);
+    let cluster = ClusterView { lists_stopped_services: false, ..ClusterView::new(words, sim) };
     let (mut result, _) = cluster.leadership();
     append_sentence(&mut result.details, &cluster.network_notes());
     result
@@ -112,13 +112,14 @@ struct ClusterView<'a> {
     sim: &'a dyn Simulation,
     nodes: Vec<ProcessId>,
     inspections: Vec<Inspection>,
+    lists_stopped_services: bool,
 }
 
 impl<'a> ClusterView<'a> {
     fn new(words: &'a Words, sim: &'a dyn Simulation) -> ClusterView<'a> {
         let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
         let inspections = nodes.iter().map(|&node| sim.inspect(node)).collect();
-        ClusterView { words, sim, nodes, inspections }
+        ClusterView { words, sim, nodes, inspections, lists_stopped_services: true }
     }
 
     fn status(&self, process: ProcessId) -> Status {
@@ -215,7 +216,11 @@ impl<'a> ClusterView<'a> {
             _ => String::new(),
         };
         if !self.sim.requires_majority() {
-            append_sentence(&mut text, t!("headline-no-quorum-required"));
+            let kernel = self.sim.kernel();
+            match leaders.iter().find(|&&node| two && !kernel.is_working(kernel.topology.slot(node))) {
+                Some(node) => append_sentence(&mut text, &t!("headline-rival-paused", node)),
+                None => append_sentence(&mut text, t!("headline-no-quorum-required")),
+            }
             return text;
         }
         let with_quorum: Vec<ProcessId> = leaders.iter().copied().filter(|&node| has_quorum(self.sim, node)).collect();
@@ -267,7 +272,9 @@ impl<'a> ClusterView<'a> {
             .describe_late_write(leader)
             .or_else(|| win_reason(self.words, self.sim, leader))
             .unwrap_or_else(|| self.describe_followers(leader));
-        append_sentence(&mut details, &self.describe_stopped_services());
+        if self.lists_stopped_services {
+            append_sentence(&mut details, &self.describe_stopped_services());
+        }
         append_sentence(&mut details, &self.describe_unreached_followers(leader));
         // A failed PreVote round changes nothing else that the headline reports.
         let is_in_pre_vote = |&node: &ProcessId| {

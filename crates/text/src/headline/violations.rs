@@ -13,7 +13,7 @@ impl ClusterView<'_> {
             Some(title) => title.into(),
             None => t!("headline-violation", property = self.words.name("property", violated.invariant.id)),
         };
-        let details = violation_details(self.words, self.sim, violated, find_violation(violated)?);
+        let details = violation_details(self.words, self.sim, violated, violated.verdict.violation()?);
         let details = details.unwrap_or_else(|| t!("headline-violation-no-details").into());
         Some(Headline { severity: Severity::Violation, title, details })
     }
@@ -21,7 +21,7 @@ impl ClusterView<'_> {
 
 /// Names a violated invariant and describes the violation. `None` if the invariant has not been violated.
 pub fn describe_violation(words: &Words, sim: &dyn Simulation, invariant: &InvariantStatus) -> Option<String> {
-    let details = violation_details(words, sim, invariant, find_violation(invariant)?);
+    let details = violation_details(words, sim, invariant, invariant.verdict.violation()?);
     let property = words.name("property", invariant.invariant.id);
     Some(match details {
         Some(details) if own_title(words, invariant).is_some() => {
@@ -30,14 +30,6 @@ pub fn describe_violation(words: &Words, sim: &dyn Simulation, invariant: &Invar
         Some(details) => with_names(sim, t!("headline-violation-line", property, details)),
         None => t!("headline-violation", property) + ".",
     })
-}
-
-fn find_violation(invariant: &InvariantStatus) -> Option<Violation> {
-    match invariant.verdict {
-        Verdict::Violated(violation) => Some(violation),
-        Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation,
-        Verdict::Holds | Verdict::NotGuaranteed => None,
-    }
 }
 
 fn violation_details(

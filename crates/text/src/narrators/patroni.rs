@@ -139,7 +139,7 @@ pub(super) fn describe_choice(promotion: &Promotion) -> String {
     let has_competed = |other: &&DatabaseReplica| promotion.answered.contains(other.node) && other.priority > 0;
     match promotion.others.iter().filter(has_competed).max_by_key(|other| other.rank()) {
         _ if winner.is_synchronous => t!("lease-patroni-won-synchronous", node),
-        None => t!("lease-patroni-won-alone", node),
+        None => t!("lease-patroni-won-alone", node, previous = promotion.previous),
         Some(rival) if rival.lag > winner.lag => {
             t!("lease-patroni-won-ahead", node, rival = rival.node, lead = format_bytes(rival.lag - winner.lag))
         }

@@ -102,7 +102,7 @@ fn election(sim: &dyn Simulation) -> Option<Headline> {
     }
     let mut details = describe_support(sim, &inspections, best.server).unwrap_or_else(|| t!("zab-voting").into());
     if let Some(runner_up) = ranks.get(1) {
-        append_sentence(&mut details, &compare(best, runner_up));
+        append_sentence(&mut details, &compare(best, runner_up, &ranks));
     }
     Some(normal_headline(t!("zab-phase-election"), &details))
 }
@@ -152,16 +152,20 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
         Some(best) => t!("zab-won-without-best", node = win.node, best = best.server),
         None => t!("zab-won", node = win.node),
     };
-    append_sentence(&mut text, &compare(winner, runner_up));
+    append_sentence(&mut text, &compare(winner, runner_up, ranks.values()));
     Some(text)
 }
 
-/// Says by which field the vote `better` beats `worse`.
-fn compare(better: &ServerRank, worse: &ServerRank) -> String {
+/// Says by which field the vote `better` beats `worse`. If it is the server ID, names all of `ranks` that tied.
+fn compare<'a>(better: &ServerRank, worse: &ServerRank, ranks: impl IntoIterator<Item = &'a ServerRank>) -> String {
     let (node, rival, epoch, zxid) = (better.server, worse.server, better.epoch, format_zxid(better));
     match DecidingField::between(better, worse) {
         DecidingField::Epoch => t!("zab-beats-by-epoch", node, rival, epoch, rival_epoch = worse.epoch),
         DecidingField::Zxid => t!("zab-beats-by-zxid", node, rival, epoch, zxid, rival_zxid = format_zxid(worse)),
-        DecidingField::ServerId => t!("zab-beats-by-id", node, rival),
+        DecidingField::ServerId => {
+            let is_tied = |rank: &&ServerRank| *rank <= better && (rank.epoch, rank.zxid) == (epoch, better.zxid);
+            let tied: NodeSet = ranks.into_iter().filter(is_tied).map(|rank| rank.server).collect();
+            t!("zab-beats-by-id", nodes = format_node_set(tied), two = tied.len() == 2)
+        }
     }
 }

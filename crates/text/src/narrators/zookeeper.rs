@@ -15,6 +15,9 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
     let CoordinationState::Session { sequence: Some(sequence), .. } = win.sim.inspect(node).coordination? else {
         return None;
     };
+    if win.sim.facts().elections.latest_won()?.winner?.kept_session {
+        return Some(t!("zookeeper-kept-session", node, token = win.term?));
+    }
     let own_events = win.earlier_events().filter(|event| event.process == node);
     let deleted =
         own_events.take_while(|event| !matches!(event.note(), Some(Note::JoinedQueue { .. }))).find_map(|event| {

@@ -46,6 +46,17 @@ pub enum Verdict {
     NotGuaranteed,
 }
 
+impl Verdict {
+    /// The violation, whether or not the invariant was guaranteed at the time.
+    pub fn violation(self) -> Option<Violation> {
+        match self {
+            Verdict::Violated(violation) => Some(violation),
+            Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation,
+            Verdict::Holds | Verdict::NotGuaranteed => None,
+        }
+    }
+}
+
 /// An invariant and its verdict. `checks` counts the occasions on which it could have been violated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct InvariantStatus {

@@ -1,8 +1,8 @@
-//! When a cluster had no working leader, and when it had several leaders.
+//! When a cluster had no working leader, when it had several leaders, and when its store was down.
 
 use super::Periods;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::{EventId, Micros, ProcessId, RequestId, Simulation};
+use crate::sim::{EventId, Micros, ProcessId, RequestId, Simulation, Status};
 
 #[derive(Clone, Debug, Default)]
 pub struct Availability {
@@ -14,6 +14,7 @@ pub struct Availability {
     pub without_majority: Periods,
     /// There are several `Kernel::leaders`.
     pub overlaps: Periods,
+    pub store_outages: Periods,
     /// The first event after the start of the latest outage.
     outage_event: EventId,
     /// The latest acknowledgment of a request that was sent after that event.
@@ -48,6 +49,7 @@ impl Availability {
         self.outages.set(kernel.now, !is_available);
         self.without_majority.set(kernel.now, !has_majority);
         self.overlaps.set(kernel.now, leaders.len() > 1);
+        self.store_outages.set(kernel.now, kernel.statuses[kernel.topology.process_count()] == Status::Down);
     }
 
     /// A leader can collect a quorum from followers that it never reaches all at once. Such a commit divides the outage.

@@ -4,7 +4,9 @@ use super::step::{Step, has_purpose};
 use super::{Candidacies, Candidacy, Periods};
 use crate::sim::cluster::term_and_role::{Role, Term};
 use crate::sim::network::message::Purpose;
-use crate::sim::{EventId, Flight, FlightState, Kernel, Members, Micros, NodeSet, ProcessId, Simulation, Status};
+use crate::sim::{
+    CoordinationState, EventId, Flight, FlightState, Kernel, Members, Micros, NodeSet, ProcessId, Simulation, Status,
+};
 
 /// How many messages of each kind were sent.
 pub(super) type Counts = Vec<(&'static str, u64)>;
@@ -40,6 +42,8 @@ pub struct Winner {
     pub votes: NodeSet,
     /// The membership by which it counted them.
     pub members: Members,
+    /// Whether a ZooKeeper client only reconnected, and leads again with the same session and znode.
+    pub kept_session: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -176,6 +180,9 @@ impl Elections {
         if continues && kernel.topology.servers > 0 {
             return;
         }
+        let kept_session = kernel.topology.servers > 0
+            && earlier.last().is_some_and(|last| (last.process, last.term) == (node, term))
+            && matches!(sim.inspect(node).coordination, Some(CoordinationState::Session { .. }));
         let candidacy = candidacies.latest_mut(node);
         let began = candidacy.as_ref().map(|one| one.from);
         let campaign = candidacy.filter(|one| one.asks_for.is_some());
@@ -211,7 +218,8 @@ impl Elections {
             (election.from, election.first_candidate) = (from.min(election.from), None);
         }
         moved.into_iter().for_each(|(id, count)| add(&mut election.messages, id, count));
-        (election.winner, election.decided_at) = (Some(Winner { node, term, votes, members }), Some(kernel.now));
+        (election.winner, election.decided_at) =
+            (Some(Winner { node, term, votes, members, kept_session }), Some(kernel.now));
         if began.is_some() {
             election.candidates.insert(node);
         }

@@ -1,5 +1,5 @@
-//! What happened in a run, worked out once for every summary: elections, step-downs, outages, overlapping leaders and
-//! the fate of each write.
+//! What happened in a run, worked out once for every summary: elections, step-downs, outages, overlapping leaders,
+//! violations and the fate of each write.
 //!
 //! Facts are part of the kernel, so they rewind with it and outlast the bounded history. A run without a history skips
 //! them, and they never affect a run.
@@ -22,7 +22,7 @@ pub use step_downs::{StepDown, StepDownCause};
 pub use writes::{Fate, UncommittedEntry, Write, Writes};
 
 use super::cluster::term_and_role::{Role, RoleState};
-use super::{Event, Simulation, Status};
+use super::{Event, InvariantStatus, Simulation, Status};
 use step::Step;
 
 #[derive(Clone, Debug, Default)]
@@ -32,6 +32,9 @@ pub struct Facts {
     pub candidacies: Candidacies,
     pub step_downs: Vec<StepDown>,
     pub commits: Commits,
+    /// Each violated invariant as it was at its first violation, earliest first. A suspended invariant's own verdict
+    /// forgets the violation once its assumptions hold again.
+    pub violations: Vec<InvariantStatus>,
     pub(super) step: Step,
     /// Each node's role before the current step.
     roles: Vec<RoleState>,
@@ -56,6 +59,17 @@ impl Facts {
             self.availability.record_acknowledgment(sim, request);
         }
         self.elections.update(sim, &self.step, &mut self.candidacies, &self.availability.outages);
+        if kernel.changes.verdicts {
+            self.record_violations(sim);
+        }
+    }
+
+    fn record_violations(&mut self, sim: &dyn Simulation) {
+        for status in sim.invariants().iter().filter(|status| status.verdict.violation().is_some()) {
+            if self.violations.iter().all(|known| known.invariant.id != status.invariant.id) {
+                self.violations.push(*status);
+            }
+        }
     }
 
     fn update_roles(&mut self, sim: &dyn Simulation) {

@@ -4,7 +4,7 @@ use super::step::{Step, has_purpose};
 use super::{Candidacies, Candidacy, Motive};
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::Purpose;
-use crate::sim::{EventId, EventKind, Micros, Note, ProcessId, Reason, Simulation};
+use crate::sim::{CoordinationState, EventId, EventKind, Micros, Note, ProcessId, Reason, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StepDown {
@@ -43,6 +43,8 @@ pub enum StepDownCause {
     Ordered,
     /// The service appointed this leader, or none.
     Replaced(Option<ProcessId>),
+    /// It lost its connection to a ZooKeeper server that had already ended its session.
+    SessionEnded,
     /// The protocol's own reason, such as an expired lease or session.
     Stated(Reason),
     /// The protocol gave no reason, as with a timer in custom code.
@@ -94,6 +96,16 @@ fn instigator(candidacies: &[Candidacy], mut node: ProcessId, since: Micros) -> 
     earliest
 }
 
+/// Whether `server` has ended the session of `client`, which at first sees only that its connection is closed.
+fn has_ended_session(sim: &dyn Simulation, server: ProcessId, client: ProcessId) -> bool {
+    match (sim.inspect(server).coordination, sim.inspect(client).coordination) {
+        (Some(CoordinationState::Queue { sessions, .. }), Some(CoordinationState::Session { id: Some(id), .. })) => {
+            !sessions.contains(&id)
+        }
+        _ => false,
+    }
+}
+
 fn find_cause(sim: &dyn Simulation, step: &Step, node: ProcessId, own_term: Option<Term>) -> StepDownCause {
     if matches!(step.trigger, Some(EventKind::Delivered { message }) if message.from == ProcessId::Store) {
         return StepDownCause::Fenced;
@@ -105,6 +117,9 @@ fn find_cause(sim: &dyn Simulation, step: &Step, node: ProcessId, own_term: Opti
         match (*note, step.reason) {
             (Note::QuorumLost { heard, quorum } | Note::TooFewPresent { present: heard, quorum }, _) => {
                 return StepDownCause::LostQuorum { heard, quorum };
+            }
+            (Note::Disconnected { server }, _) if step.delivery.is_some() && has_ended_session(sim, server, node) => {
+                return StepDownCause::SessionEnded;
             }
             (Note::RemovedItself { .. }, _) => return StepDownCause::Removed,
             (Note::LeadershipAbandoned { .. }, Some(reason)) => return StepDownCause::Stated(reason),

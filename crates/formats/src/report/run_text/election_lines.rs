@@ -1,9 +1,13 @@
 //! The timeline's lines about candidates: who campaigned, how the voters answered, and whom the losers went on to follow.
 
+use super::has_participants;
 use super::lines::Lines;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::facts::Candidacy;
-use conclave_engine::sim::{Event, EventId, EventKind, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation};
+use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::{
+    Event, EventId, EventKind, MessageRef, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation,
+};
 use conclave_text::{Words, format_instant, format_node_set};
 use std::collections::BTreeMap;
 
@@ -12,8 +16,9 @@ const MAX_DETAILED: usize = 4;
 
 #[derive(Default)]
 pub(super) struct ElectionLines {
-    /// The line of each candidacy that has its own, by its first event. Answers are added as they are given.
-    detailed: BTreeMap<EventId, u64>,
+    has_participants: bool,
+    /// The open candidacies that have their own line, by node. Answers are added until the candidacy ends.
+    detailed: BTreeMap<ProcessId, CandidacyLine>,
     /// The number of tenures and the time of the last fault, and the number of candidacies since either changed.
     streak: ((usize, Micros), usize),
     group: Option<Group>,
@@ -21,6 +26,14 @@ pub(super) struct ElectionLines {
     unsettled: NodeSet,
     /// The nodes whose latest candidacy was a PreVote round.
     pre_candidates: NodeSet,
+}
+
+struct CandidacyLine {
+    line: u64,
+    /// The candidacy's first event.
+    step: EventId,
+    /// The voters whose replies were lost.
+    unheard: NodeSet,
 }
 
 /// A line about several nodes that do the same, one after another.
@@ -34,22 +47,24 @@ struct Group {
 }
 
 impl ElectionLines {
-    /// Lists the candidacies that began in the step of `last_event`, and the answer that was given in it.
+    pub fn new(words: &Words) -> ElectionLines {
+        ElectionLines { has_participants: has_participants(words), ..ElectionLines::default() }
+    }
+
+    /// Updates the answers to the open candidacies, and lists those that began in the step of `last_event`.
     pub fn record_step(&mut self, words: &Words, simulation: &dyn Simulation, last_event: &Event, lines: &mut Lines) {
-        let (kernel, candidacies) = (simulation.kernel(), &simulation.facts().candidacies);
+        let newest_first = || simulation.facts().candidacies.recent().iter().rev();
+        self.detailed.retain(|&node, detail| {
+            let Some(one) = newest_first().find(|one| (one.node, one.step) == (node, detail.step)) else {
+                return false;
+            };
+            lines.rewrite(detail.line, describe_candidacy(words, simulation, one, detail.unheard));
+            one.is_open
+        });
         let step = if last_event.starts_step { Some(last_event.id) } else { last_event.cause };
-        let newest = candidacies.recent().iter().rev().take_while(|one| Some(one.step) >= step);
+        let newest = newest_first().take_while(|one| Some(one.step) >= step);
         for candidacy in newest.filter(|one| Some(one.step) == step && one.is_open) {
             self.record_candidacy(words, simulation, candidacy, lines);
-        }
-        let answer = candidacies.last_answer(kernel.topology.slot(last_event.process));
-        let Some(answer) = answer.filter(|answer| answer.at == last_event.at) else { return };
-        for one in
-            candidacies.recent().iter().filter(|one| (one.node, one.proposed_term()) == (answer.candidate, answer.term))
-        {
-            if let Some(&line) = self.detailed.get(&one.step) {
-                lines.rewrite(line, describe_candidacy(words, one));
-            }
         }
     }
 
@@ -69,8 +84,9 @@ impl ElectionLines {
         self.pre_candidates =
             if candidacy.is_pre_vote() { self.pre_candidates | node } else { self.pre_candidates - node };
         if candidacy.asks_for.is_some() && self.streak.1 <= MAX_DETAILED {
-            lines.push(candidacy.from, &describe_candidacy(words, candidacy));
-            self.detailed.insert(candidacy.step, lines.count());
+            let unheard = NodeSet::default();
+            lines.push(candidacy.from, &describe_candidacy(words, simulation, candidacy, unheard));
+            self.detailed.insert(candidacy.node, CandidacyLine { line: lines.count(), step: candidacy.step, unheard });
         } else {
             self.add_to_group(candidacy.from, (candidacy.node, is_new_campaign), None, lines);
         }
@@ -78,6 +94,9 @@ impl ElectionLines {
 
     /// Says when a node that campaigned, restarted or stepped down has found a leader.
     pub fn record_event(&mut self, simulation: &dyn Simulation, event: &Event, lines: &mut Lines) {
+        if let EventKind::Sent { message, loss: Some(_), .. } | EventKind::Lost { message, .. } = event.kind {
+            return self.record_loss(simulation, message);
+        }
         let node = event.process;
         if !node.is_node() || simulation.kernel().topology.servers > 0 {
             return;
@@ -99,6 +118,19 @@ impl ElectionLines {
         }
     }
 
+    fn record_loss(&mut self, simulation: &dyn Simulation, message: MessageRef) {
+        let Some(kind) = simulation.message_kinds().get(usize::from(message.kind)) else { return };
+        let is_reply = (kind.has_purpose(Purpose::Election) || kind.has_purpose(Purpose::Rejection))
+            && !kind.has_purpose(Purpose::Candidacy);
+        if is_reply
+            && let Some(detail) = self.detailed.get_mut(&message.to)
+            && let Some(candidacy) = simulation.facts().candidacies.latest_of(message.to)
+            && (candidacy.granted | candidacy.refusers()).contains(message.from)
+        {
+            detail.unheard = detail.unheard | message.from.into();
+        }
+    }
+
     fn add_to_group(
         &mut self,
         at: Micros,
@@ -115,15 +147,17 @@ impl ElectionLines {
             group.repeaters = group.repeaters | group.nodes & node.into();
         }
         group.nodes = group.nodes | node.into();
-        lines.rewrite(group.line, group.describe(at));
+        lines.rewrite(group.line, group.describe(at, self.has_participants));
     }
 }
 
 impl Group {
-    fn describe(&self, until: Micros) -> String {
+    fn describe(&self, until: Micros, has_participants: bool) -> String {
         let ending = if self.nodes.len() == 1 { "s" } else { "" };
         let action = match self.leader {
             Some(leader) => format!("start{ending} following {leader}"),
+            None if has_participants && self.repeaters.is_empty() => format!("take{ending} part in an election"),
+            None if has_participants => format!("take{ending} part in several rounds of an election"),
             None if self.repeaters.is_empty() => format!("campaign{ending} for leadership"),
             None if self.repeaters == self.nodes => format!("campaign{ending} for leadership repeatedly"),
             None => format!("campaign for leadership ({} more than once)", format_node_set(self.repeaters)),
@@ -136,20 +170,30 @@ impl Group {
     }
 }
 
-fn describe_candidacy(words: &Words, candidacy: &Candidacy) -> String {
+/// Lists the answers so far. Without a quorum, only the counted votes are listed, because the others could look like one.
+fn describe_candidacy(words: &Words, simulation: &dyn Simulation, candidacy: &Candidacy, unheard: NodeSet) -> String {
     let unit = words.name("bench", candidacy.asks_for.unwrap_or(QuorumKind::Votes).id());
     let mut text = format!("{} asks for {unit} to lead{}.", candidacy.node, words.in_term(candidacy.proposed_term()));
-    if !candidacy.granted.is_empty() {
-        text += &format!(" {} will agree.", format_node_set(candidacy.granted));
+    let unheard = unheard - candidacy.votes;
+    let agreed = match simulation.is_quorum(candidacy.node, candidacy.votes) {
+        true => candidacy.granted - unheard,
+        false => candidacy.granted & candidacy.votes,
+    };
+    if !agreed.is_empty() {
+        text += &format!(" {} will agree.", format_node_set(agreed));
     }
     let mut refusers: BTreeMap<Reason, NodeSet> = BTreeMap::new();
-    for &(voter, reason) in &candidacy.refusals {
+    for &(voter, reason) in candidacy.refusals.iter().filter(|(voter, _)| !unheard.contains(*voter)) {
         let voters = refusers.entry(reason).or_default();
         *voters = *voters | voter.into();
     }
     for (reason, voters) in refusers {
         let each = if voters.len() > 1 { ", each" } else { "" };
         text += &format!(" {} will refuse{each} because {}.", format_node_set(voters), words.name("reason", reason.0));
+    }
+    if !unheard.is_empty() {
+        let replies = if unheard.len() == 1 { "reply" } else { "replies" };
+        text += &format!(" The {replies} from {} will be lost.", format_node_set(unheard));
     }
     text
 }

@@ -1,6 +1,6 @@
 //! The rows of `run --text` that count each election's messages.
 
-use super::describe_period;
+use super::{describe_period, has_participants};
 use conclave_engine::sim::Simulation;
 use conclave_engine::sim::facts::{Election, Period};
 use conclave_text::{Words, format_instant, format_list, format_node_set, format_number};
@@ -39,8 +39,14 @@ pub(super) fn election_rows(words: &Words, simulation: &dyn Simulation) -> Vec<(
 /// For example, `2,000 to 2,140 ms, won by N5: 10 Election and 4 OK messages`.
 fn describe(words: &Words, election: &Election) -> String {
     let result = match election.winner {
+        Some(winner) if winner.kept_session => {
+            format!("{} kept its session and leads again{}", winner.node, words.in_term(winner.term))
+        }
         Some(winner) => format!("won by {}{}", winner.node, words.in_term(winner.term)),
         None if election.candidates.is_empty() => "no new leader".into(),
+        None if has_participants(words) => {
+            format!("{} took part, no new leader", format_node_set(election.candidates))
+        }
         None => format!("{} campaigned, no new leader", format_node_set(election.candidates)),
     };
     let span = describe_period(Period { from: election.from, until: election.decided_at });

@@ -107,6 +107,11 @@ fn format_rows(simulation: &dyn Simulation, rows: &[(impl AsRef<str>, String)]) 
     text
 }
 
+/// Whether a candidate may only pass on another node's ID without campaigning itself, as in a ring.
+fn has_participants(words: &Words) -> bool {
+    words.find("title.participant").is_some()
+}
+
 /// For example, `10,148 to 19,660 ms`.
 fn describe_period(period: Period) -> String {
     match period.until {

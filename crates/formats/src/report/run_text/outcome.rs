@@ -7,9 +7,9 @@ use super::{Row, describe_period};
 use conclave_engine::lab::{commit_round_trip, survives_region_failures};
 use conclave_engine::sim::facts::{Period, Periods};
 use conclave_engine::sim::{
-    FencingMode, Job, Micros, NodeSet, Simulation, Status, Target, Verdict, check_linearizability,
+    FencingMode, Job, Micros, NodeSet, ProcessId, Simulation, Status, Target, Verdict, check_linearizability,
 };
-use conclave_text::headline::{describe_region_failures, headline, leadership_headline};
+use conclave_text::headline::{describe_region_failures, describe_violation, headline, leadership_headline};
 use conclave_text::messages::store_writes::summarize_corruption;
 use conclave_text::narrators::lasting_win_reason;
 use conclave_text::narrators::patroni::report_rows;
@@ -26,6 +26,7 @@ pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &R
     let mut rows = Vec::new();
     if simulation.elects_leader() {
         rows.extend(leadership(words, simulation, recap));
+        rows.extend(stopped_processes(simulation));
         rows.extend(availability(simulation));
         rows.extend(write_rows(words, simulation));
         rows.extend(background(words, simulation, recap));
@@ -34,7 +35,7 @@ pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &R
         rows.extend(decree_rows(simulation));
     }
     rows.extend(report_rows(simulation));
-    rows.extend(safety(words, simulation, recap));
+    rows.extend(safety(words, simulation));
     rows.extend(rival_memberships(simulation).unwrap_or_else(|| placement(simulation)));
     rows
 }
@@ -78,6 +79,22 @@ fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
     rows
 }
 
+fn stopped_processes(simulation: &dyn Simulation) -> Option<Row> {
+    let kernel = simulation.kernel();
+    let describe = |process| {
+        let slot = kernel.topology.slot(process);
+        let name = if process == ProcessId::Store { "the store".into() } else { process.to_string() };
+        match kernel.statuses[slot] {
+            Status::Up => None,
+            Status::Paused if kernel.runtimes[slot].is_agent_frozen => Some(format!("{name}'s agent (frozen)")),
+            Status::Paused => Some(format!("{name} (paused)")),
+            Status::Down => Some(format!("{name} (down)")),
+        }
+    };
+    let stopped: Vec<String> = kernel.topology.all().filter_map(describe).collect();
+    (!stopped.is_empty()).then(|| ("Not running", format_list(&stopped)))
+}
+
 /// How the run got to its outcome.
 fn background(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let facts = simulation.facts();
@@ -86,8 +103,14 @@ fn background(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
         let text = describe_step_down(words, simulation, step_down);
         rows.push(("Last step-down", format!("At {} ms, {text}", format_instant(step_down.at))));
     }
-    let wins = facts.elections.all().filter(|election| election.winner.is_some()).count();
-    rows.push(("Leaders elected", format_number(wins as u64)));
+    let winners = || facts.elections.all().filter_map(|election| election.winner);
+    let count = |kept_session| winners().filter(|winner| winner.kept_session == kept_session).count() as u64;
+    let remark = match count(true) {
+        0 => String::new(),
+        1 => " (not counting 1 reconnection)".into(),
+        count => format!(" (not counting {} reconnections)", format_number(count)),
+    };
+    rows.push(("Leaders elected", format_number(count(false)) + &remark));
     rows.retain(|(_, text)| !text.is_empty());
     rows
 }
@@ -108,6 +131,10 @@ fn availability(simulation: &dyn Simulation) -> Vec<Row> {
     rows.extend(
         describe_periods(&availability.overlaps, now, &name_leaders).map(|text| ("With several leaders", text)),
     );
+    let store = &availability.store_outages;
+    if store.lasting().any(|period| period.until.is_none_or(|until| printed_span(period.from, until) > 0)) {
+        rows.extend(describe_periods(store, now, &|_| String::new()).map(|text| ("Store down", text)));
+    }
     rows
 }
 
@@ -132,7 +159,7 @@ fn describe_periods(periods: &Periods, now: Micros, remark: &dyn Fn(Period) -> S
     })
 }
 
-fn safety(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
+fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
     let kernel = simulation.kernel();
     let mut rows = Vec::new();
     let mut add = |label, value: String| rows.push((label, value));
@@ -149,7 +176,10 @@ fn safety(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row>
     if let Some(read) = stale_reads.first() {
         add("Stale read", describe_stale_read(&kernel.clients, read));
     }
-    let mut violations = recap.violations.values().cloned();
+    let mut violations = simulation.facts().violations.iter().filter_map(|status| {
+        let at = format_instant(status.verdict.violation()?.at);
+        Some(format!("{} (First at {at} ms.)", describe_violation(words, simulation, status)?))
+    });
     let damage = if kernel.store.stats.corrupted > 0 { ", but the store was corrupted" } else { "" };
     add("Protocol safety", violations.next().unwrap_or_else(|| format!("no violations{damage}")));
     violations.for_each(|violation| add("Protocol safety", violation));
@@ -157,15 +187,16 @@ fn safety(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row>
         && kernel.store.stats.rejected > 0
         && kernel.store.stats.corrupted == 0
     {
-        add("Fencing", "The store rejected the stale writes, so no data was corrupted.".into());
+        let writes = if kernel.store.stats.rejected == 1 { "write" } else { "writes" };
+        add("Fencing", format!("The store rejected the stale {writes}, so no data was corrupted."));
     }
     for status in simulation.invariants() {
-        let is_disproved = matches!(status.invariant.id, "fresh_reads" | "reads_are_fresh") && !stale_reads.is_empty();
-        if let Verdict::Voided { process, violation: None, .. } = status.verdict
-            && !is_disproved
-        {
+        if let Verdict::Voided { process, violation: None, .. } = status.verdict {
             let property = words.name("property", status.invariant.id);
-            add("Not guaranteed", format!("{property}, because {process} lost its disk"));
+            let is_disproved =
+                matches!(status.invariant.id, "fresh_reads" | "reads_are_fresh") && !stale_reads.is_empty();
+            let remark = if is_disproved { " (see the stale read above)" } else { "" };
+            add("Not guaranteed", format!("{property}, because {process} lost its disk{remark}"));
         }
     }
     rows

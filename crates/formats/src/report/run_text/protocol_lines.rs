@@ -1,6 +1,6 @@
 //! The timeline's lines for the protocol events that explain a run, such as an expired session or a change of the ISR.
 
-use conclave_engine::sim::{CoordinationState, Event, EventKind, NodeSet, Note, ProcessId, Simulation};
+use conclave_engine::sim::{CoordinationState, Event, EventKind, NodeSet, Note, ProcessId, Simulation, Status};
 use conclave_text::{Words, describe_event, format_node_set};
 use std::collections::BTreeMap;
 
@@ -9,6 +9,8 @@ pub(super) struct ProtocolLines {
     session_owners: BTreeMap<u64, ProcessId>,
     in_sync: Option<NodeSet>,
     is_in_failsafe: bool,
+    /// The first leader of a ZooKeeper ensemble isn't listed.
+    has_ensemble_started: bool,
     /// Only the first error in custom code is listed.
     has_code_failed: bool,
 }
@@ -25,9 +27,14 @@ impl ProtocolLines {
                 let owner = self.session_owners.remove(&session)?;
                 return Some(format!("{} expires {owner}'s session (ID {session}).", event.process));
             }
+            Note::EnsembleEstablished { .. } => std::mem::replace(&mut self.has_ensemble_started, true),
+            Note::EnsembleLost if let Some(text) = describe_lost_quorum(simulation, event.process) => {
+                return Some(text);
+            }
             Note::ScriptFailed { .. } => !std::mem::replace(&mut self.has_code_failed, true),
             Note::InFailsafe => !std::mem::replace(&mut self.is_in_failsafe, true),
-            Note::LeaseExpired { .. }
+            Note::EnsembleLost
+            | Note::LeaseExpired { .. }
             | Note::StandbyChosen { .. }
             | Note::StandbyDropped
             | Note::AppointedNobody { .. }
@@ -55,4 +62,16 @@ impl ProtocolLines {
         let members = if in_sync.is_empty() { "empty".into() } else { format_node_set(in_sync) };
         Some(format!("The controller changes the set of in-sync replicas (ISR), which is now {members}."))
     }
+}
+
+/// Why `server` stops serving clients, if too few of the ensemble's servers are running.
+fn describe_lost_quorum(simulation: &dyn Simulation, server: ProcessId) -> Option<String> {
+    let kernel = simulation.kernel();
+    let total = kernel.topology.servers;
+    let is_up = |&number: &u8| kernel.statuses[kernel.topology.slot(ProcessId::Server(number))] == Status::Up;
+    let running = (1..=total).filter(is_up).count();
+    (2 * running <= usize::from(total)).then(|| {
+        let count = format!("{running} of {total} servers running");
+        format!("{server} stops serving clients: the ensemble has lost its quorum, with only {count}.")
+    })
 }

@@ -10,11 +10,14 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Event, EventId, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, WriteOutcome};
+use conclave_engine::sim::faults::descriptions::FieldRef;
+use conclave_engine::sim::{
+    Action, Event, EventId, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, Target, WriteOutcome,
+};
 use conclave_text::messages::captions::quote;
 use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
 use conclave_text::narrators::lasting_win_reason;
-use conclave_text::{Names, Topic, Words, describe_event, format_instant, format_node_set};
+use conclave_text::{Names, Topic, Words, describe_action, describe_event, format_instant, format_node_set};
 use std::collections::VecDeque;
 
 #[derive(Default)]
@@ -61,16 +64,15 @@ impl Timeline {
                 .map(|(at, text)| (at, quote(text)))
                 .collect(),
             acceptances: (!start.elects_leader()).then(Acceptances::default),
+            elections: ElectionLines::new(&words),
             ..Timeline::default()
         };
         let simulation = replay_events(recording, until, &mut |event, simulation| {
             timeline.record(&words, simulation, event);
             timeline.record_acceptances(simulation, event);
             timeline.record_elections(&words, simulation, event);
-            timeline.recap.record_violations(&words, simulation);
             true
         })?;
-        timeline.recap.record_violations(&words, simulation.as_ref());
         if let Some(action) = timeline.action.take() {
             timeline.push_action(&action, false);
         }
@@ -125,7 +127,8 @@ impl Timeline {
                     at: event.at,
                     name,
                     is_request,
-                    text: line.text,
+                    text: action
+                        .map_or(line.text, |one| describe_action(words, simulation, &resolve_roles(simulation, one))),
                     ignored_because,
                 });
             }
@@ -153,9 +156,14 @@ impl Timeline {
             simulation.facts().elections.all().rev().take_while(|one| one.decided_at.is_none_or(|at| at == event.at));
         if let Some(winner) = recent.filter_map(|election| election.winner).find(|winner| winner.node == node) {
             let reason = lasting_win_reason(words, simulation, node).map_or(".".into(), |reason| format!(": {reason}"));
-            self.recap.win_reasons.insert(node, format!("{node} took over at {} ms{reason}", format_instant(event.at)));
+            self.recap
+                .win_reasons
+                .insert(node, format!("{node} became the leader at {} ms{reason}", format_instant(event.at)));
             if winner.votes.len() > 1 && winner.members.is_majority(winner.votes) {
                 line += &format!(" Its quorum is {}.", format_node_set(winner.votes));
+            }
+            if winner.kept_session {
+                line += " It has kept its session.";
             }
         }
         self.lines.push(event.at, &line);
@@ -202,4 +210,23 @@ impl Timeline {
         self.push_captions_before(Micros::MAX);
         self.lines.finish()
     }
+}
+
+/// Replaces the roles that `Action::target` doesn't cover, such as a link's far end, with the nodes that hold them. The
+/// action must be the simulation's latest step.
+fn resolve_roles(simulation: &dyn Simulation, action: &Action) -> Action {
+    let kernel = simulation.kernel();
+    let resolve = |target: &mut Target| *target = kernel.resolve(*target).map_or(*target, Target::Process);
+    // A leader that steps down as it begins a transfer changes who holds the roles.
+    let has_same_roles = kernel.resolve(Target::Leader) == action.target;
+    let mut action = action.clone();
+    for field in action.fault.describe().fields {
+        match field.value {
+            FieldRef::Endpoints(_, to, _) => resolve(to),
+            FieldRef::Successor(Some(to)) if has_same_roles => resolve(to),
+            FieldRef::Groups(groups) => groups.iter_mut().flatten().for_each(resolve),
+            _ => {}
+        }
+    }
+    action
 }

@@ -78,9 +78,7 @@ fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) ->
         ("paxos", Some(rival)) => {
             format!("{rival} sent Prepare first, but {new} won as soon as it had a majority: {majority}")
         }
-        ("zab", _) => {
-            format!("{} and {} tied on previous epoch", running[running.len() - 1], running[running.len() - 2])
-        }
+        ("zab", _) => format!("{} tied on previous epoch", conclave_text::format_nodes(&running)),
         ("bully", _) => format!("{} won because it had the highest ID among the live", running[running.len() - 1]),
         ("ring", _) => format!("down at the time, {} had the highest ID", running[running.len() - 1]),
         ("lease", _) => format!("{old}'s lease expired, and {new} was the first to acquire it"),
