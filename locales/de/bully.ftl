@@ -48,6 +48,8 @@ bully-unanswered =
        *[other] { $nodes } haben noch kein OK.
     }
 bully-how-to-win = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet.
+bully-how-to-win-quorum = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet und er ein Quorum von { $quorum } Knoten hat.
+bully-no-quorum = Kein Kandidat kann gewinnen, weil keiner ein Quorum von { $quorum } Knoten erreicht.
 bully-won-highest = { $node } hat gewonnen, weil er die höchste ID im Cluster hat.
 bully-won-highest-running =
     { $count ->

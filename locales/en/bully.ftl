@@ -48,6 +48,8 @@ bully-unanswered =
        *[other] { $nodes } have no OK yet.
     }
 bully-how-to-win = A candidate wins if no higher ID answers with OK.
+bully-how-to-win-quorum = A candidate wins if no higher ID answers with OK, and it has a quorum of { $quorum } nodes.
+bully-no-quorum = No candidate can win, because none can reach a quorum of { $quorum } nodes.
 bully-won-highest = { $node } won because it has the highest ID in the cluster.
 bully-won-highest-running =
     { $count ->

@@ -199,3 +199,23 @@ fn a_link_from_a_node_to_itself_keeps_its_role() {
     let text = text("{algorithm: raft, first_leader: 2, until: 2s, script: [{at: 1s, cut: {from: leader, to: 2}}]}");
     assert_in_order(&text, &["the link between the leader and N2"]);
 }
+
+#[test]
+fn bully_with_a_quorum_says_that_no_side_can_reach_it() {
+    let why = |until: &str| {
+        let script = "[{at: 1s, partition: [[1, 2, 3], [4, 5]]}, {at: 2500ms, crash: 1}]";
+        text(&format!("{{algorithm: bully, settings: {{quorum: 3}}, until: {until}, script: {script}}}"))
+    };
+    assert!(row(&why("4s"), "Why").unwrap().contains("none can reach a quorum of 3 nodes"), "{}", why("4s"));
+    assert!(row(&why("1ms"), "Why").unwrap().contains("and it has a quorum of 3 nodes"), "{}", why("1ms"));
+}
+
+#[test]
+fn a_property_whose_assumption_fails_is_not_called_safe() {
+    let standby = text("{algorithm: bully, nodes: 2, settings: {standby: true}, until: 1s}");
+    assert!(
+        row(&standby, "Not guaranteed").unwrap().ends_with("because a standby appoints itself without an election")
+    );
+    let split = text("{algorithm: bully, until: 3s, script: [{at: 1s, partition: [[1, 2, 3], [4, 5]]}]}");
+    assert!(row(&split, "Protocol safety").unwrap().contains("It wasn't guaranteed: "), "{split}");
+}

@@ -29,8 +29,8 @@ fn overlap_note(Side { name, stats }: &Side, other: &Side) -> Option<String> {
     if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 {
         return Some(t!("compare-note-split-brain-goes-on", name));
     }
-    let is_shorter = stats.two_leaders < other.stats.two_leaders / 2;
-    match stats.ousting.filter(|_| is_shorter)? {
+    let is_shorter = stats.two_leaders + other.stats.timeout.unwrap_or(0) < other.stats.two_leaders;
+    match stats.ousting.filter(|_| is_shorter && !stats.has_pause)? {
         Ousting::Store => Some(t!("compare-cause-rejection", name)),
         Ousting::Timer if other.stats.ousting == Some(Ousting::Timer) => None,
         Ousting::Timer => {

@@ -3,7 +3,7 @@
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Question, Scenario};
 use conclave_engine::sim::facts::StepDownCause;
-use conclave_engine::sim::{FencingMode, Job, Micros, NodeSet, Simulation, WriteOutcome};
+use conclave_engine::sim::{Fault, FencingMode, Job, Micros, NodeSet, Simulation, WriteOutcome};
 
 /// Whose consent a node needs to become the leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -56,6 +56,8 @@ pub struct ComparisonStats {
     pub unavailable: Micros,
     pub two_leaders: Micros,
     pub ousting: Option<Ousting>,
+    /// Whether a process was paused, which no timer of its own can notice.
+    pub has_pause: bool,
     pub election_messages: u64,
     pub seats_sold_twice: u64,
     /// The number of writes that the store rejected.
@@ -92,6 +94,7 @@ impl ComparisonStats {
             unavailable: facts.availability.outages.total_between(fault, kernel.now),
             two_leaders: facts.availability.overlaps.total_between(fault, kernel.now),
             ousting: step_down.map(|one| Ousting::of(one.cause)),
+            has_pause: sim.history().actions.iter().any(|action| matches!(action.fault, Fault::Pause(_))),
             election_messages: elections.flat_map(|election| &election.messages).map(|&(_, count)| count).sum(),
             seats_sold_twice: store.stats.lost_updates,
             rejected: store.stats.rejected,

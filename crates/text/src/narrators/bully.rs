@@ -1,7 +1,7 @@
 //! Says which Bully candidates can still win, and why a node became coordinator.
 
 use super::{Narrator, Win};
-use crate::headline::append_sentence;
+use crate::headline::{append_sentence, reachable_voters};
 use crate::{format_nodes, t};
 use conclave_engine::sim::{ProcessId, Simulation, Value, field_by_id};
 
@@ -28,12 +28,20 @@ fn win_reason(win: &Win<'_>) -> String {
 fn candidates(sim: &dyn Simulation, nodes: &[ProcessId]) -> Option<String> {
     let (unanswered, answered): (Vec<ProcessId>, Vec<ProcessId>) =
         nodes.iter().partition(|&&node| sim.inspect(node).waits_for.is_empty());
-    if is_enabled(sim, *nodes.first()?, "zen_discovery") {
+    let quorum = match setting(sim, *nodes.first()?, "quorum") {
+        Some(Value::Count(quorum)) => quorum as usize,
+        _ => 0,
+    };
+    if nodes.iter().all(|&node| reachable_voters(sim, node) < quorum) {
+        return Some(t!("bully-no-quorum", quorum));
+    }
+    if is_enabled(sim, nodes[0], "zen_discovery") {
         return None;
     }
+    let how_to_win = if quorum > 1 { t!("bully-how-to-win-quorum", quorum) } else { t!("bully-how-to-win").into() };
     if answered.is_empty() {
         let candidates = t!("headline-candidates", nodes = format_nodes(nodes), count = nodes.len());
-        return Some(format!("{candidates} {}", t!("bully-how-to-win")));
+        return Some(format!("{candidates} {how_to_win}"));
     }
     let mut text = t!("bully-answered", nodes = format_nodes(&answered), count = answered.len());
     if !unanswered.is_empty() {
@@ -42,10 +50,14 @@ fn candidates(sim: &dyn Simulation, nodes: &[ProcessId]) -> Option<String> {
             &t!("bully-unanswered", nodes = format_nodes(&unanswered), count = unanswered.len()),
         );
     }
-    append_sentence(&mut text, t!("bully-how-to-win"));
+    append_sentence(&mut text, &how_to_win);
     Some(text)
 }
 
-fn is_enabled(sim: &dyn Simulation, node: ProcessId, setting: &str) -> bool {
-    field_by_id(sim.setting_fields(), setting).is_some_and(|field| sim.setting(node, field.key) == Value::Bool(true))
+fn setting(sim: &dyn Simulation, node: ProcessId, id: &str) -> Option<Value> {
+    field_by_id(sim.setting_fields(), id).map(|field| sim.setting(node, field.key))
+}
+
+fn is_enabled(sim: &dyn Simulation, node: ProcessId, id: &str) -> bool {
+    setting(sim, node, id) == Some(Value::Bool(true))
 }

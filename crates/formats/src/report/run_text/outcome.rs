@@ -178,7 +178,11 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
     }
     let mut violations = simulation.facts().violations.iter().filter_map(|status| {
         let at = format_instant(status.verdict.violation()?.at);
-        Some(format!("{} (First at {at} ms.)", describe_violation(words, simulation, status)?))
+        let excuse = match status.verdict {
+            Verdict::Suspended { reason, .. } => format!(" It wasn't guaranteed: {}.", words.suspension_reason(reason)),
+            _ => String::new(),
+        };
+        Some(format!("{} (First at {at} ms.){excuse}", describe_violation(words, simulation, status)?))
     });
     let damage = if kernel.store.stats.corrupted > 0 { ", but the store was corrupted" } else { "" };
     add("Protocol safety", violations.next().unwrap_or_else(|| format!("no violations{damage}")));
@@ -191,13 +195,15 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
         add("Fencing", format!("The store rejected the stale {writes}, so no data was corrupted."));
     }
     for status in simulation.invariants() {
-        if let Verdict::Voided { process, violation: None, .. } = status.verdict {
-            let property = words.name("property", status.invariant.id);
-            let is_disproved =
-                matches!(status.invariant.id, "fresh_reads" | "reads_are_fresh") && !stale_reads.is_empty();
-            let remark = if is_disproved { " (see the stale read above)" } else { "" };
-            add("Not guaranteed", format!("{property}, because {process} lost its disk{remark}"));
-        }
+        let reason = match status.verdict {
+            Verdict::Voided { process, violation: None, .. } => format!("{process} lost its disk"),
+            Verdict::Suspended { reason, violation: None, .. } => words.suspension_reason(reason),
+            _ => continue,
+        };
+        let property = words.name("property", status.invariant.id);
+        let is_disproved = matches!(status.invariant.id, "fresh_reads" | "reads_are_fresh") && !stale_reads.is_empty();
+        let remark = if is_disproved { " (see the stale read above)" } else { "" };
+        add("Not guaranteed", format!("{property}, because {reason}{remark}"));
     }
     rows
 }
