@@ -254,7 +254,7 @@ paxos-property-one_value_chosen-violated = Two different values were chosen for 
 paxos-property-promises_survive_crashes = Durable promises
 paxos-property-promises_survive_crashes-violated = { $a } fell back to a lower ballot than it had promised.
 paxos-property-accepted_is_safe = Safe proposals
-paxos-property-accepted_is_safe-violated = { $b } accepted a new value for slot { $n0 }, although { $a }'s value from a lower ballot could still be chosen.
+paxos-property-accepted_is_safe-violated = { $b } accepted a new value for slot { $n0 }, although { $a }'s value from a lower ballot was chosen or still could be.
 paxos-property-one_value_per_ballot = One value per ballot
 paxos-property-one_value_per_ballot-violated =
     { $nodes ->
@@ -264,7 +264,7 @@ paxos-property-one_value_per_ballot-violated =
 paxos-property-chosen_was_asked_for = Validity
 paxos-property-chosen_was_asked_for-violated = Slot { $n0 } holds a value that no client proposed.
 paxos-property-learned_is_chosen = Learner safety
-paxos-property-learned_is_chosen-violated = { $a } learned a value for slot { $n0 } that was never chosen.
+paxos-property-learned_is_chosen-violated = { $a } learned a value for slot { $n0 } that wasn't the first to be chosen.
 paxos-property-reads_are_fresh = Linearizable reads
 paxos-property-reads_are_fresh-violated = { $a } served a stale read at slot { $n0 } after the write at slot { $n1 } had completed.
 paxos-property-progress_of_duels = Liveness with dueling proposers

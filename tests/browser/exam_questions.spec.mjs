@@ -55,7 +55,7 @@ test("a node that the teacher crashes is down in the answers and on the handout"
   await page.locator(".menu").getByRole("button", { name: /^Crash/ }).click();
   await play.hint.getByRole("button", { name: "Show answers" }).click();
   await expect(play.hint.getByRole("button", { name: "N3" })).toBeHidden();
-  await expect(play.stage.view).toContainText("can win: 2/3");
+  await expect(play.stage.view).toContainText("can win: up to 2 of 3 votes");
   await play.hint.getByRole("link", { name: "Print a handout" }).click();
   await sheet.sheet.getByRole("checkbox").check();
   await expect(sheet.sheet).toContainText("N2 can be elected.");

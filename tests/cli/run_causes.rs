@@ -219,3 +219,24 @@ fn a_property_whose_assumption_fails_is_not_called_safe() {
     let split = text("{algorithm: bully, until: 3s, script: [{at: 1s, partition: [[1, 2, 3], [4, 5]]}]}");
     assert!(row(&split, "Protocol safety").unwrap().contains("It wasn't guaranteed: "), "{split}");
 }
+
+#[test]
+fn a_voter_that_answers_a_duplicated_request_is_heard_if_either_reply_arrives() {
+    let text = text(
+        "{algorithm: raft, nodes: 5, seed: 8, until: 1s, settings: {preset: etcd},
+          network: {loss: 15%, duplicate: 10%, latency: [20ms, 120ms]}}",
+    );
+    assert!(text.contains("200 ms  N3 asks for pre-votes to lead in term 1. N1, N2 and N4 will agree.\n"), "{text}");
+}
+
+#[test]
+fn a_job_whose_last_write_is_fenced_is_reported_as_unfinished() {
+    let scenario = "{algorithm: raft, until: 6s, work: {job: scheduler},
+      script: [{at: 2090ms, pause: leader}, {after: 1s, resume: old leader}]}";
+    assert_eq!(
+        row(&text(scenario), "Unfinished jobs"),
+        Some("1, although later jobs have started"),
+        "{}",
+        text(scenario)
+    );
+}

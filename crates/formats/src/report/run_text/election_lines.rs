@@ -32,8 +32,15 @@ struct CandidacyLine {
     line: u64,
     /// The candidacy's first event.
     step: EventId,
-    /// The voters whose replies were lost.
-    unheard: NodeSet,
+    /// For each voter that has replied, the number of its replies that weren't lost.
+    replies: BTreeMap<ProcessId, u32>,
+}
+
+impl CandidacyLine {
+    /// The voters whose replies were all lost.
+    fn unheard(&self) -> NodeSet {
+        self.replies.iter().filter(|&(_, &count)| count == 0).map(|(&voter, _)| voter).collect()
+    }
 }
 
 /// A line about several nodes that do the same, one after another.
@@ -58,7 +65,7 @@ impl ElectionLines {
             let Some(one) = newest_first().find(|one| (one.node, one.step) == (node, detail.step)) else {
                 return false;
             };
-            lines.rewrite(detail.line, describe_candidacy(words, simulation, one, detail.unheard));
+            lines.rewrite(detail.line, describe_candidacy(words, simulation, one, detail.unheard()));
             one.is_open
         });
         let step = if last_event.starts_step { Some(last_event.id) } else { last_event.cause };
@@ -84,9 +91,9 @@ impl ElectionLines {
         self.pre_candidates =
             if candidacy.is_pre_vote() { self.pre_candidates | node } else { self.pre_candidates - node };
         if candidacy.asks_for.is_some() && self.streak.1 <= MAX_DETAILED {
-            let unheard = NodeSet::default();
-            lines.push(candidacy.from, &describe_candidacy(words, simulation, candidacy, unheard));
-            self.detailed.insert(candidacy.node, CandidacyLine { line: lines.count(), step: candidacy.step, unheard });
+            lines.push(candidacy.from, &describe_candidacy(words, simulation, candidacy, NodeSet::default()));
+            let line = CandidacyLine { line: lines.count(), step: candidacy.step, replies: BTreeMap::new() };
+            self.detailed.insert(candidacy.node, line);
         } else {
             self.add_to_group(candidacy.from, (candidacy.node, is_new_campaign), None, lines);
         }
@@ -94,8 +101,12 @@ impl ElectionLines {
 
     /// Says when a node that campaigned, restarted or stepped down has found a leader.
     pub fn record_event(&mut self, simulation: &dyn Simulation, event: &Event, lines: &mut Lines) {
-        if let EventKind::Sent { message, loss: Some(_), .. } | EventKind::Lost { message, .. } = event.kind {
-            return self.record_loss(simulation, message);
+        match event.kind {
+            EventKind::Sent { message, loss, .. } => {
+                return self.count_reply(simulation, message, loss.is_none().into());
+            }
+            EventKind::Lost { message, .. } => return self.count_reply(simulation, message, -1),
+            _ => {}
         }
         let node = event.process;
         if !node.is_node() || simulation.kernel().topology.servers > 0 {
@@ -118,7 +129,7 @@ impl ElectionLines {
         }
     }
 
-    fn record_loss(&mut self, simulation: &dyn Simulation, message: MessageRef) {
+    fn count_reply(&mut self, simulation: &dyn Simulation, message: MessageRef, change: i32) {
         let Some(kind) = simulation.message_kinds().get(usize::from(message.kind)) else { return };
         let is_reply = (kind.has_purpose(Purpose::Election) || kind.has_purpose(Purpose::Rejection))
             && !kind.has_purpose(Purpose::Candidacy);
@@ -127,7 +138,8 @@ impl ElectionLines {
             && let Some(candidacy) = simulation.facts().candidacies.latest_of(message.to)
             && (candidacy.granted | candidacy.refusers()).contains(message.from)
         {
-            detail.unheard = detail.unheard | message.from.into();
+            let count = detail.replies.entry(message.from).or_default();
+            *count = count.saturating_add_signed(change);
         }
     }
 

@@ -171,6 +171,12 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
         if stats.conflicts() > 0 {
             add("Store damage", damage);
         }
+        if stats.unfinished_runs > 0 {
+            add(
+                "Unfinished jobs",
+                format!("{}, although later jobs have started", format_number(stats.unfinished_runs)),
+            );
+        }
     }
     let stale_reads = check_linearizability(&kernel.clients).stale_reads;
     if let Some(read) = stale_reads.first() {
@@ -180,6 +186,7 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
         let at = format_instant(status.verdict.violation()?.at);
         let excuse = match status.verdict {
             Verdict::Suspended { reason, .. } => format!(" It wasn't guaranteed: {}.", words.suspension_reason(reason)),
+            Verdict::Voided { process, .. } => format!(" It wasn't guaranteed: {process} lost its disk."),
             _ => String::new(),
         };
         Some(format!("{} (First at {at} ms.){excuse}", describe_violation(words, simulation, status)?))

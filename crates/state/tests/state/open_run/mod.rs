@@ -10,6 +10,7 @@ mod playback;
 mod saving;
 mod seeking;
 mod selection;
+mod step_animations;
 mod steps;
 mod text_edits;
 

@@ -15,7 +15,7 @@ use conclave_render::export::{BUNDLED_STYLESHEETS, Blackboard, ExportContext, Ro
 use conclave_state::open_run::OpenRun;
 use conclave_text::steps::{StepStory, describe_standing};
 
-fn stepping(mut run: OpenRun) -> OpenRun {
+pub(super) fn stepping(mut run: OpenRun) -> OpenRun {
     run.offer_steps();
     run.set_stepping(true);
     run
@@ -281,7 +281,7 @@ fn a_bully_candidate_can_time_out_waiting_for_an_answer() {
 }
 
 /// Takes a random step. Returns the message that it delivers, if it does.
-fn random_step(run: &mut OpenRun, rng: &mut Pcg) -> Option<MessageId> {
+pub(super) fn random_step(run: &mut OpenRun, rng: &mut Pcg) -> Option<MessageId> {
     let choices = run.step_choices();
     let ready: Vec<MessageId> = choices.messages.iter().filter(|it| it.obstacle.is_none()).map(|it| it.id).collect();
     let timeouts: Vec<Fault> = choices.timeouts.into_iter().filter_map(|(_, fault)| fault).collect();
