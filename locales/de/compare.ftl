@@ -99,6 +99,7 @@ compare-cause-one-stale-leader = Kein Store prüft Fencing-Tokens. Bisher hat nu
 compare-cause-fenced = Die Token-Prüfung schützt den Store in beiden Läufen.
 compare-cause-fencing-differs = Nur bei { $name } prüft der Store Fencing-Tokens. Diese Prüfung schützt ihn, nicht die Wahl.
 compare-cause-rejection = Bei { $name } tritt der alte Leader zurück, weil der Store ihn abweist. Das verkürzt die Zeit mit zwei Leadern.
+compare-cause-keeps-leading = Bei { $name } tritt der fortgesetzte Leader nicht zurück und verkauft daher mehr Plätze doppelt.
 compare-cause-timer =
     { $can_add_timer ->
         [true] Nur bei { $name } tritt der Leader nach einem Timer zurück. Echte { $other }-Systeme ergänzen oft einen, etwa CheckQuorum.

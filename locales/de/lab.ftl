@@ -269,7 +269,7 @@ lab-caveat-store-tokens = Tokens vom Store
 lab-verdict-algorithms = Wähle per Mehrheit oder über einen Dienst wie ZooKeeper, und nutze Fencing
 lab-verdict-safety-details =
     Ohne Mehrheit oder Dienst wählen abgetrennte Follower einen zweiten Leader. Selbst mit Fencing blockieren beide immer wieder die Verkäufe des anderen.
-    Bei jedem Algorithmus kann ein pausierter Leader aufwachen und einen Platz doppelt verkaufen.
+    Eine Mehrheit hält keinen alten Leader auf, der pausiert oder abgetrennt ist. Bei jedem Algorithmus kann ein pausierter Leader aufwachen und einen Platz doppelt verkaufen.
     Fencing verhindert das: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
 lab-verdict-faults = Ohne Fencing kann jeder Algorithmus einen Platz doppelt verkaufen
 lab-verdict-algorithms-details =
@@ -283,6 +283,7 @@ lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
 lab-verdict-about-timeout = Ein Failover dauert etwa so lange wie der Timeout
 lab-verdict-unsuited = Diese Einstellungen ergeben keinen fairen Vergleich
 lab-verdict-unsuited-details = Wähle einen Timeout von mindestens { $timeout } und eine Latenz von höchstens { $latency }. Sonst müssten Zufallsanteil und Wiederholungen für jeden Algorithmus eigens abgestimmt werden.
+lab-verdict-too-slow-details = Jeder Lauf wird ab dem Fehler { $limit } lang gemessen. Ein Failover und ein Verkauf passen nicht mehr in diese Zeit, daher fehlt in den Zahlen späterer Schaden. Wähle einen kürzeren Verkauf.
 lab-verdict-failover-details = Bei { $short_timeout } Timeout brauchen alle Algorithmen im Median { $short }, bei { $long_timeout } sind es { $long }. Das meiste davon ist Warten auf den Timeout, und die kleinen Unterschiede sind keine Rangfolge.
 lab-verdict-failover-tail = Manche Läufe sind viel langsamer. Bei { $timeout } dauern { $share } der Läufe von { $name } mindestens 50 % länger als der Median, der langsamste { $slowest }.
 lab-verdict-equal = Bei gleichen Timeouts sind die Failover-Zeiten ähnlich
@@ -326,7 +327,7 @@ lab-verdict-unmeasured = Kein Lauf hat den Beginn der Messung erreicht
 
 lab-error-not-found = Experiment nicht gefunden
 lab-error-no-case = Dieser Fall gehört nicht zum Experiment.
-lab-error-timeout = Gib einen Timeout mit Einheit ein, von 500ms bis 4s.
+lab-error-timeout = Gib einen Timeout mit Einheit ein, etwa 500ms oder 4s.
 lab-error-run-failed = Ein Lauf ist fehlgeschlagen: { $error }
 lab-error-not-integer = "{ $text }" ist keine ganze Zahl
 lab-error-not-json = { $field }: "{ $value }" ist kein gültiges JSON

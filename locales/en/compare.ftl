@@ -99,6 +99,7 @@ compare-cause-one-stale-leader = Neither store checks fencing tokens. So far, on
 compare-cause-fenced = The token check protects the store in both runs.
 compare-cause-fencing-differs = Only the store in { $name } checks fencing tokens. That check protects it, not the election.
 compare-cause-rejection = In { $name }, the store's rejection makes the old leader step down, which cuts the time with two leaders.
+compare-cause-keeps-leading = In { $name }, the resumed leader doesn't step down, so it resells more seats.
 compare-cause-timer =
     { $can_add_timer ->
         [true] Only the leader in { $name } steps down on a timer. Real { $other } systems often add one, such as CheckQuorum.

@@ -266,7 +266,7 @@ lab-caveat-store-tokens = store-issued tokens
 lab-verdict-algorithms = Elect by majority or through a service like ZooKeeper, and add fencing
 lab-verdict-safety-details =
     Without a majority or a service, cut-off followers elect a second leader. Even with fencing, the two keep blocking each other's sales.
-    With any algorithm, a paused leader can wake up and sell a seat twice.
+    A majority doesn't stop an old leader that is paused or cut off. With any algorithm, a paused leader can wake up and sell a seat twice.
     Fencing stops that: the store rejects writes from a replaced leader.
 lab-verdict-faults = Without fencing, every algorithm can sell a seat twice
 lab-verdict-algorithms-details =
@@ -280,6 +280,7 @@ lab-verdict-failover = The timeout matters far more than the algorithm
 lab-verdict-about-timeout = Failover takes about as long as the timeout
 lab-verdict-unsuited = These settings don't give a fair comparison
 lab-verdict-unsuited-details = Use a timeout of at least { $timeout } and a latency of at most { $latency }. Beyond that, each algorithm's jitter and retry timers need their own tuning.
+lab-verdict-too-slow-details = Each run is measured for { $limit } from the fault. A failover and a sale no longer fit into that time, so these numbers miss damage that comes later. Use a shorter sale.
 lab-verdict-failover-details = With a { $short_timeout } timeout, every algorithm's median is { $short }. With { $long_timeout }, it is { $long }. Most of that time is spent waiting for the timeout, and the small differences aren't a ranking.
 lab-verdict-failover-tail = Some runs are much slower. With { $timeout }, { $share } of { $name }'s runs take at least 50% longer than its median, and the slowest takes { $slowest }.
 lab-verdict-equal = With equal timeouts, failover times are similar
@@ -323,7 +324,7 @@ lab-verdict-unmeasured = No run reached the start of the measurement
 
 lab-error-not-found = Experiment not found
 lab-error-no-case = This case isn't part of the experiment.
-lab-error-timeout = Enter a timeout with its unit, from 500ms to 4s.
+lab-error-timeout = Enter a timeout with its unit, such as 500ms or 4s.
 lab-error-run-failed = A run failed: { $error }
 lab-error-not-integer = "{ $text }" isn't a whole number
 lab-error-not-json = { $field }: "{ $value }" isn't valid JSON

@@ -31,6 +31,10 @@ pub(super) fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
             let [latency, timeout] = [MAX_FAIR_LATENCY, MIN_FAIR_TIMEOUT].map(format_duration);
             (t!("lab-verdict-unsuited"), t!("lab-verdict-unsuited-details", latency, timeout))
         }
+        "safety" | "algorithms" if !readings.experiment.cases.iter().all(has_time_for_damage) => {
+            let limit = format_duration(readings.experiment.cases.first()?.plan.limit);
+            (t!("lab-verdict-unsuited"), t!("lab-verdict-too-slow-details", limit))
+        }
         "safety" => return safest_algorithm(readings),
         "algorithms" => return damaging_faults(readings),
         "failover" => return failover_follows_timeout(readings),
@@ -74,7 +78,7 @@ pub(super) fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
     Some(Verdict { headline: headline.into(), details })
 }
 
-fn runs(case: &Case, algorithm: &str) -> bool {
+pub(super) fn runs(case: &Case, algorithm: &str) -> bool {
     case.scenario.algorithm.id() == algorithm
 }
 
@@ -96,6 +100,11 @@ pub(super) fn crashes(case: &Case) -> bool {
 
 fn suits_every_algorithm(Case { scenario, .. }: &Case) -> bool {
     scenario.network.latency.1 <= MAX_FAIR_LATENCY && scenario.detection_timeout() >= Some(MIN_FAIR_TIMEOUT)
+}
+
+/// Whether the measurement lasts long enough for a slow failover and the new leader's first sale.
+fn has_time_for_damage(Case { scenario, plan, .. }: &Case) -> bool {
+    2 * scenario.detection_timeout().unwrap_or(0) + scenario.workload.duration < plan.limit
 }
 
 /// Whether `case` cuts off some followers, and leaves the leader with the others.

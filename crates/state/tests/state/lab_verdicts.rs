@@ -169,3 +169,11 @@ fn a_custom_experiment_states_the_conditions_that_can_hide_damage() {
         }
     }
 }
+
+#[test]
+fn a_sale_that_outlasts_the_measurement_gets_a_warning_instead_of_a_ranking() {
+    let slow = source("algorithms").replace("\"takes\": \"200ms\"", "\"takes\": \"4s\"");
+    let answer = verdict("algorithms", &slow, 2, &[]);
+    assert!(answer.headline.contains("don't give a fair comparison"), "{answer:?}");
+    assert!(answer.details.starts_with("Each run is measured for 5,000 ms"), "{answer:?}");
+}

@@ -29,6 +29,10 @@ fn overlap_note(Side { name, stats }: &Side, other: &Side) -> Option<String> {
     if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 {
         return Some(t!("compare-note-split-brain-goes-on", name));
     }
+    let outlasts_other = stats.ousting.is_none() && other.stats.ousting.is_some();
+    if stats.has_pause && outlasts_other && stats.seats_sold_twice > other.stats.seats_sold_twice.max(1) {
+        return Some(t!("compare-cause-keeps-leading", name));
+    }
     let is_shorter = stats.two_leaders + other.stats.timeout.unwrap_or(0) < other.stats.two_leaders;
     match stats.ousting.filter(|_| is_shorter && !stats.has_pause)? {
         Ousting::Store => Some(t!("compare-cause-rejection", name)),

@@ -170,6 +170,8 @@ fn a_gap_in_the_time_with_two_leaders_is_put_down_to_its_cause() {
     }
     let sides = [FencingMode::On, FencingMode::Off].map(|fencing| side("raft", fencing, "minority"));
     assert!(conclusion(&sides).contains("the store's rejection makes the old leader step down"));
+    let sides = ["raft", "bully"].map(|id| side(id, FencingMode::Off, "pause"));
+    assert!(conclusion(&sides).contains("In bully, the resumed leader doesn't step down"), "{sides:?}");
     let sides = ["raft", "lease"].map(|id| side(id, FencingMode::Off, "pause"));
     assert!(!conclusion(&sides).contains("timer"), "no timer helps a paused leader: {}", conclusion(&sides));
 }
