@@ -327,7 +327,7 @@ lab-verdict-unmeasured = Kein Lauf hat den Beginn der Messung erreicht
 
 lab-error-not-found = Experiment nicht gefunden
 lab-error-no-case = Dieser Fall gehört nicht zum Experiment.
-lab-error-timeout = Gib einen Timeout mit Einheit ein, etwa 500ms oder 4s.
+lab-error-timeout = Gib einen Timeout mit Einheit ein, von 500ms bis 4s.
 lab-error-run-failed = Ein Lauf ist fehlgeschlagen: { $error }
 lab-error-not-integer = "{ $text }" ist keine ganze Zahl
 lab-error-not-json = { $field }: "{ $value }" ist kein gültiges JSON

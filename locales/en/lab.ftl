@@ -324,7 +324,7 @@ lab-verdict-unmeasured = No run reached the start of the measurement
 
 lab-error-not-found = Experiment not found
 lab-error-no-case = This case isn't part of the experiment.
-lab-error-timeout = Enter a timeout with its unit, such as 500ms or 4s.
+lab-error-timeout = Enter a timeout with its unit, from 500ms to 4s.
 lab-error-run-failed = A run failed: { $error }
 lab-error-not-integer = "{ $text }" isn't a whole number
 lab-error-not-json = { $field }: "{ $value }" isn't valid JSON

@@ -170,5 +170,5 @@ test("the failover chart names its timeouts, and an unusable one gets the allowe
   const timeout = lab.settings.getByRole("textbox", { name: "Your timeout" });
   await timeout.fill("50ms");
   await timeout.press("Enter");
-  await expect(lab.errors).toHaveText("Enter a timeout with its unit, such as 500ms or 4s.");
+  await expect(lab.errors).toHaveText("Enter a timeout with its unit, from 500ms to 4s.");
 });
