@@ -65,6 +65,7 @@ test.describe("on a phone", () => {
   test("the diagram takes turns with the board, and a long list can be filtered", async ({ page }) => {
     const steps = new StepsPage(page);
     await steps.start("#/play/paxos?timing=single_decree&n=5&t=0");
+    await expect(steps.algorithmPicker).toBeInViewport({ ratio: 1 });
     await steps.choose(/^N1 proposes/);
     await steps.choose(/^N5 proposes/);
     await expect(steps.rows).toHaveCount(8);

@@ -52,7 +52,7 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
     };
     let is_untouched = move || session.now().get() == 0 && !has_step();
     view! {
-        <div class="step-story">
+        <div class="step-story" class:stepped=has_step>
             <div aria-live="polite">
                 <p class="step-number">{move || current.get().map(|(number, _)| t!("steps-number", number))}</p>
                 <h1 class="headline-title">{title}</h1>

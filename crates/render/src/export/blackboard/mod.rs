@@ -54,8 +54,16 @@ impl Blackboard {
             colors: TermColors::default(),
             shapes: String::new(),
         };
-        let latest_y = marks.iter().fold(0.0, |_, mark| drawing.add(mark).y);
-        marks.iter().flat_map(|mark| &mark.unfinished).for_each(|stub| drawing.add_stub(stub));
+        // The short arrows come last, so that their labels can avoid the others, unless that would leave them no room.
+        let (mut latest_y, mut stubs) = (0.0, Vec::new());
+        for mark in &marks {
+            latest_y = drawing.add(mark).y;
+            stubs.extend(&mark.unfinished);
+            if drawing.sheet.is_cramped() {
+                stubs.drain(..).for_each(|stub| drawing.add_stub(stub));
+            }
+        }
+        stubs.into_iter().for_each(|stub| drawing.add_stub(stub));
         let Drawing { sheet, processes, colors, shapes, .. } = drawing;
         let names = Names::from_sim(sim);
         let line = |(index, &process)| (NAME_FONT.shorten_name(&names.of(process), MAX_NAME_PX), sheet.line_y(index));

@@ -18,9 +18,11 @@ const ARROW_CLEARANCE_PX: f64 = 16.0;
 const NUDGE_PX: f64 = 16.0;
 const MAX_NUDGES: u8 = 8;
 /// The horizontal distances from its sender's event at which a short arrow may end.
-const STUB_OFFSETS_PX: [f64; 9] = [22.0, 38.0, 10.0, 54.0, 78.0, 102.0, 134.0, 166.0, 214.0];
-/// A crossing of an arrow and a label is as bad as this much extra length.
+const STUB_OFFSETS_PX: [f64; 12] = [22.0, 38.0, 10.0, 54.0, 78.0, 102.0, 134.0, 166.0, 214.0, 262.0, 326.0, 390.0];
+/// The extra length that is as bad as a crossing of an arrow and a label.
 const CROSSING_COST_PX: f64 = 400.0;
+/// The same for the row next to the line, where an arrow hardly seems to leave it.
+const NEAREST_ROW_COST_PX: f64 = 120.0;
 const WRAP_PX: f64 = 176.0;
 const HEADING_FONT: Font = Font::bold(12.0);
 const NOTE_FONT: Font = Font::regular(12.0);
@@ -88,6 +90,11 @@ impl Sheet {
         };
         let mut sheets = (LABEL_ROWS..=MAX_ROWS_BETWEEN_LINES).rev().map(with_rows);
         sheets.find(|sheet| sheet.size().1 <= room.height).unwrap_or_else(|| with_rows(LABEL_ROWS))
+    }
+
+    /// Whether the labels of events can fill the space between two lines.
+    pub fn is_cramped(&self) -> bool {
+        self.rows_between_lines <= 2 * LABEL_ROWS
     }
 
     pub fn line_y(&self, line: usize) -> f64 {
@@ -159,17 +166,17 @@ impl Sheet {
     }
 
     /// Adds a short arrow from the event at `origin` on `line`, where its label is clear of the other labels and, if
-    /// possible, of the arrows. Call this after all events are placed. Returns the arrow's end.
+    /// possible, of the arrows. Returns the arrow's end.
     pub fn place_stub(&mut self, (line, side): (usize, Side), origin: Point, color: &str, note: &str) -> Point {
-        let text = Text::new("", note, self.room.font_slack);
-        let count = text.rows.len();
-        let reach = Rect::from_center(origin, 2.0 * (text.width + 240.0), 2.0 * self.size().1);
+        let text = Text { rows: vec![(NOTE_FONT, note.into())], width: self.room.font_slack * NOTE_FONT.width(note) };
+        let reach =
+            Rect::from_center(origin, 2.0 * (text.width + STUB_OFFSETS_PX[11] + 2.0 * END_PX), 2.0 * self.size().1);
         let boxes: Vec<Rect> = self.boxes.iter().copied().filter(|other| other.intersects(reach)).collect();
         let arrows: Vec<&Route> = self.arrows.iter().filter(|arrow| arrow.crosses(reach)).collect();
         let mut best: Option<(f64, Range<usize>, Point, f64)> = None;
-        for distance in 1..self.rows_between_lines - count {
-            let rows = self.rows_beside(line, side, distance, count);
-            let y = self.row_middle(rows.start).midpoint(self.row_middle(rows.end - 1));
+        for distance in 0..self.rows_between_lines {
+            let rows = self.rows_beside(line, side, distance, 1);
+            let (y, row_cost) = (self.row_middle(rows.start), if distance == 0 { NEAREST_ROW_COST_PX } else { 0.0 });
             for (offset, is_left) in STUB_OFFSETS_PX.into_iter().map(|it| (it, false)).chain([(10.0, true)]) {
                 let tip = Point::new(origin.x + offset, y);
                 let left = if is_left { tip.x - END_PX - text.width } else { tip.x + END_PX };
@@ -180,7 +187,7 @@ impl Sheet {
                 let stub = Route::straight(origin, tip);
                 let crossings = arrows.iter().filter(|arrow| arrow.crosses(area)).count()
                     + boxes.iter().filter(|&&other| stub.crosses(other)).count();
-                let cost = origin.distance(tip) + CROSSING_COST_PX * crossings as f64;
+                let cost = origin.distance(tip) + row_cost + CROSSING_COST_PX * crossings as f64;
                 if best.as_ref().is_none_or(|(least, ..)| cost < *least) {
                     best = Some((cost, rows.clone(), tip, left));
                 }

@@ -145,6 +145,20 @@ fn the_second_proposer_adopts_the_first_value() {
 }
 
 #[test]
+fn messages_in_flight_stay_near_the_step_that_sent_them() {
+    let mut run = from_file("algorithm: raft");
+    [1, 3, 5].into_iter().for_each(|node| _ = time_out(&mut run, node));
+    for (from, to) in [(1, 2), (3, 4)] {
+        deliver(&mut run, from, to, "RequestVote");
+        deliver(&mut run, to, from, "Vote granted");
+    }
+    let labels = Blackboard::new(&run.words(), run.player(), Room::PAGE).labels;
+    let last_step = labels.iter().find(|label| label.text.starts_with("7. ")).unwrap();
+    let stubs: Vec<_> = labels.iter().filter(|label| label.text.starts_with("RequestVote to")).collect();
+    assert!(stubs.len() == 3 && stubs.iter().all(|stub| stub.at.x < last_step.at.x), "{labels:#?}");
+}
+
+#[test]
 fn undo_takes_back_one_timeout_of_two() {
     let mut run = from_file("algorithm: raft");
     time_out(&mut run, 1);
