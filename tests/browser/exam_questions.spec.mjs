@@ -52,7 +52,10 @@ test("a node that the teacher crashes is down in the answers and on the handout"
   await setup.fill({ "Log, N1": "1 1", "Log, N2": "1 1 1", "Log, N3": "1" });
   await setup.submit();
   await play.stage.node(3).click();
-  await page.locator(".menu").getByRole("button", { name: /^Crash/ }).click();
+  await page
+    .locator(".menu")
+    .getByRole("button", { name: /^Crash/ })
+    .click();
   await play.hint.getByRole("button", { name: "Show answers" }).click();
   await expect(play.hint.getByRole("button", { name: "N3" })).toBeHidden();
   await expect(play.stage.view).toContainText("can win: up to 2 of 3 votes");
