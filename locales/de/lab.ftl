@@ -286,6 +286,7 @@ lab-verdict-unsuited-details = Wähle einen Timeout von mindestens { $timeout } 
 lab-verdict-too-slow-details = Jeder Lauf wird ab dem Fehler { $limit } lang gemessen. Ein Failover und ein Verkauf passen nicht mehr in diese Zeit, daher fehlt in den Zahlen späterer Schaden. Wähle einen kürzeren Verkauf.
 lab-verdict-failover-details = Bei { $short_timeout } Timeout brauchen alle Algorithmen im Median { $short }, bei { $long_timeout } sind es { $long }. Das meiste davon ist Warten auf den Timeout, und die kleinen Unterschiede sind keine Rangfolge.
 lab-verdict-failover-tail = Manche Läufe sind viel langsamer. Bei { $timeout } dauern { $share } der Läufe von { $name } mindestens 50 % länger als der Median, der langsamste { $slowest }.
+lab-verdict-failover-jitter = Das liegt vor allem daran, dass hier alle Timeouts nur um 20 % streuen. Bei Raft sind 100 % üblich. Dann sind Split Votes seltener, und der Median ist etwas länger.
 lab-verdict-equal = Bei gleichen Timeouts sind die Failover-Zeiten ähnlich
 lab-verdict-equal-details = Die Mediane nach einem Absturz betragen { $others }. Zab braucht { $zab }, weil der Absturz die Verbindungen schließt und der Timeout entfällt.
 lab-verdict-random = Wähle den Election-Timeout zufällig

@@ -240,7 +240,7 @@ cheat-sheet-skip-table = Tabelle überspringen
 cheat-sheet-myth = Irrtum:
 cheat-sheet-fact = Richtig:
 cheat-sheet-method = Jede Zeit ist der Median aus 100 Läufen vom Rechnerausfall bis zum neuen Leader, mit fünf Knoten und 10 bis 20 ms Latenz, und verlinkt diesen Lauf. Der Timeout beginnt beim letzten Heartbeat. Die kleinen Unterschiede sind keine Rangfolge.
-cheat-sheet-outliers = Nach einem Split Vote wartet Raft einen weiteren Timeout ab, manche Läufe dauern daher doppelt so lange. Bei Zab zählt die Synchronisation der Follower mit. Stirbt nur der Prozess, entfällt bei Zab der Timeout.
+cheat-sheet-outliers = Nach einem Split Vote wartet Raft einen weiteren Timeout ab, manche Läufe dauern daher doppelt so lange. Mit seiner üblichen Streuung statt der 20 % hier ist das seltener. Bei Zab zählt die Synchronisation der Follower mit. Stirbt nur der Prozess, entfällt bei Zab der Timeout.
 cheat-sheet-reproduce = Zahlen selbst nachmessen
 cheat-sheet-further-reading = Zum Weiterlesen
 

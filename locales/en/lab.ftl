@@ -283,6 +283,7 @@ lab-verdict-unsuited-details = Use a timeout of at least { $timeout } and a late
 lab-verdict-too-slow-details = Each run is measured for { $limit } from the fault. A failover and a sale no longer fit into that time, so these numbers miss damage that comes later. Use a shorter sale.
 lab-verdict-failover-details = With a { $short_timeout } timeout, every algorithm's median is { $short }. With { $long_timeout }, it is { $long }. Most of that time is spent waiting for the timeout, and the small differences aren't a ranking.
 lab-verdict-failover-tail = Some runs are much slower. With { $timeout }, { $share } of { $name }'s runs take at least 50% longer than its median, and the slowest takes { $slowest }.
+lab-verdict-failover-jitter = That is mostly because all timeouts vary by only 20% here. Raft's usually vary by 100%, which makes split votes rarer and the median a little longer.
 lab-verdict-equal = With equal timeouts, failover times are similar
 lab-verdict-equal-details = The medians after a crash are { $others }. Zab takes { $zab }, because the crash closes its connections and it skips the timeout.
 lab-verdict-random = Randomize the election timeout

@@ -240,7 +240,7 @@ cheat-sheet-skip-table = Skip the table
 cheat-sheet-myth = Myth:
 cheat-sheet-fact = Fact:
 cheat-sheet-method = Each time is the median over 100 seeds from a machine failure to a new leader, with five nodes and 10 to 20 ms latency, and links to that run. The timeout starts at the last heartbeat. The small differences aren't a ranking.
-cheat-sheet-outliers = After a split vote, Raft waits for another timeout, so some of its runs take twice as long. Zab's time includes synchronizing its followers. If only the process dies, Zab skips the timeout.
+cheat-sheet-outliers = After a split vote, Raft waits for another timeout, so some of its runs take twice as long. That is rarer with its usual random range, which is wider than the 20% here. Zab's time includes synchronizing its followers. If only the process dies, Zab skips the timeout.
 cheat-sheet-reproduce = Reproduce these numbers
 cheat-sheet-further-reading = Further reading
 

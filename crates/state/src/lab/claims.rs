@@ -175,13 +175,9 @@ fn slow_tail(readings: Readings<'_>) -> Option<String> {
     let case = &readings.experiment.cases[case];
     let (name, timeout) =
         (&readings.experiment.series[case.series].name, format_duration(case.scenario.detection_timeout()?));
-    Some(t!(
-        "lab-verdict-failover-tail",
-        name,
-        timeout,
-        share = format_share(share),
-        slowest = readings.format(slowest)
-    ))
+    let (share, slowest) = (format_share(share), readings.format(slowest));
+    let tail = t!("lab-verdict-failover-tail", name, timeout, share, slowest);
+    Some(if runs(case, "raft") { format!("{tail} {}", t!("lab-verdict-failover-jitter")) } else { tail })
 }
 
 fn equal_timeouts(readings: Readings<'_>) -> Option<Verdict> {

@@ -13,9 +13,13 @@ pub fn conclusion([left, right]: &[Side; 2]) -> String {
         return String::new();
     }
     let cause = match (a.is_fenced, b.is_fenced) {
-        (true, true) => t!("compare-cause-fenced").into(),
+        (true, true) if a.rejected.min(b.rejected) > 0 => t!("compare-cause-fenced").into(),
+        (true, true) => {
+            t!("compare-cause-one-fenced", name = name_of(a.rejected > 0), other = name_of(a.rejected == 0))
+        }
         (false, false) if a.seats_sold_twice.min(b.seats_sold_twice) > 0 => t!("compare-cause-unfenced").into(),
         (false, false) => t!("compare-cause-one-stale-leader", name = name_of(a.seats_sold_twice > 0)),
+        (is_left, _) if a.rejected + b.rejected == 0 => t!("compare-cause-fence-unused", name = name_of(is_left)),
         (is_left, _) => t!("compare-cause-fencing-differs", name = name_of(is_left)),
     };
     let notes = [(left, right), (right, left)].into_iter().filter_map(|(side, other)| overlap_note(side, other));
@@ -27,7 +31,7 @@ pub fn conclusion([left, right]: &[Side; 2]) -> String {
 /// What ended the time with two leaders on `side`, or didn't, if that sets it apart from `other`.
 fn overlap_note(Side { name, stats }: &Side, other: &Side) -> Option<String> {
     if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 {
-        return Some(t!("compare-note-split-brain-goes-on", name));
+        return Some(t!("compare-cause-new-tokens", name));
     }
     let outlasts_other = stats.ousting.is_none() && other.stats.ousting.is_some();
     if stats.has_pause && outlasts_other && stats.seats_sold_twice > other.stats.seats_sold_twice.max(1) {

@@ -175,3 +175,16 @@ fn a_gap_in_the_time_with_two_leaders_is_put_down_to_its_cause() {
     let sides = ["raft", "lease"].map(|id| side(id, FencingMode::Off, "pause"));
     assert!(!conclusion(&sides).contains("timer"), "no timer helps a paused leader: {}", conclusion(&sides));
 }
+
+#[test]
+fn fencing_gets_credit_only_where_it_rejected_a_write() {
+    let side = |id: &str, fencing| {
+        let scenario =
+            comparison_scenario(Algorithm::by_id(id).unwrap(), fencing, FaultSchedule::by_id("alone").unwrap());
+        Side { name: id.into(), stats: ComparisonStats::new(play(&scenario, 12 * SECOND).sim(), &scenario, None) }
+    };
+    let unused = conclusion(&[side("zab", FencingMode::On), side("raft", FencingMode::Off)]);
+    assert!(unused.starts_with("Only the store in zab checks fencing tokens, but it hasn't had to"), "{unused}");
+    let one = conclusion(&[side("zab", FencingMode::On), side("raft", FencingMode::On)]);
+    assert!(one.starts_with("The token check protects the store in raft. In zab, it hasn't had to"), "{one}");
+}
