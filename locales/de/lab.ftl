@@ -286,7 +286,7 @@ lab-verdict-unsuited-details = Wähle einen Timeout von mindestens { $timeout } 
 lab-verdict-too-slow-details = Jeder Lauf wird ab dem Fehler { $limit } lang gemessen. Ein Failover und ein Verkauf passen nicht mehr in diese Zeit, daher fehlt in den Zahlen späterer Schaden. Wähle einen kürzeren Verkauf.
 lab-verdict-failover-details = Bei { $short_timeout } Timeout brauchen alle Algorithmen im Median { $short }, bei { $long_timeout } sind es { $long }. Das meiste davon ist Warten auf den Timeout, und die kleinen Unterschiede sind keine Rangfolge.
 lab-verdict-failover-tail = Manche Läufe sind viel langsamer. Bei { $timeout } dauern { $share } der Läufe von { $name } mindestens 50 % länger als der Median, der langsamste { $slowest }.
-lab-verdict-failover-jitter = Das liegt vor allem daran, dass hier alle Timeouts nur um 20 % streuen. Bei Raft sind 100 % üblich. Dann sind Split Votes seltener, und der Median ist etwas länger.
+lab-verdict-failover-jitter = Das liegt vor allem daran, dass seine Timeouts hier nur um 20 % streuen. Üblich sind 100 %. Dann sind Split Votes seltener, und der Median ist etwas länger.
 lab-verdict-equal = Bei gleichen Timeouts sind die Failover-Zeiten ähnlich
 lab-verdict-equal-details = Die Mediane nach einem Absturz betragen { $others }. Zab braucht { $zab }, weil der Absturz die Verbindungen schließt und der Timeout entfällt.
 lab-verdict-random = Wähle den Election-Timeout zufällig
@@ -304,7 +304,10 @@ lab-verdict-count-details = Der Median von Raft wächst von { $small } bei 3 Kno
 lab-table-since-fault = Alle Spalten zählen ab dem Fehler, aber ein verlorener Schreibzugriff kann schon vorher bestätigt worden sein.
 lab-caveat-worst = bis zu { $count } pro Lauf
 lab-verdict-recovery = Hol wenn möglich einen ausgefallenen Knoten samt Festplatte zurück
-lab-verdict-recovery-details = Dabei ging kein bestätigter Schreibzugriff verloren. Ein erzwungener neuer Cluster verlor welche in { $forced } der Läufe, ein Backup in { $backup }. Nichtstun verliert keine Daten, aber der Cluster steht still. Das ist der ungünstigste Fall: Der Leader steht am ausfallenden Standort und committet bis zuletzt.
+lab-verdict-recovery-details =
+    Dabei ging kein bestätigter Schreibzugriff verloren. Ein erzwungener neuer Cluster verlor welche in { $forced } der Läufe, ein Backup in { $backup }. Nichtstun verliert keine Daten, aber der Cluster steht still. Das ist der ungünstigste Fall: Der Leader steht am ausfallenden Standort und committet bis zuletzt.
+    Lösche nach einem erzwungenen neuen Cluster die ausgefallenen Knoten. Kehren sie mit ihren Daten zurück, geht auch alles seither Geschriebene verloren.
+    Die Zahlen pro Lauf sind keine Rangfolge: Um den Ausfall herum schreiben die Clients 20-mal pro Sekunde, danach nur alle 2 s.
 lab-verdict-real = Die simulierten Mediane weichen höchstens { $gap } von den echten ab
 lab-verdict-unlike-real = Mit diesen Einstellungen liegt die Simulation weit neben dem echten Cluster
 lab-verdict-real-details = Am größten ist der Abstand bei „{ $name }“: { $simulated } simuliert und { $real } gemessen. Die langsamsten Läufe können viel stärker abweichen.

@@ -283,7 +283,7 @@ lab-verdict-unsuited-details = Use a timeout of at least { $timeout } and a late
 lab-verdict-too-slow-details = Each run is measured for { $limit } from the fault. A failover and a sale no longer fit into that time, so these numbers miss damage that comes later. Use a shorter sale.
 lab-verdict-failover-details = With a { $short_timeout } timeout, every algorithm's median is { $short }. With { $long_timeout }, it is { $long }. Most of that time is spent waiting for the timeout, and the small differences aren't a ranking.
 lab-verdict-failover-tail = Some runs are much slower. With { $timeout }, { $share } of { $name }'s runs take at least 50% longer than its median, and the slowest takes { $slowest }.
-lab-verdict-failover-jitter = That is mostly because all timeouts vary by only 20% here. Raft's usually vary by 100%, which makes split votes rarer and the median a little longer.
+lab-verdict-failover-jitter = That is mostly because its timeouts vary by only 20% here. They usually vary by 100%, which makes split votes rarer and the median a little longer.
 lab-verdict-equal = With equal timeouts, failover times are similar
 lab-verdict-equal-details = The medians after a crash are { $others }. Zab takes { $zab }, because the crash closes its connections and it skips the timeout.
 lab-verdict-random = Randomize the election timeout
@@ -301,7 +301,10 @@ lab-verdict-count-details = Raft's median grows from { $small } with 3 nodes to 
 lab-table-since-fault = All columns count from the fault, but a lost write may have been acknowledged before it.
 lab-caveat-worst = up to { $count } per run
 lab-verdict-recovery = Bring back a failed node with its disk, if you can
-lab-verdict-recovery-details = That lost no acknowledged write. Forcing a new cluster lost some in { $forced } of runs, and restoring a backup did in { $backup }. Doing nothing loses no data, but the cluster stays down. This is the worst case: the leader is in the failing site and commits until it goes down.
+lab-verdict-recovery-details =
+    That lost no acknowledged write. Forcing a new cluster lost some in { $forced } of runs, and restoring a backup did in { $backup }. Doing nothing loses no data, but the cluster stays down. This is the worst case: the leader is in the failing site and commits until it goes down.
+    After forcing a new cluster, wipe the failed nodes. If they return with their disks, every write since then is lost too.
+    The counts per run don't rank the options: clients write 20 times a second around the failure, but only every 2 s afterward.
 lab-verdict-real = The simulated medians are within { $gap } of the real ones
 lab-verdict-unlike-real = With these settings, the simulation is far from the real cluster
 lab-verdict-real-details = The gap is largest for "{ $name }": { $simulated } simulated and { $real } measured. The slowest runs can differ much more.

@@ -78,7 +78,7 @@ pub(super) fn claim(id: &str, readings: Readings<'_>) -> Option<Verdict> {
     Some(Verdict { headline: headline.into(), details })
 }
 
-pub(super) fn runs(case: &Case, algorithm: &str) -> bool {
+fn runs(case: &Case, algorithm: &str) -> bool {
     case.scenario.algorithm.id() == algorithm
 }
 
@@ -96,6 +96,11 @@ pub(super) fn injects(case: &Case, is_match: impl Fn(&Fault) -> bool) -> bool {
 
 pub(super) fn crashes(case: &Case) -> bool {
     injects(case, |fault| matches!(fault, Fault::Crash(_)))
+}
+
+/// Whether the followers notice a crash by its closed connections.
+pub(super) fn skips_timeout(case: &Case) -> bool {
+    crashes(case) && runs(case, "zab")
 }
 
 fn suits_every_algorithm(Case { scenario, .. }: &Case) -> bool {

@@ -1,7 +1,7 @@
 //! An experiment's answer. A built-in experiment makes its claim only if the results bear it out. Otherwise, as after a
 //! change of settings, the answer is the range of the results.
 
-use super::claims::{claim, crashes, runs};
+use super::claims::{claim, skips_timeout};
 use super::conditions::conditions;
 use super::readings::{Readings, has_unequal_timeout, reading_label};
 use conclave_engine::lab::{Metric, statistics};
@@ -47,7 +47,7 @@ fn custom_warning(readings: Readings<'_>) -> Option<Verdict> {
         _ if metric.is_client_metric() => t!("lab-unlike-clients"),
         Metric::Unavailable | Metric::Leaderless => t!("lab-unlike-outages"),
         Metric::Messages | Metric::Terms | Metric::SplitVote => t!("lab-unlike-counts"),
-        _ if cases.iter().any(|case| crashes(case) && runs(case, "zab")) => t!("lab-unlike-faults"),
+        _ if cases.iter().any(skips_timeout) => t!("lab-unlike-faults"),
         _ => "",
     };
     let is_mixed = cases.iter().any(|case| case.scenario.algorithm != cases[0].scenario.algorithm);
