@@ -163,7 +163,7 @@ compare-state-resumed = { $node } läuft weiter
 compare-state-stepped-down = { $node } trat rechtzeitig zurück
 compare-state-rejected = Der Store lehnte das alte Token von { $node } ab
 compare-state-fenced = { $node } wurde abgewiesen und trat zurück
-compare-state-fencing-each-other = Zwei Leader blockieren sich gegenseitig
+compare-state-fencing-each-other = Beide Leader werden abwechselnd abgewiesen
 compare-state-sold-twice =
     { $count ->
         [one] Zwei Leader verkauften denselben Platz

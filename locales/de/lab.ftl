@@ -268,7 +268,7 @@ lab-caveat-no-tokens = keine Tokens, also kein Fencing
 lab-caveat-store-tokens = Tokens vom Store
 lab-verdict-algorithms = Wähle per Mehrheit oder über einen Dienst wie ZooKeeper, und nutze Fencing
 lab-verdict-safety-details =
-    Ohne Mehrheit oder Dienst wählen abgetrennte Follower einen zweiten Leader. Selbst mit Fencing blockieren beide immer wieder die Verkäufe des anderen.
+    Ohne Mehrheit oder Dienst wählen abgetrennte Follower einen zweiten Leader. Mit Fencing geht der Verkauf ohne Doppelverkäufe weiter, aber beide bleiben Leader, und manche ihrer Schreibzugriffe werden abgewiesen.
     Eine Mehrheit hält keinen alten Leader auf, der pausiert oder abgetrennt ist. Bei jedem Algorithmus kann ein pausierter Leader aufwachen und einen Platz doppelt verkaufen.
     Fencing verhindert das: Der Store lehnt Schreibzugriffe eines abgelösten Leaders ab.
 lab-verdict-faults = Ohne Fencing kann jeder Algorithmus einen Platz doppelt verkaufen

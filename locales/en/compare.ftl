@@ -163,7 +163,7 @@ compare-state-resumed = { $node } has resumed
 compare-state-stepped-down = { $node } stepped down in time
 compare-state-rejected = The store rejected { $node }'s old token
 compare-state-fenced = { $node } was fenced and stepped down
-compare-state-fencing-each-other = Two leaders keep blocking each other
+compare-state-fencing-each-other = Two leaders keep fencing each other
 compare-state-sold-twice =
     { $count ->
         [one] Two leaders sold the same seat

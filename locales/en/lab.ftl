@@ -265,7 +265,7 @@ lab-caveat-no-tokens = no tokens, so not fenced
 lab-caveat-store-tokens = store-issued tokens
 lab-verdict-algorithms = Elect by majority or through a service like ZooKeeper, and add fencing
 lab-verdict-safety-details =
-    Without a majority or a service, cut-off followers elect a second leader. Even with fencing, the two keep blocking each other's sales.
+    Without a majority or a service, cut-off followers elect a second leader. With fencing, no seat is sold twice and sales go on, but both keep leading and some of their writes are rejected.
     A majority doesn't stop an old leader that is paused or cut off. With any algorithm, a paused leader can wake up and sell a seat twice.
     Fencing stops that: the store rejects writes from a replaced leader.
 lab-verdict-faults = Without fencing, every algorithm can sell a seat twice

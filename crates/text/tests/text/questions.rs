@@ -51,7 +51,7 @@ fn raft_beside_bully_shows_each_trade_off() {
         ("The minority can't elect a leader", "Each side has a leader", "Only bully elects a second leader"),
         ("The last 2 nodes can't elect a leader", "N3 leads with 2 of 5 nodes left", "only bully continues"),
         ("N5 can't commit, but sold 5 seats twice", "Two leaders sold 5 seats twice", "Both sell a seat twice"),
-        ("N5 was fenced and stepped down", "Two leaders keep blocking each other", "Neither sells a seat twice"),
+        ("N5 was fenced and stepped down", "Two leaders keep fencing each other", "Neither sells a seat twice"),
     ];
     for (index, (question, (raft, bully, verdict))) in Question::MAIN.into_iter().zip(expected).enumerate() {
         let sides = ["raft", "bully"].map(|id| result(question, id));
