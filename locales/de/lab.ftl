@@ -249,6 +249,7 @@ lab-answer-rough-timeout = Etwa { $name }
 lab-answer-rough-range = Zwischen { $shortest } und { $longest }
 lab-answer-rough-minimum = Mindestens { $name }
 lab-answer-rough-details = Das ist eine Schätzung des kürzesten Timeouts innerhalb deines Limits. Mit mehr Läufen wird sie genauer.
+lab-no-stable-leader = Kein stabiler Leader
 lab-answer-none = Keiner dieser Timeouts
 lab-answer-none-details = Selbst der längste Timeout führt zu mehr unnötigen Wahlen als erlaubt. Erhöhe das Limit oder verkürze die Pausen und die Latenz.
 lab-answer-pending = Noch keine Antwort

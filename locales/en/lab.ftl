@@ -246,6 +246,7 @@ lab-answer-rough-timeout = About { $name }
 lab-answer-rough-range = Between { $shortest } and { $longest }
 lab-answer-rough-minimum = At least { $name }
 lab-answer-rough-details = This is an estimate of the shortest timeout within your limit. It gets more precise with more runs.
+lab-no-stable-leader = No stable leader
 lab-answer-none = None of these timeouts
 lab-answer-none-details = Even the longest timeout causes too many spurious elections. Raise the limit, or reduce the pauses and the latency.
 lab-answer-pending = No answer yet

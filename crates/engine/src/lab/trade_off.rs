@@ -32,7 +32,7 @@ pub fn points<'a>(experiment: &Experiment, values: impl Fn(usize, usize) -> &'a 
 }
 
 /// Index of the point with the fastest failover among those with at most `limit` spurious elections per hour. A point
-/// that meets the limit while a slower one exceeds it is treated as sampling noise and skipped.
+/// that meets the limit while a longer timeout exceeds it is treated as sampling noise and skipped.
 pub fn fastest_within(points: &[TradeOffPoint], limit: f64) -> Option<usize> {
     fastest_after(points, |point| point.spurious_per_hour > limit)
 }
@@ -45,12 +45,15 @@ pub fn fastest_plausible(points: &[TradeOffPoint], limit: f64) -> Option<usize> 
     fastest_after(points, |point| (point.spurious_per_hour * point.hours).sqrt() - 1.0 > (limit * point.hours).sqrt())
 }
 
-/// Index of the fastest point that is slower than every point that `is_over_limit`.
+/// Index of the fastest point with a longer timeout than every point that `is_over_limit`. Failover times can't order
+/// the points, because a timeout that is far too short makes failover slow too.
 fn fastest_after(points: &[TradeOffPoint], is_over_limit: impl Fn(&TradeOffPoint) -> bool) -> Option<usize> {
-    let over_limit = points.iter().filter(|point| is_over_limit(point));
-    let slowest_over_limit = over_limit.map(|point| point.failover).max();
-    let candidates = points.iter().enumerate().filter(|(_, point)| Some(point.failover) > slowest_over_limit);
-    candidates.min_by_key(|(_, point)| point.failover).map(|(index, _)| index)
+    let mut longest_first: Vec<usize> = (0..points.len()).collect();
+    if points.first()?.spurious_per_hour >= points.last()?.spurious_per_hour {
+        longest_first.reverse();
+    }
+    let candidates = longest_first.into_iter().take_while(|&index| !is_over_limit(&points[index]));
+    candidates.min_by_key(|&index| (points[index].failover, index))
 }
 
 #[cfg(test)]
@@ -82,6 +85,15 @@ mod tests {
             fastest_plausible(&points.collect::<Vec<_>>(), 5.0)
         };
         assert_eq!([0.05, 1.0, 100.0].map(after), [1, 2, 3].map(Some));
+    }
+
+    #[test]
+    fn an_election_storm_with_a_slow_failover_rules_out_no_longer_timeout() {
+        let mut points = curve(&[2_000.0, 30.0, 0.0, 0.0]);
+        points[0].failover = 99;
+        assert_eq!(fastest_within(&points, 5.0), Some(2));
+        points.reverse();
+        assert_eq!(fastest_within(&points, 5.0), Some(1));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use super::bar_grid::{Bar, BarGrid, BarRow};
 use super::recommendation::{TradeOff, format_rate};
 use super::state::LabState;
+use conclave_engine::lab::job_scheduler::Phase;
 use conclave_engine::lab::trade_off::TradeOffPoint;
 use conclave_engine::lab::{CENSORED, Experiment};
 use conclave_formats::url::TrialId;
@@ -37,12 +38,17 @@ pub fn timeout_chart(lab: LabState, experiment: &Experiment, results: &[CaseResu
         };
         vec![elections, failover]
     };
+    // Once every trial has run, a timeout lacks a result only if there never was a leader to crash.
+    let no_result = || match lab.progress().phase {
+        Phase::Done => Bar { text: t!("lab-no-stable-leader").into(), fraction: 1.0, is_harm: true, ..Bar::default() },
+        _ => Bar::default(),
+    };
     let row = |index: usize| {
         let measured = points.iter().position(|point| experiment.cases[point.case].point == index);
         BarRow {
             name: experiment.points[index].name.clone(),
             is_recommended: measured.is_some() && measured == recommended,
-            bars: measured.map_or_else(|| vec![Bar::default(), Bar::default()], |at| bars(index, &points[at])),
+            bars: measured.map_or_else(|| vec![no_result(), no_result()], |at| bars(index, &points[at])),
         }
     };
     BarGrid {
