@@ -80,7 +80,10 @@ board-committed-short = Die Einträge bis { $index } sind committet.
 
 ## Voter lists. $share is a phrase such as "2 of 3".
 
-board-reach = Unten ausgefüllt: Knoten, die { $node } erreicht.
+board-reach = Ausgefüllt: Knoten, die { $node } erreicht
+board-majorities = Ausgefüllt: Mehrheiten mit kleinster Überschneidung
+board-majorities-apart = Sie teilen keinen Knoten. Während der Änderung reicht die Mehrheit einer Liste daher nicht.
+board-majorities-overlap = Selbst diese teilen sich { $nodes } und können in einem Term keine zwei Leader wählen.
 board-voters = Wähler
 board-learners = Learner
 board-old-voters = Alte Wähler
@@ -93,6 +96,7 @@ board-no-vote = ohne Stimme
 board-joint-no-commit = { $node } kann nicht committen: Joint Consensus verlangt eine Mehrheit beider Listen.
 board-joint-no-commit-short = { $node } braucht zum Committen beide Mehrheiten.
 board-no-commit = Ohne Mehrheit kann { $node } nicht committen.
+board-can-commit = { $node } kann Schreibzugriffe committen.
 board-joint-rule = Joint Consensus verlangt eine Mehrheit beider Listen.
 board-all-know = Alle laufenden Wähler kennen die Änderung.
 board-who-knows =

@@ -80,7 +80,10 @@ board-committed-short = Entries up to { $index } are committed.
 
 ## Voter lists. $share is a phrase such as "2 of 3".
 
-board-reach = Filled in below: the nodes that { $node } can reach.
+board-reach = Filled: the nodes that { $node } can reach
+board-majorities = Filled: the two majorities that overlap least
+board-majorities-apart = They share no node, so a majority of one list isn't enough during the change.
+board-majorities-overlap = Even these share { $nodes }, so they can't elect two leaders in one term.
 board-voters = Voters
 board-learners = Learners
 board-old-voters = Old voters
@@ -93,6 +96,7 @@ board-no-vote = no vote
 board-joint-no-commit = { $node } can't commit: in joint consensus, it needs a majority of both lists.
 board-joint-no-commit-short = { $node } can't commit without a majority of both lists.
 board-no-commit = { $node } can't commit without a majority of the voters.
+board-can-commit = { $node } can commit writes.
 board-joint-rule = Joint consensus requires a majority of both lists.
 board-all-know = Every running voter knows of the change.
 board-who-knows =

@@ -5,6 +5,9 @@ use crate::content::{ContentError, parse_content};
 use crate::lesson::LessonSummary;
 use serde::Deserialize;
 
+/// The id under which `TrainerProgress` stores that the guide was read.
+pub const GUIDE_KEY: &str = "guide";
+
 /// A group of consecutive lessons on one topic.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Unit {
@@ -67,15 +70,25 @@ impl Course {
         self.lessons.iter().filter(|lesson| lesson.is_finished(progress)).count()
     }
 
+    /// Whether the learner has read the guide, which teaches the same ideas as the first unit.
+    pub fn is_covered_by_guide(&self, unit_id: &str, progress: &TrainerProgress) -> bool {
+        progress.is_finished(GUIDE_KEY) && self.units.first().is_some_and(|unit| unit.id == unit_id)
+    }
+
     /// The lesson that "Continue" opens: the first unfinished one, counting from the lesson opened most recently and
-    /// wrapping around. `None` once all lessons are finished.
+    /// wrapping around. Lessons that the guide has covered come last, unless the learner has turned to them since reading
+    /// it. `None` once all lessons are finished.
     pub fn current(&self, progress: &TrainerProgress) -> Option<&LessonSummary> {
         let last_seen = |(index, lesson): (usize, &LessonSummary)| {
             Some((progress.get(&lesson_key(&lesson.id))?.last_seen_s, index))
         };
-        let latest = self.lessons.iter().enumerate().filter_map(last_seen).max().map_or(0, |(_, index)| index);
+        let (seen_s, latest) = self.lessons.iter().enumerate().filter_map(last_seen).max().unwrap_or_default();
         let (earlier, later) = self.lessons.split_at(latest);
-        later.iter().chain(earlier).find(|lesson| !lesson.is_finished(progress))
+        let is_covered = |lesson: &LessonSummary| self.is_covered_by_guide(&lesson.unit, progress);
+        let is_revisiting = later.first().is_some_and(is_covered)
+            && progress.get(GUIDE_KEY).is_some_and(|guide| guide.last_seen_s <= seen_s);
+        let unfinished = later.iter().chain(earlier).filter(|lesson| !lesson.is_finished(progress));
+        unfinished.min_by_key(|lesson| is_covered(lesson) && !is_revisiting)
     }
 
     /// The lesson to offer at the end of `lesson_id`. After the last lesson, this is the first one that the learner

@@ -12,6 +12,7 @@ impl Glyph {
     /// A blank placeholder that takes up an icon's space.
     pub const Play: Glyph = Glyph("<path d='M6 4.2v11.6L15.6 10z' class='solid'/>");
     pub const PauseBars: Glyph = Glyph("<path d='M6.6 4.5v11M13.4 4.5v11' style='stroke-width:3'/>");
+    pub const Replay: Glyph = Glyph("<path d='M4.5 7.5A6.2 6.2 0 1 1 4.3 12M4 3.5v4.2h4.2'/>");
     pub const StepForward: Glyph = Glyph("<path d='M4.5 4.8v10.4L12 10zM14.5 4.6v10.8'/>");
     pub const StepBack: Glyph = Glyph("<path d='M15.5 4.8v10.4L8 10zM5.5 4.6v10.8'/>");
     pub const ToStart: Glyph = Glyph("<path d='M16.5 5v10L11.5 10zM11.5 5v10L6.5 10zM4 4.6v10.8'/>");

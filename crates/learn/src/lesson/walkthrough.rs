@@ -8,7 +8,7 @@ use conclave_engine::playback::{Recording, Scheduler, headless};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::{DEFAULT_CAPACITY, MINUTE, Micros, ProcessId, Simulation};
 use conclave_formats::document::{DurationValue, deserialize_recording};
-use conclave_render::picture::{Layers, StageLayer};
+use conclave_render::picture::{BoardTopic, Layers, StageLayer};
 use conclave_text::Words;
 use conclave_text::messages::describe_scenario_error;
 use serde::de::Error;
@@ -98,6 +98,9 @@ pub struct Step {
     pub when: When,
     #[serde(default)]
     pub title: String,
+    /// A template that says what to watch while the run plays from the previous step to this one.
+    #[serde(default)]
+    pub watch: String,
     /// Caption template of at most 40 words.
     pub caption: String,
     /// Names of the processes and UI elements to highlight.
@@ -112,9 +115,11 @@ pub struct Step {
     /// A question in the lesson's own words, in place of `question_kind`.
     #[serde(rename = "predict")]
     pub authored_question: Option<AuthoredQuestion>,
-    /// The only layers of the stage to draw until the next step. `None` draws the usual ones.
+    /// The only layers of the stage to draw in this step. `None` draws the usual ones.
     #[serde(default, rename = "show", deserialize_with = "layers")]
     pub layers: Option<Layers>,
+    #[serde(default, rename = "board", deserialize_with = "board_topic")]
+    pub board_topic: BoardTopic,
     /// Another run, which this step and the following ones show from its start, such as a different outcome.
     #[serde(default, rename = "run", deserialize_with = "other_recording")]
     pub recording: Option<Recording>,
@@ -140,6 +145,14 @@ fn layers<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Layers>, 
         layers = layers.with(layer, true);
     }
     Ok(Some(layers))
+}
+
+fn board_topic<'de, D: Deserializer<'de>>(deserializer: D) -> Result<BoardTopic, D::Error> {
+    match String::deserialize(deserializer)?.as_str() {
+        "voters" => Ok(BoardTopic::Voters),
+        "majorities" => Ok(BoardTopic::Majorities),
+        name => Err(D::Error::unknown_variant(name, &["voters", "majorities"])),
+    }
 }
 
 #[derive(Deserialize)]
@@ -168,7 +181,7 @@ impl TryFrom<WhenDocument> for When {
 }
 
 /// A pause in a guided replay, with the exact position and caption text found by simulating its `Step`.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Stop {
     pub at: Micros,
     /// The number of simulation events that occurred before this pause in the walkthrough.
@@ -177,6 +190,7 @@ pub struct Stop {
     pub done: u64,
     pub caption: String,
     pub title: String,
+    pub watch: String,
     pub highlighted: Vec<ProcessId>,
     /// Messages about the step's failed assertions and unresolved caption placeholders. Always empty for built-in
     /// content.
@@ -245,7 +259,7 @@ fn build_stop(sim: &dyn Simulation, done: u64, step: &Step, words: &Words, previ
             template.to_owned()
         }
     };
-    let (caption, title) = (fill(&step.caption), fill(&step.title));
+    let (caption, title, watch) = (fill(&step.caption), fill(&step.title), fill(&step.watch));
     let highlighted = step.highlights.iter().filter_map(|name| resolve_name(sim, name).flatten()).collect();
-    Stop { at: sim.now(), events: sim.event_count(), done, caption, title, highlighted, errors }
+    Stop { at: sim.now(), events: sim.event_count(), done, caption, title, watch, highlighted, errors }
 }

@@ -4,12 +4,14 @@ use super::fork::Fork;
 use super::givens::unlisted_nodes;
 use super::{Moment, Question};
 use crate::content::{ContentError, parse_list};
+use crate::course::GUIDE_KEY;
 use crate::facts::{Claim, Fact, claims};
 use crate::lesson::walkthrough::{self, Step, When};
-use crate::prediction;
+use crate::{TrainerProgress, prediction};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::Pcg;
 use conclave_formats::document::deserialize_recording;
+use conclave_render::picture::BoardTopic;
 use conclave_text::t;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -36,6 +38,8 @@ pub struct Situation {
     pub algorithm: String,
     /// Difficulty, from 1 to 3.
     pub level: u64,
+    /// The progress keys of the pages that teach the answer, such as `lesson/bully`. Any one of them is enough.
+    pub taught_in: Vec<String>,
     /// Caption template that describes the events leading up to the question.
     #[serde(rename = "story")]
     pub intro: String,
@@ -75,6 +79,15 @@ pub fn parse_situations(text: &str) -> Result<Vec<Situation>, ContentError> {
         situation.algorithm = situation.recording.scenario.algorithm.id().to_owned();
     }
     Ok(situations)
+}
+
+/// The templates whose answers the learner has been taught. A learner who has studied nothing gets the guide's.
+pub fn studied(situations: &[Situation], progress: &TrainerProgress) -> Vec<Situation> {
+    let taught_in = |is_read: &dyn Fn(&str) -> bool| -> Vec<Situation> {
+        situations.iter().filter(|situation| situation.taught_in.iter().any(|key| is_read(key))).cloned().collect()
+    };
+    let studied = taught_in(&|key| progress.is_finished(key));
+    if studied.is_empty() { taught_in(&|key| key == GUIDE_KEY) } else { studied }
 }
 
 /// A generated question and the run that it is about.
@@ -183,6 +196,8 @@ fn instantiate(situation: &Situation, kind: &str, seed: u64) -> Option<PracticeQ
         recording: None,
         number: None,
         layers: None,
+        watch: String::new(),
+        board_topic: BoardTopic::default(),
     };
     let stop = walkthrough::resolve_stops(&recording, &[step]).ok()?.pop().filter(|stop| stop.errors.is_empty())?;
     // With some seeds the script has no target, and the intro would read "nobody led and has just crashed".

@@ -52,7 +52,7 @@ pub use legend::{LEGEND_HEIGHT_PX, Legend, LegendEntry};
 pub use links::LinkView;
 pub use mark::{Mark, labels_in, render_marks};
 pub use node_view::NodeView;
-pub use options::{Layers, Prospects, StageLayer, StageOptions};
+pub use options::{BoardTopic, Layers, Prospects, StageLayer, StageOptions};
 pub use route::Route;
 pub use sides::connected_groups;
 pub use sprite::Sprite;

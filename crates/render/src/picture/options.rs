@@ -75,6 +75,16 @@ pub enum Prospects {
     Answered,
 }
 
+/// What a lesson limits the board to. A stage that is limited to the voters also leaves out the spare nodes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum BoardTopic {
+    #[default]
+    Everything,
+    Voters,
+    /// The voters and, during a change, an old and a new majority that have as few nodes in common as possible.
+    Majorities,
+}
+
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct StageOptions {
     /// The space available, in sixteenths of a rem. It excludes the legend.
@@ -87,6 +97,7 @@ pub struct StageOptions {
     /// Whether a question is open. The stage then shows the facts, but not what follows from them, such as "can't commit".
     pub hides_outcome: bool,
     pub prospects: Prospects,
+    pub board_topic: BoardTopic,
     /// The x coordinates at which a gesture left the processes. The sides of a partition keep that order.
     pub side_positions: Vec<(ProcessId, f64)>,
     /// Whether the run is one of two on the Compare page. The sides of a partition then go from small to large, so that

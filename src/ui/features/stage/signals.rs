@@ -6,7 +6,7 @@ use conclave_engine::sim::{Changes, Inspection, MessageId, Micros, Simulation};
 use conclave_render::model::scene::all_processes;
 use conclave_render::model::{Point, Rect, fmt_num, motion};
 use conclave_render::picture::{
-    Boxes, Layers, Legend, LineTarget, Part, Picture, StageOptions, StageState, Target, render_marks,
+    BoardTopic, Boxes, Layers, Legend, LineTarget, Part, Picture, StageOptions, StageState, Target, render_marks,
 };
 use leptos::prelude::*;
 
@@ -43,6 +43,7 @@ pub struct StageSignals {
     pub layers: RwSignal<Layers>,
     /// Whether a question is open, whose answer the picture must not give away.
     pub hides_outcome: RwSignal<bool>,
+    pub board_topic: RwSignal<BoardTopic>,
     pub(super) frame: StoredValue<FrameState, LocalStorage>,
 }
 
@@ -88,6 +89,7 @@ impl StageSignals {
             shows_legend: RwSignal::new(true),
             layers: RwSignal::new(Layers::default()),
             hides_outcome: RwSignal::new(false),
+            board_topic: RwSignal::default(),
             frame: StoredValue::new_local(frame),
         }
     }

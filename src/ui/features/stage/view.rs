@@ -175,6 +175,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
             layers: signals.layers.get().with(StageLayer::Log, has_log.get()),
             boxes: signals.boxes.get(),
             hides_outcome: signals.hides_outcome.get(),
+            board_topic: signals.board_topic.get(),
             is_compared: ctx.session.with_twin().count() > 1,
             prospects: prospects(ctx),
             ..StageOptions::sized(area.w, area.h)

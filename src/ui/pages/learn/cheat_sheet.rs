@@ -42,7 +42,7 @@ pub fn CheatSheetPage() -> impl IntoView {
     };
     view! {
         <article class="learn-paper sheet">
-            <p class="crumb no-print"><a href="#/learn">{t!("learn-all-lessons")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
+            <p class="crumb no-print"><a href="#/learn">{t!("learn-title")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
             <h1>{t!("cheat-sheet-title")}</h1>
             <StepGoal/>
             <p class="go sheet-skip no-print"><button class="btn" data-act="SkipTable" on:click=skip_table>{t!("cheat-sheet-skip-table")}</button></p>

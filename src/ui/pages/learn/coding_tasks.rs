@@ -23,17 +23,17 @@ pub fn CodePath() -> impl IntoView {
     };
     let render_group = |title: &'static str, is_exercise: bool| {
         let tasks = Task::ALL.into_iter().filter(|task| task.is_exercise() == is_exercise);
-        view! { <div><h3>{title}</h3><ol class="study-steps">{tasks.map(render_task).collect_view()}</ol></div> }
+        view! { <div class="learn-card"><h3>{title}</h3><ol class="study-steps">{tasks.map(render_task).collect_view()}</ol></div> }
     };
     if history::hash() == ALL_TASKS_URL {
         dom::focus_after_render(".code-path");
     }
     view! {
-        <section class="home-reference code-path" tabindex="-1">
+        <section class="code-path" tabindex="-1">
             <h2>{t!("path-title")}</h2>
             <p>{t!("path-about")}</p>
             <ProgressMeter finished total label=t!("path-progress", finished, total)/>
-            <div class="code-path-tasks">
+            <div class="learn-cards">
                 {render_group(t!("path-exercises"), true)}
                 {render_group(t!("path-steps"), false)}
             </div>

@@ -9,16 +9,16 @@ use conclave_text::messages::incidents;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The list of incidents on the Learn index page.
+/// The list of incidents on the page of real systems.
 #[component]
 pub fn IncidentList() -> impl IntoView {
     let incidents = fetch("incidents/index.json".into(), parse_incidents);
     let list = move || {
         let LoadState::Ready(incidents) = incidents.get() else { return ().into_any() };
-        let render_item = |incident: Incident| view! { <li><a href=format!("#/learn/incident/{}", incident.id)>{incident.title}</a></li> };
-        view! { <ul class="incidents">{incidents.into_iter().map(render_item).collect_view()}</ul> }.into_any()
+        let render_item = |incident: Incident| view! { <li><a class="learn-card" href=format!("#/learn/incident/{}", incident.id)><b>{incident.title}</b></a></li> };
+        view! { <ul class="learn-cards">{incidents.into_iter().map(render_item).collect_view()}</ul> }.into_any()
     };
-    view! { <h3>{t!("incident-heading")}</h3>{list} }
+    view! { <h2>{t!("incident-heading")}</h2>{list} }
 }
 
 #[component]
@@ -63,7 +63,7 @@ fn IncidentView(incident: Incident, source: IncidentSource, player: LessonPlayer
     });
     view! {
         <article class="learn-column">
-            <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <p class="crumb"><a href="#/learn/wild">{t!("learn-real-systems")}</a></p>
             <h1>{incident.title.clone()}</h1>
             <p class="question">{incident.about.clone()}</p>
             {incident.fixed_run.map(|fixed_run| view! {

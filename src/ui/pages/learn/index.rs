@@ -3,7 +3,6 @@
 use super::coding_tasks::CodePath;
 use super::content_loader::{fetch, render_loaded};
 use super::course::outline::{CourseEntrance, CourseOutline};
-use super::incidents::IncidentList;
 use super::trainer::storage;
 use crate::ui::browser::languages;
 use conclave_learn::course::Course;
@@ -19,46 +18,38 @@ pub fn IndexPage() -> impl IntoView {
             count => t!("trainer-about-with-due", count),
         };
         view! {
-            <div class="learn-wide learn-home">
+            <div class="learn-paper">
                 <h1>{t!("learn-title")}</h1>
-                <p class="lead online-only"><a href="guide/">{t!("learn-guide")}</a>" "{t!("learn-guide-about")}</p>
-                <div class="entrances">
+                <div class="learn-cards entrances">
                     <CourseEntrance course=course.clone()/>
-                    <section class="entrance">
+                    <section class="learn-card">
                         <h2>{t!("learn-interview-prep")}</h2>
                         <p>{t!("learn-interview-prep-about")}</p>
                         <p class="go"><a class="btn" data-act="Interview" href="#/learn/interview">{t!("learn-interview-prep-open")}</a></p>
                     </section>
-                    <section class="entrance">
+                    <section class="learn-card">
                         <h2>{t!("learn-for-teachers")}</h2>
                         <p>{t!("learn-for-teachers-about")}</p>
                         <p class="go">
                             <a class="btn" data-act="Teachers" href="#/learn/teachers">{t!("learn-for-teachers-open")}</a>
-                            <a href="#/learn/scenes">{t!("scenes-title")}</a>
                         </p>
                     </section>
                 </div>
-                <div class="home-columns">
-                    <CourseOutline course/>
-                    <section>
-                        <h2>{t!("learn-test-yourself")}</h2>
-                        <ul class="link-list">
-                            {render_link("#/learn/exercises", t!("exercise-list-title"), t!("exercise-list-about"))}
-                            {render_link("#/learn/practice", t!("learn-practice"), t!("learn-practice-about"))}
-                            {render_link("#/learn/trainer", t!("trainer-title"), &review_about)}
-                        </ul>
-                    </section>
-                </div>
+                <CourseOutline course/>
+                <h2>{t!("learn-test-yourself")}</h2>
+                <ul class="learn-cards">
+                    {render_card("#/learn/practice", t!("learn-practice"), t!("learn-practice-about"))}
+                    {render_card("#/learn/exercises", t!("exercise-list-title"), t!("exercise-list-about"))}
+                    {render_card("#/learn/trainer", t!("trainer-title"), &review_about)}
+                </ul>
                 <CodePath/>
-                <section class="home-reference">
+                <section>
                     <h2>{t!("learn-reference")}</h2>
-                    <ul class="ways-in link-list">
-                        {render_link("#/learn/wild", t!("learn-real-systems"), t!("learn-real-systems-about"))}
-                        {render_link("#/learn/sheet", t!("learn-cheat-sheet"), t!("learn-cheat-sheet-about"))}
-                        <li class="online-only"><a href="reference/glossary/">{t!("learn-glossary")}</a><p>{t!("learn-glossary-about")}</p></li>
-                        {render_link("#/logs", t!("learn-analyze-logs"), t!("learn-analyze-logs-about"))}
+                    <ul class="learn-cards">
+                        {render_card("#/learn/wild", t!("learn-real-systems"), t!("learn-real-systems-about"))}
+                        {render_card("#/learn/sheet", t!("learn-cheat-sheet"), t!("learn-cheat-sheet-about"))}
+                        <li class="online-only"><a class="learn-card" href="reference/glossary/"><b>{t!("learn-glossary")}</b><span>{t!("learn-glossary-about")}</span></a></li>
                     </ul>
-                    <IncidentList/>
                 </section>
                 {languages::alternatives().into_iter().map(|language| view! {
                     <p><a lang=language.code href=format!("{}#/learn", language.folder)>{language.name}</a></p>
@@ -69,6 +60,6 @@ pub fn IndexPage() -> impl IntoView {
     })
 }
 
-fn render_link(href: &'static str, name: &'static str, description: &str) -> AnyView {
-    view! { <li><a href=href>{name}</a><p>{description.to_owned()}</p></li> }.into_any()
+fn render_card(href: &'static str, name: &'static str, description: &str) -> AnyView {
+    view! { <li><a class="learn-card" href=href><b>{name}</b><span>{description.to_owned()}</span></a></li> }.into_any()
 }

@@ -124,11 +124,7 @@ fn LearnApp() -> impl IntoView {
     let is_lesson =
         Memo::new(move |_| location.with(|location| matches!(location, LearnPage::Lesson(_) | LearnPage::Scenes(_))));
     let has_stage = Memo::new(move |_| location.with(LearnPage::has_stage));
-    let layout = move || match location.with(LearnPage::has_stage) {
-        true if is_lesson.get() => "lesson",
-        true => "walk",
-        false => "paper",
-    };
+    let layout = move || if has_stage.get() { "walk" } else { "paper" };
     view! {
         <div
             class="learn"
@@ -136,6 +132,7 @@ fn LearnApp() -> impl IntoView {
             data-shape=layout
             data-controls=move || route.with(|route| route.view.controls.name())
             class:projecting=move || preferences.presentation.get() && has_stage.get()
+            class:in-lesson=is_lesson
             class:stage-collapsed=stage.is_collapsed
             class:free=move || player.mode() == LessonMode::Free
         >

@@ -8,13 +8,15 @@ use super::trainer::tabs::PracticeTabs;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::Moment;
 use conclave_learn::prediction::practice::{
-    PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
+    PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate, studied,
 };
 use conclave_text::{Words, t};
 use leptos::prelude::*;
 
 /// The number of recent questions that are excluded from the next pick.
 const RECENT_LIMIT: usize = 10;
+/// The topic that selects what the learner has studied. The other topics are algorithms.
+const STUDIED: &str = "studied";
 
 #[component]
 pub fn PracticePage(player: LessonPlayer) -> impl IntoView {
@@ -24,7 +26,7 @@ pub fn PracticePage(player: LessonPlayer) -> impl IntoView {
 
 #[component]
 fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoView {
-    let algorithm = RwSignal::new(String::new());
+    let topic = RwSignal::new(STUDIED.to_owned());
     let level = RwSignal::new(0_u64);
     let seed = RwSignal::new(seed_from_clock());
     let mut algorithms: Vec<String> = Vec::new();
@@ -33,13 +35,16 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
             algorithms.push(situation.algorithm.clone());
         }
     }
+    let progress = storage::load();
+    let has_studied = situations.iter().flat_map(|situation| &situation.taught_in).any(|key| progress.is_finished(key));
+    let studied_label = if has_studied { t!("learn-topic-studied") } else { t!("learn-topic-basics") };
     let situations = StoredValue::new(situations);
     let recent = StoredValue::new(Vec::<String>::new());
     let current = RwSignal::new(None);
     Effect::new(move |_| {
-        let (algorithm, level, seed) = (algorithm.get(), level.get(), seed.get());
+        let (topic, level, seed) = (topic.get(), level.get(), seed.get());
         let next = situations.with_value(|situations| {
-            recent.with_value(|recent| pick_question(situations, &algorithm, level, seed, recent))
+            recent.with_value(|recent| pick_question(situations, &topic, level, seed, recent))
         });
         if let Ok(next) = &next {
             recent.update_value(|recent| {
@@ -65,14 +70,14 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
         None => ().into_any(),
         Some(Ok(question)) => view! {
             {storage::load().needs_review(&format!("practice/{}", question.id)).then(|| view! { <p class="aside-line">{t!("learn-practice-review")}</p> })}
-            <p class="caption"><b>{algorithm_name(question.recording.scenario.algorithm.id())}":"</b>" "{question.intro.clone()}</p>
+            <p class="caption" hidden=move || player.answer().is_some()><b>{algorithm_name(question.recording.scenario.algorithm.id())}":"</b>" "{question.intro.clone()}</p>
             <Prediction player question=question.with_node_facts() on_answer=Some(on_answer)/>
         }
         .into_any(),
         Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
     }
     };
-    let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
+    let on_topic_change = move |event| topic.set(event_target_value(&event));
     let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
     let on_main_button = move |_| match untrack(|| player.is_answer_pending()) {
         true => player.reveal_answer(),
@@ -87,12 +92,13 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
     };
     view! {
         <article class="learn-column">
-            <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
             <h1>{t!("learn-practice")}</h1>
             <PracticeTabs is_review=false/>
             <div class="deal-bar">
-                <label class="field"><span class="field-name">{t!("learn-algorithm")}</span>
-                    <select class="pick" data-act="Family" on:change=on_algorithm_change>
+                <label class="field"><span class="field-name">{t!("learn-topic")}</span>
+                    <select class="pick" data-act="Family" on:change=on_topic_change>
+                        <option value=STUDIED>{studied_label}</option>
                         <option value="">{t!("learn-any")}</option>
                         {algorithms.into_iter().map(|id| {
                             let name = algorithm_name(&id);
@@ -113,8 +119,8 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
             {render_question}
         </article>
         <nav class="pager" aria-label=t!("learn-practice")>
-            <button class="btn" class:primary=is_answered data-act="Deal" on:click=on_main_button>{main_label}</button>
             <span class="pager-count" role="status">{score_text}</span>
+            <button class="btn" class:primary=is_answered data-act="Deal" on:click=on_main_button>{main_label}</button>
         </nav>
     }
 }
@@ -124,23 +130,29 @@ fn algorithm_name(id: &str) -> String {
 }
 
 /// Picks a practice question: one answered incorrectly that is due for review, or else a new one from the templates in
-/// `situations`. Filters by `algorithm` and `level` (empty or 0 means any), and skips `recent` ones.
+/// `situations`. Filters by `topic` and `level` (empty or 0 means any), and skips `recent` ones.
 fn pick_question(
     situations: &[Situation],
-    algorithm: &str,
+    topic: &str,
     level: u64,
     seed: u64,
     recent: &[String],
 ) -> Result<PracticeQuestion, PracticeError> {
     let progress = storage::load();
+    let algorithm = if topic == STUDIED { "" } else { topic };
     let due = progress.due("practice/", storage::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
     let matches_filter = |id: &str| {
         let situation_id = id.split('/').next();
         situations.iter().any(|situation| situation_id == Some(&situation.id) && situation.matches(algorithm, level))
     };
     let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| matches_filter(id));
-    let review = due.and_then(|id| regenerate(situations, id, seed));
-    review.map_or_else(|| generate_unseen(situations, algorithm, level, seed, recent), Ok)
+    if let Some(review) = due.and_then(|id| regenerate(situations, id, seed)) {
+        return Ok(review);
+    }
+    let pool = if topic == STUDIED { studied(situations, &progress) } else { situations.to_vec() };
+    // A visit starts with one of the easiest questions.
+    let easiest = pool.iter().map(|situation| situation.level).min().filter(|_| recent.is_empty());
+    generate_unseen(&pool, algorithm, easiest.unwrap_or(level), seed, recent)
 }
 
 /// Returns a seed that differs on each visit. It only selects a run and never affects a run's outcome.

@@ -1,6 +1,7 @@
 //! Pages about real systems: their election algorithms, defaults, fencing, and simulations of well-known failures.
 
 use super::content_loader::{fetch, render_loaded};
+use super::incidents::IncidentList;
 use super::lesson::player::LessonPlayer;
 use super::lesson::step_navigation::{Pager, StepCount, StepPanel};
 use crate::ui::widgets::linked_text::render_linked;
@@ -13,18 +14,22 @@ pub fn SystemListPage() -> impl IntoView {
     let cards = fetch("wild/index.json".into(), parse_index);
     render_loaded(cards, |cards| {
         view! {
-            <div class="learn-wide">
-                <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <div class="learn-paper">
+                <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
                 <h1>{t!("learn-real-systems")}</h1>
                 <p class="lead">{t!("learn-systems-intro")}</p>
-                <ul class="ways-in">
+                {cards.first().map(|card| view! {
+                    <p class="go"><a class="btn primary" href=format!("#/learn/wild/{}", card.id)>{t!("learn-start-with", title = card.title)}</a></p>
+                })}
+                <ul class="learn-cards">
                     {cards.into_iter().map(|card| view! {
-                        <li><a class="way-in" href=format!("#/learn/wild/{}", card.id)><b>{card.title}</b><span>{card.about}</span></a></li>
+                        <li><a class="learn-card" href=format!("#/learn/wild/{}", card.id)><b>{card.title}</b><span>{card.about}</span></a></li>
                     }).collect_view()}
                     <li class="online-only">
-                        <a class="way-in" href="reference/systems/others/"><b>{t!("learn-other-systems")}</b><span>{t!("learn-other-systems-about")}</span></a>
+                        <a class="learn-card" href="reference/systems/others/"><b>{t!("learn-other-systems")}</b><span>{t!("learn-other-systems-about")}</span></a>
                     </li>
                 </ul>
+                <IncidentList/>
             </div>
         }
         .into_any()

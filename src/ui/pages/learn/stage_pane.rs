@@ -2,8 +2,8 @@
 
 use super::exercises::toolbar::LearnActionBar;
 use super::lesson::player::{LessonMode, LessonPlayer};
-use super::lesson::step_caption::StepCaption;
 use super::lesson::step_navigation::FreePlayButton;
+use super::lesson::step_scrubber::StepScrubber;
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::features::headline::is_alarming;
@@ -32,15 +32,15 @@ pub fn StagePane(
     let is_free_play = move || player.mode() == LessonMode::Free;
     // Offer fast-forward during free play in a walkthrough, but not in an exercise, which has no stops.
     let show_fast_forward = Memo::new(move |_| is_free_play() && player.has_steps());
+    let step = Memo::new(move |_| player.directing_step());
     // UI elements that the step highlights. Processes are highlighted by selecting them instead.
-    let highlights = move || {
-        player.track_steps();
-        let step = player.step_definition(player.step()).filter(|_| !is_free_play());
-        step.map(|step| step.highlights.join(" "))
-    };
+    let highlights = move || step.with(|step| step.as_ref().map(|step| step.highlights.join(" ")));
     // The headline's explanation and some of the stage's labels could give away the answer.
     let is_question_open = Memo::new(move |_| player.is_question_open());
-    let (signals, layers) = (StageSignals::new(), Memo::new(move |_| player.layers()));
+    let signals = StageSignals::new();
+    let layers = Memo::new(move |_| step.with(|step| step.as_ref()?.layers));
+    let board_topic = Memo::new(move |_| step.with(|step| step.as_ref().map(|step| step.board_topic)));
+    render_effect(move || signals.board_topic.set(board_topic.get().unwrap_or_default()));
     render_effect(move || signals.layers.set(layers.get().unwrap_or_default()));
     // A class may want to work out for itself who can win with the initial logs.
     let shows_initial_logs =
@@ -53,9 +53,8 @@ pub fn StagePane(
     view! {
         <section class="workspace learn-stage" class:simplified=move || layers.get().is_some() data-look=highlights aria-label=t!("learn-simulation")>
             <div class="simulation" class:alarmed=move || is_alarming(session.headline())>
-                <div class="story">
-                    <Show when=move || is_lesson.get()><StepCaption player/></Show>
-                    <div class="learn-line" hidden=move || is_lesson.get()>
+                <div class="story" hidden=is_lesson>
+                    <div class="learn-line">
                         <p>
                             <b>{move || session.headline().with(|headline| format!("{}. ", headline.title))}</b>
                             <span class:away=move || is_question_open.get()>{move || session.headline().with(|headline| headline.details.clone())}</span>
@@ -71,6 +70,7 @@ pub fn StagePane(
             </Show>
         </section>
         <div class="learn-time">
+            <StepScrubber player/>
             <TimelineBar sessions=vec![session]>
                 <Scrubber session/>
                 <Show when=move || show_fast_forward.get()><FastForwardIndicator sessions=vec![session]/></Show>

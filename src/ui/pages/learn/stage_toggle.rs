@@ -58,7 +58,7 @@ pub fn ShowStageButton() -> impl IntoView {
         is_collapsed.set(false);
         // The stage takes space from the text, so keep the current step in view. This button is now hidden.
         on_next_frame(|| {
-            let Ok(Some(dot)) = document().query_selector(".learn-text .dot.cur") else { return };
+            let Ok(Some(dot)) = document().query_selector(".step-dots [aria-current]") else { return };
             let dot: web_sys::HtmlElement = wasm_bindgen::JsCast::unchecked_into(dot);
             let _ = dot.focus();
             dot.scroll_into_view_with_bool(true);

@@ -7,6 +7,7 @@ mod acceptors;
 mod columns;
 mod facts;
 mod log_table;
+mod majorities;
 mod message_tags;
 mod node_status;
 mod placement;
@@ -87,7 +88,7 @@ fn format_ballot(context: Context, ballot: Term) -> String {
 
 pub(super) fn draw(context: Context) -> Vec<Mark> {
     let (Some(rect), Some(kind)) = (context.layout.board, log_kind(context.state)) else { return Vec::new() };
-    let (subject, nodes) = (Subject::of(context.state), shown_nodes(context));
+    let (subject, nodes) = (Subject::of(context.state, context.options.board_topic), shown_nodes(context));
     let sizes = Sizes::fitting(subject, nodes.len(), rect);
     match subject {
         Subject::Acceptors => acceptors::draw(context, &nodes, rect, sizes),
@@ -110,7 +111,7 @@ pub(super) fn draw(context: Context) -> Vec<Mark> {
 pub(super) fn describe(context: Context) -> Vec<String> {
     let (Some(_), Some(kind)) = (context.layout.board, log_kind(context.state)) else { return Vec::new() };
     let nodes = shown_nodes(context);
-    match Subject::of(context.state) {
+    match Subject::of(context.state, context.options.board_topic) {
         Subject::Acceptors => acceptors::describe(context, &nodes),
         Subject::Logs => log_table::describe(context, kind, &nodes),
         Subject::LogsAndVoters | Subject::Voters => {

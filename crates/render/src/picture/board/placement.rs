@@ -4,7 +4,7 @@ use super::{all_nodes, voters};
 use crate::model::Rect;
 use crate::picture::layout::{Arrangement, BoardPlace};
 use crate::picture::text::MIN_FONT_PX;
-use crate::picture::{StageOptions, StageState};
+use crate::picture::{BoardTopic, StageOptions, StageState};
 
 pub(super) const MIN_ROW_PX: f64 = 17.0;
 const MARGIN_PX: f64 = 6.0;
@@ -13,6 +13,10 @@ const BARE_RING_PX: f64 = 132.0;
 const MAX_SHRINK: f64 = 1.15;
 /// A narrower board has small text.
 const WIDE_PX: f64 = 540.0;
+/// From this width, a board with height to spare has medium text.
+const MEDIUM_PX: f64 = 410.0;
+/// From this width, a landscape stage has its board beside the cluster.
+const SIDE_BY_SIDE_PX: f64 = 780.0;
 /// The least width that holds 12 entries between a name and a note.
 const MIN_WIDTH_PX: f64 = 338.0;
 /// The room between a figure's board and its caption.
@@ -22,16 +26,17 @@ const CAPTION_GAP_PX: f64 = 10.0;
 pub(super) enum Subject {
     Logs,
     LogsAndVoters,
-    /// The voter lists alone, during joint consensus.
+    /// The voter lists alone, in a lesson about them or during joint consensus.
     Voters,
     Acceptors,
 }
 
 impl Subject {
-    pub fn of(state: &StageState) -> Subject {
+    pub fn of(state: &StageState, topic: BoardTopic) -> Subject {
         let mut known = state.facts.iter().filter_map(|facts| facts.board.members);
         match () {
             () if state.is_single_decree() => Subject::Acceptors,
+            () if topic != BoardTopic::Everything => Subject::Voters,
             () if known.any(|members| !members.outgoing_voters.is_empty()) => Subject::Voters,
             () if state.facts.iter().any(|facts| facts.board.members.is_some()) => Subject::LogsAndVoters,
             () => Subject::Logs,
@@ -60,7 +65,11 @@ impl Sizes {
     }
 
     fn roomy(width: f64) -> Sizes {
-        if width < WIDE_PX { Sizes { footer_lines: 4, ..Sizes::small(26.0) } } else { Sizes::large(36.0) }
+        match width {
+            WIDE_PX.. => Sizes::large(36.0),
+            MEDIUM_PX.. => Sizes { font: 14.0, line: 19.0, row: 38.0, footer_lines: 6 },
+            _ => Sizes { footer_lines: 4, ..Sizes::small(26.0) },
+        }
     }
 
     /// Large text if every node then still has a comfortable row.
@@ -87,9 +96,9 @@ impl Sizes {
         1.6 * self.line
     }
 
-    /// The height of the voter lists with their title and two sentences, of which one may wrap in small text.
+    /// The height of the voter lists with their title and two sentences, of which one may wrap on a narrow board.
     pub fn voters_height(self) -> f64 {
-        let lines = if self.font > MIN_FONT_PX { 3.0 } else { 4.0 };
+        let lines = if self.font >= 15.0 { 3.0 } else { 4.0 };
         lines * self.line + 2.0 * self.voter_row() + 3.0 * self.gap()
     }
 
@@ -107,7 +116,7 @@ impl Sizes {
 
 /// The height that a figure keeps for its board. `changes_members` is whether voter lists may appear later in its run.
 pub(in crate::picture) fn figure_board_height(state: &StageState, changes_members: bool) -> f64 {
-    let subject = match Subject::of(state) {
+    let subject = match Subject::of(state, BoardTopic::Everything) {
         Subject::Logs if changes_members => Subject::LogsAndVoters,
         subject => subject,
     };
@@ -116,7 +125,7 @@ pub(in crate::picture) fn figure_board_height(state: &StageState, changes_member
 
 /// Gives the board its place in `arrangement`, and takes the nodes that have left for good off the stage.
 pub(in crate::picture) fn reserve(state: &StageState, options: &StageOptions, arrangement: &mut Arrangement) {
-    let (subject, nodes) = (Subject::of(state), all_nodes(state));
+    let (subject, nodes) = (Subject::of(state, options.board_topic), all_nodes(state));
     // The board takes the room that the regions below a service would need.
     arrangement.sites.clear();
     let bounds = arrangement.view_box();
@@ -127,7 +136,7 @@ pub(in crate::picture) fn reserve(state: &StageState, options: &StageOptions, ar
     } else {
         beside(subject, nodes.len(), arrangement).or_else(|| below(subject, nodes.len(), arrangement))
     };
-    let removed = voters::removed_nodes(&nodes);
+    let removed = voters::absent_nodes(&nodes, options.board_topic);
     let has_voters = matches!(subject, Subject::LogsAndVoters | Subject::Voters) && arrangement.board.is_some();
     if has_voters && !arrangement.has_regions && removed.len() < nodes.len() {
         arrangement.groups.iter_mut().for_each(|group| group.retain(|&process| !removed.contains(process)));
@@ -135,7 +144,7 @@ pub(in crate::picture) fn reserve(state: &StageState, options: &StageOptions, ar
     }
 }
 
-/// A place to the right of the cluster, if the stage is wide enough and too low for a row per node below it.
+/// A place to the right of the cluster, if the stage is wide, or has room there but not for a row per node below it.
 fn beside(subject: Subject, nodes: usize, arrangement: &Arrangement) -> Option<BoardPlace> {
     let bounds = arrangement.view_box();
     let needs_width = arrangement.has_hub || arrangement.has_store || arrangement.is_crowded();
@@ -144,7 +153,12 @@ fn beside(subject: Subject, nodes: usize, arrangement: &Arrangement) -> Option<B
     let fits_below = Sizes::small(MIN_ROW_PX).height(subject, nodes) + arrangement.min_height() + 30.0 <= bounds.h;
     let height = Sizes::roomy(width).height(subject, nodes).min(bounds.h - 2.0 * MARGIN_PX);
     let board = Rect::new(room.w, (bounds.h - height) / 2.0, width, height);
-    (!fits_below && room.w >= if needs_width { 340.0 } else { 300.0 }).then_some(BoardPlace { bounds, room, board })
+    let is_wide = bounds.w >= SIDE_BY_SIDE_PX.max(1.2 * bounds.h);
+    ((is_wide || !fits_below) && room.w >= if needs_width { 340.0 } else { 300.0 }).then_some(BoardPlace {
+        bounds,
+        room,
+        board,
+    })
 }
 
 /// A place below the cluster. `None` if the stage is too low for both, as it is above an open panel on a phone.

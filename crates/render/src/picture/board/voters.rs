@@ -1,19 +1,20 @@
 //! Draws the voter lists as one node sees them, each with a tally of the voters that the node can reach.
 
+use super::majorities::furthest_apart;
 use super::placement::Sizes;
 use super::text_block::{Phrase, paragraph};
 use super::{Node, name_list};
 use crate::anchor::Anchor;
 use crate::model::{Membership, Point, Rect};
-use crate::picture::Context;
 use crate::picture::mark::Mark;
 use crate::picture::text::{Font, MIN_FONT_PX};
+use crate::picture::{BoardTopic, Context};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Members, NodeSet, ProcessId, Status};
 use conclave_text::t;
 
-/// The nodes that once had a share of the log, and are now down and on nobody's list.
-pub(super) fn removed_nodes(nodes: &[Node]) -> NodeSet {
+/// The nodes to leave off the stage. They are on nobody's list and, unless the `topic` is the voters, have left for good.
+pub(super) fn absent_nodes(nodes: &[Node], topic: BoardTopic) -> NodeSet {
     let listed = |node: &Node| {
         let changing = node.facts.voter_change.map(|change| change.old | change.new).unwrap_or_default();
         node.facts.members.map(Members::all_nodes).unwrap_or_default() | changing
@@ -21,12 +22,18 @@ pub(super) fn removed_nodes(nodes: &[Node]) -> NodeSet {
     let listed = nodes.iter().map(listed).fold(NodeSet::default(), |all, nodes| all | nodes);
     let has_left =
         |node: &&Node| node.is_down() && node.model.membership == Membership::NonMember && !node.log().is_empty();
-    nodes.iter().filter(has_left).map(|node| node.process).collect::<NodeSet>() - listed
+    nodes
+        .iter()
+        .filter(|node| topic != BoardTopic::Everything || has_left(node))
+        .map(|node| node.process)
+        .collect::<NodeSet>()
+        - listed
 }
 
 struct List {
     title: &'static str,
     nodes: NodeSet,
+    filled: NodeSet,
     /// Whether the viewer needs a majority of this list.
     counts: bool,
     tally: Phrase,
@@ -37,6 +44,8 @@ struct View<'a> {
     viewer: Node<'a>,
     members: Members,
     reached: NodeSet,
+    /// The old and the new majority to compare, in place of what the viewer reaches.
+    majorities: Option<[NodeSet; 2]>,
 }
 
 impl<'a> View<'a> {
@@ -51,7 +60,13 @@ impl<'a> View<'a> {
             node.model.status == Status::Up && link.is_none_or(|link| !link.cut_a_to_b && !link.cut_b_to_a)
         };
         let reached = nodes.iter().filter(is_reached).map(|node| node.process).collect::<NodeSet>();
-        Some(View { viewer, members: viewer.facts.members?, reached: reached | viewer.process.into() })
+        let compared = viewer.facts.voter_change.filter(|_| context.options.board_topic == BoardTopic::Majorities);
+        Some(View {
+            viewer,
+            majorities: compared.map(furthest_apart),
+            members: viewer.facts.members?,
+            reached: reached | viewer.process.into(),
+        })
     }
 
     fn lists(&self, context: Context) -> Vec<List> {
@@ -60,11 +75,11 @@ impl<'a> View<'a> {
             let share = t!("stage-side-share", count = (nodes & self.reached).len(), total = nodes.len());
             let tally = match 2 * (nodes & self.reached).len() > nodes.len() {
                 _ if !counts => Phrase::plain([otherwise]),
-                _ if context.options.hides_outcome => Phrase::plain([&share]),
+                _ if context.options.hides_outcome => Phrase::default(),
                 true => Phrase::plain([&t!("board-majority", share), &share]),
                 false => Phrase::strong([&t!("board-no-majority", share), &share]),
             };
-            List { title, nodes, counts, tally }
+            List { title, nodes, filled: self.reached, counts, tally }
         };
         let mut lists = match self.viewer.facts.voter_change {
             Some(change) => vec![
@@ -76,11 +91,25 @@ impl<'a> View<'a> {
                 list(t!("board-learners"), self.members.learners, t!("board-no-vote")),
             ],
         };
+        for (list, majority) in lists.iter_mut().zip(self.majorities.into_iter().flatten()) {
+            let share = t!("stage-side-share", count = majority.len(), total = list.nodes.len());
+            list.tally = Phrase::plain([&t!("board-majority", share), &share]);
+            (list.filled, list.counts) = (majority, true);
+        }
         lists.retain(|list| !list.nodes.is_empty());
         lists
     }
 
     fn sentences(&self, context: Context, nodes: &[Node]) -> Vec<Phrase> {
+        if let Some([old, new]) = self.majorities {
+            return vec![match (old & new).is_empty() {
+                true => Phrase::strong([t!("board-majorities-apart")]),
+                false => {
+                    Phrase::strong([&t!("board-majorities-overlap", nodes = name_list(context, (old & new).nodes()))])
+                }
+            }];
+        }
+        let is_lesson = context.options.board_topic != BoardTopic::Everything;
         let (node, is_joint) = (context.name(self.viewer.process), !self.members.outgoing_voters.is_empty());
         let verdict = match (self.members.is_majority(self.reached), self.viewer.role(), is_joint) {
             _ if context.options.hides_outcome => None,
@@ -89,9 +118,10 @@ impl<'a> View<'a> {
             }
             (false, Role::Leader, false) => Some(Phrase::strong([&t!("board-no-commit", node)])),
             (_, _, true) => Some(Phrase::strong([t!("board-joint-rule")])),
+            (true, Role::Leader, false) if is_lesson => Some(Phrase::strong([&t!("board-can-commit", node)])),
             _ => None,
         };
-        verdict.into_iter().chain(self.awareness(context, nodes)).collect()
+        verdict.into_iter().chain(self.awareness(context, nodes).filter(|_| !is_lesson)).collect()
     }
 
     /// Which of the running voters know of the change.
@@ -120,7 +150,10 @@ pub(super) fn draw(context: Context, nodes: &[Node], rect: Rect, sizes: Sizes) -
     let card = Rect::from_center(rect.center(), rect.w.min(660.0), rect.h);
     let inner =
         Rect::from_center(card.center(), card.w - if card.w < 420.0 { 12.0 } else { 40.0 }, card.h - 2.0 * sizes.gap());
-    let title = Phrase::plain([&t!("board-reach", node = context.name(view.viewer.process))]);
+    let title = match view.majorities {
+        Some(_) => Phrase::plain([t!("board-majorities")]),
+        None => Phrase::plain([&t!("board-reach", node = context.name(view.viewer.process))]),
+    };
     let mut marks = vec![
         Mark::Box(card, 14.0, "st-area"),
         title.line(sizes.font, Point::new(inner.x, inner.y + sizes.line / 2.0), inner.w),
@@ -132,6 +165,11 @@ pub(super) fn draw(context: Context, nodes: &[Node], rect: Rect, sizes: Sizes) -
     let room = inner.w - title_width - 9.6 * sizes.font;
     let pitch = (room / listed.len() as f64).min(widest + 1.6 * sizes.font);
     let color = context.state.find(view.viewer.process).and_then(|(_, facts)| facts.color);
+    let shared = view.majorities.map(|[old, new]| old & new).unwrap_or_default();
+    for (column, _) in listed.iter().enumerate().filter(|(_, process)| shared.contains(**process)) {
+        let (x, y) = (inner.x + title_width + pitch * column as f64, inner.y + sizes.line + sizes.gap() / 2.0);
+        marks.push(Mark::Box(Rect::new(x, y, pitch, 2.0 * row), pitch / 2.0, "st-break"));
+    }
     for (position, list) in lists.iter().enumerate() {
         let y = inner.y + sizes.line + sizes.gap() / 2.0 + row * (position as f64 + 0.5);
         let title = Phrase { is_strong: list.counts, ..Phrase::plain([list.title]) };
@@ -140,8 +178,8 @@ pub(super) fn draw(context: Context, nodes: &[Node], rect: Rect, sizes: Sizes) -
         let members = listed.iter().enumerate().filter(|(_, process)| list.nodes.contains(**process));
         let chips = members.flat_map(|(column, &process)| {
             let center = Point::new(inner.x + title_width + pitch * (column as f64 + 0.5), y);
-            let cell = Rect::from_center(center, pitch * 0.88, (row - 4.0).min(1.3 * pitch));
-            chip(context, process, cell, view.reached.contains(process), sizes.font)
+            let cell = Rect::from_center(center, pitch * 0.88, (row - 4.0).min(0.88 * pitch));
+            chip(context, process, cell, list.filled.contains(process), sizes.font)
         });
         marks.push(Mark::Colored(color.filter(|_| list.counts), chips.collect()));
         let x = inner.x + title_width + pitch * listed.len() as f64 + 0.5 * sizes.font;
@@ -153,8 +191,8 @@ pub(super) fn draw(context: Context, nodes: &[Node], rect: Rect, sizes: Sizes) -
 }
 
 /// A voter with its name, or else its number, if that fits.
-fn chip(context: Context, process: ProcessId, cell: Rect, is_reached: bool, font_size: f64) -> Vec<Mark> {
-    let (fill, ink) = if is_reached { ("st-solid", "st-on-term") } else { ("st-no-vote", "st-soft") };
+fn chip(context: Context, process: ProcessId, cell: Rect, is_filled: bool, font_size: f64) -> Vec<Mark> {
+    let (fill, ink) = if is_filled { ("st-solid", "st-on-term") } else { ("st-rim", "st-soft") };
     let names = [context.name(process), process.number().to_string()];
     let name = Font::bold(font_size).pick_or_shrink(&names, cell.w - 2.0).filter(|_| cell.h >= MIN_FONT_PX);
     let label = name.map(|(font, name)| Mark::Text(font.label(name, cell.center(), Anchor::Middle, ink)));
@@ -166,7 +204,9 @@ pub(super) fn describe(context: Context, nodes: &[Node]) -> Vec<String> {
     let node = context.name(view.viewer.process);
     let describe_list = |list: &List| {
         let (title, tally, nodes) = (list.title, list.tally.full(), name_list(context, list.nodes.nodes()));
-        if list.counts {
+        if tally.is_empty() {
+            format!("{title}: {nodes}.")
+        } else if list.counts && view.majorities.is_none() {
             t!("board-spoken-voters", title, nodes, node, tally)
         } else {
             format!("{title}: {nodes} ({tally}).")

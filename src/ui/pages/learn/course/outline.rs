@@ -5,7 +5,7 @@ use crate::ui::pages::learn::course::progress_marks::{ProgressMeter, StepMark};
 use crate::ui::pages::learn::trainer::storage;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_learn::TrainerProgress;
-use conclave_learn::course::{Course, LessonStatus, Unit};
+use conclave_learn::course::{Course, GUIDE_KEY, LessonStatus, Unit};
 use conclave_learn::lesson::LessonSummary;
 use conclave_text::messages::learn;
 use conclave_text::{Words, t};
@@ -16,7 +16,8 @@ use leptos::prelude::*;
 pub fn CourseEntrance(course: Course) -> impl IntoView {
     let progress = storage::load();
     let (finished, total) = (course.finished_count(&progress), course.lessons.len());
-    let is_new = course.lessons.iter().all(|lesson| lesson.status(&progress) == LessonStatus::New);
+    let is_new = !progress.is_finished(GUIDE_KEY)
+        && course.lessons.iter().all(|lesson| lesson.status(&progress) == LessonStatus::New);
     let (href, label, detail) = match course.current(&progress) {
         Some(lesson) => {
             let label = if is_new { t!("course-start") } else { t!("course-continue") };
@@ -25,19 +26,20 @@ pub fn CourseEntrance(course: Course) -> impl IntoView {
         None => ("#/learn/exercises".into(), t!("course-open-exercises"), t!("course-complete").into()),
     };
     view! {
-        <section class="entrance featured">
+        <section class="learn-card">
             <h2>{t!("course-title")}</h2>
-            <p>{t!("learn-intro")}</p>
+            <p>{if is_new { t!("learn-intro-new") } else { t!("learn-intro") }}</p>
             <ProgressMeter finished total label=t!("course-progress", finished, total)/>
             <p class="go">
-                <a class="btn primary" data-act="Continue" href=href aria-describedby="course-current">{label}</a>
-                <b id="course-current">{detail}</b>
+                {is_new.then(|| view! { <a class="btn primary online-only" href="guide/">{t!("learn-guide")}</a> })}
+                <a class="btn" class:primary=!is_new data-act="Continue" href=href aria-describedby="course-current">{label}</a>
+                <b id="course-current" hidden=is_new>{detail}</b>
             </p>
         </section>
     }
 }
 
-/// All lessons by unit. Only the unit with the learner's current lesson starts expanded.
+/// The guide, and then all lessons by unit. Only the unit with the learner's current lesson starts expanded.
 #[component]
 pub fn CourseOutline(course: Course) -> impl IntoView {
     let progress = storage::load();
@@ -46,7 +48,10 @@ pub fn CourseOutline(course: Course) -> impl IntoView {
         let lessons: Vec<_> = course.lessons.iter().zip(1..).filter(|(lesson, _)| lesson.unit == unit.id).collect();
         let finished = lessons.iter().filter(|(lesson, _)| lesson.is_finished(&progress)).count();
         let minutes: u64 = lessons.iter().map(|(lesson, _)| lesson.minutes).sum();
-        let summary = t!("course-unit-progress", finished, total = lessons.len(), minutes);
+        let summary = match finished == 0 && course.is_covered_by_guide(&unit.id, &progress) {
+            true => t!("course-covered-by-guide").to_owned(),
+            false => t!("course-unit-progress", finished, total = lessons.len(), minutes),
+        };
         let render_row = |(lesson, number): (&LessonSummary, usize)| {
             render_lesson(&course, lesson, number, current == Some(lesson), &progress)
         };
@@ -58,7 +63,16 @@ pub fn CourseOutline(course: Course) -> impl IntoView {
         }
     };
     let units = course.units.iter().map(render_unit).collect_view();
-    view! { <section><h2>{t!("course-lessons")}</h2>{units}</section> }
+    view! {
+        <section>
+            <h2>{t!("course-lessons")}</h2>
+            <a class="study-step online-only" href="guide/">
+                <StepMark number=0 is_finished=progress.is_finished(GUIDE_KEY)/>
+                <span class="study-text"><b>{t!("course-guide")}</b><span>{t!("learn-guide-about")}</span></span>
+            </a>
+            {units}
+        </section>
+    }
 }
 
 fn render_lesson(
@@ -70,7 +84,11 @@ fn render_lesson(
 ) -> AnyView {
     let algorithm = Words::for_algorithm(&lesson.algorithm).algorithm_name(&lesson.algorithm);
     let mut details = vec![t!("learn-algorithm-and-minutes", algorithm, minutes = lesson.minutes)];
-    let is_missing = |other: &&LessonSummary| lesson.prerequisites.contains(&other.id) && !other.is_finished(progress);
+    let is_missing = |other: &&LessonSummary| {
+        lesson.prerequisites.contains(&other.id)
+            && !other.is_finished(progress)
+            && !course.is_covered_by_guide(&other.unit, progress)
+    };
     let missing: Vec<String> = course.lessons.iter().filter(is_missing).map(|other| other.title.clone()).collect();
     match lesson.status(progress) {
         LessonStatus::Started(step) => details.push(t!("course-resume-at", step = lesson.numbers.index(step) + 1)),

@@ -18,7 +18,7 @@ pub fn ExerciseListPage() -> impl IntoView {
             let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
             let is_solved = was_solved(&progress, &card.id);
             view! {
-                <li><a class="way-in" href=format!("#/learn/exercises/{}", card.id)>
+                <li><a class="learn-card" href=format!("#/learn/exercises/{}", card.id)>
                     <b>{card.title.clone()}</b>
                     <span>{card.about.clone()}</span>
                     <small>{algorithm}{is_solved.then_some(t!("exercise-solved-badge"))}</small>
@@ -28,15 +28,18 @@ pub fn ExerciseListPage() -> impl IntoView {
         let render_level = |(index, name): (usize, &&'static str)| {
             let at_level = cards.iter().filter(|card| card.level == index as u64 + 1);
             view! {
-                <section class="lesson-column"><h2>{*name}</h2><ul class="exercise-cards">{at_level.map(card).collect_view()}</ul></section>
+                <section><h2>{*name}</h2><ul class="learn-cards">{at_level.map(card).collect_view()}</ul></section>
             }
         };
         view! {
-            <div class="learn-wide">
-                <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <div class="learn-paper">
+                <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
                 <h1>{t!("exercise-list-title")}</h1>
                 <p class="lead">{t!("exercise-list-intro")}</p>
-                <div class="lesson-columns">{exercise_page::difficulty_levels().iter().enumerate().map(render_level).collect_view()}</div>
+                {cards.iter().find(|card| !was_solved(&progress, &card.id)).map(|card| view! {
+                    <p class="go"><a class="btn primary" href=format!("#/learn/exercises/{}", card.id)>{t!("learn-start-with", title = card.title)}</a></p>
+                })}
+                {exercise_page::difficulty_levels().iter().enumerate().map(render_level).collect_view()}
                 <h2>{t!("exercise-create-heading")}</h2>
                 <p>{t!("exercise-create-how")}</p>
                 <CreateFromLinkForm/>
@@ -66,7 +69,7 @@ fn CreateFromLinkForm() -> impl IntoView {
             <label class="field"><span class="field-name">{t!("exercise-create-link")}</span>
                 <input type="text" class="pick" autocomplete="off" spellcheck="false" on:input=move |event| text.set(event_target_value(&event))/>
             </label>
-            <button class="btn primary" type="submit" data-act="Make">{t!("exercise-create")}</button>
+            <button class="btn" type="submit" data-act="Make">{t!("exercise-create")}</button>
             <p role="alert">{error}</p>
         </form>
     }

@@ -65,7 +65,7 @@ fn Workspace(library: Library, preselected: Option<ExerciseLink>) -> impl IntoVi
         }
     };
     view! {
-        <div class="learn-wide grade" class:dragging=is_dragging>
+        <div class="learn-paper grade" class:dragging=is_dragging>
             <p class="crumb"><a href="#/learn/teachers">{t!("gradebook-back")}</a></p>
             <h1>{t!("gradebook-title")}</h1>
             <p class="lead" hidden=has_source>{t!("gradebook-intro")}</p>

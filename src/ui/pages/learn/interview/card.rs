@@ -80,7 +80,7 @@ fn InterviewCardView(id: String, question: InterviewCard, player: LessonPlayer) 
                 <ul class="points">{question.points.clone().into_iter().map(point).collect_view()}</ul>
                 <SelfRating card_id=id.clone() has_answered=!skip_question/>
                 <p><b>{t!("learn-strong-answer")}</b>{render_linked(&question.strong_answer)}</p>
-                <div class="wrong-answer"><b>{t!("trainer-misconception")}</b><p>{render_linked(&question.misconception)}</p></div>
+                <div class="learn-card"><b>{t!("trainer-misconception")}</b><p>{render_linked(&question.misconception)}</p></div>
                 <h2>{t!("learn-see-it-simulated")}</h2>
                 <StepPanel player/>
                 {(!question.lesson.is_empty()).then(|| view! {
@@ -105,7 +105,7 @@ fn InterviewCardView(id: String, question: InterviewCard, player: LessonPlayer) 
             {move || (phase.get() == Phase::Reveal).then(&render_answer)}
             {move || (phase.get() != Phase::Reveal).then(|| view! {
                 <p class="go">
-                    <button node_ref=advance_button class="btn primary" data-act="Phase" on:click=advance>{label} <kbd aria-hidden="true" data-key="Space"></kbd></button>
+                    <button node_ref=advance_button class="btn primary" data-act="Phase" on:click=advance>{label}</button>
                     <button class="btn quiet" data-act="Reveal" hidden=move || phase.get() != Phase::Question on:click=move |_| phase.set(Phase::Reveal)>{t!("learn-show-answer")}</button>
                 </p>
             })}

@@ -89,7 +89,8 @@ fn MockInterviewView(mock: MockInterview) -> impl IntoView {
 fn render_prompt(mock: &MockInterview, index: usize, body: AnyView) -> AnyView {
     let heading = t!("learn-mock-part-of", number = index + 1, total = mock.prompts.len());
     let text = mock.prompts[index].text.clone();
-    view! { <section class="prompt"><h2>{heading}</h2><p class="question">{text}</p>{body}</section> }.into_any()
+    view! { <section class="learn-card prompt"><h2>{heading}</h2><p class="question">{text}</p>{body}</section> }
+        .into_any()
 }
 
 /// Lists all prompts, each of which expands to show its model answer.

@@ -24,7 +24,7 @@ pub fn InterviewIndexPage() -> impl IntoView {
                 MockPhase::Summary => t!("course-finished").into(),
             };
             view! {
-                <li><a class="way-in" href=format!("#/learn/interview/mock/{}", mock.id)>
+                <li><a class="learn-card" href=format!("#/learn/interview/mock/{}", mock.id)>
                     <b>{mock.title}</b><span>{mock.about}</span><small>{status}</small>
                 </a></li>
             }
@@ -50,16 +50,16 @@ pub fn InterviewIndexPage() -> impl IntoView {
         let topics = index.questions_by_topic().into_iter().map(render_topic).collect_view();
         let mocks = index.mocks.into_iter().map(render_mock).collect_view();
         view! {
-            <div class="learn-wide">
-                <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <div class="learn-paper">
+                <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
                 <h1>{t!("learn-interview-prep")}</h1>
                 <h2>{t!("plan-heading")}</h2>
                 <p>{t!("plan-intro")}</p>
-                <div class="entrances plans">
+                <div class="learn-cards">
                     {index.plans.into_iter().map(|plan| view! { <PlanEntrance plan/> }).collect_view()}
                 </div>
                 <h2>{t!("learn-mock-interviews")}</h2>
-                <ul class="ways-in mocks">{mocks}</ul>
+                <ul class="learn-cards">{mocks}</ul>
                 <h2>{t!("learn-all-questions")}</h2>
                 <p>{t!("learn-interview-intro")}</p>
                 {topics}

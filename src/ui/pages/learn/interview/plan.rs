@@ -14,7 +14,7 @@ use leptos::prelude::*;
 pub fn PlanEntrance(plan: StudyPlan) -> impl IntoView {
     let progress = storage::load();
     view! {
-        <section class="entrance featured">
+        <section class="learn-card">
             <h3>{plan.title.clone()}</h3>
             <p>{plan.about.clone()}</p>
             {render_meter(&plan, &progress)}

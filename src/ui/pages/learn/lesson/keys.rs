@@ -1,11 +1,15 @@
-//! Keyboard shortcuts for Learn: Page Up and Page Down (as sent by presentation remotes) and Escape.
+//! Keyboard shortcuts for Learn: Page Up and Page Down (as sent by presentation remotes), the arrows, Space and Escape.
 
 use super::player::{LessonMode, LessonPlayer};
+use crate::ui::browser::dom::target_element;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::pages::learn::route::LearnRoute;
 use conclave_formats::url::LearnPage;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;
+
+const USES_ARROWS: &str = "input,select,textarea,.table-room,.side-panel *,.stage-room *";
+const USES_SPACE: &str = "input:not([type=range]),select,textarea,summary,.learn-text *,.stage-room *";
 
 /// Installs the Learn page's keyboard shortcuts, such as Page Down for the next step. Call this before installing the
 /// app-wide shortcuts, so that these take precedence.
@@ -32,7 +36,14 @@ pub fn listen(player: LessonPlayer, route: RwSignal<LearnRoute>) {
         if in_dialog || !is_guided {
             return;
         }
+        let is_on = |selector| target_element(&event).is_some_and(|target| target.matches(selector).unwrap_or(false));
+        // In free play and in scenes, the arrows and Space control the run itself.
+        let has_modifier = event.alt_key() || event.meta_key() || event.shift_key();
+        let controls_step = player.mode() != LessonMode::Free && !player.has_scenes() && !has_modifier;
         match event.key().as_str() {
+            "ArrowRight" if controls_step && !is_on(USES_ARROWS) => player.next(),
+            "ArrowLeft" if controls_step && !is_on(USES_ARROWS) => player.previous(),
+            " " if controls_step && !is_on(USES_SPACE) => player.toggle_motion(),
             "PageDown" => player.next(),
             "PageUp" => player.previous(),
             "Escape" if route.with_untracked(|route| !matches!(route.page, LearnPage::Practice)) => {

@@ -4,6 +4,7 @@ pub mod keys;
 pub mod page;
 pub mod player;
 pub mod prediction;
-pub mod step_caption;
 pub mod step_navigation;
+pub mod step_scrubber;
+pub mod step_text;
 pub mod teacher_notes;

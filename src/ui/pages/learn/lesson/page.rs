@@ -1,16 +1,15 @@
 //! The lesson page: the current step's text and question, and the navigation bar.
 
 use super::player::{LessonMode, LessonPlayer};
-use super::step_navigation::{FreePlayButton, Pager, StepDots, StepQuestion, StepText};
-use crate::ui::browser::media::prefers_reduced_motion;
+use super::step_navigation::{FreePlayButton, Pager, StepDots, StepQuestion};
+use super::step_text::{LessonHeading, StepText};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
-use crate::ui::pages::learn::course::lesson_end::LessonEnd;
+use crate::ui::pages::learn::course::lesson_end::{LessonEnd, next_in_course};
 use crate::ui::pages::learn::route::{self, LearnRoute};
 use crate::ui::pages::learn::trainer::storage;
-use crate::ui::widgets::linked_text::render_linked;
 use conclave_formats::url::LearnPage;
-use conclave_learn::course::lesson_key;
+use conclave_learn::course::{Course, lesson_key};
 use conclave_learn::lesson::{Lesson, parse_lesson};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -29,35 +28,26 @@ fn LessonView(
     route: RwSignal<LearnRoute>,
     locked: bool,
 ) -> impl IntoView {
-    player.set_title(lesson.title.clone());
     let offers_duel = !locked && lesson.walkthrough.recording.scenario.is_single_decree();
     let start_step = lesson.walkthrough.step_numbers().index(route.with_untracked(|route| route.step));
     let error = player.start(lesson.walkthrough, start_step).err().map(|error| error.to_string());
     let show_questions = route.with_untracked(|route| !route.view.skip_questions);
     sync_step_with_url(player, route, LearnPage::Lesson(id.clone()));
     save_progress(player, route, &id);
-    let at_end = move || player.step() >= player.last_step();
-    let notes_url = format!("#/learn/teach/{id}");
-    let sources = StoredValue::new(lesson.teacher.sources);
+    let at_end = Memo::new(move |_| player.step() >= player.last_step() && player.mode() == LessonMode::Held);
+    let course = fetch("lessons/index.json".into(), Course::parse);
+    let exit = next_in_course(course, id.clone());
+    let sources = lesson.teacher.sources;
     view! {
-        <article class="lesson">
-            <div class="sr">
-                <h1>{lesson.title.clone()}</h1>
-                <StepText player/>
-            </div>
+        <article class="learn-column lesson">
+            <LessonHeading player title=lesson.title/>
+            <StepDots player/>
+            <StepText player/>
             {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
             {show_questions.then(|| view! { <StepQuestion player/> })}
-            {move || at_end().then(|| view! { <LessonEnd id=id.clone() offers_duel=offers_duel/> })}
-            {move || at_end().then(|| view! { <p class="src">{t!("learn-sources-label")}{sources.with_value(|sources| render_linked(sources))}</p> })}
+            {move || at_end.get().then(|| view! { <LessonEnd course id=id.clone() sources=sources.clone() offers_duel/> })}
         </article>
-        <Pager player show_questions>
-            {(!prefers_reduced_motion()).then(|| view! {
-                <button class="btn" data-act="Again" on:click=move |_| player.replay()>{t!("learn-replay")}</button>
-            })}
-            <StepDots player/>
-            <a class="btn quiet" href=notes_url>{t!("learn-teacher-notes")}</a>
-            <FreePlayButton player locked/>
-        </Pager>
+        <Pager player show_questions exit><FreePlayButton player locked/></Pager>
     }
 }
 
@@ -65,8 +55,7 @@ fn LessonView(
 pub fn sync_step_with_url(player: LessonPlayer, route: RwSignal<LearnRoute>, page: LearnPage) {
     Effect::new(move |_| {
         let step = player.step();
-        if player.mode() != LessonMode::Idle && route.with_untracked(|route| route.page == page) && player.is_at_step()
-        {
+        if player.mode() != LessonMode::Idle && route.with_untracked(|route| route.page == page) {
             route::push_step(route, player.step_numbers().number(step));
         }
     });

@@ -15,9 +15,9 @@ pub fn Prediction(
     /// Called once when the user answers the prediction question, with `true` if the answer was correct.
     on_answer: Option<Callback<bool>>,
 ) -> impl IntoView {
-    let selected = RwSignal::new(None::<usize>);
+    let selected = Memo::new(move |_| player.answer());
     let correct = question.correct;
-    let letters = ["A", "B", "C", "D"];
+    let is_revealed = Memo::new(move |_| player.is_revealed());
     let reported = RwSignal::new(false);
     let feedback_box: NodeRef<html::Div> = NodeRef::new();
     Effect::new(move |_| {
@@ -29,7 +29,6 @@ pub fn Prediction(
             }
         }
     });
-    let revealed = move || selected.get().is_some() && player.is_revealed();
     Effect::new(move |_| {
         if let (true, false, Some(answer)) = (player.is_revealed(), reported.get_untracked(), selected.get()) {
             reported.set(true);
@@ -41,35 +40,34 @@ pub fn Prediction(
     let question = StoredValue::new(question);
     let choose = move |index: usize| {
         if selected.get_untracked().is_none() {
-            selected.set(Some(index));
-            question.with_value(|question| player.play_to_answer(question));
+            question.with_value(|question| player.choose(question, index));
         }
     };
     let render_choice = move |(index, choice): (usize, Choice)| {
-        let mark = move || match (revealed(), index == correct, selected.get() == Some(index)) {
-            (true, true, _) => Some(("opt right", t!("learn-correct-answer"))),
-            (_, _, true) => Some(("opt own", t!("learn-your-answer"))),
+        let mark = move || match (is_revealed.get(), index == correct, selected.get() == Some(index)) {
+            (true, true, _) => Some(("quiz-choice correct", t!("learn-correct-answer"))),
+            (_, _, true) => Some(("quiz-choice picked", t!("learn-your-answer"))),
             _ => None,
         };
-        let class = move || mark().map_or("opt", |(class, _)| class);
-        let badge = move || mark().map(|(_, badge)| view! { <em class="opt-mark">{badge}</em> });
+        let class = move || mark().map_or("quiz-choice", |(class, _)| class);
+        let badge = move || mark().map(|(_, badge)| view! { <em>{badge}</em> });
         let detail = (!choice.detail.is_empty()).then(|| view! { <small>{choice.detail.clone()}</small> });
         view! {
             <button class=class data-act="Answer" aria-disabled=move || selected.get().is_some().to_string() on:click=move |_| choose(index)>
-                <span class="slipk" aria-hidden="true">{letters.get(index).copied().unwrap_or("")}</span>
-                <span class="opt-text"><b>{choice.label.clone()}</b>{detail}</span>
+                <span><b>{choice.label.clone()}</b>{detail}</span>
                 {badge}
             </button>
         }
     };
     let feedback = move || {
-        let answer = selected.get().filter(|_| player.is_revealed())?;
+        let answer = selected.get().filter(|_| is_revealed.get())?;
         question.with_value(|question| {
             let is_correct = answer == question.correct;
             let feedback_for =
                 |index: usize| question.choices.get(index).map(|choice| choice.feedback.clone()).unwrap_or_default();
             let title = if is_correct { t!("learn-correct") } else { t!("learn-incorrect") };
-            let own_feedback = (!is_correct && feedback_for(answer) != feedback_for(question.correct)).then(|| feedback_for(answer));
+            let own_feedback =
+                (!is_correct && feedback_for(answer) != feedback_for(question.correct)).then(|| feedback_for(answer));
             let event_text = (!question.event_text.is_empty()).then(|| question.event_text.clone());
             let rule = question.rule;
             let causes = question.causes.clone();
@@ -78,7 +76,8 @@ pub fn Prediction(
                     <li>
                         <button class="linkish" on:click=move |_| player.session().go_to_event(event)>{text}</button>
                     </li>
-                }.into_any(),
+                }
+                .into_any(),
                 None => view! { <li>{text}</li> }.into_any(),
             };
             player.session().announcer().announce(&format!("{title} {}", feedback_for(question.correct)));
@@ -86,28 +85,33 @@ pub fn Prediction(
                 <div node_ref=feedback_box class="feedback" tabindex="-1" data-right=is_correct.to_string()>
                     <p><b>{title}</b>" "{feedback_for(question.correct)}</p>
                     {own_feedback.map(|own_feedback| view! { <p>{own_feedback}</p> })}
-                    {event_text.map(|event_text| view! { <p class="feedback-line">{t!("learn-deciding-event")}{event_text}</p> })}
-                    {rule.map(|rule| view! { <p class="feedback-rule">{rule.text}<RuleLink rule=Some(rule)/></p> })}
-                    {(!causes.is_empty()).then(|| view! {
-                        <details class="chain"><summary>{t!("learn-why")}</summary><ol class="bullets">{causes.into_iter().map(render_cause).collect_view()}</ol></details>
+                    {(event_text.is_some() || rule.is_some() || !causes.is_empty()).then(|| view! {
+                        <details>
+                            <summary>{t!("learn-why")}</summary>
+                            {event_text.map(|event_text| view! { <p>{t!("learn-deciding-event")}{event_text}</p> })}
+                            {rule.map(|rule| view! { <p>{rule.text}<RuleLink rule=Some(rule)/></p> })}
+                            <ol class="bullets">{causes.into_iter().map(render_cause).collect_view()}</ol>
+                        </details>
                     })}
                 </div>
             })
         })
     };
-    let is_waiting = move || selected.get().is_some() && !player.is_revealed();
+    let cue = move || {
+        let text = player.answer_cue().unwrap_or_else(|| t!("learn-watch-for-answer").to_owned());
+        player.is_answer_pending().then(|| view! { <p class="watch-cue">{text}</p> })
+    };
     let (prompt, choices) = question.with_value(|question| (question.prompt.clone(), question.choices.clone()));
     let facts = question.with_value(|question| question.facts.join(" "));
-    let facts = (!facts.is_empty()).then(|| view! { <p class="q-facts">{facts}</p> });
-    // Short choices, such as numbers and node names, fit in one row even on a phone.
-    let are_short = choices.iter().all(|choice| choice.detail.is_empty() && choice.label.chars().count() < 5);
+    let facts = (!facts.is_empty()).then(|| view! { <p class="quiz-facts">{facts}</p> });
+    let are_short = choices.iter().all(|choice| choice.label.chars().count() < 20);
     view! {
-        <fieldset class="q">
-            <legend class:sr=revealed>{prompt}</legend>
-            {feedback}
+        <fieldset class="quiz" class:answered=move || selected.get().is_some()>
+            <legend>{prompt}</legend>
             {facts}
-            <div class="opts" class:short=are_short>{choices.into_iter().enumerate().map(render_choice).collect_view()}</div>
-            <p class="hint" role="status">{move || is_waiting().then_some(t!("learn-watch-for-answer"))}</p>
+            <div class="quiz-choices" class:short=are_short>{choices.into_iter().enumerate().map(render_choice).collect_view()}</div>
+            {cue}
+            {feedback}
         </fieldset>
     }
 }

@@ -1,9 +1,9 @@
-//! Walkthrough components: step dots, caption, question, and the Back and Next buttons.
+//! Walkthrough components: step dots, the question, and the Back and Next buttons.
 
 use super::player::{LessonMode, LessonPlayer};
 use super::prediction::Prediction;
+use super::step_text::StepText;
 use crate::ui::pages::learn::stage_toggle::ShowStageButton;
-use crate::ui::widgets::key_cap::KeyCap;
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -21,11 +21,7 @@ pub fn StepPanel(player: LessonPlayer) -> impl IntoView {
 #[component]
 pub fn StepDots(player: LessonPlayer) -> impl IntoView {
     let render_dot = move |(index, stop): (usize, Stop)| {
-        let class = move || match index.cmp(&player.step()) {
-            std::cmp::Ordering::Less => "dot done",
-            std::cmp::Ordering::Equal => "dot cur",
-            std::cmp::Ordering::Greater => "dot",
-        };
+        let is_done = move || index < player.step();
         let current = move || (player.step() == index).then_some("step");
         let label = match player.has_scenes() {
             true => t!("lecture-scene", number = index + 1, title = stop.title),
@@ -34,7 +30,7 @@ pub fn StepDots(player: LessonPlayer) -> impl IntoView {
         view! {
             <li>
                 <button
-                    class=class
+                    class:done=is_done
                     aria-label=label
                     aria-current=current
                     title=stop.title.clone()
@@ -46,30 +42,7 @@ pub fn StepDots(player: LessonPlayer) -> impl IntoView {
         }
     };
     let dots = move || player.with_stops(<[Stop]>::to_vec).into_iter().enumerate().map(render_dot).collect_view();
-    view! { <ol class="dots" aria-label=t!("learn-steps")>{dots}</ol> }
-}
-
-/// The current step's title and caption, and the playback status.
-#[component]
-pub fn StepText(player: LessonPlayer) -> impl IntoView {
-    let stop = Memo::new(move |_| {
-        let step = player.step();
-        player.with_stops(|stops| stops.get(step).cloned())
-    });
-    let title = move || stop.get().map(|stop| stop.title).unwrap_or_default();
-    let caption = move || stop.get().map(|stop| stop.caption).unwrap_or_default();
-    let status = move || match player.mode() {
-        LessonMode::Running => t!("learn-running"),
-        LessonMode::Free => t!("learn-free-play"),
-        _ => "",
-    };
-    view! {
-        <div class="step" data-mode=move || format!("{:?}", player.mode())>
-            <h2 class="step-title">{title}</h2>
-            <p class="caption">{caption}</p>
-            <p class="aside-line" role="status">{status}</p>
-        </div>
-    }
+    view! { <ol class="step-dots" aria-label=t!("learn-steps")>{dots}</ol> }
 }
 
 /// Shows the current lesson step's question, if any, which asks the user to predict what happens next.
@@ -79,27 +52,37 @@ pub fn StepQuestion(player: LessonPlayer) -> impl IntoView {
         player.track_steps();
         player.question(player.step())
     });
-    move || question.get().map(|question| view! { <Prediction player question on_answer=None/> })
+    let is_due = Memo::new(move |_| player.mode() != LessonMode::Free && !player.is_approaching());
+    move || {
+        question.get().filter(|_| is_due.get()).map(|question| view! { <Prediction player question on_answer=None/> })
+    }
 }
 
 /// The walkthrough's Back and Next buttons, around `children`. With `show_questions`, Next becomes Skip while the
 /// step's question is unanswered, and Show answer while the run plays toward the result.
 #[component]
-pub fn Pager(player: LessonPlayer, #[prop(default = false)] show_questions: bool, children: Children) -> impl IntoView {
+pub fn Pager(
+    player: LessonPlayer,
+    #[prop(default = false)] show_questions: bool,
+    /// The label and the URL that Next has at the last step.
+    #[prop(optional, into)]
+    exit: MaybeProp<(&'static str, String)>,
+    children: Children,
+) -> impl IntoView {
     let at_start = move || player.step() == 0 && player.mode() == LessonMode::Held && !player.is_revealed();
-    let at_end = move || player.step() >= player.last_step() && !player.is_answer_pending();
-    let is_question_open = move || {
-        player.track_steps();
-        show_questions
-            && !player.is_revealed()
-            && !player.is_answer_pending()
-            && player.step_definition(player.step()).is_some_and(|step| step.has_question())
+    let can_skip_ahead = move || player.is_approaching() || player.is_answer_pending();
+    let at_end = move || player.step() >= player.last_step() && !can_skip_ahead();
+    let exit = move || exit.get().filter(|_| at_end());
+    let on_next = move |_| match untrack(exit) {
+        Some((_, url)) => drop(window().location().set_hash(&url)),
+        None => player.next(),
     };
-    let next_label = move || match player.mode() {
-        _ if player.is_answer_pending() => t!("learn-show-answer"),
-        LessonMode::Running => t!("learn-skip-ahead"),
-        _ if is_question_open() => t!("learn-skip"),
-        _ => t!("learn-next"),
+    let is_question_open = move || show_questions && player.is_question_open();
+    let next_label = move || match () {
+        () if player.is_answer_pending() => t!("learn-show-answer"),
+        () if player.is_approaching() => t!("learn-skip-ahead"),
+        () if is_question_open() => t!("learn-skip"),
+        () => exit().map_or(t!("learn-next"), |(label, _)| label),
     };
     view! {
         <nav class="pager" aria-label=t!("learn-lesson-steps")>
@@ -110,18 +93,18 @@ pub fn Pager(player: LessonPlayer, #[prop(default = false)] show_questions: bool
                 aria-keyshortcuts="PageUp"
                 on:click=move |_| player.previous()
             >
-                {t!("learn-back")} <kbd aria-hidden="true" data-key="PgUp"></kbd>
+                {t!("learn-back")}
             </button>
             {children()}
             <button
                 class="btn"
-                class:primary=move || !is_question_open()
+                class:primary=move || !is_question_open() && !can_skip_ahead()
                 data-act="Next"
-                aria-disabled=move || at_end().to_string()
+                aria-disabled=move || (at_end() && exit().is_none()).to_string()
                 aria-keyshortcuts="PageDown"
-                on:click=move |_| player.next()
+                on:click=on_next
             >
-                {next_label} <kbd aria-hidden="true" data-key="PgDn"></kbd>
+                {next_label}
             </button>
         </nav>
     }
@@ -149,13 +132,13 @@ pub fn FreePlayButton(player: LessonPlayer, locked: bool) -> impl IntoView {
     };
     view! {
         <button
-            class="btn"
+            class="btn quiet"
             data-act="Take"
             class:away=move || !is_guided() || locked
             aria-keyshortcuts="Escape"
             on:click=move |_| player.toggle_free_play()
         >
-            {label} <KeyCap key="Esc"/>
+            {label}
         </button>
     }
 }

@@ -109,7 +109,7 @@ fn UnreadableScenes(reason: String, stored: String) -> impl IntoView {
     };
     view! {
         <article class="learn-paper">
-            <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
             <h1>{t!("scenes-title")}</h1>
             <p role="alert">{t!("scenes-unreadable-label")}{reason}</p>
             <div class="go">
@@ -159,7 +159,7 @@ fn SceneEditor(list: SceneList, player: LessonPlayer) -> impl IntoView {
     let on_present = move |_| preferences.present(true);
     view! {
         <article class="learn-paper scenes">
-            <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
             <h1>{t!("scenes-title")}</h1>
             <p class="lead">{t!("scenes-intro")}</p>
             {bundled}

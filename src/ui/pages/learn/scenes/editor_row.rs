@@ -33,7 +33,7 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
     let remove = move |_| list.restructure(t!("scenes-removed").into(), |list| drop(list.scenes.remove(index)));
     let play_url = format!("#/play?s={}", scene.link.encode());
     view! {
-        <li class="scene-row" aria-label=t!("scenes-number", number)>
+        <li class="learn-card scene-row" aria-label=t!("scenes-number", number)>
             {previews.render(&scene)}
             <div class="scene-words">
                 {text_field(t!("scenes-caption"), "Caption", scene.caption.clone(), 3, |scene, text| scene.caption = text)}

@@ -4,7 +4,8 @@ use crate::ui::features::saved_scenes;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
 use crate::ui::pages::learn::lesson::page::sync_step_with_url;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
-use crate::ui::pages::learn::lesson::step_navigation::{FreePlayButton, Pager, StepDots, StepText};
+use crate::ui::pages::learn::lesson::step_navigation::{FreePlayButton, Pager, StepDots};
+use crate::ui::pages::learn::lesson::step_text::{LessonHeading, StepText};
 use crate::ui::pages::learn::route::LearnRoute;
 use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::url::LearnPage;
@@ -52,7 +53,6 @@ fn PresentationView(
 ) -> impl IntoView {
     let locked = route.with_untracked(|route| route.view.locked);
     let title = if scenes.title.is_empty() { t!("scenes-untitled").to_owned() } else { scenes.title.clone() };
-    player.set_title(title.clone());
     let start_step = route.with_untracked(|route| route.step - 1);
     let shared = scenes.clone();
     let error = player.start_scenes(scenes, start_step).err().map(|error| error.to_string());
@@ -65,22 +65,20 @@ fn PresentationView(
         Ok(()) => drop(window().location().set_hash("/learn/scenes")),
         Err(error) => player.session().show_notice(error.to_string()),
     };
-    let exit_button = match is_shared {
-        true => {
-            view! { <button class="btn quiet" data-act="Keep" on:click=on_save>{t!("scenes-keep")}</button> }.into_any()
-        }
-        false => view! { <a class="btn quiet" data-act="List" href="#/learn/scenes">{t!("scenes-all")}</a> }.into_any(),
+    let list_button = match is_shared {
+        true => view! { <button class="btn" data-act="Keep" on:click=on_save>{t!("scenes-keep")}</button> }.into_any(),
+        false => view! { <a class="btn" data-act="List" href="#/learn/scenes">{t!("scenes-all")}</a> }.into_any(),
     };
+    let exit = (t!("scenes-finish"), if is_shared { "#/learn" } else { "#/learn/scenes" }.to_owned());
     view! {
-        <article class="lesson">
-            <div class="sr"><h1>{title}</h1><StepText player/></div>
+        <article class="learn-column lesson">
+            <LessonHeading player title/>
+            <StepDots player/>
+            <StepText player/>
             {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
             <p class="scene-question">{question}</p>
+            <p class="go">{list_button}</p>
         </article>
-        <Pager player>
-            <StepDots player/>
-            {exit_button}
-            <FreePlayButton player locked/>
-        </Pager>
+        <Pager player exit><FreePlayButton player locked/></Pager>
     }
 }

@@ -35,9 +35,9 @@ pub fn TeachersPage() -> impl IntoView {
             <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
             <h1>{t!("teachers-title")}</h1>
             <p class="lead">{t!("teachers-intro")}</p>
-            <ol class="teacher-steps">
-                <li><h2>{t!("teachers-lecture")}</h2>{lecture}<LectureOfflineExport/></li>
-                <li>
+            <ul class="learn-cards teacher-tasks">
+                <li class="learn-card"><h2>{t!("teachers-lecture")}</h2>{lecture}<LectureOfflineExport/></li>
+                <li class="learn-card">
                     <h2>{t!("teachers-scenes")}</h2>
                     <p>{t!("teachers-scenes-about")}</p>
                     <div class="go">
@@ -45,7 +45,7 @@ pub fn TeachersPage() -> impl IntoView {
                         <a class="btn" href=last_run::url()>{t!("scenes-go-to-play")}</a>
                     </div>
                 </li>
-                <li>
+                <li class="learn-card">
                     <h2>{t!("teachers-exercises")}</h2>
                     <p>{t!("teachers-exercises-about")}</p>
                     <div class="go">
@@ -53,19 +53,19 @@ pub fn TeachersPage() -> impl IntoView {
                         <a class="btn" href=last_run::url()>{t!("teachers-exercises-create")}</a>
                     </div>
                 </li>
-                <li>
+                <li class="learn-card">
                     <h2>{t!("teachers-homework")}</h2>
                     <p>{t!("teachers-homework-about")}</p>
                     <p>{t!("teachers-log-question-about")}</p>
                     <div class="go"><a class="btn" href=last_run::url()>{t!("scenes-go-to-play")}</a></div>
                 </li>
-                <li><h2>{t!("teachers-worksheets")}</h2><p>{t!("teachers-worksheets-about")}</p>{lessons}</li>
-                <li>
+                <li class="learn-card"><h2>{t!("teachers-worksheets")}</h2><p>{t!("teachers-worksheets-about")}</p>{lessons}</li>
+                <li class="learn-card">
                     <h2>{t!("teachers-grade")}</h2>
                     <p>{t!("teachers-grade-about")}</p>
                     <div class="go"><a class="btn" href="#/learn/grade">{t!("teachers-grade-open")}</a></div>
                 </li>
-            </ol>
+            </ul>
         </article>
     }
 }

@@ -52,8 +52,9 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
     };
     let render_row = move |(prefix, name): (&'static str, &'static str)| {
         let totals = move || progress.with(|progress| progress.totals(prefix));
-        view! { <tr><th scope="row">{name}</th><td>{move || totals().0}</td><td>{move || totals().1}</td><td>{move || totals().2}</td></tr> }
+        view! { <tr hidden=move || totals().0 == 0><th scope="row">{name}</th><td>{move || totals().0}</td><td>{move || totals().1}</td><td>{move || totals().2}</td></tr> }
     };
+    let is_new = move || trainer::rows().into_iter().all(|(prefix, _)| progress.read().totals(prefix).0 == 0);
     let on_import = move |event: web_sys::Event| {
         let input: HtmlInputElement = event_target(&event);
         let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
@@ -71,15 +72,15 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
     };
     view! {
         <article class="learn-paper trainer">
-            <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
+            <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
             <h1>{t!("learn-practice")}</h1>
             <PracticeTabs is_review=true/>
             <p>{t!("trainer-intro")}</p>
             <h2>{t!("trainer-due")}</h2>
             {render_due}
             <p>{scheduled_text}</p>
-            <h2>{t!("trainer-progress")}</h2>
-            <table>
+            <h2 hidden=is_new>{t!("trainer-progress")}</h2>
+            <table hidden=is_new>
                 <thead><tr>{trainer::columns().map(|name| view! { <th scope="col">{name}</th> }).into_iter().collect_view()}</tr></thead>
                 <tbody>{trainer::rows().into_iter().map(render_row).collect_view()}</tbody>
             </table>

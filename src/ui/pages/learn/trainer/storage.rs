@@ -2,10 +2,13 @@
 
 use crate::ui::browser::storage::{Area, saved_work, storage_key};
 use conclave_learn::TrainerProgress;
+use conclave_learn::course::GUIDE_KEY;
 
 const STORAGE_KEY: &str = storage_key!("trainer");
 /// Earlier releases kept the practice score under this key. It moves into the progress on the next save.
 const LEGACY_SCORE_KEY: &str = storage_key!("practice");
+/// The guide is a static page, which only sets this flag. It too moves into the progress on the next save.
+const GUIDE_FLAG_KEY: &str = storage_key!("guide-read");
 
 /// Seconds since the Unix epoch.
 pub fn now_s() -> u64 {
@@ -20,6 +23,9 @@ pub fn load() -> TrainerProgress {
     }
     if let Some(score) = Area::Local.get(LEGACY_SCORE_KEY) {
         progress.absorb_legacy_score(&score);
+    }
+    if Area::Local.get(GUIDE_FLAG_KEY).is_some() {
+        progress.record_finished(GUIDE_KEY, now_s());
     }
     progress
 }
@@ -36,6 +42,7 @@ pub fn update(change: impl FnOnce(&mut TrainerProgress, u64)) {
     change(&mut progress, now_s());
     if saved_work::write(STORAGE_KEY, &progress.to_json()) {
         Area::Local.remove(LEGACY_SCORE_KEY);
+        Area::Local.remove(GUIDE_FLAG_KEY);
     }
 }
 
@@ -46,6 +53,7 @@ pub fn has_unsaved() -> bool {
 
 pub fn clear() {
     Area::Local.remove(LEGACY_SCORE_KEY);
+    Area::Local.remove(GUIDE_FLAG_KEY);
     saved_work::remove(STORAGE_KEY);
 }
 

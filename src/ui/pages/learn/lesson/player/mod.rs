@@ -1,27 +1,23 @@
 //! Drives playback through a walkthrough: pauses at each stop, plays on to the next, and lets the user take over.
 
+mod motion;
 mod questions;
 mod scenes;
 
-use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::timers::Timer;
 use crate::ui::session::Session;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::ScenarioError;
-use conclave_engine::sim::{EventId, MILLISECOND, Micros};
 use conclave_formats::Setup;
 use conclave_learn::lesson::StepNumbers;
 use conclave_learn::lesson::walkthrough::{Step, Stop, Walkthrough, WalkthroughError};
 use conclave_learn::scenes::Scene;
-use conclave_render::picture::Layers;
-use conclave_render::story::SPEEDS;
 use conclave_state::selection::Selection;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
-
-/// Longest wall-clock time that playback from one walkthrough step to the next should take.
-const MAX_TRANSITION_TIME: Micros = 5_000 * MILLISECOND;
+use motion::Motion;
 
 /// Whether the lesson or the user controls playback. The CSS and browser tests match these names in `data-mode`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,18 +26,10 @@ pub enum LessonMode {
     Idle,
     /// The run is paused at a walkthrough step or at the answer to its question.
     Held,
-    /// The run is playing toward the next walkthrough step or the answer to a question, where it will pause.
+    /// The run is on its way to the current step or to the answer to its question. It may be paused.
     Running,
     /// Free play: the walkthrough has stopped directing playback, and the user controls the run.
     Free,
-}
-
-/// The point at which guided playback pauses.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Destination {
-    Stop(usize),
-    /// The time at which the run reveals the answer to a prediction question, and the event that decides it.
-    Outcome(Micros, Option<EventId>),
 }
 
 /// Why a lesson's walkthrough or a presentation's scene can't be played.
@@ -65,13 +53,15 @@ pub struct LessonPlayer {
     /// The scenes (captioned moments, each with its own run) being presented in place of a `walkthrough`.
     scenes: StoredValue<Vec<Scene>>,
     stops: RwSignal<Vec<Stop>>,
-    title: RwSignal<String>,
     step: RwSignal<usize>,
     mode: RwSignal<LessonMode>,
     revealed: RwSignal<bool>,
-    destination: StoredValue<Option<Destination>>,
-    /// The point at which the last prediction question was resolved, kept so that Replay can pause there again.
-    last_outcome: StoredValue<Option<Destination>>,
+    /// The choice that the user has picked for the current question.
+    answer: RwSignal<Option<usize>>,
+    motion: RwSignal<Option<Motion>>,
+    /// Delays a step's motion while the user reads what to watch.
+    lead_in: Timer,
+    is_leading_in: RwSignal<bool>,
     /// The number of user actions that the run had when it was opened.
     initial_action_count: StoredValue<usize>,
 }
@@ -83,27 +73,18 @@ impl LessonPlayer {
             walkthrough: StoredValue::new(None),
             scenes: StoredValue::new(Vec::new()),
             stops: RwSignal::new(Vec::new()),
-            title: RwSignal::new(String::new()),
             step: RwSignal::new(0),
             mode: RwSignal::new(LessonMode::Idle),
             revealed: RwSignal::new(false),
-            destination: StoredValue::new(None),
-            last_outcome: StoredValue::new(None),
+            answer: RwSignal::new(None),
+            motion: RwSignal::new(None),
+            lead_in: Timer::default(),
+            is_leading_in: RwSignal::new(false),
             initial_action_count: StoredValue::new(0),
         };
         Effect::new(move |_| {
-            let now = session.now().get();
-            if player.mode.get_untracked() == LessonMode::Running {
-                player.check_arrival(now);
-            }
-        });
-        // Pausing, resuming or injecting an action switches to free play.
-        Effect::new(move |_| {
-            let playing = session.playing().get();
-            let guided_mode = if playing { LessonMode::Held } else { LessonMode::Running };
-            if player.mode.get_untracked() == guided_mode {
-                player.enter_free_play();
-            }
+            let (now, is_playing) = (session.now().get(), session.playing().get());
+            untrack(|| player.follow_playback(now, is_playing));
         });
         Effect::new(move |_| {
             session.undoable_action().track();
@@ -116,10 +97,6 @@ impl LessonPlayer {
 
     pub fn session(&self) -> Session {
         self.session
-    }
-
-    pub fn title(&self) -> String {
-        self.title.get()
     }
 
     /// Zero-based index of the current step.
@@ -159,6 +136,7 @@ impl LessonPlayer {
         self.step.track();
         self.stops.track();
         self.mode.track();
+        self.answer.track();
     }
 
     /// The current step's title and caption, unless the run has moved on from there.
@@ -168,10 +146,6 @@ impl LessonPlayer {
         is_there.then(|| format!("{}\n{}", stop.title, stop.caption))
     }
 
-    pub fn set_title(&self, title: String) {
-        self.title.set(title);
-    }
-
     /// Ends the active walkthrough and clears its state.
     pub fn reset(&self) {
         self.mode.set(LessonMode::Idle);
@@ -179,7 +153,7 @@ impl LessonPlayer {
         self.scenes.set_value(Vec::new());
         self.stops.set(Vec::new());
         self.step.set(0);
-        self.revealed.set(false);
+        self.begin(None);
     }
 
     /// Starts `walkthrough` at the zero-based `step`.
@@ -200,7 +174,8 @@ impl LessonPlayer {
         let at = seek_target(&self.stop(step).ok_or(StartError::NoSuchStep)?);
         self.session.open_recording(recording, at).map_err(StartError::Scenario)?;
         self.record_action_count();
-        self.pause_at(step);
+        self.enter(step);
+        self.arrive();
         Ok(())
     }
 
@@ -208,9 +183,8 @@ impl LessonPlayer {
     pub fn open_paused(&self, recording: Recording, at: SeekTarget) {
         if self.session.open_recording(recording, at).is_ok() {
             self.record_action_count();
-            self.destination.set_value(None);
+            self.begin(None);
             self.mode.set(LessonMode::Held);
-            self.revealed.set(false);
         }
     }
 
@@ -252,114 +226,49 @@ impl LessonPlayer {
         self.stops.with(|stops| stops.len().saturating_sub(1))
     }
 
-    /// The step that playback is moving toward, if any.
-    pub fn approaching_step(&self) -> Option<usize> {
-        match (self.mode.get(), self.destination.get_value()) {
-            (LessonMode::Running, Some(Destination::Stop(step))) => Some(step),
-            _ => None,
-        }
-    }
-
-    fn pause_at(&self, step: usize) {
-        self.destination.set_value(None);
-        self.revealed.set(false);
+    /// Makes `step` the current one, without moving the run.
+    fn enter(&self, step: usize) {
         self.step.set(step);
-        self.mode.set(LessonMode::Held);
+        self.begin(self.motion_to(step));
         let highlighted = self.stop(step).and_then(|stop| stop.highlighted.first().copied());
         self.session.select(highlighted.map(Selection::Process));
-        if let Some(stop) = self.stop(step) {
-            self.session.announcer().announce(&format!("{}. {}", stop.title, stop.caption));
-        }
+    }
+
+    /// Whether showing `step` takes a fresh run.
+    fn must_reopen_for(&self, step: usize) -> bool {
+        self.mode.get_untracked() == LessonMode::Free || self.has_scenes() || self.is_in_other_run(step)
     }
 
     /// Jumps to `step` without playing the time in between.
     pub fn jump(&self, step: usize) {
-        let Some(stop) = self.stop(step) else { return };
-        if self.mode.get_untracked() == LessonMode::Free || self.has_scenes() || self.is_in_other_run(step) {
+        if self.must_reopen_for(step) {
             let _ = self.reopen_at(step);
-            return;
+        } else if self.stop(step).is_some() {
+            self.enter(step);
+            self.arrive();
         }
-        // Leave `Running` first, so that the pause isn't mistaken for the user taking over.
-        self.mode.set(LessonMode::Idle);
-        self.session.seek_bounded(seek_target(&stop));
-        self.pause_at(step);
     }
 
-    /// Plays on to the next step, or jumps there if playback is already under way. If the user is waiting for the
-    /// answer to a question, reveals it instead.
+    /// Skips the rest of a motion that is under way, or else plays on to the next step.
     pub fn next(&self) {
-        if untrack(|| self.is_answer_pending()) {
-            return self.reveal_answer();
-        }
         let next = self.step.get_untracked() + 1;
-        let Some(stop) = self.stop(next) else { return };
-        let now = self.session.now().get_untracked();
-        let is_ahead = self.mode.get_untracked() == LessonMode::Held && stop.at > now && !self.is_in_other_run(next);
-        if !is_ahead || self.has_scenes() || prefers_reduced_motion() {
-            return self.jump(next);
+        if untrack(|| self.is_answer_pending()) {
+            self.reveal_answer();
+        } else if untrack(|| self.is_approaching()) {
+            self.arrive();
+        } else if self.must_reopen_for(next) {
+            self.jump(next);
+        } else if let Some(stop) = self.stop(next) {
+            self.enter(next);
+            self.play_after_reading(&stop.watch);
         }
-        self.play_to(Destination::Stop(next), stop.at - now);
     }
 
     pub fn previous(&self) {
+        // After an answer or during free play, Back returns to the current step.
+        let has_left_step = self.mode.get_untracked() == LessonMode::Free || self.answer.get_untracked().is_some();
         let step = self.step.get_untracked();
-        // During playback or after an answer, Back returns to the start of the current step.
-        let is_at_stop =
-            self.has_scenes() || self.mode.get_untracked() == LessonMode::Held && !self.revealed.get_untracked();
-        self.jump(if is_at_stop { step.saturating_sub(1) } else { step });
-    }
-
-    /// Replays from the previous step, or from the question to its answer if one was just revealed.
-    pub fn replay(&self) {
-        let step = self.step.get_untracked();
-        let Some(stop) = self.stop(step) else { return };
-        let previous = step.checked_sub(1).filter(|&it| !self.is_in_other_run(it)).and_then(|it| self.stop(it));
-        let answered = self.last_outcome.get_value().filter(|_| self.revealed.get_untracked());
-        let (from, destination, until) = match answered {
-            Some(Destination::Outcome(until, event)) => (seek_target(&stop), Destination::Outcome(until, event), until),
-            _ => (previous.as_ref().map_or(SeekTarget::At(0), seek_target), Destination::Stop(step), stop.at),
-        };
-        self.mode.set(LessonMode::Idle);
-        self.session.seek_bounded(from);
-        match until.saturating_sub(self.session.now().get_untracked()) {
-            0 => self.jump(step),
-            gap => self.play_to(destination, gap),
-        }
-    }
-
-    fn play_to(&self, destination: Destination, gap: Micros) {
-        let fits = |&(numerator, denominator): &(u32, u32)| {
-            gap * u64::from(denominator) / u64::from(numerator) <= MAX_TRANSITION_TIME
-        };
-        self.session.set_speed(SPEEDS.iter().position(fits).unwrap_or(SPEEDS.len() - 1));
-        self.destination.set_value(Some(destination));
-        self.mode.set(LessonMode::Running);
-        self.session.set_playing(true);
-    }
-
-    fn check_arrival(&self, now: Micros) {
-        let has_arrived = match self.destination.get_value() {
-            Some(Destination::Stop(step)) => self.stop(step).is_some_and(|stop| now >= stop.at),
-            Some(Destination::Outcome(until, _)) => now >= until,
-            None => false,
-        };
-        if has_arrived {
-            self.on_arrival();
-        }
-    }
-
-    fn on_arrival(&self) {
-        self.mode.set(LessonMode::Idle);
-        match self.destination.get_value() {
-            Some(Destination::Stop(step)) => self.jump(step),
-            Some(Destination::Outcome(until, deciding_step)) => {
-                self.session.seek_bounded(deciding_step.map_or(SeekTarget::At(until), SeekTarget::Event));
-                self.destination.set_value(None);
-                self.mode.set(LessonMode::Held);
-                self.revealed.set(true);
-            }
-            None => {}
-        }
+        self.jump(if has_left_step && !self.has_scenes() { step } else { step.saturating_sub(1) });
     }
 
     /// Switches to free play, or returns from it to the current step.
@@ -380,18 +289,15 @@ impl LessonPlayer {
 
     /// Gives the user the controls and restores the default speed, which guided playback may have changed.
     fn enter_free_play(&self) {
+        self.cancel_lead_in();
         self.session.set_speed(self.session.setup().with_untracked(Setup::default_speed));
         self.mode.set(LessonMode::Free);
     }
 
-    /// The layers that the current step limits the stage to, if any. Free play has no limit.
-    pub fn layers(&self) -> Option<Layers> {
-        let (step, mode) = (self.step.get(), self.mode.get());
-        let at = self.stops.with(|stops| Some(stops.get(step)?.at)).filter(|_| mode != LessonMode::Free)?;
-        // Replay starts at the previous step, and looks as it did the first time.
-        let is_replaying = mode == LessonMode::Running && self.session.now().get() < at;
-        let step = step.saturating_sub(usize::from(is_replaying));
-        self.walkthrough.with_value(|walkthrough| walkthrough.as_ref()?.steps.get(step)?.layers)
+    /// The step that decides what the stage shows. Free play has none.
+    pub fn directing_step(&self) -> Option<Step> {
+        self.track_steps();
+        self.step_definition(self.step.get()).filter(|_| self.mode.get() != LessonMode::Free)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Asks a step's prediction question, and plays on to its answer.
 
-use super::{Destination, LessonMode, LessonPlayer};
-use crate::ui::browser::media::prefers_reduced_motion;
+use super::{LessonMode, LessonPlayer, Motion};
+use conclave_engine::playback::SeekTarget;
 use conclave_learn::prediction::Question;
 use leptos::prelude::*;
 
@@ -14,41 +14,43 @@ impl LessonPlayer {
         Some(question.with_names(&self.session.with_sim(conclave_text::Names::from_sim)))
     }
 
-    /// Plays the run up to the moment that reveals the answer to a prediction question.
-    pub fn play_to_answer(&self, question: &Question) {
-        let now = self.session.now().get_untracked();
-        let destination = Destination::Outcome(question.resolved_at, question.deciding_step);
-        self.last_outcome.set_value(Some(destination));
-        if prefers_reduced_motion() || question.resolved_at <= now {
-            self.destination.set_value(Some(destination));
-            return self.on_arrival();
-        }
-        self.play_to(destination, question.resolved_at - now);
+    /// The index of the choice that the user has picked.
+    pub fn answer(&self) -> Option<usize> {
+        self.answer.get()
+    }
+
+    /// Records the user's choice, and plays the run up to the moment that reveals the answer.
+    pub fn choose(&self, question: &Question, choice: usize) {
+        let (from, until) = (self.session.now().get_untracked(), question.resolved_at);
+        let end = question.deciding_step.map_or(SeekTarget::At(until), SeekTarget::Event);
+        let start = self.motion.get_untracked().map_or(SeekTarget::At(from), |motion| motion.end);
+        self.begin(Some(Motion { from, until, start, end }));
+        self.answer.set(Some(choice));
+        self.play_after_reading(&self.answer_cue().unwrap_or_default());
+    }
+
+    /// What to watch while the run plays toward the answer.
+    pub fn answer_cue(&self) -> Option<String> {
+        self.stop(self.step.get_untracked() + 1).map(|next| next.watch).filter(|watch| !watch.is_empty())
     }
 
     /// Whether the user has answered a prediction question and hasn't seen the result yet.
     pub fn is_answer_pending(&self) -> bool {
-        self.session.undoable_action().track();
-        let is_under_way = matches!(self.mode.get(), LessonMode::Running | LessonMode::Free);
-        // A lesson hides its question once the user changes the run.
-        let is_hidden = self.is_modified() && self.has_steps();
-        !self.revealed.get()
-            && is_under_way
-            && !is_hidden
-            && matches!(self.destination.get_value(), Some(Destination::Outcome(..)))
+        // A lesson hides its question during free play.
+        let is_hidden = self.mode.get() == LessonMode::Free && self.has_steps();
+        self.answer.get().is_some() && !self.revealed.get() && !is_hidden
     }
 
     /// Whether the run is paused at a question that has no answer yet, or is playing toward one.
     pub fn is_question_open(&self) -> bool {
-        let is_held = self.mode.get() == LessonMode::Held && !self.revealed.get();
-        let has_question = |step| self.step_definition(step).is_some_and(|step| step.has_question());
+        let is_open = matches!(self.mode.get(), LessonMode::Held | LessonMode::Running) && self.answer.get().is_none();
         // A paused run without stops is a practice question.
         if self.stops.with(Vec::is_empty) {
-            return is_held;
+            return is_open;
         }
         match self.scene(self.step.get()) {
-            Some(scene) => !scene.question.is_empty() && (is_held || self.is_caption_current()),
-            None => is_held && has_question(self.step.get()) || self.approaching_step().is_some_and(has_question),
+            Some(scene) => !scene.question.is_empty() && (is_open || self.is_caption_current()),
+            None => is_open && self.step_definition(self.step.get()).is_some_and(|step| step.has_question()),
         }
     }
 
@@ -58,7 +60,7 @@ impl LessonPlayer {
             // The deciding event may no longer be part of this run.
             self.revealed.set(true);
         } else {
-            self.on_arrival();
+            self.arrive();
         }
     }
 }

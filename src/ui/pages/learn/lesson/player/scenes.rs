@@ -13,7 +13,7 @@ impl LessonPlayer {
             let (title, caption) = scene.heading();
             let (title, caption) = (title.to_owned(), caption.to_owned());
             let Moment { at, steps } = scene.link.moment;
-            Stop { at, events: 0, done: steps, caption, title, highlighted: Vec::new(), errors: Vec::new() }
+            Stop { at, done: steps, caption, title, ..Stop::default() }
         };
         let stops: Vec<Stop> = scenes.scenes.iter().map(to_stop).collect();
         let step = step.min(stops.len().saturating_sub(1));
@@ -33,8 +33,7 @@ impl LessonPlayer {
     pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), StartError> {
         let warnings = self.session.open_link(&scene.link, None).map_err(StartError::Scenario)?;
         self.record_action_count();
-        self.destination.set_value(None);
-        self.revealed.set(false);
+        self.begin(None);
         self.step.set(step);
         self.mode.set(if scene.is_interactive { LessonMode::Free } else { LessonMode::Held });
         self.session.announcer().announce(&format!("{} {}", scene.caption, scene.question));
@@ -58,10 +57,5 @@ impl LessonPlayer {
     pub fn is_caption_current(&self) -> bool {
         self.session.undoable_action().track();
         self.scene(self.step.get()).is_some_and(|scene| scene.is_interactive) && !self.is_modified()
-    }
-
-    /// Whether a walkthrough is paused at a step, or scenes are being presented (even while a scene's run is playing).
-    pub fn is_at_step(&self) -> bool {
-        self.mode.get() == LessonMode::Held || self.has_scenes()
     }
 }
