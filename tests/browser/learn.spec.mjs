@@ -48,6 +48,21 @@ test("a phone shows all three entry points, and Continue resumes the course", as
   await checkScreens(page);
 });
 
+test("the course continues after the guide, and Practice after the lessons", async ({ page }) => {
+  await openApp(page, "#/learn/bully/8");
+  const [index, practice] = [new LearnIndex(page), new PracticePage(page)];
+  await index.link("Practice questions").click();
+  await expect(practice.caption).toContainText("Bully:");
+  await practice.reviewTab.click();
+  await practice.deleteProgress.click();
+  await goToRoute(page, "#/learn");
+  await expect(index.link("Read the guide")).toBeVisible();
+  await page.evaluate(() => localStorage.setItem("conclave.guide-read", "1"));
+  await page.reload();
+  await expect(index.continueCourse).toHaveAttribute("href", "#/learn/short-and-long/1");
+  await expect(index.link("Read the guide")).toHaveCount(0);
+});
+
 test("progress from an earlier release is kept and can be deleted", async ({ page }) => {
   const stored = JSON.parse(readRepoFile("tests/compat/fixtures/browser/local-storage.json"));
   await presetStorage(page, { ...stored, "conclave.practice": "3/5" });

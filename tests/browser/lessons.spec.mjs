@@ -2,7 +2,8 @@
 import { LessonPage } from "./pages/learn.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
 import { goToRoute } from "./support/navigation.mjs";
-import { checkScreens } from "./support/screens.mjs";
+import { readRepoFile } from "./support/repo.mjs";
+import { checkScreens, VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 async function openLesson(page, route) {
@@ -74,12 +75,46 @@ test("the first lesson shows only what it has taught, until free play starts", a
   await expect(picture).not.toContainText(/term|token|timer|quorum/i);
 });
 
-test("a prediction is answered even when the stage is scrolled out of view", async ({ page }) => {
-  await page.setViewportSize({ width: 640, height: 400 });
-  const lesson = await openLesson(page, "what-a-leader-is-for/4");
-  await lesson.choices.first().click();
-  await lesson.scrollToBottom();
-  await expect(lesson.feedback).toBeVisible({ timeout: 60_000 });
+test("a step says what to watch before it moves, and has its caption only at its end", async ({ page }) => {
+  const lesson = await openLesson(page, "split-vote/4");
+  const start = await lesson.time();
+  await lesson.next.evaluate((next) => {
+    next.click();
+    document.querySelector(".step-scrubber button").click();
+  });
+  await lesson.expectStep(5);
+  await expect(lesson.main).toContainText("Step 5 of 6");
+  await expect(page).toHaveURL(/split-vote\/5$/);
+  const { watch } = JSON.parse(readRepoFile("assets/lessons/split-vote.en.json")).steps[4];
+  await expect(lesson.caption).toHaveText(watch);
+  expect(await lesson.time()).toBe(start);
+
+  await lesson.position.press("End");
+  await expect(lesson.caption).toContainText("is now the leader");
+  await expect(lesson.stage.leader).toHaveCount(1);
+  await lesson.position.fill("100");
+  await expect(lesson.caption).toHaveText(watch);
+  await expect(lesson.stage.leader).toHaveCount(0);
+  await page.keyboard.press("Space");
+  await expect(lesson.caption).toContainText("is now the leader");
+});
+
+test("a question leaves the stage its size, and its answer retires the caption", async ({ page }) => {
+  const lesson = await openLesson(page, "split-vote/1");
+  for (const viewport of [VIEWPORTS.desktop, VIEWPORTS.phone]) {
+    await page.setViewportSize(viewport);
+    await goToRoute(page, "#/learn/split-vote/1");
+    await lesson.expectStep(1);
+    const stage = await lesson.simulation.boundingBox();
+    await goToRoute(page, "#/learn/split-vote/2");
+    await expect(lesson.choices.last()).toBeInViewport();
+    await expect(lesson.caption).toContainText("term 1");
+    expect(await lesson.simulation.boundingBox()).toEqual(stage);
+    await lesson.answerAndClick(lesson.skip);
+    await expect(lesson.feedback).toBeInViewport();
+    await expect(lesson.caption).toBeHidden();
+    expect(await lesson.simulation.boundingBox()).toEqual(stage);
+  }
 });
 
 test("skipping the wait for an answer shows the verdict and stays on the step", async ({ page }) => {

@@ -71,9 +71,13 @@ test("a locked embed shows the listing without switches", async ({ page }) => {
 
 test("clicking a line in a lesson starts free play, and an exercise has no switches", async ({ page }) => {
   const code = await open(page, "#/learn/prevote/1");
+  const lesson = new LessonPage(page);
+  await lesson.tryIt.click();
   await code.opener.click();
+  await lesson.leaveFreePlay.click();
+  await lesson.expectMode("Held");
   await code.line("become leader").click();
-  await new LessonPage(page).expectMode("Free");
+  await lesson.expectMode("Free");
   await goToRoute(page, "#/learn/exercises");
   await expect(code.root).toHaveCount(0);
   await new ExercisePage(page).cards.first().click();

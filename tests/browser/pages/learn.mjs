@@ -41,9 +41,9 @@ export class LearnPage {
     this.tryIt = page.getByRole("button", { name: "Try it yourself" });
     this.leaveFreePlay = page.getByRole("button", { name: /^Back to the (lesson|scene)/ });
 
-    this.steps = this.main.locator(".dot");
+    this.steps = this.main.locator(".step-dots button");
     this.currentStep = this.steps.and(page.locator('[aria-current="step"]'));
-    this.stepTitle = this.simulation.locator(".headline-title");
+    this.stepTitle = this.main.locator(".step-title");
     this.caption = this.main.locator(".caption");
     this.step = this.main.locator(".step");
 
@@ -76,10 +76,6 @@ export class LearnPage {
     await expect.poll(() => this.main.evaluate((main) => main.scrollWidth - main.clientWidth)).toBeLessThanOrEqual(0);
   }
 
-  scrollToBottom() {
-    return this.page.locator("#learn").evaluate((learn) => learn.scrollTo(0, learn.scrollHeight));
-  }
-
   /** Picks the first choice and clicks `button` in the same task, before the run can reach the result. */
   async answerAndClick(button) {
     await this.choices.first().evaluate(
@@ -108,13 +104,15 @@ export class LearnIndex extends LearnPage {
 
 export class LessonPage extends LearnPage {
   skip = this.button(/^Skip/);
-  replay = this.button("Replay");
-  nextLesson = this.link(/^Next lesson/);
+  next = this.button("Next");
+  replay = this.page.getByRole("button", { name: "Replay" });
+  position = this.page.getByRole("slider", { name: "Position in this step" });
+  nextLesson = this.button("Next lesson");
   courseProgress = this.main.getByText(/\d+ of \d+ lessons finished/);
 }
 
 export class PracticePage extends LearnPage {
-  algorithm = this.main.getByRole("combobox", { name: "Algorithm" });
+  algorithm = this.main.getByRole("combobox", { name: "Topic" });
   difficulty = this.main.getByRole("combobox", { name: "Difficulty" });
   nextQuestion = this.button("Next question");
   questionsTab = this.link("Questions");

@@ -101,6 +101,9 @@ pub struct Step {
     /// A template that says what to watch while the run plays from the previous step to this one.
     #[serde(default)]
     pub watch: String,
+    /// The time at which that playback starts, if it skips part of the run.
+    #[serde(default, deserialize_with = "time")]
+    pub from: Option<Micros>,
     /// Caption template of at most 40 words.
     pub caption: String,
     /// Names of the processes and UI elements to highlight.
@@ -135,6 +138,10 @@ impl Step {
 
 fn other_recording<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Recording>, D::Error> {
     deserialize_recording(deserializer).map(Some)
+}
+
+fn time<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Micros>, D::Error> {
+    DurationValue::deserialize(deserializer).map(|DurationValue(time)| Some(time))
 }
 
 fn layers<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Layers>, D::Error> {

@@ -196,6 +196,7 @@ fn instantiate(situation: &Situation, kind: &str, seed: u64) -> Option<PracticeQ
         recording: None,
         number: None,
         layers: None,
+        from: None,
         watch: String::new(),
         board_topic: BoardTopic::default(),
     };

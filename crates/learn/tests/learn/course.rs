@@ -1,7 +1,7 @@
 //! The course is in a workable order, and "Continue" and the end of each lesson lead to the right place.
 
 use conclave_learn::TrainerProgress;
-use conclave_learn::course::{Course, LessonStatus, lesson_key};
+use conclave_learn::course::{Course, GUIDE_KEY, LessonStatus, lesson_key};
 use conclave_test_support::repo;
 
 fn load_course() -> Course {
@@ -82,4 +82,16 @@ fn a_finished_lesson_stays_finished_after_a_revisit_or_an_import() {
     other_device.record_position(&key, 3, 30);
     local.merge(other_device);
     assert_eq!(course.lessons[0].status(&local), LessonStatus::Finished);
+}
+
+#[test]
+fn a_reader_of_the_guide_continues_after_the_first_unit_unless_they_return_to_it() {
+    let (course, mut progress) = (load_course(), TrainerProgress::default());
+    progress.record_position(&lesson_key("heartbeats"), 2, 10);
+    progress.record_finished(GUIDE_KEY, 20);
+    assert_eq!(continue_url(&course, &progress).as_deref(), Some("#/learn/short-and-long/1"));
+    progress.record_finished(&lesson_key("kafka"), 30);
+    assert_eq!(continue_url(&course, &progress).as_deref(), Some("#/learn/short-and-long/1"));
+    progress.record_position(&lesson_key("heartbeats"), 3, 40);
+    assert_eq!(continue_url(&course, &progress).as_deref(), Some("#/learn/heartbeats/3"));
 }

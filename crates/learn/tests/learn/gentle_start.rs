@@ -47,9 +47,9 @@ fn terms_in(vocabulary: &Glossary, text: &str) -> Terms {
     vocabulary.mentions(text).into_iter().map(|(_, entry)| entry.name).collect()
 }
 
-/// A step's title and caption, and everything that its question can show.
+/// A step's own texts, and everything that its question can show.
 fn step_text(walkthrough: &Walkthrough, index: usize, stop: &Stop) -> String {
-    let mut texts = vec![stop.title.clone(), stop.caption.clone()];
+    let mut texts = vec![stop.title.clone(), stop.watch.clone(), stop.caption.clone()];
     if let Some(question) = walkthrough.question(index, stop, None) {
         let question = question.unwrap_or_else(|error| panic!("{}: {error}", stop.title));
         texts.extend([question.prompt, question.event_text]);
@@ -82,7 +82,7 @@ fn stage_texts_by_step(walkthrough: &Walkthrough, stops: &[Stop]) -> Vec<BTreeSe
     let play_to = |(index, stop): (usize, &Stop)| {
         let (mut texts, moment) = (BTreeSet::new(), Moment { at: stop.at, steps: stop.done });
         headless::run_to(sim.as_mut(), &mut scheduler, &recording.actions, moment, |sim| {
-            texts.extend(stage_texts(sim, layers(index.saturating_sub(1))));
+            texts.extend(stage_texts(sim, layers(index)));
             true
         });
         texts.extend(stage_texts(sim.as_ref(), layers(index)));

@@ -5,7 +5,9 @@ use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::MILLISECOND;
-use conclave_learn::prediction::practice::{Situation, generate, parse_situations};
+use conclave_learn::TrainerProgress;
+use conclave_learn::course::GUIDE_KEY;
+use conclave_learn::prediction::practice::{Situation, generate, parse_situations, studied};
 use conclave_learn::prediction::{self, KINDS, Moment};
 use conclave_test_support::repo;
 
@@ -109,5 +111,27 @@ fn a_restarted_node_with_the_highest_id_becomes_the_coordinator() {
         let generated = generate(&bully, "", 0, seed).expect("a question");
         assert_eq!(generated.intro, "N4 is the coordinator. N5 is down but is about to restart.");
         assert_eq!(generated.question.choices[generated.question.correct].label, "N5");
+    }
+}
+
+#[test]
+fn practice_asks_about_what_the_learner_has_studied() {
+    let situations = load_situations();
+    let algorithms_after = |keys: &[&str]| {
+        let mut progress = TrainerProgress::default();
+        keys.iter().for_each(|key| progress.record_finished(key, 1));
+        let mut algorithms: Vec<String> = studied(&situations, &progress).into_iter().map(|it| it.algorithm).collect();
+        algorithms.dedup();
+        algorithms
+    };
+    assert_eq!(algorithms_after(&[]), ["raft"]);
+    assert_eq!(algorithms_after(&["lesson/bully"]), ["bully"]);
+    assert_eq!(algorithms_after(&[GUIDE_KEY, "lesson/kafka"]), ["raft", "appointed"]);
+    assert_eq!(algorithms_after(&["interview/coordination-service", "interview/split-brain"]), ["raft", "zookeeper"]);
+    for key in situations.iter().flat_map(|situation| &situation.taught_in).filter(|key| *key != GUIDE_KEY) {
+        assert!(
+            repo::read(&format!("assets/{}.en.json", key.replace("lesson/", "lessons/"))).contains("steps"),
+            "{key}"
+        );
     }
 }

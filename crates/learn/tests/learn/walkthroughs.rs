@@ -130,7 +130,13 @@ fn captions_are_short_and_take_names_and_numbers_from_the_run() {
             if stop.title.is_empty() || word_count(&stop.title) > 9 {
                 problems.push(format!("{context}: its title is \"{}\"", stop.title));
             }
-            let hardcoded = [hardcoded_values(&step.caption), hardcoded_values(&step.title)].concat();
+            let starts_run = lesson.walkthrough.run_start(index) == index;
+            if !starts_run && !(5..=16).contains(&word_count(&stop.watch)) {
+                problems.push(format!("{context}: it says to watch \"{}\"", stop.watch));
+            }
+            let hardcoded =
+                [hardcoded_values(&step.watch), hardcoded_values(&step.caption), hardcoded_values(&step.title)]
+                    .concat();
             if !hardcoded.is_empty() {
                 problems.push(format!("{context}: hardcoded: {hardcoded:?}"));
             }

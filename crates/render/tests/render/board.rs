@@ -3,7 +3,7 @@
 use crate::picture::{laptop, picture, run, texts};
 use conclave_engine::sim::Simulation;
 use conclave_render::model::motion::collect_visible_messages;
-use conclave_render::picture::{Boxes, Layers, Picture, Prospects, StageOptions, labels_in};
+use conclave_render::picture::{BoardTopic, Boxes, Layers, Picture, Prospects, StageOptions, labels_in};
 use conclave_test_support::scenario_run::{ms, n};
 
 const FIGURE_7: &str = "
@@ -43,6 +43,22 @@ script:
   - { at: 2s, partition: [[1, 5, 6], [2, 3, 4]] }
   - { at: 2s, voters: [1, 5, 6] }
 ";
+
+#[test]
+fn a_wide_stage_has_its_board_beside_the_cluster() {
+    let layout = picture(run(FIGURE_7, ms(50)).sim.as_ref(), &options(875.0, 660.0)).layout;
+    let board = layout.board.expect("a board");
+    assert!(layout.places.iter().all(|place| place.center.x < board.x && place.radius >= 31.0));
+}
+
+#[test]
+fn a_lesson_about_the_voters_leaves_out_spares_and_compares_majorities() {
+    let options = StageOptions { board_topic: BoardTopic::Majorities, ..options(875.0, 660.0) };
+    let [one_voter, two_voters] = [801, 2_001].map(|at| picture(run(JOINT, ms(at)).sim.as_ref(), &options));
+    assert_eq!(one_voter.nodes.len(), 4);
+    assert!(one_voter.describe_board().contains("Even these share N1"));
+    assert!(two_voters.describe_board().contains("They share no node"));
+}
 
 fn options(width: f64, height: f64) -> StageOptions {
     StageOptions { width, height, layers: Layers::ALL, ..laptop() }

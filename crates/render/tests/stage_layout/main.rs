@@ -34,6 +34,8 @@ const SIZES: [(f64, f64); 3] = [(375.0, 432.0), (580.0, 570.0), (1_240.0, 800.0)
 /// Sizes that random runs are also checked at: a small phone, a phone held sideways, an embed, and half of Compare on a
 /// phone.
 const AWKWARD_SIZES: [(f64, f64); 4] = [(320.0, 300.0), (812.0, 260.0), (640.0, 380.0), (375.0, 210.0)];
+/// The stage of a lesson on a laptop and on a phone.
+const LESSON_SIZES: [(f64, f64); 2] = [(875.0, 660.0), (375.0, 350.0)];
 /// The most moments checked in one scripted run.
 const MAX_MOMENTS: usize = 30;
 
@@ -84,6 +86,10 @@ impl Sweep {
             let moment = SeekTarget::Moment(Moment { at: stop.at, steps: stop.done });
             let player = replay_until(recording, moment).expect(file);
             self.check(&format!("{file}, step {number}"), player.sim(), &SIZES, &options_for(recording));
+            let (step, usual) = (&walkthrough.steps[number - 1], options_for(recording));
+            let own =
+                StageOptions { layers: step.layers.unwrap_or(usual.layers), board_topic: step.board_topic, ..usual };
+            self.check(&format!("{file}, step {number}"), player.sim(), &LESSON_SIZES, &own);
             self.problems.extend(check_presented(
                 &format!("{file}, step {number}"),
                 player.sim(),

@@ -38,7 +38,11 @@ impl LessonPlayer {
     pub(super) fn motion_to(&self, step: usize) -> Option<Motion> {
         let stop = self.stop(step)?;
         let previous = step.checked_sub(1).filter(|&it| !self.is_in_other_run(it)).and_then(|it| self.stop(it));
-        let (from, start) = previous.map_or((0, SeekTarget::START), |previous| (previous.at, seek_target(&previous)));
+        let (from, start) = match (self.step_definition(step)?.from, previous) {
+            (Some(from), _) => (from, SeekTarget::At(from)),
+            (None, Some(previous)) => (previous.at, seek_target(&previous)),
+            (None, None) => (0, SeekTarget::START),
+        };
         Some(Motion { from, until: stop.at, start, end: seek_target(&stop) })
     }
 
@@ -53,8 +57,10 @@ impl LessonPlayer {
     /// Leaves time to read `text`, and then plays the rest of the motion.
     pub(super) fn play_after_reading(&self, text: &str) {
         let now = self.session.now().get_untracked();
-        if prefers_reduced_motion() || self.motion.get_untracked().is_none_or(|motion| motion.until <= now) {
-            return self.arrive();
+        let motion = self.motion.get_untracked().filter(|motion| now < motion.until && !prefers_reduced_motion());
+        let Some(motion) = motion else { return self.arrive() };
+        if now < motion.from {
+            self.session.seek_bounded(motion.start);
         }
         self.session.set_playing(false);
         self.session.announcer().announce(text);
