@@ -9,6 +9,7 @@ use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_formats::document::deserialize_recording;
 use conclave_formats::link::ShareLink;
 use conclave_render::export::{ReplayError, replay_until};
+use conclave_render::picture::BoardTopic;
 use serde::Deserialize;
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
@@ -105,6 +106,9 @@ impl Part {
             claims: slide.claims.clone(),
             question_kind: None,
             authored_question: None,
+            watch: String::new(),
+            from: None,
+            board_topic: BoardTopic::default(),
             recording: None,
             number: None,
             layers: None,
