@@ -239,6 +239,7 @@ lab-answer = Antwort
 lab-answer-timeout = Wähle { $name }
 lab-answer-details = Das ist der kürzeste Timeout innerhalb deines Limits, mit { $rate } unnötigen Wahlen pro Stunde und einem Failover von { $failover } im Median.
 lab-answer-assumption = Die Antwort hängt von deinem Netzwerk ab und davon, wie lange ein Knoten einfrieren kann, etwa bei einer Garbage-Collection-Pause. Hier sind es bis zu { $pause }.
+lab-answer-few-runs = Unnötige Wahlen sind selten. Bei so wenigen Läufen sind ihre Raten daher nur grob.
 lab-answer-basis =
     Grundlage: { $runs ->
         [one] 1 Lauf
@@ -251,7 +252,7 @@ lab-answer-rough-minimum = Mindestens { $name }
 lab-answer-rough-details = Das ist eine Schätzung des kürzesten Timeouts innerhalb deines Limits. Mit mehr Läufen wird sie genauer.
 lab-no-stable-leader = Kein stabiler Leader
 lab-answer-none = Keiner dieser Timeouts
-lab-answer-none-details = Selbst der längste Timeout führt zu mehr unnötigen Wahlen als erlaubt. Erhöhe das Limit oder verkürze die Pausen und die Latenz.
+lab-answer-none-details = In diesen Läufen lag selbst der längste über deinem Limit. Nimm einen längeren Timeout: mindestens das Zehnfache der Latenz und länger als jede Pause.
 lab-answer-pending = Noch keine Antwort
 lab-answer-pending-details = Eine grobe Antwort erscheint, sobald jeder Fall einmal gelaufen ist.
 lab-open-trade-offs = Wann welcher Algorithmus passt
@@ -279,7 +280,7 @@ lab-verdict-algorithms-details =
     Der Rücktritts-Timer von Raft kommt oft zu spät, verkürzt aber die Zeit mit zwei Leadern von { $without } auf { $with }.
     Leader pausiert: Kein Timer hilft, nur Fencing.
 lab-advice = Nimm für einen Job-Scheduler eine Lease (ein Lock, das abläuft) mit Fencing.
-lab-advice-reason = Lies „Platz“ als „Job“. Eine Lease ist hier so sicher wie Raft und viel weniger Code, braucht aber einen funktionierenden Dienst wie etcd und einen Store, der Tokens prüft.
+lab-advice-reason = Lies „Platz“ als „Job“. Eine Lease ist hier so sicher wie Raft und viel weniger Code, braucht aber einen funktionierenden Dienst wie etcd und einen Store, der Tokens prüft. Halte Jobs idempotent, denn ein Nachfolger kann einen unfertigen wiederholen.
 lab-verdict-failover = Der Timeout zählt weit mehr als der Algorithmus
 lab-verdict-about-timeout = Ein Failover dauert etwa so lange wie der Timeout
 lab-verdict-unsuited = Diese Einstellungen ergeben keinen fairen Vergleich

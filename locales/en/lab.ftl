@@ -236,6 +236,7 @@ lab-answer = Answer
 lab-answer-timeout = Choose { $name }
 lab-answer-details = This is the shortest timeout within your limit, with { $rate } spurious elections per hour and a median failover of { $failover }.
 lab-answer-assumption = The answer depends on your network and on how long a node can freeze, as in a garbage collection pause. Here that is up to { $pause }.
+lab-answer-few-runs = Spurious elections are rare, so with this few runs, their rates are only rough.
 lab-answer-basis =
     Based on { $runs ->
         [one] 1 run
@@ -248,7 +249,7 @@ lab-answer-rough-minimum = At least { $name }
 lab-answer-rough-details = This is an estimate of the shortest timeout within your limit. It gets more precise with more runs.
 lab-no-stable-leader = No stable leader
 lab-answer-none = None of these timeouts
-lab-answer-none-details = Even the longest timeout causes too many spurious elections. Raise the limit, or reduce the pauses and the latency.
+lab-answer-none-details = In these runs, even the longest one exceeded your limit. Use a longer timeout: at least 10 times the latency, and longer than any pause.
 lab-answer-pending = No answer yet
 lab-answer-pending-details = A rough answer appears as soon as every case has been tried.
 lab-open-trade-offs = See when to use each algorithm
@@ -276,7 +277,7 @@ lab-verdict-algorithms-details =
     Raft's step-down timer is often too late, but cuts the time with two leaders from { $without } to { $with }.
     Leader paused: no timer helps. Only fencing does.
 lab-advice = For a job scheduler, use a lease (a lock that expires) with fencing.
-lab-advice-reason = Read "seat" as "job". A lease is as safe as Raft here and far less code to write, but it stops without a healthy service such as etcd, and it needs a store that checks tokens.
+lab-advice-reason = Read "seat" as "job". A lease is as safe as Raft here and far less code to write, but it stops without a healthy service such as etcd, and it needs a store that checks tokens. Keep jobs idempotent, because a successor may repeat an unfinished one.
 lab-verdict-failover = The timeout matters far more than the algorithm
 lab-verdict-about-timeout = Failover takes about as long as the timeout
 lab-verdict-unsuited = These settings don't give a fair comparison

@@ -52,7 +52,7 @@ test.describe("with reduced motion, which opens on the result", () => {
     await openApp(page, "#/compare/raft+bully/leader-cut");
     const compare = new ComparePage(page);
     await compare.right.algorithm.selectOption("lease");
-    await expect(compare.answer).toContainText("the Lease leader steps down in time");
+    await expect(compare.answer).toContainText("the Lease leader step down in time");
     await compare.next.click();
     await expect(page).toHaveURL(/raft\+lease\/leader-paused$/);
     await page.getByRole("button", { name: "See the numbers" }).click();

@@ -1,6 +1,6 @@
 //! Answers a question from what happened in its two runs.
 
-use super::{Elector, Ousting, Side};
+use super::{Elector, Side, StepDownTrigger};
 use crate::formatting::format_duration;
 use crate::t;
 use conclave_engine::scenarios::Question;
@@ -58,7 +58,9 @@ pub fn answer(question: Question, sides: &[Side; 2]) -> Answer {
         notes.dedup();
     }
     let lacks_timer = |Side { stats, .. }: &&Side| {
-        stats.elector == Elector::Majority && stats.seats_sold_twice > 0 && stats.ousting != Some(Ousting::Timer)
+        stats.elector == Elector::Majority
+            && stats.seats_sold_twice > 0
+            && stats.step_down_trigger != Some(StepDownTrigger::Timer)
     };
     if matches!(question, Question::LeaderCut { .. })
         && let Some(side) = sides.iter().find(lacks_timer)

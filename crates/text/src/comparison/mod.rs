@@ -10,4 +10,4 @@ pub use answer::{Answer, answer};
 pub use own_faults::{conclusion, verdict};
 pub use rows::{ResultRow, model_notes};
 pub use side_title::side_title;
-pub use stats::{ComparisonStats, Elector, Ousting, Side};
+pub use stats::{ComparisonStats, Elector, Side, StepDownTrigger};

@@ -1,6 +1,6 @@
 //! Sums up a comparison whose faults aren't those of a question.
 
-use super::{ComparisonStats, Elector, Ousting, Side};
+use super::{ComparisonStats, Elector, Side, StepDownTrigger};
 use crate::formatting::format_duration;
 use crate::t;
 
@@ -33,19 +33,19 @@ fn overlap_note(Side { name, stats }: &Side, other: &Side) -> Option<String> {
     if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 {
         return Some(t!("compare-cause-new-tokens", name));
     }
-    let outlasts_other = stats.ousting.is_none() && other.stats.ousting.is_some();
+    let outlasts_other = stats.step_down_trigger.is_none() && other.stats.step_down_trigger.is_some();
     if stats.has_pause && outlasts_other && stats.seats_sold_twice > other.stats.seats_sold_twice.max(1) {
         return Some(t!("compare-cause-keeps-leading", name));
     }
     let is_shorter = stats.two_leaders + other.stats.timeout.unwrap_or(0) < other.stats.two_leaders;
-    match stats.ousting.filter(|_| is_shorter && !stats.has_pause)? {
-        Ousting::Store => Some(t!("compare-cause-rejection", name)),
-        Ousting::Timer if other.stats.ousting == Some(Ousting::Timer) => None,
-        Ousting::Timer => {
+    match stats.step_down_trigger.filter(|_| is_shorter && !stats.has_pause)? {
+        StepDownTrigger::Store => Some(t!("compare-cause-rejection", name)),
+        StepDownTrigger::Timer if other.stats.step_down_trigger == Some(StepDownTrigger::Timer) => None,
+        StepDownTrigger::Timer => {
             let can_add_timer = other.stats.elector == Elector::Majority;
             Some(t!("compare-cause-timer", name, other = other.name, can_add_timer))
         }
-        Ousting::Message => None,
+        StepDownTrigger::Message => None,
     }
 }
 

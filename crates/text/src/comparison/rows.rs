@@ -1,6 +1,6 @@
 //! The table of numbers on the Compare page.
 
-use super::{ComparisonStats, Elector, Ousting, Side};
+use super::{ComparisonStats, Elector, Side, StepDownTrigger};
 use crate::formatting::format_duration;
 use crate::lookup::Words;
 use crate::t;
@@ -30,7 +30,7 @@ impl ResultRow {
             // A service's own messages aren't part of the election.
             ElectionMessages => count(Elector::Service) == 0,
             RejectedWrites => sides.iter().any(|side| side.stats.is_fenced),
-            StepDown => sides.iter().any(|side| side.stats.ousting.is_some()),
+            StepDown => sides.iter().any(|side| side.stats.step_down_trigger.is_some()),
             _ => true,
         };
         let rows = [
@@ -75,10 +75,10 @@ impl ResultRow {
                     ongoing = stats.leaders.len() > 1
                 )
             }
-            ResultRow::StepDown => String::from(match stats.ousting {
-                Some(Ousting::Timer) => t!("compare-value-timer"),
-                Some(Ousting::Store) => t!("compare-value-fenced"),
-                Some(Ousting::Message) => t!("compare-value-told"),
+            ResultRow::StepDown => String::from(match stats.step_down_trigger {
+                Some(StepDownTrigger::Timer) => t!("compare-value-timer"),
+                Some(StepDownTrigger::Store) => t!("compare-value-fenced"),
+                Some(StepDownTrigger::Message) => t!("compare-value-told"),
                 None => t!("compare-value-none"),
             }),
             ResultRow::SeatsSoldTwice => stats.seats_sold_twice.to_string(),

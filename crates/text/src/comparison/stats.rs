@@ -26,7 +26,7 @@ impl Elector {
 
 /// What made the leader at the time of the fault step down.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ousting {
+pub enum StepDownTrigger {
     /// It noticed by itself that it had lost its quorum, lease or session.
     Timer,
     Store,
@@ -34,12 +34,14 @@ pub enum Ousting {
     Message,
 }
 
-impl Ousting {
-    fn of(cause: StepDownCause) -> Ousting {
+impl StepDownTrigger {
+    fn of(cause: StepDownCause) -> StepDownTrigger {
         match cause {
-            StepDownCause::LostQuorum { .. } | StepDownCause::Stated(_) | StepDownCause::Unstated => Ousting::Timer,
-            StepDownCause::Fenced => Ousting::Store,
-            _ => Ousting::Message,
+            StepDownCause::LostQuorum { .. } | StepDownCause::Stated(_) | StepDownCause::Unstated => {
+                StepDownTrigger::Timer
+            }
+            StepDownCause::Fenced => StepDownTrigger::Store,
+            _ => StepDownTrigger::Message,
         }
     }
 }
@@ -55,7 +57,7 @@ pub struct ComparisonStats {
     pub failover: Option<Micros>,
     pub unavailable: Micros,
     pub two_leaders: Micros,
-    pub ousting: Option<Ousting>,
+    pub step_down_trigger: Option<StepDownTrigger>,
     /// Whether a process was paused, which no timer of its own can notice.
     pub has_pause: bool,
     pub election_messages: u64,
@@ -93,7 +95,7 @@ impl ComparisonStats {
             failover: successor.map(|tenure| tenure.from - fault),
             unavailable: facts.availability.outages.total_between(fault, kernel.now),
             two_leaders: facts.availability.overlaps.total_between(fault, kernel.now),
-            ousting: step_down.map(|one| Ousting::of(one.cause)),
+            step_down_trigger: step_down.map(|one| StepDownTrigger::of(one.cause)),
             has_pause: sim.history().actions.iter().any(|action| matches!(action.fault, Fault::Pause(_))),
             election_messages: elections.flat_map(|election| &election.messages).map(|&(_, count)| count).sum(),
             seats_sold_twice: store.stats.lost_updates,

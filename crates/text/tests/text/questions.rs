@@ -103,7 +103,7 @@ fn a_leader_that_steps_down_in_time_leads_to_the_paused_leader() {
     let answer = answer(CUT, &["lease", "raft"].map(|id| result(CUT, id)));
     assert_eq!(
         answer.verdict,
-        "Only raft sells a seat twice in this run, because the lease leader steps down in time."
+        "Only raft sells a seat twice in this run, because a timer makes the lease leader step down in time."
     );
     assert_eq!(answer.next, Some(Question::LeaderPaused { is_fenced: false }));
 }

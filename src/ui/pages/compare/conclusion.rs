@@ -18,7 +18,12 @@ fn has_skipped_timeout(sim: &dyn Simulation) -> bool {
 
 #[component]
 pub fn Conclusion(pair: SessionPair) -> impl IntoView {
-    let text = Memo::new(move |_| conclusion(&pair.results()));
+    let text = Memo::new(move |_| {
+        let text = conclusion(&pair.results());
+        let [left, right] = pair.sides().map(|side| side.setup().with(|setup| setup.algorithm().id()));
+        let is_uneven = left != right && pair.is_fenced(0) != pair.is_fenced(1);
+        if text.is_empty() && is_uneven { t!("compare-fencing-differs").to_owned() } else { text }
+    });
     let caveat = move || {
         let [left, right] = pair.sides().map(|side| side.setup().with(|setup| setup.scenario.detection_timeout()));
         let [left, right] = [left?, right?].map(format_duration);

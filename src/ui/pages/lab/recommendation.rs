@@ -12,6 +12,8 @@ use leptos::prelude::*;
 
 /// The limits that the user can choose from, in spurious elections per hour.
 const LIMITS: [u32; 5] = [1, 5, 10, 50, 100];
+/// With fewer one-minute runs, a rate near the default limit rests on less than ten elections.
+const FEW_RUNS: usize = 120;
 
 /// The points of a trade-off experiment, and the one that the page recommends.
 pub struct TradeOff {
@@ -20,6 +22,8 @@ pub struct TradeOff {
     pub limit: u32,
     /// Index of the recommended point. `None` until every trial has run, so that the mark doesn't jump around.
     pub recommended: Option<usize>,
+    /// The number of runs per case.
+    runs: usize,
 }
 
 impl TradeOff {
@@ -28,7 +32,8 @@ impl TradeOff {
         let (points, limit) = (trade_off::points(experiment, values), lab.spurious_limit());
         let is_done = lab.progress().phase == Phase::Done;
         let recommended = trade_off::fastest_within(&points, limit.into()).filter(|_| is_done);
-        TradeOff { points, limit, recommended }
+        let runs = results.iter().map(|case| case.values(1).len()).max().unwrap_or(0);
+        TradeOff { points, limit, recommended, runs }
     }
 
     /// `None` until every timeout has been tried.
@@ -50,7 +55,8 @@ impl TradeOff {
         };
         let pauses = experiment.cases.first().map(|case| &case.scenario.pauses).filter(|pauses| pauses.interval > 0);
         let assumption = pauses.map(|pauses| t!("lab-answer-assumption", pause = format_duration(pauses.duration.1)));
-        let lines: Vec<String> = [details].into_iter().chain(assumption).collect();
+        let warning = (!is_rough && self.runs < FEW_RUNS).then(|| t!("lab-answer-few-runs").to_owned());
+        let lines: Vec<String> = [details].into_iter().chain(warning).chain(assumption).collect();
         Some(Verdict { headline, details: lines.join("\n") })
     }
 }
