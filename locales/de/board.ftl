@@ -133,6 +133,7 @@ board-adopted-short = { $node } übernahm { $value } aus einem Promise.
 board-adopts = will { $wanted }, muss { $value } vorschlagen
 board-adopts-short = sendet { $value } statt { $wanted }
 board-chosen = „{ $value }“ ist gewählt: Eine Mehrheit hat den Wert in Ballot { $ballot } akzeptiert.
+board-chosen-twice = „{ $value }“ war gewählt, doch nun hat eine Mehrheit „{ $other }“ akzeptiert.
 board-chosen-short = „{ $value }“ ist gewählt.
 board-almost-chosen = „{ $value }“ ist gewählt, sobald eine Mehrheit es gespeichert hat.
 board-not-chosen =

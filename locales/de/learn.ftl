@@ -70,6 +70,7 @@ learn-steps = Schritte
 learn-lesson-steps = Schritte der Lektion
 learn-step-name = Schritt { $number }: { $title }
 learn-step-of = Schritt { $number } von { $total }
+learn-step-without-rule = Regel aus · Schritt { $number } von { $total }
 learn-back = Zurück
 learn-next = Weiter
 learn-skip = Überspringen

@@ -133,6 +133,7 @@ board-adopted-short = { $node } adopted { $value }, which a promise reported.
 board-adopts = wants { $wanted }, must propose { $value }
 board-adopts-short = sends { $value }, not { $wanted }
 board-chosen = “{ $value }” is chosen: a majority accepted it in ballot { $ballot }.
+board-chosen-twice = “{ $value }” was chosen, but a majority has now accepted “{ $other }”.
 board-chosen-short = “{ $value }” is chosen.
 board-almost-chosen = “{ $value }” is chosen once a majority has it on disk.
 board-not-chosen =

@@ -70,6 +70,7 @@ learn-steps = Steps
 learn-lesson-steps = Lesson steps
 learn-step-name = Step { $number }: { $title }
 learn-step-of = Step { $number } of { $total }
+learn-step-without-rule = Rule disabled · Step { $number } of { $total }
 learn-back = Back
 learn-next = Next
 learn-skip = Skip

@@ -45,8 +45,8 @@ pub(super) fn title(context: Context, group: usize, titles: &[String]) -> Mark {
 
 /// The order of the servers in a Zab election, and the field that puts the best one ahead.
 pub(super) fn ranking(context: Context) -> Vec<Mark> {
-    let (Some(rect), Some(ranks @ [best, rival, ..])) = (context.layout.ranking, context.state.ranking.as_deref())
-    else {
+    let rect = context.layout.ranking.filter(|_| !context.options.hides_outcome);
+    let (Some(rect), Some(ranks @ [best, rival, ..])) = (rect, context.state.ranking.as_deref()) else {
         return Vec::new();
     };
     let order = |count: usize| {

@@ -253,6 +253,7 @@ pub(super) fn countdown_marks(context: Context, now: Micros) -> Vec<Mark> {
     let has_prefix = font.width(&prefix) + time_width + 40.0 < footer.w;
     let text_width = time_width + if has_prefix { font.width(&prefix) } else { 0.0 };
     let text = match remaining {
+        _ if context.options.hides_outcome => None,
         0 if timer.is_lease => {
             font.pick(&[t!("stage-lease-expired", node = context.name(timer.leader)), time], text_width)
         }

@@ -79,9 +79,8 @@ pub(super) fn notes(context: Context, process: ProcessId, node: &NodeModel, fact
 /// Whether the node acts as the leader although it has been replaced, in an election or in the service's records.
 pub(super) fn is_stale(context: Context, process: ProcessId, node: &NodeModel, facts: &NodeFacts) -> bool {
     let is_leader = node.role_state.role == Role::Leader && process.is_node();
-    facts.is_stale_leader
-        || is_late_writer(context, node)
-        || is_leader && leader_on_record(context).is_some_and(|leader| leader != process)
+    is_late_writer(context, node)
+        || leader_on_record(context).filter(|_| is_leader).map_or(facts.is_stale_leader, |leader| leader != process)
 }
 
 /// Whether the node has stepped down, but still looks like an old leader because the stage shows its last write.

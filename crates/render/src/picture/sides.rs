@@ -52,7 +52,7 @@ pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Ve
             }
             // A count would include the nodes that have no vote.
             0 => String::new(),
-            _ => titles[0].clone(),
+            _ => titles[1].clone(),
         };
         Side { members, titles, neutral_title }
     };

@@ -12,7 +12,7 @@ use conclave_text::messages::format_metric;
 use conclave_text::t;
 
 pub fn timeout_chart(lab: LabState, experiment: &Experiment, results: &[CaseResults]) -> BarGrid {
-    let TradeOff { points, limit, recommended } = TradeOff::new(lab, experiment, results);
+    let TradeOff { points, limit, recommended, .. } = TradeOff::new(lab, experiment, results);
     let highest_rate = points.iter().map(|point| point.spurious_per_hour).fold(f64::from(limit), f64::max);
     let slowest = points.iter().map(|point| point.failover).filter(|&time| time != CENSORED).fold(1, u64::max);
     let url = |case: usize, metric: usize, value: u64| {

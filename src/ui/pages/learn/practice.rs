@@ -114,7 +114,7 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
                         <option value="3">{t!("learn-hard")}</option>
                     </select>
                 </label>
-                <button class="linkish" on:click=|_| storage::update(|progress, _| progress.reset_practice_score())>{t!("learn-reset-score")}</button>
+                <button class="linkish" hidden=|| storage::watch().practice_score().1 == 0 on:click=|_| storage::update(|progress, _| progress.reset_practice_score())>{t!("learn-reset-score")}</button>
             </div>
             {render_question}
         </article>

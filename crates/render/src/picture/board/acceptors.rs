@@ -48,17 +48,18 @@ fn chosen<'a>(nodes: &[Node<'a>]) -> Option<&'a (Term, String)> {
 fn verdict(context: Context, nodes: &[Node]) -> Phrase {
     let (members, states) = (context.state.members, || nodes.iter().filter_map(|node| node.facts.acceptor.as_ref()));
     let count = members.quorum();
-    if let Some((ballot, value)) = chosen(nodes) {
-        let ballot = format_ballot(context, *ballot);
-        return Phrase::strong([&t!("board-chosen", value, ballot), &t!("board-chosen-short", value)]);
-    }
     let has_quorum = |state: &&AcceptorState| {
         let agrees = |node: &&Node| node.facts.acceptor.as_ref().is_some_and(|other| other.accepted == state.accepted);
         members.is_majority(nodes.iter().filter(agrees).map(|node| node.process).collect())
     };
-    match states().filter(has_quorum).find_map(|state| state.accepted_value.as_ref()) {
-        Some(value) => Phrase::strong([&t!("board-almost-chosen", value)]),
-        None => Phrase::strong([&t!("board-not-chosen", count), t!("board-not-chosen-short")]),
+    match (chosen(nodes), states().filter(has_quorum).find_map(|state| state.accepted_value.as_ref())) {
+        (Some((_, value)), Some(other)) if value != other => Phrase::strong([&t!("board-chosen-twice", value, other)]),
+        (Some((ballot, value)), _) => {
+            let ballot = format_ballot(context, *ballot);
+            Phrase::strong([&t!("board-chosen", value, ballot), &t!("board-chosen-short", value)])
+        }
+        (None, Some(value)) => Phrase::strong([&t!("board-almost-chosen", value)]),
+        (None, None) => Phrase::strong([&t!("board-not-chosen", count), t!("board-not-chosen-short")]),
     }
 }
 
@@ -75,6 +76,9 @@ fn adoption(context: Context, nodes: &[Node]) -> Option<Phrase> {
 }
 
 fn sentences(context: Context, nodes: &[Node]) -> Vec<Phrase> {
+    if context.options.hides_outcome {
+        return Vec::new();
+    }
     [verdict(context, nodes)].into_iter().chain(adoption(context, nodes)).collect()
 }
 

@@ -10,10 +10,14 @@ use conclave_text::t;
 
 /// Above this many nodes, the tags would cover each other.
 const MAX_TAGGED_NODES: usize = 5;
+/// In a smaller cluster, a tag would be longer than its link.
+const MIN_ROOM_PX: f64 = 400.0;
 
 pub(in crate::picture) fn message_tag(context: Context, message: &VisibleMessage) -> Option<String> {
     let state = context.state;
-    if !state.is_single_decree() || context.layout.arrangement.nodes > MAX_TAGGED_NODES {
+    let is_cramped =
+        !context.options.is_figure && context.layout.areas.iter().all(|area| area.w.max(1.5 * area.h) < MIN_ROOM_PX);
+    if !state.is_single_decree() || is_cramped || context.layout.arrangement.nodes > MAX_TAGGED_NODES {
         return None;
     }
     let names = state.kinds.get(usize::from(message.kind))?.fields;

@@ -148,12 +148,13 @@ pub(in crate::picture) fn reserve(state: &StageState, options: &StageOptions, ar
 fn beside(subject: Subject, nodes: usize, arrangement: &Arrangement) -> Option<BoardPlace> {
     let bounds = arrangement.view_box();
     let needs_width = arrangement.has_hub || arrangement.has_store || arrangement.is_crowded();
-    let width = (0.5 * bounds.w).clamp(MIN_WIDTH_PX, 640.0);
-    let room = Rect { w: bounds.w - width - MARGIN_PX, ..bounds };
+    let is_wide = bounds.w >= SIDE_BY_SIDE_PX.max(1.2 * bounds.h);
+    let width = (bounds.w * if needs_width && is_wide { 0.4 } else { 0.5 }).clamp(MIN_WIDTH_PX, 640.0);
+    let gap = if is_wide { 2.0 * MARGIN_PX } else { 0.0 };
+    let room = Rect { w: bounds.w - width - gap - MARGIN_PX, ..bounds };
     let fits_below = Sizes::small(MIN_ROW_PX).height(subject, nodes) + arrangement.min_height() + 30.0 <= bounds.h;
     let height = Sizes::roomy(width).height(subject, nodes).min(bounds.h - 2.0 * MARGIN_PX);
-    let board = Rect::new(room.w, (bounds.h - height) / 2.0, width, height);
-    let is_wide = bounds.w >= SIDE_BY_SIDE_PX.max(1.2 * bounds.h);
+    let board = Rect::new(room.w + gap, (bounds.h - height) / 2.0, width, height);
     ((is_wide || !fits_below) && room.w >= if needs_width { 340.0 } else { 300.0 }).then_some(BoardPlace {
         bounds,
         room,

@@ -165,14 +165,16 @@ pub(super) fn draw(context: Context, nodes: &[Node], rect: Rect, sizes: Sizes) -
     let room = inner.w - title_width - 9.6 * sizes.font;
     let pitch = (room / listed.len() as f64).min(widest + 1.6 * sizes.font);
     let color = context.state.find(view.viewer.process).and_then(|(_, facts)| facts.color);
+    // Two majorities belong to no term.
+    let color = color.filter(|_| view.majorities.is_none());
     let shared = view.majorities.map(|[old, new]| old & new).unwrap_or_default();
     for (column, _) in listed.iter().enumerate().filter(|(_, process)| shared.contains(**process)) {
         let (x, y) = (inner.x + title_width + pitch * column as f64, inner.y + sizes.line + sizes.gap() / 2.0);
-        marks.push(Mark::Box(Rect::new(x, y, pitch, 2.0 * row), pitch / 2.0, "st-break"));
+        marks.push(Mark::Box(Rect::new(x, y, pitch, 2.0 * row), 0.3 * row, "st-break"));
     }
     for (position, list) in lists.iter().enumerate() {
         let y = inner.y + sizes.line + sizes.gap() / 2.0 + row * (position as f64 + 0.5);
-        let title = Phrase { is_strong: list.counts, ..Phrase::plain([list.title]) };
+        let title = Phrase { is_strong: list.counts && !context.options.hides_outcome, ..Phrase::plain([list.title]) };
         marks.push(title.line(sizes.font, Point::new(inner.x, y), title_width - 2.0));
         // Each node keeps its column, which shows who stays, who leaves and who joins.
         let members = listed.iter().enumerate().filter(|(_, process)| list.nodes.contains(**process));

@@ -190,6 +190,7 @@ impl StageLayout {
             _ => 0.0,
         };
         let (widest, tallest) = match count {
+            3 if height < 110.0 && self.board.is_some() => (3.2, 1.1),
             3 => (if height < 160.0 { 2.3 } else { 1.4 }, 1.1),
             4..=6 => (if height > 300.0 { 1.3 } else { 1.7 }, 1.3),
             _ => (if height < 240.0 { 2.0 } else { 1.45 }, if has_labels { 1.5 } else { 3.5 }),

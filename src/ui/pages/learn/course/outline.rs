@@ -53,7 +53,7 @@ pub fn CourseOutline(course: Course) -> impl IntoView {
             false => t!("course-unit-progress", finished, total = lessons.len(), minutes),
         };
         let render_row = |(lesson, number): (&LessonSummary, usize)| {
-            render_lesson(&course, lesson, number, current == Some(lesson), &progress)
+            render_lesson(&course, lesson, number, current == Some(lesson) && !progress.is_empty(), &progress)
         };
         view! {
             <details class="course-unit" open=current.is_some_and(|lesson| lesson.unit == unit.id)>
@@ -66,7 +66,7 @@ pub fn CourseOutline(course: Course) -> impl IntoView {
     view! {
         <section>
             <h2>{t!("course-lessons")}</h2>
-            <a class="study-step online-only" href="guide/">
+            <a class="study-step online-only" href="guide/" aria-current=progress.is_empty().then_some("step")>
                 <StepMark number=0 is_finished=progress.is_finished(GUIDE_KEY)/>
                 <span class="study-text"><b>{t!("course-guide")}</b><span>{t!("learn-guide-about")}</span></span>
             </a>

@@ -3,7 +3,6 @@
 use super::countdown::Countdown;
 use super::self_rating::SelfRating;
 use crate::ui::browser::history;
-use crate::ui::browser::timers::on_next_frame;
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::lesson::step_navigation::{Pager, StepPanel};
@@ -40,19 +39,6 @@ fn InterviewCardView(id: String, question: InterviewCard, player: LessonPlayer) 
         if let Some(button) = advance_button.get() {
             let _ = button.focus();
         }
-    });
-    let step = Memo::new(move |_| player.step());
-    // The steps are below the answer, so scroll to the caption when the candidate moves through them.
-    Effect::new(move |previous: Option<usize>| {
-        let step = step.get();
-        if previous.is_some_and(|previous| previous != step) {
-            on_next_frame(|| {
-                if let Ok(Some(caption)) = document().query_selector(".interview-card .step") {
-                    caption.scroll_into_view_with_bool(false);
-                }
-            });
-        }
-        step
     });
     let advance = move |_| match phase.get_untracked() {
         Phase::Question => phase.set(Phase::Think),

@@ -46,8 +46,9 @@ fn LessonView(
             {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
             {show_questions.then(|| view! { <StepQuestion player/> })}
             {move || at_end.get().then(|| view! { <LessonEnd course id=id.clone() sources=sources.clone() offers_duel/> })}
+            <p class="go"><FreePlayButton player locked/></p>
         </article>
-        <Pager player show_questions exit><FreePlayButton player locked/></Pager>
+        <Pager player show_questions exit/>
     }
 }
 

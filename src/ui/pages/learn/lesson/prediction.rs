@@ -104,7 +104,7 @@ pub fn Prediction(
     let (prompt, choices) = question.with_value(|question| (question.prompt.clone(), question.choices.clone()));
     let facts = question.with_value(|question| question.facts.join(" "));
     let facts = (!facts.is_empty()).then(|| view! { <p class="quiz-facts">{facts}</p> });
-    let are_short = choices.iter().all(|choice| choice.label.chars().count() < 20);
+    let are_short = choices.len() == 4 && choices.iter().all(|choice| choice.label.chars().count() < 30);
     view! {
         <fieldset class="quiz" class:answered=move || selected.get().is_some()>
             <legend>{prompt}</legend>

@@ -3,6 +3,7 @@
 use super::player::{LessonMode, LessonPlayer};
 use super::prediction::Prediction;
 use super::step_text::StepText;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::pages::learn::stage_toggle::ShowStageButton;
 use conclave_learn::lesson::walkthrough::Stop;
 use conclave_text::t;
@@ -11,6 +12,19 @@ use leptos::prelude::*;
 /// A dot for each walkthrough step, then the current step's text. For pages with a text column.
 #[component]
 pub fn StepPanel(player: LessonPlayer) -> impl IntoView {
+    let step = Memo::new(move |_| player.step());
+    // The steps are below other text, so scroll to the caption when the reader moves through them.
+    Effect::new(move |previous: Option<usize>| {
+        let step = step.get();
+        if previous.is_some_and(|previous| previous != step) {
+            on_next_frame(|| {
+                if let Ok(Some(caption)) = document().query_selector(".learn-text .step") {
+                    caption.scroll_into_view_with_bool(false);
+                }
+            });
+        }
+        step
+    });
     view! {
         <ShowStageButton/>
         <StepDots player/>
@@ -23,17 +37,21 @@ pub fn StepDots(player: LessonPlayer) -> impl IntoView {
     let render_dot = move |(index, stop): (usize, Stop)| {
         let is_done = move || index < player.step();
         let current = move || (player.step() == index).then_some("step");
-        let label = match player.has_scenes() {
+        let label = Memo::new(move |_| match player.has_scenes() {
             true => t!("lecture-scene", number = index + 1, title = stop.title),
+            // A later title could answer the open question.
+            false if index > player.step() && player.is_question_open() => {
+                t!("learn-step-of", number = index + 1, total = player.step_count())
+            }
             false => t!("learn-step-name", number = index + 1, title = stop.title),
-        };
+        });
         view! {
             <li>
                 <button
                     class:done=is_done
-                    aria-label=label
+                    aria-label=move || label.get()
                     aria-current=current
-                    title=stop.title.clone()
+                    title=move || label.get()
                     on:click=move |_| player.jump(index)
                 >
                     {index + 1}
@@ -67,7 +85,7 @@ pub fn Pager(
     /// The label and the URL that Next has at the last step.
     #[prop(optional, into)]
     exit: MaybeProp<(&'static str, String)>,
-    children: Children,
+    #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let at_start = move || player.step() == 0 && player.mode() == LessonMode::Held && !player.is_revealed();
     let can_skip_ahead = move || player.is_approaching() || player.is_answer_pending();
@@ -95,7 +113,7 @@ pub fn Pager(
             >
                 {t!("learn-back")}
             </button>
-            {children()}
+            {children.map(|children| children())}
             <button
                 class="btn"
                 class:primary=move || !is_question_open() && !can_skip_ahead()
@@ -132,7 +150,7 @@ pub fn FreePlayButton(player: LessonPlayer, locked: bool) -> impl IntoView {
     };
     view! {
         <button
-            class="btn quiet"
+            class="btn"
             data-act="Take"
             class:away=move || !is_guided() || locked
             aria-keyshortcuts="Escape"

@@ -10,11 +10,13 @@ use leptos::prelude::*;
 pub fn LessonHeading(player: LessonPlayer, title: String) -> impl IntoView {
     let position = move || {
         let (number, total) = (player.step() + 1, player.step_count());
-        let position = match player.has_scenes() {
-            true => t!("scenes-position", number, total),
-            false => t!("learn-step-of", number, total),
-        };
-        position + &player.session().disabled_rules_suffix()
+        let disabled_rules = player.session().disabled_rules_suffix();
+        match player.has_scenes() {
+            true => t!("scenes-position", number, total) + &disabled_rules,
+            false if disabled_rules.is_empty() => t!("learn-step-of", number, total),
+            // The rule's effect is what the lesson asks about.
+            false => t!("learn-step-without-rule", number, total),
+        }
     };
     // Each step starts at the top of its text.
     let place = Memo::new(move |_| (player.step(), player.answer().is_some()));

@@ -66,8 +66,10 @@ fn PresentationView(
         Err(error) => player.session().show_notice(error.to_string()),
     };
     let list_button = match is_shared {
-        true => view! { <button class="btn" data-act="Keep" on:click=on_save>{t!("scenes-keep")}</button> }.into_any(),
-        false => view! { <a class="btn" data-act="List" href="#/learn/scenes">{t!("scenes-all")}</a> }.into_any(),
+        true => {
+            view! { <button class="btn quiet" data-act="Keep" on:click=on_save>{t!("scenes-keep")}</button> }.into_any()
+        }
+        false => view! { <a class="btn quiet" data-act="List" href="#/learn/scenes">{t!("scenes-all")}</a> }.into_any(),
     };
     let exit = (t!("scenes-finish"), if is_shared { "#/learn" } else { "#/learn/scenes" }.to_owned());
     view! {
@@ -77,8 +79,8 @@ fn PresentationView(
             <StepText player/>
             {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
             <p class="scene-question">{question}</p>
-            <p class="go">{list_button}</p>
+            <p class="go"><FreePlayButton player locked/>{list_button}</p>
         </article>
-        <Pager player exit><FreePlayButton player locked/></Pager>
+        <Pager player exit/>
     }
 }
