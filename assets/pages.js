@@ -1,4 +1,7 @@
 // The script of the static pages. It applies the saved theme before anything is drawn, and completes the header.
+import { trackReading } from "./pages/guide_progress.js";
+import { holdLinkTarget } from "./pages/link_target.js";
+
 const THEME_KEY = "conclave.theme";
 const LAST_RUN_KEY = "conclave.last-run";
 const THEMES = ["auto", "light", "dark"];
@@ -99,6 +102,7 @@ function closeOnLeaving(menu) {
 }
 
 applyTheme();
+holdLinkTarget();
 systemIsDark.addEventListener("change", applyTheme);
 addEventListener("DOMContentLoaded", () => {
   const find = (/** @type {string} */ selector) =>
@@ -108,4 +112,6 @@ addEventListener("DOMContentLoaded", () => {
   offerSearch(/** @type {HTMLInputElement} */ (find("input")));
   returnToLastRun(/** @type {HTMLAnchorElement} */ (find("a[href$='#/play/raft']")));
   for (const menu of find("").querySelectorAll("details")) closeOnLeaving(menu);
+  const guide = document.querySelector("[data-guide]");
+  if (guide) trackReading(guide);
 });

@@ -17,15 +17,10 @@ export class Figures {
   /** @type {(Still & { alt: string }) | undefined} The page's first figure, for its preview image. */
   preview;
   #engine;
-  #root;
 
-  /**
-   * @param {import("./cached-engine.mjs").CachedEngine} engine
-   * @param {string} root The app's URL, relative to the page.
-   */
-  constructor(engine, root) {
+  /** @param {import("./cached-engine.mjs").CachedEngine} engine */
+  constructor(engine) {
     this.#engine = engine;
-    this.#root = root;
   }
 
   /**
@@ -36,7 +31,7 @@ export class Figures {
    * @param {Origin} origin
    */
   async block(scenario, options, origin) {
-    const { html, warnings } = await this.#record({ scenario, options, site: this.#root }, origin);
+    const { html, warnings } = await this.#record({ scenario, options }, origin);
     if (warnings) throw new Error(warnings);
     if (!html) throw new Error(`${origin.name}:${origin.line}: the figure can't be recorded`);
     return new Html(html);
@@ -61,20 +56,21 @@ export class Figures {
     const excerpt = [Math.max(0, steps[shown].micros - EXCERPT_MICROS), steps[shown].micros];
     for (const [start, stop] of [whole, excerpt]) {
       const options = `start=${start}us stop=${stop}us still=${captions[shown].at}`;
-      // The page has its own link to the app. Warnings are expected, because many of these runs are misconfigured on purpose.
-      const { html } = await this.#record({ scenario, options, site: "" }, { name, line: 0 });
+      // Warnings are expected, because many of these runs are misconfigured on purpose.
+      const { html } = await this.#record({ scenario, options }, { name, line: 0 });
       if (html) return { steps, figure: new Html(html.replace(CAPTION_LIST, () => caption.markup)) };
     }
     throw new Error(`${name}: the figure can't be recorded`);
   }
 
   /**
-   * @param {{ scenario: string, options: string, site: string }} block
+   * @param {{ scenario: string, options: string }} block
    * @param {Origin} origin
    * @returns {Promise<{ html?: string, warnings: string }>} `html` is missing if the figure can't be recorded.
    */
   async #record(block, { name, line }) {
-    const task = { ...block, record: true, stills: this.preview ? [] : [{ theme: "light" }] };
+    // The figures need no link to the app, because each page has its own.
+    const task = { ...block, site: "", record: true, stills: this.preview ? [] : [{ theme: "light" }] };
     const { value, problems } = await this.#engine.ask(task, (engine) => engine.parts(task));
     const messages = problems
       .map((problem) => [`${name}:${line + problem.line}`, problem.path, problem.message].filter(Boolean).join(": "))

@@ -63,7 +63,7 @@ async function writeEdition(edition, editions, { pages: choice, publicUrl }) {
   try {
     for (const page of pages) {
       const [root, folder] = [upFrom(page.path), join(edition.folder, page.path)];
-      const context = { root, figures: new Figures(engine, root) };
+      const context = { root, figures: new Figures(engine) };
       const body = await page.body(context);
       mkdirSync(folder, { recursive: true });
       writeFileSync(join(folder, "index.html"), layout(page, body, context, setting));

@@ -72,6 +72,7 @@ export function layout(page, body, { root, figures }, setting) {
       markup`<link rel="preload" as="font" type="font/woff2" href="${root}fonts/atkinson-hyperlegible-next-${subset}.woff2" crossorigin>`,
   );
   const assets = page.inlinesAssets ? inlineAssets(files, root) : linkedAssets(files, root);
+  const isGuide = page.path === "guide/";
   return markup`<!doctype html>
     <html lang="${language}">
     <head>
@@ -91,8 +92,8 @@ export function layout(page, body, { root, figures }, setting) {
     ${assets.tags}
     </head>
     <body>
-    ${header(edition, { root, isGuide: page.path === "guide/", translations })}
-    <main id="content" class="article${page.isWide && " wide"}" tabindex="-1">
+    ${header(edition, { root, isGuide, translations })}
+    <main id="content" class="article${page.isWide && " wide"}" tabindex="-1"${isGuide && " data-guide"}>
     ${page.parent && markup`<p class="parent-page"><a href="${root}${page.parent.path}">${page.parent.title}</a></p>`}
     ${body}
     </main>

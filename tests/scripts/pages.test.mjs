@@ -11,7 +11,7 @@ const FRONT_MATTER = "---\ntitle: Title\ndescription: About\n---\n";
 
 /** Renders a guide with an engine that gives the same answer to every code block. */
 async function render(markdown, answer) {
-  const figures = new Figures({ ask: async () => answer }, "../");
+  const figures = new Figures({ ask: async () => answer });
   return (await guidePage(parseGuide(FRONT_MATTER + markdown, "guide/xx.md")).body({ figures })).markup;
 }
 

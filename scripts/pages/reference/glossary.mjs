@@ -4,6 +4,18 @@ import { REFERENCE, referenceLink, captionedFigure } from "./parts.mjs";
 
 /** The interview question whose run illustrates the term with the same ID. */
 const ILLUSTRATED = "split-brain";
+/** The symbol in assets/marks that the guide and the simulator use for a term. */
+const MARKS = new Map([
+  ["election-timeout", "timer"],
+  ["failover", "new-leader"],
+  ["fencing", "write-rejected"],
+  ["fencing-token", "token"],
+  ["heartbeat", "heartbeat"],
+  ["leader", "leader"],
+  ["network-partition", "cut-link"],
+  ["process-pause", "paused"],
+  ["stale-leader", "old-leader"],
+]);
 
 /**
  * @param {import("../edition.mjs").Edition} edition
@@ -31,8 +43,10 @@ export function glossaryPage(edition) {
         name,
         route: `#/learn/${name}?ask=0`,
       });
+      const mark = (/** @type {string} */ id) =>
+        MARKS.has(id) && markup` <img src="${context.root}marks/${MARKS.get(id)}.svg" alt="">`;
       const entries = terms.map(
-        ({ id, name }) => markup`<section class="term" id="${id}"><h2><a href="#${id}">${name}</a></h2>
+        ({ id, name }) => markup`<section class="term" id="${id}"><h2><a href="#${id}">${name}</a>${mark(id)}</h2>
           <p>${text(`glossary-${id}-definition`)}</p>${equivalents(id)}${id === ILLUSTRATED && figure}</section>`,
       );
       return markup`<h1>${title}</h1><p class="summary">${description}</p>${entries}`;
