@@ -4,8 +4,8 @@
 
 /** Passages that score below this share of the best one have too little to do with the query. */
 const MIN_RELATIVE_SCORE = 0.2;
-const MIN_RESULTS = 5;
-const MAX_RESULTS = 20;
+const MIN_RESULTS = 3;
+const MAX_RESULTS = 12;
 /** An introduction that covers a basic question comes first if it scores this share of the best passage. */
 const MIN_INTRODUCTION_SCORE = 0.3;
 const MIN_INTRODUCTION_COVERAGE = 0.75;

@@ -5,7 +5,7 @@ import { SENTENCE_BREAK } from "./analyzer.js";
  * @typedef {import("./analyzer.js").Analyzer} Analyzer
  * @typedef {import("./ranking.js").Hit} Hit
  * @typedef {[text: string, isMatch: boolean][]} MarkedText
- * @typedef {{ kind: string, page: string, heading: MarkedText, excerpt: MarkedText, url: string | null, control?: string }} Result
+ * @typedef {{ kind: string, page: string, heading: MarkedText, excerpt: MarkedText, url: string | null, control?: string, definition?: string }} Result
  */
 
 const EXCERPT_LENGTH = 260;
@@ -35,6 +35,7 @@ export function toResult({ passage, terms, headingShare }, analyzer, hasPage) {
     excerpt: mark(excerpt),
     url: hasPage ? link : null,
     control: control && JSON.stringify(control),
+    definition: kind === "glossary" ? sentences[0] : undefined,
   };
 }
 

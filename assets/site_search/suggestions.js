@@ -29,6 +29,8 @@ export function showSuggestions(field, search, labels, root) {
     const links = results.slice(0, MAX_SUGGESTIONS).map((result) => {
       const source = [labels[`kind-${result.kind.replace("_", "-")}`], result.page].filter(Boolean).join(" · ");
       const link = element("a", "", element("span", result.heading.map(([text]) => text).join("")));
+      if (result.definition)
+        link.append(Object.assign(element("span", result.definition), { className: "definition" }));
       link.append(element("small", source));
       // Only the app can lead to a control, and only the search page can show a passage that has no page.
       const opensDirectly = result.url !== null && !(root && result.control);

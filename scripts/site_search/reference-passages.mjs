@@ -41,7 +41,8 @@ export function referencePassages(language, messages, guideQuestions) {
   const scenario = (/** @type {string} */ id) => {
     const [heading, summary] = [text(`scenario-${id}-title`), text(`scenario-${id}-summary`)];
     const page = text(`common-algorithm-${id.split("-")[0].replace("recipe", "zookeeper")}`);
-    return { kind: "scenario", page, heading, text: summary, url: `#/play/${id}` };
+    // Several algorithms can have the same scenario, and one of them is enough.
+    return { kind: "scenario", page, heading, text: summary, url: `#/play/${id}`, group: `scenario ${heading}` };
   };
   return [
     ...guideSections(language)

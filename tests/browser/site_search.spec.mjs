@@ -95,6 +95,7 @@ test("a static page shows results while the user types", async ({ page }) => {
   await page.goto("de/guide/");
   await search.field.fill("Was ist ein Term");
   await expect(search.suggestions.first()).toContainText("Glossar");
+  await expect(search.suggestions.first().locator(".definition")).toHaveText(/^.{20,}\.$/);
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/de\/reference\/glossary\/#term$/);

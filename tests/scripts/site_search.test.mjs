@@ -167,7 +167,7 @@ test("teacher notes come last, and rules don't crowd out other results", () => {
     const isNote = results.map(({ url }) => url.startsWith("#/learn/teach/"));
     assert.deepEqual(isNote, isNote.toSorted(), query);
     const rules = results.flatMap(({ kind }, position) => (kind === "rule" ? position : []));
-    assert.ok(results.length <= 20 && rules.length <= 1 && !(rules[0] < 3), query);
+    assert.ok(results.length <= 12 && rules.length <= 1 && !(rules[0] < 3), query);
   }
 });
 
@@ -215,4 +215,22 @@ test("a query that compares algorithms finds the trade-off table first", () => {
     "kafka without zookeeper",
   ])
     assert.ok(!isTable("en", query), query);
+});
+
+test("every result about Kafka's ZooKeeper mode says that 4.0 removed it", () => {
+  for (const { passages } of Object.values(files)) {
+    const found = passages.filter(({ url }) => url.endsWith("wild/kafka-zookeeper"));
+    assert.ok(found.length > 0);
+    for (const { page, heading } of found) assert.match(`${page} ${heading}`, /4\.0/);
+  }
+  assert.match(plain(searches.en("does kafka still need zookeeper")[0].excerpt), /4\.0.*KRaft/);
+});
+
+test("a scenario that several algorithms have is one result, for the algorithm that the query names", () => {
+  const title = "Reading before registering the fencing token";
+  const results = searches.en(`Zab ${title}`).filter(({ heading }) => plain(heading) === title);
+  assert.deepEqual(
+    results.map(({ page }) => page),
+    ["Zab"],
+  );
 });
