@@ -50,7 +50,7 @@ fn each_scene_shows_what_its_caption_says() {
         ("The stale leader corrupts the store", 2, 0, 0, true, false),
         ("A fencing token stops the stale write", 2, 0, 0, false, true),
         ("Your turn: break the cluster", 1, 0, 0, false, false),
-        ("No quorum, no leader", 0, 4, 1, false, false),
+        ("Recap: timeouts, quorums and fencing", 0, 4, 1, false, false),
     ];
     assert_eq!(deck.scenes.len(), expected.len());
     for (scene, expected) in deck.scenes.iter().zip(expected) {
