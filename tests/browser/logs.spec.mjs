@@ -203,6 +203,7 @@ test("the start screen, the report and an explanation are accessible and fit the
   await expect(logs.showExample).toBeVisible();
   await checkScreens(page, { viewports });
   await logs.showExample.click();
+  await expect(logs.clock, "the example opens on its outage").toContainText("23:38:41.302");
   await logs.citation(0).toggle.click();
   await checkScreens(page, { viewports });
   await showOn(page, "phone");

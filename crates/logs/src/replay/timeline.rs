@@ -66,6 +66,27 @@ impl ObservedRun {
         first.map_or(self.length, |first| first + 1)
     }
 
+    /// Where the web app opens. If no role is known yet at `initial_time`, this is the next moment without a leader
+    /// at which the state of every member is known, provided that there is one.
+    pub fn opening_time(&self) -> Micros {
+        let start = self.initial_time();
+        let past = self.events_until(start);
+        let mut members = self.member_states(past);
+        if members.iter().any(|member| member.role.is_some() && member.liveness != Liveness::Down) {
+            return start;
+        }
+        let is_known = |member: &MemberState| member.role.is_some() || member.liveness == Liveness::Down;
+        for moment in self.events[past..].chunk_by(|a, b| a.at == b.at) {
+            for event in moment {
+                apply_event(&mut members, event, &mut 0, self.has_sentinels());
+            }
+            if members.iter().all(|member| is_known(member) && !member.is_leader()) {
+                return moment[0].at;
+            }
+        }
+        start
+    }
+
     /// A padded range around all leader changes, or the whole run if they span most of it.
     pub fn initial_range(&self) -> TimeRange {
         let whole = TimeRange { from: 0, length: self.length };

@@ -218,7 +218,7 @@ impl LogViewer {
         let Some(run) = ObservedRun::parse(&text) else { return self.set_error(t!("logs-error-parser-stopped")) };
         self.window.set(run.initial_range());
         let lanes = run.lanes();
-        let start = run.initial_time();
+        let start = run.opening_time();
         self.now.set(start);
         self.event_count.set(run.events_until(start));
         self.panels.open_tab(Tab::Report);
