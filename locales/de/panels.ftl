@@ -159,6 +159,7 @@ settings-timing-ok = Die Timing-Bedingung ist erfüllt. Eine Wahlrunde dauert bi
 
 panel-events-empty = Noch keine Ereignisse. Klicke auf „Start“.
 panel-events-only-heartbeats = Zuletzt gab es nur Heartbeats.
+panel-events-no-recent = Zuletzt gab es keine Ereignisse.
 panel-event-log = Alle Ereignisse
 panel-event-number = Ereignis { $number }
 panel-filter = Filter

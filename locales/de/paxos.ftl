@@ -97,6 +97,7 @@ paxos-single-hint-duel = Was passiert, wenn zwei Knoten fast gleichzeitig versch
 paxos-single-hint-stage-duel = Duell starten …
 paxos-single-menu-network = Netzwerk
 paxos-single-filter-ballots = Ballots
+paxos-single-row-chosen = Gewählter Wert
 
 ## Rule numbers that explanations cite. Do not translate.
 

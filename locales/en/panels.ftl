@@ -169,6 +169,7 @@ settings-timing-ok = These settings meet the timing requirement. Collecting vote
 
 panel-events-empty = No events yet. Press Play to start.
 panel-events-only-heartbeats = No recent events other than heartbeats.
+panel-events-no-recent = No recent events.
 panel-event-log = All events
 panel-event-number = event { $number }
 panel-filter = Filter

@@ -97,6 +97,7 @@ paxos-single-hint-duel = What happens if two nodes propose different values at a
 paxos-single-hint-stage-duel = Stage a duel…
 paxos-single-menu-network = Network
 paxos-single-filter-ballots = Ballots
+paxos-single-row-chosen = Chosen value
 
 ## Rule numbers that explanations cite. Do not translate.
 

@@ -18,6 +18,10 @@ test("a duel with the user's own values ends on the chosen value", async ({ page
   await play.seek(2000);
   await expect(play.title).toHaveText(/^“(<b>tea|<i>milk)” is chosen$/);
   await expect(play.story).not.toContainText(/leader|follower|election/i);
+  const panel = page.locator("#side-panel");
+  await panel.getByRole("button", { name: "N1", exact: true }).click();
+  await expect(panel).toContainText("Highest ballot seen");
+  await expect(panel).not.toContainText(/heartbeat|slot|Linearizable|Accepted ?1:/i);
 });
 
 test("the Figure 8 lesson keeps its step numbers, and switches to the second outcome", async ({ page }) => {

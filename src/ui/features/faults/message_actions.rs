@@ -71,7 +71,14 @@ pub fn message_fields(words: &Words, sim: &dyn Simulation, flight: &Flight) -> V
         };
         (sentence_case(&words.name("field", field)), value)
     };
-    kind.fields.iter().zip(flight.message.values).filter(|&(_, number)| number != ABSENT).map(describe).collect()
+    // Single-decree Paxos has no log.
+    let applies = |field| sim.elects_leader() || !["slot", "accepted_slots", "chosen"].contains(&field);
+    kind.fields
+        .iter()
+        .zip(flight.message.values)
+        .filter(|&(&field, number)| number != ABSENT && applies(field))
+        .map(describe)
+        .collect()
 }
 
 /// A row of buttons, one for each fault (such as a delay) that can be applied to the in-flight message.

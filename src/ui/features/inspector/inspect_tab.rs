@@ -4,6 +4,7 @@ use super::node_table::NodeTable;
 use super::recent_events::RecentEventsPanel;
 use super::region_facts::region_facts;
 use super::safety_properties::SessionSafetyProperties;
+use super::state_rows::state_rows;
 use crate::ui::features::faults::link_actions::{all_links, describe_faults, describe_link};
 use crate::ui::features::faults::message_actions::{MessageButtons, find_message, message_fields};
 use crate::ui::features::overlays::Overlays;
@@ -147,7 +148,10 @@ fn node_details(words: &Words, sim: &dyn Simulation, process: ProcessId) -> Vec<
         let time_left = t!("panel-time-left-of", time = remaining, total = format_duration(ring.due_at - ring.set_at));
         details.push((sentence_case(&words.name("timer", timer)), time_left, false));
     }
-    for row in inspection.rows.iter().chain(&inspection.card) {
+    let rows = state_rows(&inspection);
+    // The card repeats a row unless its value has yet to reach the disk.
+    let card = inspection.card.iter().filter(|row| !rows.contains(row));
+    for row in rows.iter().chain(card) {
         // Custom code's rows are named after its variables, such as `disk.term`.
         let name = if row.id.contains('.') { row.id.to_owned() } else { sentence_case(&words.name("row", row.id)) };
         details.push((name, with_names(sim, format_value(words, &row.value)), row.durable));

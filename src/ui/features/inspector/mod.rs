@@ -5,3 +5,4 @@ mod node_table;
 pub mod recent_events;
 pub mod region_facts;
 pub mod safety_properties;
+mod state_rows;

@@ -1,5 +1,6 @@
 //! The nodes as a table: an accessible text alternative to the stage.
 
+use super::state_rows::state_rows;
 use crate::ui::session::Session;
 use conclave_engine::sim::{ProcessId, Simulation, Status};
 use conclave_state::selection::Selection;
@@ -76,8 +77,8 @@ fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
         let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
             t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(kernel.now)))
         });
-        let tally = notes::joint_tally(&inspection).or_else(|| Some(format_tally(words, &inspection.quorum?)));
-        let durable = inspection.rows.iter().filter(|row| row.durable);
+        let tally = notes::joint_tally(&inspection).or_else(|| Some(format_tally(words, inspection.quorum.as_ref()?)));
+        let durable = state_rows(&inspection).into_iter().filter(|row| row.durable);
         let disk: Vec<_> =
             durable.map(|row| format!("{} {}", words.name("row", row.id), format_value(words, &row.value))).collect();
         let term = role_state.term.map_or_else(String::new, |term| term.to_string());

@@ -32,6 +32,7 @@ pub fn RecentEventsPanel(session: Session) -> impl IntoView {
     let hint = move || match session.panel_tick().get() {
         _ if lines.with(|lines| !lines.is_empty()) => String::new(),
         0 if !session.playing().get() => t!("panel-events-empty").into(),
+        _ if !session.elects_leader() => t!("panel-events-no-recent").into(),
         _ => t!("panel-events-only-heartbeats").into(),
     };
     let row = move |index: usize| {

@@ -33,7 +33,9 @@ pub fn SessionSafetyProperties(session: Session) -> impl IntoView {
         let words = session.words();
         let mut rows: Vec<_> = session.with_sim_tracked(|sim| {
             let to_row = |(index, invariant)| PropertyRow { index, ..property_row(&words, sim, invariant) };
-            sim.invariants().iter().enumerate().map(to_row).collect()
+            // Single-decree Paxos serves no reads.
+            let applies = |status: &InvariantStatus| sim.elects_leader() || status.invariant.id != "reads_are_fresh";
+            sim.invariants().iter().enumerate().filter(|(_, status)| applies(status)).map(to_row).collect()
         });
         rows.sort_by_key(|row| row.sort_key);
         rows
