@@ -4,7 +4,7 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::sim::{ProcessId, Simulation, Status, WorkerStage};
 use conclave_formats::counterexample::HarmView;
-use conclave_text::{Words, role_title, sentence_case, t, with_names};
+use conclave_text::{Words, role_title, t, with_names};
 use leptos::prelude::*;
 
 /// A table column: its heading and one cell per node.
@@ -13,24 +13,24 @@ type Column = (String, Vec<String>);
 #[component]
 pub fn HarmTable(session: Session, kind: HarmView) -> impl IntoView {
     if kind == HarmView::Logs {
-        // The board shows the logs, and the table adds the votes.
         let panels = Overlays::from_context().panels;
         let before = panels.board_choice.get_untracked();
         panels.choose_board(Some(true));
         on_cleanup(move || panels.choose_board(before));
     }
-    let columns = Memo::new(move |_| session.with_sim_tracked(|sim| node_columns(&session.words(), sim, kind)));
     let heading = match kind {
         HarmView::Store => t!("counterexample-view-store"),
         HarmView::Values => t!("counterexample-view-values"),
-        _ => t!("counterexample-view-votes"),
+        // The stage shows the roles and votes, and its board the logs.
+        HarmView::Votes | HarmView::Logs => return None,
     };
-    view! {
+    let columns = Memo::new(move |_| session.with_sim_tracked(|sim| node_columns(&session.words(), sim, kind)));
+    Some(view! {
         <div class="tale-view" role="group" tabindex="0" aria-labelledby="tale-view-title">
             <h3 id="tale-view-title">{heading}</h3>
             {move || render_columns(columns.get()).into_any()}
         </div>
-    }
+    })
 }
 
 fn render_columns(columns: Vec<Column>) -> impl IntoView {
@@ -43,7 +43,7 @@ fn render_columns(columns: Vec<Column>) -> impl IntoView {
     view! { <table><thead><tr>{headings}</tr></thead><tbody>{rows}</tbody></table> }
 }
 
-/// The nodes' roles, with their votes, accepted values or fencing tokens. Omits columns that are empty for every node.
+/// The nodes' roles, with their accepted values or fencing tokens. Omits columns that are empty for every node.
 fn node_columns(words: &Words, sim: &dyn Simulation, kind: HarmView) -> Vec<Column> {
     let kernel = sim.kernel();
     let column = |heading: &str, cell: &dyn Fn(ProcessId, usize) -> Option<String>| {
@@ -71,18 +71,9 @@ fn node_columns(words: &Words, sim: &dyn Simulation, kind: HarmView) -> Vec<Colu
         columns
             .push(column(t!("counterexample-column-token"), &|_, slot| Some(kernel.workers[slot].token?.to_string())));
         columns.push(column(t!("counterexample-column-store"), &store_verdict));
-    } else if kind == HarmView::Values {
+    } else {
         let accepted = |node, _| Some(sim.inspect(node).acceptor?.stored_acceptances);
         columns.push(column(t!("counterexample-column-accepted"), &accepted));
-    } else {
-        let vote = |node, _| Some(sim.inspect(node).vote.filter(|vote| vote.binding)?.candidate.to_string());
-        columns.push(column(&sentence_case(words.term_word()), &|_, slot| {
-            Some(kernel.role_states[slot].term?.to_string())
-        }));
-        columns.push(column(t!("counterexample-column-vote"), &vote));
-        let leader =
-            |node, slot: usize| Some(kernel.role_states[slot].leader.filter(|&leader| leader != node)?.to_string());
-        columns.push(column(t!("panel-column-follows"), &leader));
     }
     columns.retain(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()));
     columns
