@@ -1,5 +1,34 @@
 ### Text that only dialogs, panels and reports show. Embeds don't load it.
 
+## What each Raft rule that can be disabled ensures
+
+raft-for-forget_vote = Ein neu gestarteter Server stimmt nie zweimal im selben Term ab.
+raft-for-vote_before_writing = Eine gezählte Stimme übersteht einen Absturz des abstimmenden Servers.
+raft-for-no_log_check = Ein Server, dem committete Einträge fehlen, kann nicht gewählt werden.
+raft-for-compare_length_only = Ein langes Log aus einem alten Term gewinnt nie gegen ein Log mit neuerem Term.
+raft-for-count_old_terms = Ein späterer Leader überschreibt nie einen committeten Eintrag.
+raft-for-plurality = Nur eine Seite einer Netzwerkpartition kann einen Leader wählen.
+raft-for-accept_stale_append = Eine verspätete Nachricht eines veralteten Leaders entfernt nie committete Einträge.
+raft-for-truncate_always = Ein verspätetes AppendEntries entfernt nie übereinstimmende Einträge.
+raft-for-commit_to_own_end = Ein Follower wendet nie einen nicht committeten Eintrag an.
+raft-for-count_stale_votes = Eine verspätete Stimme aus einem früheren Term führt nie zu einem zweiten Leader.
+raft-for-count_duplicates = Eine duplizierte Stimme führt nie zu einem zweiten Leader.
+raft-for-cling_to_office = Ein veralteter Leader tritt zurück, sobald er einen höheren Term sieht.
+raft-for-no_noop = Ein neuer Leader kennt alle committeten Einträge, bevor er eine Leseanfrage beantwortet.
+raft-for-restart_timer_anyway = Aussichtslose Kandidaten halten die aussichtsreichen nicht auf.
+raft-for-silent_to_stale_leader = Ein Server mit höherem Term kann in den Cluster zurückkehren.
+raft-for-no_force = Die Follower eines intakten Leaders stimmen trotzdem für dessen gewünschten Nachfolger.
+raft-for-silent_to_low_pre_vote = Der Server mit dem aktuellsten Log erfährt den Term, den er zum Gewinnen braucht.
+raft-for-lead_before_writing = Ein Server kann denselben Term nach einem Absturz nicht noch einmal gewinnen.
+raft-for-changes_overlap = Zwei Quoren überschneiden sich immer, auch während eines Mitgliederwechsels.
+raft-for-change_in_old_term = Ein unvollendeter Mitgliederwechsel eines früheren Leaders führt nie zu Datenverlust.
+raft-for-count_the_removed = Ein ausscheidender Leader braucht für einen Commit die Mehrheit der verbleibenden Mitglieder.
+raft-for-new_majority_alone = Server mit der alten Konfiguration können keinen eigenen Leader wählen.
+raft-for-deaf_while_loading = Die Installation eines Snapshots darf länger dauern als ein Election-Timeout.
+raft-for-members_once_committed = Ein neu gestarteter Server fordert Stimmen von den aktuellen Mitgliedern an statt von einer veralteten Konfiguration.
+raft-for-cut_uncommitted = Ein Snapshot enthält nie Einträge, die noch überschrieben werden könnten.
+raft-for-answer_before_applied = Ein Follower-Read sieht jeden zuvor abgeschlossenen Schreibzugriff.
+
 ## The setup dialog
 
 cluster-patroni = Patroni

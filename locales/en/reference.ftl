@@ -1,5 +1,34 @@
 ### Text that only dialogs, panels and reports show. Embeds don't load it.
 
+## What each Raft rule that can be disabled ensures
+
+raft-for-forget_vote = A restarted server never votes twice in the same term.
+raft-for-vote_before_writing = A vote that has been counted survives a crash of the voter.
+raft-for-no_log_check = A server that is missing committed entries can't be elected.
+raft-for-compare_length_only = A longer log never counts as more up to date if its last entry has an older term.
+raft-for-count_old_terms = A later leader never overwrites a committed entry.
+raft-for-plurality = Only one side of a network partition can elect a leader.
+raft-for-accept_stale_append = A delayed message from a stale leader never removes committed entries.
+raft-for-truncate_always = A delayed AppendEntries never removes matching entries.
+raft-for-commit_to_own_end = A follower never applies an uncommitted entry.
+raft-for-count_stale_votes = A delayed vote from an earlier term can't elect a second leader.
+raft-for-count_duplicates = A duplicated vote can't elect a second leader.
+raft-for-cling_to_office = A stale leader steps down as soon as it sees a higher term.
+raft-for-no_noop = A new leader knows which entries are committed before it serves a read.
+raft-for-restart_timer_anyway = A candidate with an outdated log doesn't delay the election of an up-to-date server.
+raft-for-silent_to_stale_leader = A server with a higher term can rejoin the cluster.
+raft-for-no_force = During a leadership transfer, followers vote for the target even though the leader is healthy.
+raft-for-silent_to_low_pre_vote = The server with the most up-to-date log learns the current term, so it can win an election.
+raft-for-lead_before_writing = A server that crashes and restarts can't be elected twice in the same term.
+raft-for-changes_overlap = Any two quorums overlap, even during a membership change.
+raft-for-change_in_old_term = An earlier leader's unfinished membership change can't cause data loss.
+raft-for-count_the_removed = A departing leader needs a majority of the remaining members to commit.
+raft-for-new_majority_alone = Servers that still use the old configuration can't elect a separate leader.
+raft-for-deaf_while_loading = A slow snapshot installation doesn't trigger an election.
+raft-for-members_once_committed = A restarted server requests votes from the current members rather than from an outdated set of members.
+raft-for-cut_uncommitted = A snapshot never includes entries that could still be overwritten.
+raft-for-answer_before_applied = A follower read reflects every write that completed before the read began.
+
 ## The setup dialog
 
 cluster-patroni = Patroni
