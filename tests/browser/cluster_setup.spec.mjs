@@ -1,6 +1,7 @@
 // Setting up a cluster of your own: timeouts, delays, regions and names.
 import { ClusterSetup } from "./pages/cluster_setup.mjs";
 import { PlayPage } from "./pages/play.mjs";
+import { openApp, waitInPage } from "./support/app.mjs";
 import { expect, test } from "./support/test.mjs";
 
 /** Pauses the run at `ms`, and checks the headline. */
@@ -152,4 +153,29 @@ test("Patroni on two sites fails over only while etcd keeps its majority", async
   await setup.region("site-a").press("Enter");
   await play.menuItem("Crash site-a").click();
   await expect(play.title).toHaveText("No replica can be promoted");
+});
+
+test("when etcd goes down with one of two sites, the hint offers a tiebreaker", async ({ page }) => {
+  const play = new PlayPage(page);
+  const follow = (name) => play.hint.getByRole("button", { name }).click();
+  await page.setViewportSize({ width: 375, height: 812 });
+  await openApp(page, "#/play/raft?t=0", { firstVisit: true });
+  await play.algorithmPicker.click();
+  await play.menuItem("Patroni").click();
+  await expect(play.algorithmPicker).toContainText("Patroni");
+  await play.clusterPicker.click();
+  await play.menuItem(/^Two sites \d/).click();
+  await follow("Crash the leader's region");
+  await follow("Add a tiebreaker");
+  await expect(play.clusterPicker).toHaveText("3 regions");
+  await follow("Crash the leader's region");
+  await expect(play.title).toHaveText("N4 is the primary");
+
+  await play.whyButton.click();
+  await expect(play.whySummary).toBeVisible();
+  await waitInPage(page);
+  await expect(play.stage.view).toContainText("site-b");
+  expect(await play.story.evaluate((it) => it.scrollHeight - it.clientHeight), "clipped text").toBeLessThanOrEqual(1);
+  await play.closeWhyButton.click();
+  await expect(play.whyButton).toBeFocused();
 });

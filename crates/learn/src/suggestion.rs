@@ -15,6 +15,10 @@ pub enum Suggestion {
     SplitVote,
     Heal,
     Restart,
+    /// Suggest restarting a region, because the coordination service has lost its majority.
+    RestartRegion,
+    /// Suggest a new run with a third site, because the service lost its majority along with one of only two.
+    AddTiebreaker,
     /// Suggest that the user have the leader write to the store, so that split brain has visible consequences.
     StartWorkload,
     /// Suggest pausing the leader. Call `stale_write::advance_to_next_write` before the pause, so that it holds back a
@@ -64,7 +68,12 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let is_recovering = kernel.history.actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
         && voters_up < voters.len()
         && !leader.as_ref().is_some_and(is_up);
+    let regions = &kernel.labels.regions;
+    let has_lost_service =
+        kernel.service_quorum().is_some_and(|quorum| !quorum.has_majority()) && crashed_service_region(sim).is_some();
     match leader {
+        _ if has_lost_service && regions.len() == 2 && voters_up > 0 => Suggestion::AddTiebreaker,
+        _ if has_lost_service => Suggestion::RestartRegion,
         // Without a quorum, no candidate can win and no leader can commit.
         _ if voters_up == 0 || uses_quorum && 2 * voters_up <= voters.len() => Suggestion::Restart,
         _ if has_cut_link && needs_connectivity && !nodes().any(|node| is_up(&node) && is_connected(sim, node)) => {
@@ -96,6 +105,14 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
         Some(_) if uses_quorum && !was_tried(|fault| matches!(fault, Fault::TimeoutNow(_))) => Suggestion::SplitVote,
         Some(_) => Suggestion::Watch,
     }
+}
+
+/// The first region that is down and contains a member of the coordination service.
+pub fn crashed_service_region(sim: &dyn Simulation) -> Option<Target> {
+    let kernel = sim.kernel();
+    let mut regions = kernel.labels.regions.iter();
+    let region = regions.find(|region| region.servers().next().is_some() && kernel.is_region_down(region))?;
+    Some(Target::Region(region.nodes))
 }
 
 /// Whether the node can reach the coordination service or, if there is none, a quorum of voters.

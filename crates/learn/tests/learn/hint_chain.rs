@@ -2,11 +2,12 @@
 
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
+use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, FencingMode, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, Status, Target};
-use conclave_formats::{CLUSTER_SIZES, Setup};
+use conclave_formats::{CLUSTER_SIZES, ClusterForm, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
-use conclave_learn::suggestion::{Suggestion, adapt_for_store, is_partitioned, suggest_next};
+use conclave_learn::suggestion::{Suggestion, adapt_for_store, crashed_service_region, is_partitioned, suggest_next};
 
 const TOUR: [Suggestion; 6] = [
     Suggestion::Crash,
@@ -150,4 +151,27 @@ fn hints_reach_the_damage_after_any_detour() {
         }
     }
     assert!(stuck.is_empty(), "{stuck:#?}");
+}
+
+#[test]
+fn a_service_without_a_majority_needs_a_tiebreaker_or_a_region() {
+    let after_crashing = |layout, regions: &[usize]| {
+        let mut form = ClusterForm::new(&Setup::default_for(Algorithm::first()));
+        form.use_patroni(Algorithm::by_id("lease").expect("an algorithm"));
+        form.set_layout(layout);
+        let setup = form.build().expect("a valid form");
+        let mut player = start(&setup);
+        for &index in regions {
+            player.apply_action(Fault::Crash(Target::Region(setup.scenario.labels.regions[index].nodes)));
+        }
+        player
+    };
+    assert_eq!(suggest_next(after_crashing(Layout::TwoSites, &[0]).sim()), Suggestion::AddTiebreaker);
+    assert_eq!(suggest_next(after_crashing(Layout::TwoSites, &[1]).sim()), Suggestion::Partition);
+    assert_eq!(suggest_next(after_crashing(Layout::TwoSitesWithTiebreaker, &[0]).sim()), Suggestion::Watch);
+
+    let mut player = after_crashing(Layout::TwoSitesWithTiebreaker, &[0, 2]);
+    assert_eq!(suggest_next(player.sim()), Suggestion::RestartRegion);
+    player.apply_action(Fault::Restart(crashed_service_region(player.sim()).expect("a region")));
+    assert!(player.sim().kernel().service_quorum().is_some_and(|quorum| quorum.has_majority()));
 }

@@ -1,6 +1,7 @@
 //! The menus of the algorithm picker and the cluster picker. Every choice starts a new run.
 
 use super::setup_fields::{ScenarioSelect, SeedControls, TimingSelect};
+use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::protocols::with_protocol;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
@@ -30,7 +31,7 @@ pub fn SetupMenus(session: Session) -> impl IntoView {
     view! {
         <ButtonMenu menu=Menu::Algorithm label=t!("settings-algorithm") class="setup-menu">
             <div class="algorithm-choices">{algorithm_choices(session)}</div>
-            {(!session.has_code() && session.elects_leader()).then(|| view! {
+            {session.elects_leader().then(|| view! {
                 <div class="menu-fields" on:change=move |_| overlays.menu.set(None)><ScenarioSelect session/></div>
             })}
         </ButtonMenu>
@@ -196,6 +197,13 @@ fn layout_choices(session: Session) -> impl IntoView {
         }
     };
     Layout::ALL.map(choice).collect_view()
+}
+
+chunk! { menus:
+    /// Starts a run with two sites and a tiebreaker.
+    pub fn add_tiebreaker(session: Session) -> () {
+        edit_cluster(session, |form| form.set_layout(Layout::TwoSitesWithTiebreaker), |_| None);
+    }
 }
 
 /// Starts a run with a changed cluster, and shows its `notice`.

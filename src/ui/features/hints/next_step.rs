@@ -3,6 +3,7 @@
 use super::focus::{focus_next_step, is_following_tour};
 use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::features::cluster_setup::picker_menus::add_tiebreaker;
 use crate::ui::features::faults::node_actions::action_for;
 use crate::ui::features::faults::split_vote::force_split_vote;
 use crate::ui::features::fencing::loader::{LazyReplayButton, add_store};
@@ -10,7 +11,7 @@ use crate::ui::features::header::menus::COMPARE_URL;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::sim::{Fault, Target};
-use conclave_learn::suggestion::Suggestion;
+use conclave_learn::suggestion::{Suggestion, crashed_service_region};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
@@ -95,6 +96,8 @@ fn label(session: Session, suggestion: Suggestion) -> &'static str {
         Suggestion::Duel => session.words().find("hint.stage.duel").unwrap_or_default(),
         Suggestion::Heal => t!("hint-heal"),
         Suggestion::Restart => t!("hint-restart"),
+        Suggestion::RestartRegion => t!("hint-restart-region"),
+        Suggestion::AddTiebreaker => t!("hint-add-tiebreaker"),
         Suggestion::StartWorkload => t!("hint-add-store"),
         Suggestion::Pause => t!("hint-pause"),
         Suggestion::Resume | Suggestion::ResumeAndRetry => t!("hint-resume"),
@@ -110,6 +113,12 @@ fn follow(session: Session, suggestion: Suggestion) {
         }
         (Suggestion::SplitVote, ..) => force_split_vote(session),
         (Suggestion::StartWorkload, ..) => add_store(session),
+        (Suggestion::AddTiebreaker, ..) => session.spawn(async move { drop(add_tiebreaker(session).await) }),
+        (Suggestion::RestartRegion, ..) => {
+            if let Some(region) = session.with_sim(crashed_service_region) {
+                session.apply_action(Fault::Restart(region));
+            }
+        }
         _ => {
             if let Some((action, target)) = session.with_sim(|sim| action_for(suggestion, sim)) {
                 action.perform(session, target);

@@ -73,6 +73,8 @@ fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'s
         Suggestion::Heal => session.words().find("hint.heal").unwrap_or(t!("controls-try-heal")),
         Suggestion::Duel => session.words().find("hint.duel").unwrap_or_default(),
         Suggestion::Restart => t!("controls-try-restart"),
+        Suggestion::RestartRegion => t!("controls-try-restart-region"),
+        Suggestion::AddTiebreaker => t!("controls-try-tiebreaker"),
         Suggestion::Watch if !has_leader && is_untouched => session.words().find("headline.before").unwrap_or(watch),
         Suggestion::Watch if is_exploring(session) => t!("hint-explore"),
         Suggestion::Watch => watch,
