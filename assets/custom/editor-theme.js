@@ -24,7 +24,7 @@ const frame = EditorView.theme({
   ".cm-line.cm-acting": { borderLeft: "3px solid var(--ink)", background: "var(--select-wash)" },
   ".cm-line.cm-shown": { borderLeft: "3px solid var(--warn)", background: "var(--warn-wash)" },
   ".cm-line.cm-failing, .cm-error-message": { borderLeft: "3px solid var(--alarm)", background: "var(--alarm-wash)" },
-  ".cm-error-message": { padding: ".125rem .5rem .25rem", color: "var(--alarm-ink)", font: "var(--w-med) var(--t-s)/1.35 var(--font)" },
+  ".cm-error-message": { maxWidth: "calc(100cqw - 3rem)", whiteSpace: "pre-wrap", overflowWrap: "anywhere", padding: ".125rem .5rem .25rem", color: "var(--alarm-ink)", font: "var(--w-med) var(--t-s)/1.35 var(--font)" },
   ".cm-panels": { background: "var(--raised)", color: "var(--ink)", font: "var(--t-s) var(--font)" },
   ".cm-panels-top": { borderBottom: "1px solid var(--line)" },
   ".cm-panel.cm-search label": { fontSize: "inherit" },

@@ -55,7 +55,6 @@ export function createEditor(host, options, onEdit) {
     autocompletion({ override: [memberCompletions(options.members), localCompletionSource], icons: false }),
     lineMarks,
     theme,
-    EditorView.lineWrapping,
     EditorState.phrases.of(options.phrases),
     EditorView.contentAttributes.of({ "aria-label": options.label, "aria-description": options.description, tabindex: "0" }),
     keymap.of([

@@ -36,7 +36,7 @@ find-setup = Dieser Lauf hat { $nodes } Knoten und { $faults ->
        *[other] { $faults } Störungen
     }.
 find-outdated = Du hast den Code seit diesem Lauf geändert. Suche erneut, um zu sehen, ob er noch fehlschlägt.
-find-all-steps = Stimmen und Rollenwechsel zeigen
+find-omitted = Nicht aufgeführte spätere Stimmen und Rollenwechsel: { $count }
 find-replay = Erneut abspielen
 find-replay-end = Die Wiedergabe endet hier.
 find-close = Ergebnis schließen

@@ -36,7 +36,7 @@ find-setup = This run has { $nodes } nodes and { $faults ->
        *[other] { $faults } faults
     }.
 find-outdated = You have edited the code since this run. Search again to see whether it still fails.
-find-all-steps = Show votes and role changes
+find-omitted = Later votes and role changes not listed: { $count }
 find-replay = Replay
 find-replay-end = The replay ends here.
 find-close = Close the result

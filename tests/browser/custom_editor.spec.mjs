@@ -48,7 +48,7 @@ test("the editor loads when it is chosen, and its code survives changes to the s
   await expect(play.stage.nodes).toHaveCount(3);
   await editor.expectRunning();
   await expect(editor.firstLine).toHaveText("// From someone else");
-  await play.chooseAlgorithm("raft");
+  await page.getByRole("link", { name: "Play", exact: true }).click();
   await expect(editor.root).toHaveCount(0);
   await page.goBack();
   await expect(editor.firstLine).toHaveText("// From someone else");

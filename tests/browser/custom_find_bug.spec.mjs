@@ -1,8 +1,9 @@
 // "Find my bug" and the guided path to writing an election.
 import { CodeEditor, TaskList, firstStepSolution, sample } from "./pages/code_editor.mjs";
+import { PlayPage } from "./pages/play.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
 import { reload } from "./support/navigation.mjs";
-import { expectAccessible } from "./support/screens.mjs";
+import { VIEWPORTS, expectAccessible, expectNoSidewaysScroll } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 const RAFT = sample("raft.js");
@@ -41,13 +42,28 @@ test("the search shows a counterexample, and reruns it after each edit", async (
   await expect.poll(() => page.workers().length).toBe(0);
 });
 
-test("the editor shows at least 20 lines while a result is open", async ({ page }) => {
-  const editor = await open(page, "#/play/custom?task=bug-1");
+test("a task shows its text, unwrapped code and the votes, and no tour", async ({ page }) => {
+  const [editor, play] = [await open(page, "#/play/custom?task=bug-3"), new PlayPage(page)];
   await editor.expectRunning();
-  await editor.findBug.click();
-  await expect(editor.result("no_leader")).toBeInViewport(SEARCH);
+  for (const viewport of [VIEWPORTS.desktop, { width: 1024, height: 640 }, VIEWPORTS.embed, VIEWPORTS.phone]) {
+    await page.setViewportSize(viewport);
+    await expect(editor.task).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => editor.visibleLineCount()).toBeGreaterThanOrEqual(6);
+    const heights = await editor.lines.evaluateAll((lines) => lines.map((line) => line.offsetHeight));
+    expect(Math.max(...heights)).toBeLessThan(1.5 * Math.min(...heights));
+    await expect(play.hint).toBeHidden();
+    await expect(play.algorithmPicker).toHaveCount(0);
+    await expectNoSidewaysScroll(page);
+  }
+  await editor.check.click();
+  await expect(editor.result("two_leaders")).toBeVisible(SEARCH);
+  await expect(editor.votes.first()).toBeInViewport();
+  await expect(play.stage.view).toBeInViewport({ ratio: 0.9 });
+
+  await page.setViewportSize(VIEWPORTS.desktop);
+  await expect(editor.votes.last()).toBeInViewport();
   await expect(editor.task).toBeInViewport();
-  expect(await editor.visibleLineCount()).toBeGreaterThanOrEqual(20);
+  await expect.poll(() => editor.visibleLineCount()).toBeGreaterThanOrEqual(20);
 });
 
 test("a search that finds nothing counts its runs and can continue", async ({ page }) => {

@@ -13,11 +13,6 @@ pub fn prefers_reduced_motion() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")
 }
 
-/// Whether the window has room for the code editor, the stage and the side panel in one row.
-pub fn fits_three_columns() -> bool {
-    matches_media("(min-width:75em)")
-}
-
 pub fn has_touch_screen() -> bool {
     matches_media("(pointer: coarse)")
 }

@@ -44,11 +44,12 @@ export class CodeEditor {
 
     this.findBug = this.button("Find my bug");
     this.stopSearch = this.button("Stop");
-    /** In a wide window, the result is in the side panel. Otherwise it is below the code. */
+    /** A finding is in the side panel. Other results are below the code. */
     this.anyResult = page.locator(".find-result");
     this.searchLonger = this.anyResult.getByRole("button", { name: "Search longer" });
     this.replay = this.anyResult.getByRole("button", { name: "Replay", exact: true });
     this.faults = this.anyResult.locator(".find-fault");
+    this.votes = this.anyResult.getByRole("listitem").filter({ hasText: "Vote" });
     this.rerunNote = this.anyResult.locator(".find-rerun");
 
     this.task = this.root.locator(".code-task");

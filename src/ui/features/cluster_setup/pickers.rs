@@ -19,7 +19,7 @@ pub fn Pickers(session: Session) -> impl IntoView {
     });
     view! {
         <div class="pickers">
-            <MenuButton menu=Menu::Algorithm label=algorithm class="picker"/>
+            <Show when=move || !session.has_code()><MenuButton menu=Menu::Algorithm label=algorithm class="picker"/></Show>
             <MenuButton menu=Menu::Cluster label=cluster class="picker"/>
         </div>
     }

@@ -18,7 +18,7 @@ use leptos::prelude::*;
 #[component]
 pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
     let is_dismissed = RwSignal::new(false);
-    Effect::new(move |_| set_guiding(session, !is_dismissed.get()));
+    Effect::new(move |_| set_guiding(session, !is_dismissed.get() && !session.has_code()));
     on_cleanup(move || set_guiding(session, false));
     let is_untouched = move || session.undoable_action().with(Option::is_none);
     let is_introduction = Memo::new(move |_| introduces && session.generation().get() == 0 && is_untouched());
@@ -33,7 +33,8 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
         let next = next_suggestion(session);
         let is_described = is_untouched() && !description().is_empty() || has_captions.get() || picks_candidate.get();
         // Damage comes first, even in a scenario that has its own text. At other key moments, the headline is enough.
-        (!is_off.get() && (next == Suggestion::EnableFencing || !is_described && !is_held.get())).then_some(next)
+        (!is_off.get() && !session.has_code() && (next == Suggestion::EnableFencing || !is_described && !is_held.get()))
+            .then_some(next)
     });
     let has_seen_fencing = Memo::new(move |_| {
         let stats = session.with_sim_tracked(|sim| sim.kernel().store.stats);
@@ -68,7 +69,9 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
         Some(view! { <a class=class href=url>{text}</a> })
     };
     let has_own_text = move || has_captions.get() || suggestion.with(Option::is_none) && !description().is_empty();
-    let is_hidden = move || is_off.get() && !has_captions.get() && !picks_candidate.get() && !is_held.get();
+    // Custom code gets no tour, but keeps its scenario's description.
+    let is_empty = move || is_off.get() || session.has_code() && description().is_empty();
+    let is_hidden = move || is_empty() && !has_captions.get() && !picks_candidate.get() && !is_held.get();
     let can_dismiss = move || !(has_captions.get() || picks_candidate.get() || is_introduction.get() || is_held.get());
     view! {
         <div class="hint-card" tabindex="-1" class:described=has_own_text hidden=is_hidden>

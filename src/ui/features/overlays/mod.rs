@@ -45,6 +45,8 @@ pub struct Overlays {
     pub shows_answers: RwSignal<bool>,
     /// The "Why?" question whose explanation covers the side panel, if any.
     pub question: RwSignal<Option<Question>>,
+    /// Whether a coding task is open, which has no use for a store.
+    pub has_coding_task: RwSignal<bool>,
     /// What the code editor shows in the side panel's Result tab, if anything.
     pub code_result: RwSignal<Option<ViewFn>>,
     /// While a lesson is open, gives the text of its step, unless the run has moved on from there.
@@ -75,6 +77,7 @@ impl Overlays {
             hint_has_replay: closed(),
             shows_answers: closed(),
             question: RwSignal::new(None),
+            has_coding_task: closed(),
             code_result: RwSignal::new(None),
             lesson_caption: StoredValue::new(None),
         };

@@ -34,8 +34,9 @@ pub fn RunPanel(session: Session, pseudocode: PseudocodeAccess, locked: bool) ->
     let tabs = Signal::derive(move || {
         let is_built_in = !session.has_code();
         let has_counterexample = search.is_some_and(|search| search.has_result());
+        let can_add_store = is_play && session.elects_leader() && !overlays.has_coding_task.get();
         let tabs = [
-            (Tab::Fencing, is_play && session.elects_leader() || has_workload(session)),
+            (Tab::Fencing, can_add_store || has_workload(session)),
             (Tab::Pseudocode, is_built_in),
             (Tab::Log, is_built_in && session.words().election_only_reason().is_none()),
             (Tab::Inspect, true),

@@ -1,4 +1,4 @@
-//! Explains a finding, plays its run on the stage and lists the faults that lead to it.
+//! Explains a finding, plays its run on the stage and lists the faults and votes that lead to it.
 
 use super::{Finder, RerunNote};
 use crate::ui::browser::media::prefers_reduced_motion;
@@ -87,7 +87,7 @@ pub fn FindingView(finder: Finder, finding: Finding) -> impl IntoView {
     let code = scenario.algorithm.code();
     let is_outdated = Memo::new(move |_| workspace.text().with(|text| Some(text.as_str()) != code));
     let recording = Recording::new(scenario);
-    let steps = list_steps(&recording, at);
+    let (steps, omitted) = list_steps(&recording, at);
     let playback = Playback::new(workspace.session(), recording, at);
     Effect::new(move |_| {
         untrack(|| {
@@ -99,27 +99,21 @@ pub fn FindingView(finder: Finder, finding: Finding) -> impl IntoView {
             workspace.show_lines(line.into_iter().collect());
         });
     });
-    let on_replay = move |_| {
-        playback.replay();
-        // On a narrow screen, the cluster is above the panel.
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-    };
     // The search waits much longer for a leader than the replay shows.
     let outcome = if kind == Some(BugKind::NoLeader) || kind.is_none() { t!("find-replay-end") } else { title };
-    let shows_details = RwSignal::new(false);
     let render_step = move |step: EventLine| {
         let (is_fault, at, text) = (step.topic == Topic::Actions, step.at, step.text.clone());
         view! {
-            <li class:find-fault=is_fault hidden=move || !is_fault && !shows_details.get()>
+            <li class:find-fault=is_fault>
                 <button on:click=move |_| playback.go_to(&step)>{render_time(at)}<span>{text}</span></button>
             </li>
         }
     };
     view! {
-        <section class="code-wide find-result" data-result=kind.map_or("unmet", |kind| kind.id()) aria-labelledby="find-title">
+        <section class="find-result" data-result=kind.map_or("unmet", |kind| kind.id()) aria-labelledby="find-title">
             <div class="find-head">
                 <h2 id="find-title">{title}</h2>
-                <button class="btn" data-act="ReplayBug" disabled=is_outdated on:click=on_replay>{t!("find-replay")}</button>
+                <button class="btn" data-act="ReplayBug" disabled=is_outdated on:click=move |_| playback.replay()>{t!("find-replay")}</button>
                 <button class="btn icon quiet" data-act="CloseBug" aria-label=t!("find-close")
                     on:click=move |_| finder.close_result()><Icon glyph=Glyph::Close/></button>
             </div>
@@ -134,14 +128,11 @@ pub fn FindingView(finder: Finder, finding: Finding) -> impl IntoView {
             </p>
             <ol class="find-steps" hidden=is_outdated>
                 {steps.into_iter().map(render_step).collect_view()}
+                {(omitted > 0).then(|| view! { <li class="find-note">{t!("find-omitted", count = omitted)}</li> })}
                 <li class="find-outcome">
                     <button data-act="BugOutcome" on:click=move |_| playback.go_to_outcome()>{render_time(at)}<span>{outcome}</span></button>
                 </li>
             </ol>
-            <label class="find-note" hidden=is_outdated>
-                <input type="checkbox" data-act="BugDetails" on:change=move |_| shows_details.update(|on| *on = !*on)/>
-                {t!("find-all-steps")}
-            </label>
         </section>
     }
 }
@@ -150,18 +141,21 @@ fn render_time(at: Micros) -> impl IntoView {
     view! { <span class="find-time">{t!("counterexample-step-time", ms = format_instant(at))}</span> }
 }
 
-/// The faults, granted votes and role changes up to `end`.
-fn list_steps(recording: &Recording, end: Micros) -> Vec<EventLine> {
+/// The faults, granted votes and role changes up to `end`, and the number left out because of `MAX_DETAILS`.
+fn list_steps(recording: &Recording, end: Micros) -> (Vec<EventLine>, usize) {
     let (words, mut steps) = (Words::for_algorithm(recording.scenario.algorithm.id()), Vec::new());
+    let mut omitted = 0;
     let _ = replay_events(recording, Moment { at: end, steps: u64::MAX }, &mut |event, sim| {
         let is_fault = matches!(event.kind, EventKind::Action { .. });
         let is_detail = event.at > 0 && matches!(event.kind, EventKind::RoleChanged(_)) || grants_vote(sim, event);
         if is_fault || is_detail && steps.len() < MAX_DETAILS {
             steps.push(describe_event(&words, sim, event));
+        } else if is_detail {
+            omitted += 1;
         }
         true
     });
-    steps
+    (steps, omitted)
 }
 
 fn grants_vote(sim: &dyn Simulation, event: &Event) -> bool {

@@ -7,7 +7,7 @@ pub mod worker;
 
 pub use finder::{Finder, Phase};
 
-use crate::ui::browser::media::fits_three_columns;
+use crate::ui::browser::dom;
 use crate::ui::browser::scope::Scope;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
@@ -24,21 +24,21 @@ pub fn FindBug() -> impl IntoView {
     let on_click = move |_| if finder.is_searching() { finder.stop() } else { finder.find_bug() };
     let summary = move || summarize(finder, &finder.phase());
     let result = move || match finder.phase() {
-        Phase::Idle | Phase::Passed(_) => None,
+        Phase::Idle | Phase::Passed(_) | Phase::Found(_) => None,
         Phase::Searching => Some(view! { <SearchProgress finder/> }.into_any()),
-        Phase::Found(finding) => Some(view! { <FindingView finder finding=*finding/> }.into_any()),
         phase => Some(view! { <NoFinding finder phase/> }.into_any()),
     };
-    let has_side_panel = fits_three_columns();
-    if has_side_panel {
-        show_in_side_panel(finder, pause_with_owner(ViewFn::from(move || result)));
-    }
+    let finding = move || match finder.phase() {
+        Phase::Found(finding) => Some(view! { <FindingView finder finding=*finding/> }),
+        _ => None,
+    };
+    show_in_side_panel(finder, pause_with_owner(ViewFn::from(move || finding)));
     view! {
         <button class="btn" data-act="FindBug" title=t!("find-button-hint") on:click=on_click>
             {move || if finder.is_searching() { t!("find-stop") } else { t!("find-button") }}
         </button>
         <p class="sr" role="status">{summary}</p>
-        {(!has_side_panel).then_some(result)}
+        {result}
     }
 }
 
@@ -54,17 +54,19 @@ fn pause_with_owner(view: ViewFn) -> ViewFn {
     })
 }
 
-/// Opens the Result tab whenever the search has something new to show, so that the editor keeps its height.
+/// Opens the Result tab for each finding, next to the stage that replays it.
 fn show_in_side_panel(finder: Finder, result: ViewFn) {
     let overlays = Overlays::from_context();
     Effect::new(move |_| {
-        let has_result = !matches!(finder.phase(), Phase::Idle | Phase::Passed(_));
+        let has_result = matches!(finder.phase(), Phase::Found(_));
         if has_result != overlays.code_result.with_untracked(Option::is_some) {
             overlays.code_result.set(has_result.then(|| result.clone()));
         }
         if has_result {
             overlays.question.set(None);
             overlays.panels.open_tab(Tab::Result);
+            // In a narrow window, the stage is below the code.
+            dom::query(".workspace").iter().for_each(|workspace| workspace.scroll_into_view());
         }
     });
     on_cleanup(move || overlays.code_result.set(None));
