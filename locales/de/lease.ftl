@@ -55,7 +55,7 @@ lease-patroni-paused = { $node } ist pausiert und verlängert den Leader-Key nic
 lease-patroni-frozen = Der Agent von { $node } ist eingefroren und kann seine Datenbank nicht herabstufen. Sie nimmt weiter Schreibzugriffe an.
 lease-patroni-frozen-synchronous = Der Agent von { $node } ist eingefroren und kann seine Datenbank nicht herabstufen. Ohne seinen Standby kann { $node } keine Schreibzugriffe bestätigen.
 lease-property-leases_do_not_overlap-violated-database = { $a } und { $b } arbeiteten gleichzeitig als Primary.
-lease-patroni-failsafe = { $node } kann den Leader-Key nicht verlängern, läuft aber dank failsafe_mode weiter, weil alle Replikate antworten.
+lease-patroni-failsafe = { $node } kann den Leader-Key nicht verlängern, läuft aber dank failsafe_mode weiter, weil alle Mitglieder antworten.
 lease-patroni-cannot-renew = { $node } kann den Leader-Key nicht verlängern.
 lease-patroni-waiting = Die Replikate warten, bis der Leader-Key von { $node } abläuft.
 lease-patroni-racing = Der Leader-Key ist frei, deshalb vergleichen die Replikate ihre WAL-Positionen.
@@ -67,13 +67,25 @@ lease-patroni-won-priority = { $node } hat übernommen, weil er so viel WAL wie 
 lease-patroni-won-race = { $node } hat übernommen, weil er so viel WAL wie { $rival } hatte und den Key zuerst schrieb.
 lease-patroni-ahead-nofailover = { $node } hatte mehr WAL, trägt aber das Tag nofailover.
 lease-patroni-ahead-unreachable = { $node } hatte mehr WAL, hat aber nicht geantwortet.
+lease-patroni-unregistered = { $node } wurde nicht gefragt, weil sein Member-Key abgelaufen war.
 lease-patroni-lost-nothing = Beim Failover von { $previous } ging kein bestätigter Schreibzugriff verloren.
 lease-patroni-not-guaranteed = Bei asynchroner Replikation gilt das nur, wenn der neue Primary keinen Lag hatte.
 lease-patroni-lost-lag = Bestätigte Schreibzugriffe gingen verloren: { $node } lag { $lag } zurück.
 lease-patroni-lost-time = Etwaige Schreibzugriffe, die { $previous } vor oder nach der Übernahme ohne Replikation bestätigt hat (insgesamt { $time }), haben { $node } nie erreicht und sind verloren.
 lease-patroni-no-service = Ohne den Dienst kann kein Knoten den Leader-Key verlängern oder übernehmen.
 lease-patroni-yields = { $node } lässt { $rival } den Vortritt. Dieser ist der bessere Kandidat, erreicht aber den Dienst nicht.
+lease-patroni-yields-to-excluded = { $node } lässt { $rival } den Vortritt, der besser geeignet ist, aber nicht übernehmen kann.
 lease-patroni-only-standby = Nur der synchrone Standby { $node } kann übernehmen, und er ist nicht verfügbar. Bei { $nodes } können bestätigte Schreibzugriffe fehlen.
+lease-patroni-unlisted =
+    { $count ->
+        [one] { $nodes } fehlt in der Failsafe-Liste, weil sein Member-Key abgelaufen war.
+       *[other] { $nodes } fehlen in der Failsafe-Liste, weil ihre Member-Keys abgelaufen waren.
+    }
+lease-patroni-no-data =
+    { $count ->
+        [one] { $nodes } hat keine Daten und muss erst von einem Primary geklont werden.
+       *[other] { $nodes } haben keine Daten und müssen erst von einem Primary geklont werden.
+    }
 lease-patroni-lagging =
     { $count ->
         [one] { $nodes } liegt um mehr als maximum_lag_on_failover zurück.
@@ -141,7 +153,7 @@ lease-report-ended_lease = Der Lease-Dienst ({ $at }) lässt die Lease von N{ $n
 lease-event-in_jeopardy = Die Session von { $at } ist gefährdet, deshalb unterbricht er seine Arbeit.
 lease-report-chose_standby = { $at } macht N{ $n0 } zu seinem synchronen Standby.
 lease-report-has_no_standby = { $at } läuft ohne synchronen Standby weiter.
-lease-report-in_failsafe = { $at } bleibt im Failsafe-Modus Primary, weil jedes Replikat geantwortet hat.
+lease-report-in_failsafe = { $at } bleibt im Failsafe-Modus Primary, weil jedes Mitglied geantwortet hat.
 
 ## Reasons
 ## Clauses without a final period that are embedded in other sentences. "It" is the node that acted.
@@ -152,6 +164,8 @@ lease-reason-lease_is_held = die Lease ist noch vergeben
 lease-reason-lock_delay = die Lease ist abgelaufen, aber das Lock-Delay läuft noch
 lease-reason-lags_too_far = seine Daten liegen zu weit hinter denen des letzten Inhabers zurück
 lease-reason-has_nofailover = er trägt das Tag nofailover
+lease-reason-not_in_failsafe_list = er steht nicht in der Failsafe-Liste
+lease-reason-has_no_data = sein Datenverzeichnis ist leer
 lease-reason-not_synchronous = er ist nicht der synchrone Standby
 lease-reason-another_is_ahead = ein anderes Replikat hat mehr WAL
 lease-reason-another_has_priority = ein anderes Replikat hat gleich viel WAL und eine höhere failover_priority
@@ -222,6 +236,9 @@ lease-setting-failsafe_mode = Patroni: failsafe_mode
 lease-setting-failover_priority = Patroni: failover_priority
 lease-setting-nofailover = Patroni: nofailover
 lease-setting-pause_in_jeopardy = Bei Jeopardy pausieren
+lease-setting-track_replicas = Replikate verfolgen
+lease-setting-wal_sender_timeout = PostgreSQL: wal_sender_timeout
+lease-setting-wal_rate = WAL-Rate (Bytes/s)
 lease-preset-quick = Schnell (Demo)
 lease-preset-kubernetes = Kubernetes (15, 10, 2 s)
 lease-preset-patroni = Patroni (30, 10, 10 s)

@@ -80,8 +80,12 @@ rule-l11 = Ein Patroni-Replikat lässt jedem Replikat den Vortritt, das antworte
 rule-l11-source = Patroni, ha.py
 rule-l12 = Im synchronen Modus darf von den Replikaten nur der eingetragene synchrone Standby die Lease übernehmen.
 rule-l12-source = Patroni, ha.py
-rule-l13 = Im Failsafe-Modus läuft ein Primary, der seine Lease nicht verlängern kann, weiter, solange alle anderen Knoten antworten.
+rule-l13 = Im Failsafe-Modus läuft ein Primary, der seine Lease nicht verlängern kann, weiter, solange alle anderen Mitglieder antworten.
 rule-l13-source = Patroni, ha.py
+rule-l14 = Jeder Patroni-Agent hält im Dienst einen Member-Key am Leben. Ein Knoten mit abgelaufenem Key wird weder als Standby gewählt noch vor einer Übernahme gefragt.
+rule-l14-source = Patroni, ha.py
+rule-l15 = Ein Replikat erhält nur WAL, solange es vom Primary streamt. Ein Knoten ohne Daten gibt die Lease frei und muss geklont werden, bevor er befördert werden kann.
+rule-l15-source = Patroni, ha.py
 
 ## Lease settings
 
@@ -107,10 +111,13 @@ lease-setting-session_ttl-hint = Der Inhaber verlängert nach der Hälfte dieser
 lease-setting-lock_retry_time-hint = Nach dieser Zeit versucht es ein Kandidat erneut, den das Lock-Delay blockiert hat. Bei 0 wartet er bis zur nächsten Abfrage.
 lease-setting-compare_wal-hint = Vor der Übernahme fragt ein Replikat die anderen nach ihrem Lag und lässt einem aktuelleren den Vortritt. Die nächsten drei Einstellungen setzen das voraus.
 lease-setting-synchronous_mode-hint = Commits warten auf einen synchronen Standby, und kein anderes Replikat kann übernehmen.
-lease-setting-failsafe_mode-hint = Ein Primary, der den Dienst nicht erreicht, läuft weiter, solange alle Replikate antworten.
+lease-setting-failsafe_mode-hint = Ein Primary, der den Dienst nicht erreicht, läuft weiter, solange alle Mitglieder antworten.
 lease-setting-failover_priority-hint = Von zwei Replikaten mit gleichem Lag übernimmt das mit der höheren Priorität. Eines mit Priorität 0 übernimmt nie.
 lease-setting-nofailover-hint = Der Knoten übernimmt nie.
 lease-setting-pause_in_jeopardy-hint = Während der Karenzzeit beginnt der Inhaber keine Arbeit. Nach einer erfolgreichen Verlängerung macht er weiter.
+lease-setting-track_replicas-hint = Simuliert Patronis Member-Keys, WAL-Streaming und Replikationsverbindungen, sofern WAL-Positionen verglichen werden. Andernfalls ist der Lag fest, und die nächsten zwei Einstellungen wirken nicht.
+lease-setting-wal_sender_timeout-hint = Wie lange der Primary eine stumme Replikationsverbindung offen hält. 0 bedeutet unbegrenzt.
+lease-setting-wal_rate-hint = Wie schnell der Primary WAL schreibt und damit ein Replikat zurückfällt, das nicht streamt.
 
 ## Who can be elected, and the outcomes of Figure 8
 

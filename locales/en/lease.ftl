@@ -55,7 +55,7 @@ lease-patroni-paused = { $node } is paused and doesn't renew the leader key.
 lease-patroni-frozen = { $node }'s agent is frozen and can't demote its database, which keeps accepting writes.
 lease-patroni-frozen-synchronous = { $node }'s agent is frozen and can't demote its database. Without its standby, { $node } can't acknowledge writes.
 lease-property-leases_do_not_overlap-violated-database = { $a } and { $b } both acted as primary at the same time.
-lease-patroni-failsafe = { $node } can't renew the leader key, but failsafe_mode keeps it running because every replica answers it.
+lease-patroni-failsafe = { $node } can't renew the leader key, but failsafe_mode keeps it running because every member answers it.
 lease-patroni-cannot-renew = { $node } can't renew the leader key.
 lease-patroni-waiting = The replicas wait for { $node }'s leader key to expire.
 lease-patroni-racing = The leader key is free, so the replicas compare their WAL positions.
@@ -67,13 +67,25 @@ lease-patroni-won-priority = { $node } was promoted because it had as much WAL a
 lease-patroni-won-race = { $node } was promoted because it had as much WAL as { $rival } and acquired the key first.
 lease-patroni-ahead-nofailover = { $node } had more WAL but is tagged nofailover.
 lease-patroni-ahead-unreachable = { $node } had more WAL but didn't answer.
+lease-patroni-unregistered = { $node } wasn't asked, because its member key had expired.
 lease-patroni-lost-nothing = No acknowledged write was lost in the failover from { $previous }.
 lease-patroni-not-guaranteed = With asynchronous replication, that holds only if the new primary had no lag.
 lease-patroni-lost-lag = Acknowledged writes were lost: { $node } was { $lag } behind.
 lease-patroni-lost-time = Any writes that { $previous } acknowledged without replication, before or after the promotion ({ $time } in total), never reached { $node } and are lost.
 lease-patroni-no-service = Without the service, no node can renew or acquire the leader key.
 lease-patroni-yields = { $node } yields to { $rival }, which is the better candidate but can't reach the service.
+lease-patroni-yields-to-excluded = { $node } yields to { $rival }, which is the better candidate but can't take over.
 lease-patroni-only-standby = Only the synchronous standby, { $node }, can take over, and it is unavailable. { $nodes } may lack acknowledged writes.
+lease-patroni-unlisted =
+    { $count ->
+        [one] { $nodes } isn't on the failsafe list, because its member key had expired.
+       *[other] { $nodes } aren't on the failsafe list, because their member keys had expired.
+    }
+lease-patroni-no-data =
+    { $count ->
+        [one] { $nodes } has no data and must be cloned from a primary first.
+       *[other] { $nodes } have no data and must be cloned from a primary first.
+    }
 lease-patroni-lagging =
     { $count ->
         [one] { $nodes } lags by more than maximum_lag_on_failover.
@@ -148,7 +160,7 @@ lease-report-ended_lease = The lease service ({ $at }) marks N{ $n0 }'s lease as
 lease-event-in_jeopardy = { $at }'s session is in jeopardy, so it stops working.
 lease-report-chose_standby = { $at } makes N{ $n0 } its synchronous standby.
 lease-report-has_no_standby = { $at } continues without a synchronous standby.
-lease-report-in_failsafe = { $at } remains the primary in failsafe mode, because every replica answered.
+lease-report-in_failsafe = { $at } remains the primary in failsafe mode, because every member answered.
 
 ## Reasons
 ## Clauses without a final period that are embedded in other sentences. "It" is the node that acted.
@@ -159,6 +171,8 @@ lease-reason-lease_is_held = the lease is still held
 lease-reason-lock_delay = the lease has expired, but the lock delay has not yet passed
 lease-reason-lags_too_far = its data lags too far behind the previous holder's
 lease-reason-has_nofailover = it is tagged nofailover
+lease-reason-not_in_failsafe_list = it is not on the failsafe list
+lease-reason-has_no_data = its data directory is empty
 lease-reason-not_synchronous = it is not the synchronous standby
 lease-reason-another_is_ahead = another replica has more WAL
 lease-reason-another_has_priority = another replica has as much WAL and a higher failover_priority
@@ -229,6 +243,9 @@ lease-setting-failsafe_mode = Patroni: failsafe_mode
 lease-setting-failover_priority = Patroni: failover_priority
 lease-setting-nofailover = Patroni: nofailover
 lease-setting-pause_in_jeopardy = Pause in jeopardy
+lease-setting-track_replicas = Track replicas
+lease-setting-wal_sender_timeout = PostgreSQL: wal_sender_timeout
+lease-setting-wal_rate = WAL rate (bytes/s)
 lease-preset-quick = Fast (demo)
 lease-preset-kubernetes = Kubernetes (15, 10, 2 s)
 lease-preset-patroni = Patroni (30, 10, 10 s)

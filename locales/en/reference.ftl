@@ -80,8 +80,12 @@ rule-l11 = A Patroni replica yields to any replica that answers it and has more 
 rule-l11-source = Patroni, ha.py
 rule-l12 = In synchronous mode, the only replica that may acquire the lease is the synchronous standby on record.
 rule-l12-source = Patroni, ha.py
-rule-l13 = In failsafe mode, a primary that cannot renew its lease keeps running as long as every other node answers it.
+rule-l13 = In failsafe mode, a primary that cannot renew its lease keeps running as long as all other members answer it.
 rule-l13-source = Patroni, ha.py
+rule-l14 = Each Patroni agent keeps a member key alive in the service. A node whose key has expired is not chosen as the standby or asked in the race.
+rule-l14-source = Patroni, ha.py
+rule-l15 = A replica receives WAL only while it streams from the primary. A node without data releases the lease and must be cloned before it can be promoted.
+rule-l15-source = Patroni, ha.py
 
 ## Lease settings
 
@@ -107,10 +111,13 @@ lease-setting-session_ttl-hint = The holder renews after half of this time and g
 lease-setting-lock_retry_time-hint = How soon a candidate tries again after the lock delay has blocked it. Set to 0 to wait for the next poll.
 lease-setting-compare_wal-hint = Before it acquires the lease, a replica asks the others for their lag and yields to one that is ahead. The next three settings need this.
 lease-setting-synchronous_mode-hint = Commits wait for one synchronous standby, and no other replica can be promoted.
-lease-setting-failsafe_mode-hint = A primary that can't reach the service keeps running as long as every replica answers it.
+lease-setting-failsafe_mode-hint = A primary that can't reach the service keeps running as long as every member answers it.
 lease-setting-failover_priority-hint = Of two replicas with the same lag, the one with the higher priority is promoted. A replica with priority 0 never is.
 lease-setting-nofailover-hint = The node is never promoted.
 lease-setting-pause_in_jeopardy-hint = A holder starts no work during its grace period, and continues once a renewal succeeds.
+lease-setting-track_replicas-hint = Simulates Patroni's member keys, WAL streaming and replication connections, if WAL positions are compared. When this is off, lags are fixed and the next two settings have no effect.
+lease-setting-wal_sender_timeout-hint = How long the primary keeps a silent replication connection open. Set to 0 for no limit.
+lease-setting-wal_rate-hint = How fast the primary writes WAL, and so how fast a replica falls behind while it isn't streaming.
 
 ## Who can be elected, and the outcomes of Figure 8
 

@@ -34,7 +34,7 @@ fn describe_takeover(replication: &Replication<'_>, rest: NodeSet) -> Option<Str
         });
     }
     let successors = replication.successors(rest);
-    let first = replication.replicas.iter().find(|replica| successors.contains(&replica.node))?;
+    let first = replication.healthy_replicas.iter().find(|replica| successors.contains(&replica.node))?;
     if first.is_synchronous {
         return Some(t!("region-loss-standby-takes-over", node = first.node));
     }

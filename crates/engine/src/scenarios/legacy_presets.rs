@@ -120,6 +120,8 @@ const LEGACY_VALUES: &[LegacyValue] = &[
     // Patroni promotes the most advanced replica, and a Chubby client stops working while it is in jeopardy.
     until(12, "lease", "patroni", "compare_wal", Value::Bool(false)),
     until(12, "lease", "chubby", "pause_in_jeopardy", Value::Bool(false)),
+    // Patroni goes by member keys, WAL positions and replication connections.
+    until(13, "lease", "patroni", "track_replicas", Value::Bool(false)),
 ];
 
 impl Scenario {

@@ -1,5 +1,6 @@
 //! The state of a replicated database whose primary is elected through a coordination service.
 
+use super::facts::Periods;
 use super::{Micros, NodeSet, ProcessId};
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -11,6 +12,10 @@ pub enum Exclusion {
     NotSynchronous,
     /// Its lag exceeds the limit.
     Lag,
+    /// Its disk was wiped, and it hasn't been cloned from a primary since.
+    NoData,
+    /// In failsafe mode, it had no member key when the primary last renewed the leader key.
+    NotInFailsafeList,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,6 +26,8 @@ pub struct DatabaseReplica {
     pub priority: u64,
     pub is_synchronous: bool,
     pub exclusion: Option<Exclusion>,
+    /// The nodes that it would yield to if they answered and had more WAL.
+    pub rivals: NodeSet,
 }
 
 impl DatabaseReplica {
@@ -40,7 +47,9 @@ pub struct Promotion {
     pub others: Vec<DatabaseReplica>,
     /// The replicas that told the winner their position.
     pub answered: NodeSet,
-    /// The part of the winner's lag that it never received.
+    /// The nodes that the winner didn't ask, because their member keys had expired.
+    pub unregistered: NodeSet,
+    /// The part of the winner's `lag` setting that it never received.
     pub lost_bytes: u64,
     /// For how long the previous primary acknowledged writes that didn't reach the winner, before or after `at`.
     pub unreplicated: Micros,
@@ -63,6 +72,12 @@ pub struct Replication<'a> {
     pub is_in_failsafe: bool,
     /// Every node, including the primary.
     pub replicas: Vec<DatabaseReplica>,
+    /// Every node as it would be without the current faults.
+    pub healthy_replicas: Vec<DatabaseReplica>,
+    /// The standby that isn't streaming, and that the primary's commits wait for.
+    pub awaited_standby: Option<ProcessId>,
+    /// When there was such a standby.
+    pub blocked_commits: &'a Periods,
     pub promotions: Cow<'a, [Promotion]>,
 }
 
@@ -71,9 +86,10 @@ impl Replication<'_> {
         self.replicas.iter().find(|replica| replica.is_synchronous).map(|replica| replica.node)
     }
 
-    /// The eligible replicas among `available` that share the highest rank. Any of them may be promoted.
+    /// The eligible replicas among `available` that share the highest rank when healthy. Any of them may be promoted.
     pub fn successors(&self, available: NodeSet) -> Vec<ProcessId> {
-        let eligible = || self.replicas.iter().filter(|one| one.exclusion.is_none() && available.contains(one.node));
+        let eligible =
+            || self.healthy_replicas.iter().filter(|one| one.exclusion.is_none() && available.contains(one.node));
         let best = eligible().map(DatabaseReplica::rank).max();
         eligible().filter(|replica| Some(replica.rank()) == best).map(|replica| replica.node).collect()
     }

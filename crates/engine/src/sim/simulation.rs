@@ -30,7 +30,7 @@ pub trait Simulation: std::any::Any {
     /// A snapshot of one process for display.
     fn inspect(&self, process: ProcessId) -> Inspection;
     fn invariants(&self) -> &[InvariantStatus];
-    /// The replicas and their promotions, if the nodes are a replicated database. Promotions need invariant checks.
+    /// The replicas and their promotions, if the nodes are a replicated database.
     fn replication(&self) -> Option<Replication<'_>>;
     /// Whether a leader needs the support of a majority of the nodes.
     fn requires_majority(&self) -> bool;

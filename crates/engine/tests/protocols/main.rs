@@ -53,6 +53,7 @@ mod real_systems {
     mod kafka_elr;
     mod lease_clients;
     mod patroni;
+    mod patroni_partitions;
     mod zookeeper_clients;
 }
 mod ring;

@@ -36,6 +36,9 @@ pub struct RunSummary {
     promotions: Option<Vec<PromotionJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     synchronous_standby: Option<u8>,
+    /// For how long the primary's commits waited for a synchronous standby that wasn't streaming.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    commits_blocked_us: Option<Micros>,
     reads: Counts,
     linearizable: Option<bool>,
     stale_reads: Vec<StaleReadJson>,
@@ -110,6 +113,7 @@ impl RunSummary {
             uncommitted_us: clients.stall_time(kernel.now),
             lost_writes: writes.lost,
             promotions: replication.as_ref().map(|state| state.promotions.iter().map(PromotionJson::new).collect()),
+            commits_blocked_us: replication.as_ref().map(|state| state.blocked_commits.total_between(0, kernel.now)),
             synchronous_standby: replication.and_then(|state| state.standby()).map(ProcessId::number),
             reads: read_counts(clients),
             linearizable: if incomplete && stale.is_empty() { None } else { Some(stale.is_empty()) },

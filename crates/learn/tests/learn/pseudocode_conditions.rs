@@ -222,7 +222,7 @@ fn kafka_states_what_makes_isr_changes_and_truncation_safe() {
 /// Source: Paxos Made Simple, section 3. An empty slot before the first reported one would block all later slots.
 #[test]
 fn a_new_paxos_leader_fills_the_slots_before_the_first_reported_one() {
-    let fill = "no-ops in every other slot from first up to the last reported one";
+    let fill = "no-ops in the remaining slots from first up to the last reported one";
     let (mut player, mut tracer) = open(Scenario::new(algorithm("paxos")));
     player.advance(3 * SECOND);
     let accepts = MessageSelector::Matching { kind: kind(&player, "accept"), from: Some(Target::Leader), to: None };
@@ -249,6 +249,27 @@ fn the_kubernetes_listing_starts_its_deadline_with_each_round_of_renewals() {
     assert_eq!(player.now() - renewed_at, 2 * SECOND);
     run_to(&mut player, &mut tracer, "if no renewal succeeds", Some(holder));
     assert_eq!(player.now() - renewed_at, 12 * SECOND);
+}
+
+#[test]
+fn a_holder_that_resigned_ignores_the_replies_to_its_renewal_and_its_release() {
+    let (mut player, mut tracer) = open(configured("lease", "quick", &[]));
+    let (holder, _) = run_to(&mut player, &mut tracer, "renew with Put", None);
+    run_to(&mut player, &mut tracer, "then reply Done", None);
+    player.apply_action(Fault::Resign(Target::Process(holder)));
+    run_to(&mut player, &mut tracer, "earlier or abandoned request: ignore it", Some(holder));
+    run_to(&mut player, &mut tracer, "doesn't name me: ignore it", Some(holder));
+    assert_ne!(run_to(&mut player, &mut tracer, "start leading", None).0, holder);
+}
+
+#[test]
+fn each_lease_preset_and_patroni_mode_has_its_listing() {
+    let presets = algorithm("lease").presets().into_iter().map(|preset| (preset, configured("lease", preset, &[])));
+    let modes = ["synchronous_mode", "failsafe_mode"]
+        .map(|mode| (mode, configured("lease", "patroni", &[(mode, Value::Bool(true))])));
+    let listings: Vec<String> =
+        presets.chain(modes).map(|(name, scenario)| format!("# {name}\n{}", shown(scenario))).collect();
+    conclave_test_support::golden::assert_golden("tests/golden/lease_listings.txt", &listings.join("\n"));
 }
 
 #[test]

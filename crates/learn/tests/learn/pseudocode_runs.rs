@@ -122,8 +122,8 @@ fn unclean_election() -> Scenario {
     Scenario { nodes: 2, script, ..configured("appointed", "quick", &[("unclean", Value::Bool(true))]) }
 }
 
-/// Patroni's modes and tags, which random faults rarely combine with the failure that they are for.
-fn patroni_failovers() -> [Scenario; 3] {
+/// Patroni's modes and tags, which random faults rarely combine with the failure that they are for, and a late reply.
+fn patroni_failovers() -> [Scenario; 8] {
     let parse = |fields: &str| {
         let text = format!("{{ algorithm: lease, nodes: 4, network: {{ latency: 10ms }}, {fields} }}");
         conclave_formats::document::parse_scenario(&text).expect("a valid scenario").scenario
@@ -133,6 +133,14 @@ fn patroni_failovers() -> [Scenario; 3] {
         "settings: { preset: patroni, synchronous_mode: true }, script: [{ at: 5s, crash: 1 }]",
         "settings: { preset: patroni, failsafe_mode: true },
         script: [{ at: 5s, cut: { from: 1, to: S1 } }, { at: 45s, heal: true }]",
+        "settings: { preset: patroni, synchronous_mode: true, track_replicas: false }",
+        "settings: { preset: patroni }, initial: { 3: { failover_priority: 2 } },
+        script: [{ at: 5s, wipe: 1 }, { at: 6s, restart: 1 }]",
+        "settings: { preset: patroni, failsafe_mode: true },
+        script: [{ at: 1s, crash: 4 }, { at: 45s, crash: 1 }, { at: 46s, restart: 4 }]",
+        "settings: { preset: patroni, failsafe_mode: true },
+        script: [{ at: 5s, cut: { from: 1, to: S1 } }, { at: 32s, crash: 2 }, { at: 33s, restart: 2 }]",
+        "settings: { preset: chubby }, script: [{ at: 4050ms, pause: 1 }, { at: 20s, resume: 1 }]",
     ]
     .map(parse)
 }

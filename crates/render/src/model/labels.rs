@@ -144,6 +144,7 @@ pub(crate) fn replica_labels(node: &NodeModel) -> Vec<Vec<String>> {
     let lag = format_bytes(replica.lag);
     let lag = vec![t!("stage-note-lag", lag), lag];
     let standing = match replica.exclusion {
+        Some(Exclusion::NoData) => return Vec::new(),
         _ if replica.is_synchronous => {
             return vec![vec![t!("stage-note-synchronous").into(), t!("stage-note-synchronous-short").into()], lag];
         }

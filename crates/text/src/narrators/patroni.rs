@@ -32,9 +32,9 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
         let promotion = state.promotions.last().filter(|promotion| promotion.winner.node == node && !has_retaken_key);
         append_sentence(&mut details, &promotion.map(describe_promotion).unwrap_or_default());
         if details.is_empty() || state.is_synchronous {
-            append_sentence(&mut details, &describe_replication(sim, &state));
+            append_sentence(&mut details, &describe_replication(&state));
         }
-        let title = match is_standby_missing(sim, &state) {
+        let title = match state.awaited_standby.is_some() {
             true => t!("lease-patroni-stalled", node),
             false => t!("lease-patroni-primary", node),
         };
@@ -84,7 +84,7 @@ pub fn report_rows(sim: &dyn Simulation) -> Vec<(&'static str, String)> {
     let row = |one: &Promotion| ("Promotion", format!("At {}: {}", format_duration(one.at), describe_promotion(one)));
     rows.extend(state.promotions[omitted..].iter().map(row));
     if sim.kernel().resolve(Target::Leader).is_some() && state.is_synchronous {
-        rows.push(("Replication", describe_replication(sim, &state)));
+        rows.push(("Replication", describe_replication(&state)));
     }
     rows.extend(
         state
@@ -93,6 +93,7 @@ pub fn report_rows(sim: &dyn Simulation) -> Vec<(&'static str, String)> {
             .map(|node| ("Failsafe mode", t!("lease-patroni-failsafe", node))),
     );
     let losses = match state.promotions.iter().any(|promotion| promotion.lost_bytes > 0) {
+        _ if !state.replicas.iter().any(has_data) => "all were lost, because every disk was wiped",
         true => "some were lost in a failover",
         false if state.promotions.iter().any(Promotion::loses_writes) => {
             "any that a replaced primary didn't replicate are lost"
@@ -101,6 +102,10 @@ pub fn report_rows(sim: &dyn Simulation) -> Vec<(&'static str, String)> {
     };
     rows.push(("Acknowledged writes", losses.into()));
     rows
+}
+
+fn has_data(replica: &DatabaseReplica) -> bool {
+    replica.exclusion != Some(Exclusion::NoData)
 }
 
 fn is_frozen(sim: &dyn Simulation, node: ProcessId) -> bool {
@@ -112,17 +117,11 @@ fn reaches_service(sim: &dyn Simulation, node: ProcessId) -> bool {
     status(sim, SERVICE) == Status::Up && !network.is_cut(node, SERVICE) && !network.is_cut(SERVICE, node)
 }
 
-/// Whether the primary is running but can't reach its synchronous standby.
-fn is_standby_missing(sim: &dyn Simulation, state: &Replication<'_>) -> bool {
-    let (Some(primary), Some(standby)) = (state.primary, state.standby()) else { return false };
-    status(sim, primary) == Status::Up
-        && !sim.kernel().connected_nodes(primary).contains(standby)
-        && !is_frozen(sim, standby)
-}
-
-fn describe_replication(sim: &dyn Simulation, state: &Replication<'_>) -> String {
+fn describe_replication(state: &Replication<'_>) -> String {
+    if let Some(node) = state.awaited_standby {
+        return t!("lease-patroni-commits-wait", node);
+    }
     match state.standby() {
-        Some(node) if is_standby_missing(sim, state) => t!("lease-patroni-commits-wait", node),
         Some(node) => t!("lease-patroni-standby", node),
         None if state.is_synchronous => t!("lease-patroni-no-standby-now").into(),
         None => t!("lease-patroni-asynchronous").into(),
@@ -136,7 +135,8 @@ fn describe_promotion(promotion: &Promotion) -> String {
 
 pub(super) fn describe_choice(promotion: &Promotion) -> String {
     let (winner, node) = (promotion.winner, promotion.winner.node);
-    let has_competed = |other: &&DatabaseReplica| promotion.answered.contains(other.node) && other.priority > 0;
+    let has_competed =
+        |other: &&DatabaseReplica| promotion.answered.contains(other.node) && other.priority > 0 && has_data(other);
     match promotion.others.iter().filter(has_competed).max_by_key(|other| other.rank()) {
         _ if winner.is_synchronous => t!("lease-patroni-won-synchronous", node),
         None => t!("lease-patroni-won-alone", node, previous = promotion.previous),
@@ -151,10 +151,17 @@ pub(super) fn describe_choice(promotion: &Promotion) -> String {
 pub(super) fn describe_cost(promotion: &Promotion) -> String {
     let Promotion { winner, previous, .. } = *promotion;
     let node = winner.node;
-    let passed_over = promotion.others.iter().filter(|other| other.lag < winner.lag).min_by_key(|other| other.lag);
+    let is_unregistered = |other: &DatabaseReplica| promotion.unregistered.contains(other.node);
+    let is_better = |other: &&DatabaseReplica| {
+        has_data(other)
+            && !winner.is_synchronous
+            && (other.lag < winner.lag || is_unregistered(other) && other.rank() > winner.rank())
+    };
+    let passed_over = promotion.others.iter().filter(is_better).min_by_key(|other| other.lag);
     let sentences = [
         passed_over.map(|other| match other.exclusion {
             Some(Exclusion::NoFailover) => t!("lease-patroni-ahead-nofailover", node = other.node),
+            _ if is_unregistered(other) => t!("lease-patroni-unregistered", node = other.node),
             _ => t!("lease-patroni-ahead-unreachable", node = other.node),
         }),
         (promotion.lost_bytes > 0)
@@ -175,20 +182,32 @@ fn describe_obstacle(sim: &dyn Simulation, state: &Replication<'_>) -> Option<St
     let running = || state.replicas.iter().filter(|replica| status(sim, replica.node) == Status::Up);
     // A replica yields to a better one that answers it, even if that one can't reach the service.
     let better = |replica: &DatabaseReplica| {
-        let reached = sim.kernel().connected_nodes(replica.node);
-        let competes = |other: &&DatabaseReplica| other.priority > 0 && Some(other.node) != state.primary;
-        let mut rivals = running().filter(competes).filter(|_| !state.is_synchronous);
-        rivals.find(|other| reached.contains(other.node) && other.rank() > replica.rank()).map(|other| other.node)
+        let reached = sim.kernel().connected_nodes(replica.node) & replica.rivals;
+        let beats = |other: &&DatabaseReplica| {
+            other.lag < replica.lag || Some(other.node) != state.primary && other.rank() > replica.rank()
+        };
+        let mut rivals =
+            running().filter(|other| reached.contains(other.node) && other.priority > 0 && has_data(other));
+        rivals.find(beats).map(|other| other.node)
     };
     let contenders = || running().filter(|replica| replica.exclusion.is_none() && reaches_service(sim, replica.node));
     if contenders().any(|replica| better(replica).is_none()) {
         return None;
     }
     let mut text = match contenders().max_by_key(|replica| replica.rank()) {
-        Some(replica) => t!("lease-patroni-yields", node = replica.node, rival = better(replica)?),
+        Some(replica) => match (replica.node, better(replica)?) {
+            (node, rival) if reaches_service(sim, rival) => t!("lease-patroni-yields-to-excluded", node, rival),
+            (node, rival) => t!("lease-patroni-yields", node, rival),
+        },
         None => String::new(),
     };
-    for exclusion in [Exclusion::NotSynchronous, Exclusion::Lag, Exclusion::NoFailover] {
+    for exclusion in [
+        Exclusion::NoData,
+        Exclusion::NotSynchronous,
+        Exclusion::Lag,
+        Exclusion::NoFailover,
+        Exclusion::NotInFailsafeList,
+    ] {
         let excluded = running().filter(|replica| replica.exclusion == Some(exclusion));
         let excluded: Vec<ProcessId> = excluded.map(|replica| replica.node).collect();
         let (nodes, count) = (format_nodes(&excluded), excluded.len());
@@ -196,6 +215,8 @@ fn describe_obstacle(sim: &dyn Simulation, state: &Replication<'_>) -> Option<St
             _ if count == 0 => continue,
             (Exclusion::NotSynchronous, Some(node)) => t!("lease-patroni-only-standby", node, nodes),
             (Exclusion::NotSynchronous, None) => t!("lease-patroni-no-standby").into(),
+            (Exclusion::NoData, _) => t!("lease-patroni-no-data", nodes, count),
+            (Exclusion::NotInFailsafeList, _) => t!("lease-patroni-unlisted", nodes, count),
             (Exclusion::Lag, _) => t!("lease-patroni-lagging", nodes, count),
             (Exclusion::NoFailover, _) => t!("lease-patroni-nofailover", nodes, count),
         };

@@ -6,7 +6,7 @@ use super::patroni::{Agent, Answer};
 use super::pending_requests::PendingRequests;
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
-use crate::sim::{Micros, Note, ProcessId, Reason};
+use crate::sim::{Micros, NodeSet, Note, ProcessId, Reason};
 
 const SERVICE: ProcessId = ProcessId::Server(1);
 
@@ -135,8 +135,11 @@ impl Candidate {
     fn next_record(&self, previous: Lease, transitions: u64, fx: &Fx<'_>) -> Lease {
         let duration = fx.settings.timing().lease_duration;
         let (version, holder, identity) = (previous.version + 1, self.me, self.identity);
-        let standby = fx.settings.is_synchronous().then_some(self.agent.standby);
-        Lease { version, holder, transitions, duration, identity, last_holder: holder, standby }
+        let standby = fx.settings.is_synchronous().then_some(self.agent.confirmed_standby());
+        let position = self.agent.local.wal.position();
+        let members =
+            if fx.settings.tracks_replicas() { self.agent.members | fx.me.into() } else { NodeSet::default() };
+        Lease { version, holder, transitions, duration, identity, last_holder: holder, standby, position, members }
     }
 
     /// Extends the lease before other candidates can consider it expired (L-4).
@@ -148,13 +151,19 @@ impl Candidate {
     }
 
     pub(super) fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        if let Message::Record { lease, members, .. }
+        | Message::Done { lease, members, .. }
+        | Message::Conflict { lease, members, .. } = &message
+        {
+            self.observe_members(lease, *members);
+        }
         match message {
-            Message::Record { request_id, lease } => self.on_record(request_id, lease, fx),
-            Message::Done { request_id, lease } => self.on_done(request_id, lease, fx),
-            Message::Conflict { request_id, lease } => self.on_conflict(request_id, lease, fx),
+            Message::Record { request_id, lease, .. } => self.on_record(request_id, lease, fx),
+            Message::Done { request_id, lease, .. } => self.on_done(request_id, lease, fx),
+            Message::Conflict { request_id, lease, .. } => self.on_conflict(request_id, lease, fx),
             Message::GetStatus { sent_at, is_failsafe } => self.on_get_status(from, sent_at, is_failsafe, fx),
-            Message::Status { sent_at, lag, priority, is_primary } => {
-                self.on_status(sent_at, Answer { node: from, lag, priority, is_primary }, fx)
+            Message::Status { sent_at, lag, stopped_at, priority, is_primary } => {
+                self.on_status(sent_at, Answer { node: from, lag, stopped_at, priority, is_primary }, fx)
             }
             _ => fx.ignore(Reason("not_asked_for")),
         }
@@ -205,6 +214,11 @@ impl Candidate {
         if latest.version != lease.version {
             return fx.ignore(Reason("older_record"));
         }
+        if self.is_own(&latest) && self.agent.local.wal.is_empty {
+            fx.because(rule(15));
+            fx.ignore(Reason("has_no_data"));
+            return self.release(lease, fx);
+        }
         if self.is_own(&latest) || self.may_retake(&latest, fx) {
             return self.acquire(lease, fx);
         }
@@ -215,6 +229,7 @@ impl Candidate {
         fx.because(rule(3));
         self.agent.replaced = lease;
         self.agent.standby = lease.standby.filter(|_| lease.last_holder == self.me).unwrap_or(0);
+        self.agent.is_standby_behind = false;
         self.start_request(fx);
         self.put_sent_at = Some(fx.now);
         let acquired = self.next_record(lease, lease.transitions + 1, fx);
@@ -259,7 +274,7 @@ impl Candidate {
         if is_new_holder {
             fx.note(Note::LeaseAcquired { transitions: lease.transitions });
         }
-        self.on_renewed(fx);
+        self.on_renewed(&lease, fx);
     }
 
     fn on_conflict(&mut self, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
@@ -326,6 +341,7 @@ impl Candidate {
         }
         (self.in_jeopardy, self.suspends_work, self.deadline_running) = (false, false, false);
         self.agent.is_in_failsafe = false;
+        self.agent.stopped_cleanly = reason != Reason("another_holds_it");
         self.cancel_survey(fx);
         fx.cancel_timer(Timer::Deadline);
         fx.note(Note::LeaseLost);
@@ -360,10 +376,12 @@ impl Candidate {
     }
 
     fn release(&mut self, lease: Lease, fx: &mut Fx<'_>) {
-        fx.because(rule(6));
+        let wal = self.agent.local.wal;
+        fx.because(rule(if wal.is_empty { 15 } else { 6 }));
+        let position = if wal.is_empty { lease.position } else { wal.position() };
         self.resigning = true;
         self.start_request(fx);
-        let cleared = Lease { version: lease.version + 1, holder: 0, ..lease };
+        let cleared = Lease { version: lease.version + 1, holder: 0, position, ..lease };
         fx.send(SERVICE, Message::Put { request_id: self.request_id, lease: cleared });
     }
 }

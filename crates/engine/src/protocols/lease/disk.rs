@@ -1,6 +1,7 @@
 //! The lease record on the service's disk. Candidates have no durable state.
 
-use crate::sim::{DataValue, Micros, ProcessId, Topology, ValidationError, protocol};
+use super::eligibility::Lsn;
+use crate::sim::{DataValue, Micros, NodeSet, ProcessId, Topology, ValidationError, protocol};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lease {
@@ -18,6 +19,10 @@ pub struct Lease {
     pub last_holder: u8,
     /// In synchronous mode, the synchronous standby, or 0 if there is none. Stands for Patroni's `/sync` key.
     pub standby: Option<u8>,
+    /// With `track_replicas`, the holder's WAL position. Stands for Patroni's `/status` key.
+    pub position: Lsn,
+    /// With `track_replicas`, the members that the holder knew of. Stands for Patroni's `/failsafe` key.
+    pub members: NodeSet,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -1,9 +1,13 @@
 //! Lease invariants: at most one holder at a time, provided that clock drift is bounded and no process pauses.
 
+use super::databases::{Databases, LocalState};
 use super::process::Process;
 use super::promotions::Promotions;
 use super::settings::LeaseSettings;
-use crate::sim::{Invariant, InvariantChecker, Micros, ProcessId, Replication, Status, Verdicts, WorldView};
+use crate::sim::{
+    Fault, Invariant, InvariantChecker, Kernel, Micros, NodeSet, ProcessId, Replication, Status, Target, Verdicts,
+    WorldView,
+};
 
 const NO_OVERLAP: usize = 0;
 const MONOTONIC_TOKENS: usize = 1;
@@ -17,6 +21,7 @@ pub struct Invariants {
     /// (`NO_OVERLAP`).
     suspended_at: Option<Micros>,
     promotions: Promotions,
+    databases: Databases,
 }
 
 impl InvariantChecker<Process> for Invariants {
@@ -26,8 +31,9 @@ impl InvariantChecker<Process> for Invariants {
         Invariant { id: "one_holder_even_if_paused", guaranteed: false, needs_durable_disks: false },
     ];
 
+    const SIMULATES_DATABASES: bool = true;
+
     fn check(&mut self, view: &WorldView<'_, Process>, process_id: ProcessId, verdicts: &mut Verdicts) {
-        self.on_action(view, verdicts);
         if !process_id.is_node() {
             return self.check_record(view, process_id, verdicts);
         }
@@ -52,14 +58,35 @@ impl InvariantChecker<Process> for Invariants {
         }
     }
 
-    fn on_action(&mut self, view: &WorldView<'_, Process>, _: &mut Verdicts) {
+    fn update_databases(&mut self, view: &WorldView<'_, Process>) {
         if view.settings[0].compare_wal || self.promotions.has_begun() {
-            self.promotions.update(view);
+            self.promotions.update(view, &mut self.databases);
+        }
+    }
+
+    fn before_action(&mut self, fault: &Fault) {
+        self.databases.failing_region = match *fault {
+            Fault::Crash(Target::Region(nodes)) | Fault::Wipe(Target::Region(nodes)) => nodes,
+            _ => NodeSet::default(),
+        };
+    }
+
+    fn wipe_database(&mut self, slot: usize) {
+        self.databases.wipe(slot);
+    }
+
+    fn share_database(&self, process: &mut Process, kernel: &Kernel, settings: &[LeaseSettings]) {
+        if let Process::Candidate(candidate) = process {
+            let me = ProcessId::Node(candidate.me);
+            candidate.agent.local = match settings[kernel.topology.slot(me)].tracks_replicas() {
+                true => self.databases.local_state(me, kernel, settings),
+                false => LocalState::default(),
+            };
         }
     }
 
     fn replication(&self, view: &WorldView<'_, Process>) -> Option<Replication<'_>> {
-        self.promotions.replication(view)
+        self.promotions.replication(view, &self.databases)
     }
 }
 

@@ -1,14 +1,16 @@
 //! Requests from candidates to the lease service, and its responses.
 
 use super::disk::Lease;
-use crate::sim::Micros;
+use super::eligibility::Lsn;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpose, Shape};
+use crate::sim::{Micros, NodeSet};
 
 /// The `request_id` of a change notification that the service pushes to candidates.
 pub const WATCH_ID: u64 = 0;
 
-/// A request or response. `request_id` is at least 1 and lets a candidate recognize late responses.
+/// A request or response. `request_id` is at least 1 and lets a candidate recognize late responses. `members` are
+/// the nodes that have a member key.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// A candidate's request to read the lease record from the lease service.
@@ -16,16 +18,17 @@ pub enum Message {
     /// A candidate's compare-and-set request: store `lease` if its version is the stored version plus one.
     Put { request_id: u64, lease: Lease },
     /// The lease service's current record, sent in reply to a read (`Get`) or pushed as a change notification.
-    Record { request_id: u64, lease: Lease },
+    Record { request_id: u64, lease: Lease, members: NodeSet },
     /// The lease service's reply to a successful write (`Put`). `lease` is the record that it stored.
-    Done { request_id: u64, lease: Lease },
+    Done { request_id: u64, lease: Lease, members: NodeSet },
     /// The lease service's reply to a rejected write (`Put`). `lease` is the current record.
-    Conflict { request_id: u64, lease: Lease },
+    Conflict { request_id: u64, lease: Lease, members: NodeSet },
     /// A request to another node's Patroni agent. `sent_at` identifies it. `is_failsafe` marks a primary's request to
     /// keep running without the service.
     GetStatus { sent_at: Micros, is_failsafe: bool },
-    /// The agent's reply. A node with `nofailover` has the priority 0.
-    Status { sent_at: Micros, lag: u64, priority: u64, is_primary: bool },
+    /// The agent's reply. A node with `nofailover` has the priority 0. `stopped_at` is its WAL position, unless that
+    /// is advancing with the primary's.
+    Status { sent_at: Micros, lag: u64, stopped_at: Option<Lsn>, priority: u64, is_primary: bool },
 }
 
 const LEASE_FIELDS: &[&str] = &["holder", "version", "transitions"];

@@ -4,9 +4,12 @@
 //! service that stores the record is modeled as a single server, without an election of its own.
 
 mod candidate;
+mod databases;
 mod disk;
+mod eligibility;
 mod inspect;
 mod invariants;
+mod member_keys;
 mod message;
 mod patroni;
 mod pending_requests;

@@ -1,10 +1,13 @@
-//! What a Patroni agent asks the other agents: who is ahead, who can be the synchronous standby, and whether it may
-//! remain the primary without the service (L-10 to L-13; patroni/ha.py).
+//! What a Patroni agent decides: whether to take over, which replica is the synchronous standby, and whether it may
+//! remain the primary without the service (L-10 to L-14; patroni/ha.py).
 
 use super::candidate::Candidate;
+use super::databases::{ConnectedReplica, LocalState};
 use super::disk::Lease;
+use super::eligibility::Lsn;
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
+use super::settings::LeaseSettings;
 use crate::sim::{Exclusion, Micros, NodeSet, Note, ProcessId, Reason};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -12,6 +15,14 @@ pub(super) struct Agent {
     survey: Option<Survey>,
     /// The synchronous standby that this primary has chosen, or 0.
     pub standby: u8,
+    /// Whether that standby has yet to catch up. Commits already wait for it, but it must not be promoted.
+    pub is_standby_behind: bool,
+    /// With `track_replicas`, this is refreshed before each event.
+    pub local: LocalState,
+    /// The current members and, while the key is free, all those seen since it was last held.
+    pub members: NodeSet,
+    /// Whether this node's last demotion was a fast shutdown instead of an immediate one.
+    pub stopped_cleanly: bool,
     /// Whether this primary passed a failsafe check after its last renewal.
     pub is_in_failsafe: bool,
     /// The local time until which a primary's failsafe request keeps this replica out of the race.
@@ -20,12 +31,22 @@ pub(super) struct Agent {
     pub replaced: Lease,
     /// The replicas that answered in this node's latest race.
     pub answered: NodeSet,
+    /// The nodes that it left out of that race, because their member keys had expired.
+    pub unregistered: NodeSet,
+}
+
+impl Agent {
+    /// The standby to put on record, or 0.
+    pub(super) fn confirmed_standby(&self) -> u8 {
+        if self.is_standby_behind { 0 } else { self.standby }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum Question {
     /// Whether this node should replace the record.
     Race(Lease),
+    /// Which replicas are alive. Asked only without `track_replicas`.
     Standby,
     Failsafe,
 }
@@ -43,19 +64,46 @@ struct Survey {
 pub(super) struct Answer {
     pub node: ProcessId,
     pub lag: u64,
+    pub stopped_at: Option<Lsn>,
     pub priority: u64,
     pub is_primary: bool,
 }
 
 impl Candidate {
+    /// Takes the member keys from a response, unless a later response overtook it (L-14, `load_cluster_from_dcs`).
+    pub(super) fn observe_members(&mut self, lease: &Lease, members: NodeSet) {
+        if lease.holder == 0 {
+            self.agent.members = self.agent.members | members;
+        } else if self.observed.is_none_or(|(latest, _)| lease.version >= latest.version) {
+            self.agent.members = members;
+        }
+    }
+
+    /// The other nodes that this agent knows of.
+    fn known_peers(&self, lease: &Lease, settings: &LeaseSettings) -> NodeSet {
+        let listed = if settings.failsafe_mode { lease.members } else { NodeSet::default() };
+        (self.agent.members | listed) - ProcessId::Node(self.me).into()
+    }
+
+    /// The nodes that this one would yield to if they had more WAL.
+    pub(super) fn rivals(&self, lease: &Lease, settings: &LeaseSettings) -> NodeSet {
+        let competes = |node: &ProcessId| match lease.standby {
+            Some(standby) => settings.track_replicas && node.number() == standby,
+            None => settings.track_replicas || node.number() != lease.last_holder,
+        };
+        self.known_peers(lease, settings).nodes().filter(competes).collect()
+    }
+
     /// Tries to acquire a lease that is free or has expired, unless this node isn't eligible or another is a better
     /// choice (`is_healthiest_node`).
     pub(super) fn enter_race(&mut self, lease: Lease, fx: &mut Fx<'_>) {
-        let me = fx.settings.replica(fx.me, &lease);
+        let me = fx.settings.replica(fx.me, &lease, &self.agent.local.wal);
         let refusal = match me.exclusion {
             Some(Exclusion::NoFailover) => Some((11, Reason("has_nofailover"))),
             Some(Exclusion::NotSynchronous) => Some((12, Reason("not_synchronous"))),
             Some(Exclusion::Lag) => Some((10, Reason("lags_too_far"))),
+            Some(Exclusion::NotInFailsafeList) => Some((13, Reason("not_in_failsafe_list"))),
+            Some(Exclusion::NoData) => Some((15, Reason("has_no_data"))),
             None => (fx.now < self.agent.failsafe_until).then_some((13, Reason("primary_is_alive"))),
         };
         if let Some((number, reason)) = refusal {
@@ -66,11 +114,12 @@ impl Candidate {
         if !fx.settings.compare_wal || self.is_leader() || lease.last_holder == 0 && me.lag == 0 {
             return self.acquire(lease, fx);
         }
-        let is_asked = |node: &ProcessId| match node.number() == lease.last_holder {
-            true => fx.settings.failsafe_mode,
-            false => lease.standby.is_none(),
-        };
-        let asked = fx.peers().filter(is_asked).collect();
+        let (known, rivals) = (self.known_peers(&lease, fx.settings), self.rivals(&lease, fx.settings));
+        self.agent.unregistered = fx.peers().filter(|&node| !known.contains(node)).collect();
+        let asks_last_holder = fx.settings.track_replicas || fx.settings.failsafe_mode;
+        let is_asked =
+            |&node: &ProcessId| rivals.contains(node) || asks_last_holder && node.number() == lease.last_holder;
+        let asked = (known - self.agent.local.refusing).nodes().filter(is_asked).collect();
         fx.because(rule(11));
         self.start_survey(Question::Race(lease), asked, fx);
     }
@@ -80,20 +129,29 @@ impl Candidate {
         fx.settings.compare_wal && self.is_leader() && lease.holder == 0 && lease.last_holder == self.me
     }
 
-    /// Ends failsafe operation, and checks on the synchronous standby (L-12).
-    pub(super) fn on_renewed(&mut self, fx: &mut Fx<'_>) {
+    /// Ends failsafe operation, and updates the synchronous standby (L-12) and the failsafe list (L-14).
+    pub(super) fn on_renewed(&mut self, lease: &Lease, fx: &mut Fx<'_>) {
         self.agent.is_in_failsafe = false;
+        if fx.settings.is_synchronous() && !fx.settings.track_replicas {
+            return self.start_survey(Question::Standby, fx.peers().collect(), fx);
+        }
+        self.cancel_survey(fx);
         if !fx.settings.is_synchronous() {
             self.agent.standby = 0;
-            return self.cancel_survey(fx);
+        } else if self.choose_connected_standby(fx) {
+            return self.poll(fx);
         }
-        self.start_survey(Question::Standby, fx.peers().collect(), fx);
+        if fx.settings.is_failsafe() && fx.settings.track_replicas && lease.members != self.agent.members {
+            fx.because(rule(14));
+            self.poll(fx);
+        }
     }
 
-    /// Asks every other node whether this one may remain the primary (L-13, `check_failsafe_topology`).
+    /// Asks every other member whether this one may remain the primary (L-13, `check_failsafe_topology`).
     pub(super) fn check_failsafe(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(13));
-        self.start_survey(Question::Failsafe, fx.peers().collect(), fx);
+        let asked = self.known_peers(&self.observed.unwrap_or_default().0, fx.settings);
+        self.start_survey(Question::Failsafe, asked, fx);
     }
 
     fn start_survey(&mut self, question: Question, asked: NodeSet, fx: &mut Fx<'_>) {
@@ -120,8 +178,13 @@ impl Candidate {
             fx.because(rule(13));
             self.agent.failsafe_until = fx.now + fx.settings.timing().lease_duration;
         }
-        let me = fx.settings.replica(fx.me, &self.observed.unwrap_or_default().0);
-        fx.send(from, Message::Status { sent_at, lag: me.lag, priority: me.priority, is_primary: self.is_leader() });
+        let wal = self.agent.local.wal;
+        let me = fx.settings.replica(fx.me, &self.observed.unwrap_or_default().0, &wal);
+        // An agent starts its database only after it has reached the service.
+        let position = if wal.is_empty || self.observed.is_none() { Lsn::MIN } else { wal.position() };
+        let stopped_at = (fx.settings.tracks_replicas() && !wal.is_streaming).then_some(position);
+        let is_primary = self.is_leader();
+        fx.send(from, Message::Status { sent_at, lag: me.lag, stopped_at, priority: me.priority, is_primary });
     }
 
     pub(super) fn on_status(&mut self, sent_at: Micros, answer: Answer, fx: &mut Fx<'_>) {
@@ -143,7 +206,7 @@ impl Candidate {
         let has_primary = answers.iter().any(|answer| answer.is_primary);
         match question {
             Question::Race(lease) => self.finish_race(lease, &answers, has_primary, fx),
-            Question::Standby => self.choose_standby(&answers, fx),
+            Question::Standby => self.choose_answering_standby(&answers, fx),
             Question::Failsafe => {
                 fx.because(rule(13));
                 if has_primary || !unanswered.is_empty() {
@@ -152,24 +215,26 @@ impl Candidate {
                 if !std::mem::replace(&mut self.agent.is_in_failsafe, true) {
                     fx.note(Note::InFailsafe);
                 }
-                self.set_deadline(fx.settings.timing().validity.saturating_sub(fx.now - sent_at).max(1), fx);
+                self.set_deadline(fx.settings.failsafe_interval().saturating_sub(fx.now - sent_at).max(1), fx);
             }
         }
     }
 
     /// Withdraws in favor of a replica with more WAL, or with as much and a higher priority (`_is_healthiest_node`).
     fn finish_race(&mut self, lease: Lease, answers: &[Answer], has_primary: bool, fx: &mut Fx<'_>) {
-        let me = fx.settings.replica(fx.me, &lease);
-        let rivals =
-            || answers.iter().filter(|answer| answer.priority > 0 && answer.node.number() != lease.last_holder);
+        let me = fx.settings.replica(fx.me, &lease, &self.agent.local.wal);
+        let (wal, competing) = (self.agent.local.wal, self.rivals(&lease, fx.settings));
+        let rivals = || answers.iter().filter(|answer| answer.priority > 0 && competing.contains(answer.node));
+        let compare = |rival: &Answer| rival.stopped_at.map_or(me.lag.cmp(&rival.lag), |lsn| lsn.cmp(&wal.position()));
+        let has_priority = |rival: &Answer| rival.priority > me.priority && rival.node.number() != lease.last_holder;
         fx.because(rule(11));
         if self.observed.is_none_or(|(latest, _)| latest != lease) {
             fx.ignore(Reason("older_record"));
         } else if has_primary || fx.now < self.agent.failsafe_until {
             fx.ignore(Reason("primary_is_alive"));
-        } else if rivals().any(|rival| rival.lag < me.lag) {
+        } else if rivals().any(|rival| compare(rival).is_gt()) {
             fx.ignore(Reason("another_is_ahead"));
-        } else if rivals().any(|rival| rival.lag == me.lag && rival.priority > me.priority) {
+        } else if rivals().any(|rival| compare(rival).is_eq() && has_priority(rival)) {
             fx.ignore(Reason("another_has_priority"));
         } else {
             self.agent.answered = answers.iter().map(|answer| answer.node).collect();
@@ -177,18 +242,50 @@ impl Candidate {
         }
     }
 
-    /// Prefers a replica that may be promoted, then the current standby, then the least lag (postgresql/sync.py).
-    fn choose_standby(&mut self, answers: &[Answer], fx: &mut Fx<'_>) {
+    pub(super) fn recorded_standby(&self) -> Option<ProcessId> {
+        self.observed?.0.standby.filter(|&standby| standby > 0).map(ProcessId::Node)
+    }
+
+    /// The replicas that this primary's commits wait for. It stops waiting for one only after the service has recorded
+    /// that (`_process_multisync_replication`).
+    pub(super) fn required_standbys(&self) -> NodeSet {
+        let chosen = (self.agent.standby > 0).then_some(ProcessId::Node(self.agent.standby));
+        chosen.into_iter().chain(self.recorded_standby()).collect()
+    }
+
+    /// Among the members with a replication connection, prefers one that may be promoted, then the current standby,
+    /// then the least lag (postgresql/sync.py). Returns whether anything changed.
+    fn choose_connected_standby(&mut self, fx: &mut Fx<'_>) -> bool {
+        let agent = &self.agent;
+        let order = |one: &&ConnectedReplica| {
+            (one.has_nofailover, one.node.number() != agent.standby, one.wal.lag(), !one.wal.is_streaming, one.node)
+        };
+        let best = agent.local.connections.iter().filter(|one| agent.members.contains(one.node)).min_by_key(order);
+        let is_behind = best.is_some_and(|one| !one.wal.is_streaming && one.node.number() != agent.confirmed_standby());
+        self.set_standby(best.map_or(0, |one| one.node.number()), is_behind, fx)
+    }
+
+    fn choose_answering_standby(&mut self, answers: &[Answer], fx: &mut Fx<'_>) {
         let order = |one: &&Answer| (one.priority == 0, one.node.number() != self.agent.standby, one.lag, one.node);
         let replicas = answers.iter().filter(|answer| !answer.is_primary);
         let standby = replicas.min_by_key(order).map_or(0, |answer| answer.node.number());
-        if std::mem::replace(&mut self.agent.standby, standby) != standby {
-            fx.because(rule(12));
-            match standby {
-                0 => fx.note(Note::StandbyDropped),
-                _ => fx.note(Note::StandbyChosen { standby: ProcessId::Node(standby) }),
-            }
+        if self.set_standby(standby, false, fx) {
             self.poll(fx);
         }
+    }
+
+    /// Returns whether anything changed.
+    fn set_standby(&mut self, standby: u8, is_behind: bool, fx: &mut Fx<'_>) -> bool {
+        if (self.agent.standby, self.agent.is_standby_behind) == (standby, is_behind) {
+            return false;
+        }
+        (self.agent.standby, self.agent.is_standby_behind) = (standby, is_behind);
+        fx.because(rule(12));
+        if standby == 0 {
+            fx.note(Note::StandbyDropped);
+        } else if !is_behind {
+            fx.note(Note::StandbyChosen { standby: ProcessId::Node(standby) });
+        }
+        true
     }
 }

@@ -1,15 +1,11 @@
-//! Watches Patroni's failovers from outside, and works out which acknowledged writes each one loses.
-//!
-//! It assumes that clients write to every primary that accepts writes, and that a replica catches up to its `lag` as
-//! soon as the primary reaches it.
+//! Watches Patroni's databases from outside, and works out when commits block and which acknowledged writes each
+//! failover loses.
 
-use super::candidate::Candidate;
+use super::databases::{Databases, View, candidate, leader};
 use super::disk::Lease;
-use super::process::Process;
-use crate::sim::{DatabaseReplica, Micros, NodeSet, ProcessId, Promotion, Replication, WorldView};
+use crate::sim::facts::Periods;
+use crate::sim::{DatabaseReplica, Micros, NodeSet, ProcessId, Promotion, Replication};
 use std::borrow::Cow;
-
-type View<'a> = WorldView<'a, Process>;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Promotions {
@@ -24,6 +20,7 @@ pub(super) struct Promotions {
     missing: NodeSet,
     /// The replaced primaries that have been acknowledging writes since `updated_at`.
     stale_writers: NodeSet,
+    blocked_commits: Periods,
     updated_at: Micros,
 }
 
@@ -32,8 +29,8 @@ impl Promotions {
         self.primary.is_some()
     }
 
-    /// Call this after every event and action.
-    pub(super) fn update(&mut self, view: &View<'_>) {
+    /// Call this after every event and action. It updates `databases` once it has recorded any promotion.
+    pub(super) fn update(&mut self, view: &View<'_>, databases: &mut Databases) {
         let elapsed = view.now - std::mem::replace(&mut self.updated_at, view.now);
         let nodes = view.topology.nodes;
         self.unreplicated.resize(nodes.into(), 0);
@@ -42,18 +39,21 @@ impl Promotions {
         }
         add_stale_writes(&mut self.list, self.stale_writers, elapsed);
         let latest = view.kernel.metrics.tenures.last().map(|tenure| tenure.process);
-        let Some(primary) = latest else { return };
+        let Some(primary) = latest else { return databases.update(view) };
         if let Some(previous) = self.primary.replace(primary).filter(|&previous| previous != primary) {
-            self.record(view, primary, previous);
+            self.record(view, databases, primary, previous);
         }
+        databases.update(view);
+        self.blocked_commits.set(view.now, databases.awaited_standby(view, primary).is_some());
         let is_leading = leader(view, primary).is_some();
         self.has_resigned =
             !is_leading && (self.has_resigned || candidate(view, primary).is_some_and(|one| one.resigning));
-        let writers: NodeSet = view.topology.nodes().filter(|&node| acknowledges_writes(view, node)).collect();
+        let writers: NodeSet =
+            view.topology.nodes().filter(|&node| databases.acknowledges_writes(view, node)).collect();
         self.stale_writers = writers - primary.into();
         self.missing = NodeSet::default();
         for (node, time) in view.topology.nodes().zip(&mut self.unreplicated) {
-            if node == primary || is_leading && streams(view, primary, node) {
+            if node == primary || is_leading && databases.streams(view, primary, node) {
                 *time = 0;
             } else if writers.contains(primary) {
                 self.missing.insert(node);
@@ -61,20 +61,25 @@ impl Promotions {
         }
     }
 
-    fn record(&mut self, view: &View<'_>, node: ProcessId, previous: ProcessId) {
+    fn record(&mut self, view: &View<'_>, databases: &Databases, node: ProcessId, previous: ProcessId) {
         let Some(candidate) = candidate(view, node).filter(|_| view.settings[0].compare_wal) else { return };
         let slot = view.topology.slot(node);
-        let mut others = replicas(view, &candidate.agent.replaced);
+        let mut others = replicas(view, databases, &candidate.agent.replaced);
         let winner = others.remove(slot);
         others.retain(|other| other.node != previous);
         let unreplicated = if winner.is_synchronous { 0 } else { self.unreplicated[slot] };
-        let lost_bytes = if self.has_resigned && unreplicated == 0 { 0 } else { winner.lag };
-        let answered = candidate.agent.answered;
-        self.list.push(Promotion { at: view.now, winner, previous, others, answered, lost_bytes, unreplicated });
+        let wal = databases.wal(slot, &view.settings[slot], view.now);
+        let lost_bytes = match view.settings[slot].track_replicas {
+            true if !wal.is_empty => wal.in_transit,
+            false if self.has_resigned && unreplicated == 0 => 0,
+            _ => winner.lag,
+        };
+        let (at, answered, unregistered) = (view.now, candidate.agent.answered, candidate.agent.unregistered);
+        self.list.push(Promotion { at, winner, previous, others, answered, unregistered, lost_bytes, unreplicated });
         self.unreplicated.fill(0);
     }
 
-    pub(super) fn replication(&self, view: &View<'_>) -> Option<Replication<'_>> {
+    pub(super) fn replication(&self, view: &View<'_>, databases: &Databases) -> Option<Replication<'_>> {
         let lease = view.disk(ProcessId::Server(1)).lease;
         let primary = (lease.last_holder > 0).then_some(ProcessId::Node(lease.last_holder));
         let mut promotions = Cow::from(&self.list);
@@ -87,7 +92,15 @@ impl Promotions {
             is_synchronous: lease.standby.is_some(),
             has_failsafe: view.settings[0].is_failsafe(),
             is_in_failsafe: primary.and_then(|node| leader(view, node)).is_some_and(|one| one.agent.is_in_failsafe),
-            replicas: replicas(view, &lease),
+            replicas: replicas(view, databases, &lease),
+            healthy_replicas: view
+                .topology
+                .nodes()
+                .zip(view.settings)
+                .map(|(node, settings)| settings.healthy_replica(node, &lease))
+                .collect(),
+            awaited_standby: self.primary.and_then(|node| databases.awaited_standby(view, node)),
+            blocked_commits: &self.blocked_commits,
             promotions,
         })
     }
@@ -102,31 +115,14 @@ fn add_stale_writes(promotions: &mut [Promotion], writers: NodeSet, elapsed: Mic
     }
 }
 
-fn replicas(view: &View<'_>, lease: &Lease) -> Vec<DatabaseReplica> {
-    view.topology.nodes().zip(view.settings).map(|(node, settings)| settings.replica(node, lease)).collect()
-}
-
-fn candidate<'a>(view: &'a View<'_>, node: ProcessId) -> Option<&'a Candidate> {
-    if let Process::Candidate(candidate) = view.process(node)? { Some(candidate) } else { None }
-}
-
-fn leader<'a>(view: &'a View<'_>, node: ProcessId) -> Option<&'a Candidate> {
-    candidate(view, node).filter(|candidate| candidate.is_leader())
-}
-
-/// Whether `replica` receives the WAL of `primary`.
-fn streams(view: &View<'_>, primary: ProcessId, replica: ProcessId) -> bool {
-    let kernel = view.kernel;
-    let works = |(from, to)| kernel.is_working(view.topology.slot(from)) && !kernel.network.is_cut(from, to);
-    works((primary, replica)) && works((replica, primary)) && leader(view, replica).is_none()
-}
-
-/// Whether `node` runs as a primary, and its commits don't wait for a standby that it can't reach.
-fn acknowledges_writes(view: &View<'_>, node: ProcessId) -> bool {
-    let Some(primary) = leader(view, node).filter(|_| view.kernel.is_working(view.topology.slot(node))) else {
-        return false;
+fn replicas(view: &View<'_>, databases: &Databases, lease: &Lease) -> Vec<DatabaseReplica> {
+    let describe = |node| {
+        let slot = view.topology.slot(node);
+        let settings = &view.settings[slot];
+        // Until the leader key is free, a rival's member key may still expire in time.
+        let agent = candidate(view, node).filter(|_| lease.holder == 0 || !settings.track_replicas);
+        let rivals = agent.map(|one| one.rivals(lease, settings)).unwrap_or_default();
+        DatabaseReplica { rivals, ..settings.replica(node, lease, &databases.wal(slot, settings, view.now)) }
     };
-    // A primary stops waiting for its standby only after the service has recorded that.
-    let recorded = primary.observed.and_then(|(lease, _)| lease.standby).filter(|&standby| standby > 0);
-    recorded.is_none_or(|standby| streams(view, node, ProcessId::Node(standby)))
+    view.topology.nodes().map(describe).collect()
 }

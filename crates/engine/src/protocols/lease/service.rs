@@ -1,6 +1,7 @@
 //! The lease service: stores one record and updates it by compare-and-set.
 
 use super::disk::{Disk, Lease};
+use super::member_keys::MemberKeys;
 use super::message::{Message, WATCH_ID};
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
@@ -15,21 +16,25 @@ pub struct Service {
     pub(super) last_write: WriteId,
     /// Local time until which an expired lease can't be acquired. Not persisted, as in Consul.
     lock_delay_until: Micros,
+    keys: MemberKeys,
 }
 
 impl Service {
     /// Starts the lease service from its disk. A held lease gets its full duration again, since the time of the last
     /// renewal is unknown (Consul, agent/consul/session_ttl.go, initializeSessionTimers).
     pub(super) fn boot(disk: &Disk, fx: &mut Fx<'_>) -> Service {
-        let service = Service { disk: disk.clone(), last_write: WriteId(0), lock_delay_until: 0 };
+        let keys = MemberKeys::restore(&disk.lease, fx);
+        let service = Service { disk: disk.clone(), last_write: WriteId(0), lock_delay_until: 0, keys };
         service.reset_expiry_timer(fx);
         service
     }
 
     pub(super) fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        self.keys.renew(from, fx);
         match message {
             Message::Get { request_id } => {
-                fx.send_after(self.last_write, from, Message::Record { request_id, lease: self.disk.lease })
+                let (lease, members) = (self.disk.lease, self.keys.members(fx));
+                fx.send_after(self.last_write, from, Message::Record { request_id, lease, members })
             }
             Message::Put { request_id, lease } => self.put(from, request_id, lease, fx),
             _ => fx.ignore(Reason("not_asked_for")),
@@ -40,18 +45,18 @@ impl Service {
     /// read the same version, only the first succeeds (L-3).
     fn put(&mut self, from: ProcessId, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
         fx.because(rule(3));
-        let current = self.disk.lease;
+        let (current, members) = (self.disk.lease, self.keys.members(fx));
         if lease.version != current.version + 1 && !fx.settings.switches.contains(Switch::SkipVersionCheck) {
             fx.ignore(Reason("version_has_moved"));
-            return fx.send_after(self.last_write, from, Message::Conflict { request_id, lease: current });
+            return fx.send_after(self.last_write, from, Message::Conflict { request_id, lease: current, members });
         }
         if current.holder == 0 && fx.now < self.lock_delay_until {
             fx.because(rule(7));
             fx.ignore(Reason("lock_delay"));
-            return fx.send_after(self.last_write, from, Message::Conflict { request_id, lease: current });
+            return fx.send_after(self.last_write, from, Message::Conflict { request_id, lease: current, members });
         }
         self.write(lease, fx);
-        fx.send_after(self.last_write, from, Message::Done { request_id, lease });
+        fx.send_after(self.last_write, from, Message::Done { request_id, lease, members });
         if current.holder != lease.holder {
             self.notify_watchers(Some(from), fx);
         }
@@ -77,8 +82,9 @@ impl Service {
     /// With `server_side_expiry`, pushes the record to candidates, which models their blocking reads (L-9).
     fn notify_watchers(&self, except: Option<ProcessId>, fx: &mut Fx<'_>) {
         if fx.settings.server_side_expiry {
+            let (lease, members) = (self.disk.lease, self.keys.members(fx));
             for node in fx.topology.nodes().filter(|&node| Some(node) != except) {
-                fx.send_after(self.last_write, node, Message::Record { request_id: WATCH_ID, lease: self.disk.lease });
+                fx.send_after(self.last_write, node, Message::Record { request_id: WATCH_ID, lease, members });
             }
         }
     }

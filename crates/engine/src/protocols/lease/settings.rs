@@ -5,7 +5,7 @@ use super::disk::Lease;
 use super::rule_switches::Switches;
 use crate::settings_table;
 use crate::sim::protocol::{ElectionRequirements, ProtocolSettings};
-use crate::sim::{DatabaseReplica, DisableableRule, Exclusion, HOUR, MILLISECOND, Micros, ProcessId, SECOND, Settings};
+use crate::sim::{DisableableRule, HOUR, MILLISECOND, Micros, ProcessId, SECOND, Settings};
 use std::ops::RangeInclusive;
 
 /// What a candidate does when the response to a request is slow or never arrives (L-4).
@@ -21,7 +21,7 @@ pub enum RetryPolicy {
     Session,
 }
 
-const PATRONI_DEFAULT_MAX_LAG: u64 = 1_048_576;
+pub(super) const PATRONI_DEFAULT_MAX_LAG: u64 = 1_048_576;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LeaseSettings {
@@ -82,6 +82,13 @@ pub struct LeaseSettings {
     pub nofailover: bool,
     /// A holder starts no work during its grace period.
     pub pause_in_jeopardy: bool,
+    /// With `compare_wal`, simulate member keys, WAL positions and replication connections. Otherwise every node is
+    /// always a member, its lag is fixed, and the primary probes its standby.
+    pub track_replicas: bool,
+    /// How long a primary keeps a silent replication connection. 0 means forever.
+    pub wal_sender_timeout: Micros,
+    /// The bytes of WAL that a primary writes per second.
+    pub wal_rate: u64,
     /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
@@ -115,6 +122,9 @@ impl LeaseSettings {
             failover_priority: 1,
             nofailover: false,
             pause_in_jeopardy: false,
+            track_replicas: false,
+            wal_sender_timeout: 60 * SECOND,
+            wal_rate: 1_024,
             switches: Switches::default(),
         }
     }
@@ -133,24 +143,8 @@ impl LeaseSettings {
         }
     }
 
-    /// The standing of `node`, which has these settings, while the service has the record `lease`.
-    pub(super) fn replica(&self, node: ProcessId, lease: &Lease) -> DatabaseReplica {
-        let is_synchronous = self.compare_wal && lease.standby == Some(node.number());
-        let is_current = is_synchronous || self.compare_wal && lease.last_holder == node.number();
-        let lag = if is_current { 0 } else { self.lag_bytes };
-        let priority = if self.nofailover { 0 } else { self.failover_priority };
-        let exceeds_max_lag = match self.maximum_lag_on_failover {
-            PATRONI_DEFAULT_MAX_LAG => self.max_lag_bytes > 0 && lag > self.max_lag_bytes,
-            limit => lag > limit,
-        };
-        let exclusion = if priority == 0 {
-            Some(Exclusion::NoFailover)
-        } else if self.is_synchronous() && lease.standby.is_some() && !is_current {
-            Some(Exclusion::NotSynchronous)
-        } else {
-            exceeds_max_lag.then_some(Exclusion::Lag)
-        };
-        DatabaseReplica { node, lag, priority, is_synchronous, exclusion }
+    pub(super) fn tracks_replicas(&self) -> bool {
+        self.compare_wal && self.track_replicas
     }
 
     pub(super) fn is_synchronous(&self) -> bool {
@@ -173,6 +167,7 @@ impl LeaseSettings {
             max_lag_bytes: PATRONI_DEFAULT_MAX_LAG,
             retry_policy: RetryPolicy::Patroni,
             compare_wal: true,
+            track_replicas: true,
             ..LeaseSettings::quick()
         }
     }
@@ -267,6 +262,9 @@ impl Settings for LeaseSettings {
         [23, "failover_priority"] failover_priority: Count(0..=1_000_000);
         [24, "nofailover"] nofailover: Bool;
         [25, "pause_in_jeopardy"] pause_in_jeopardy: Bool;
+        [26, "track_replicas"] track_replicas: Bool;
+        [27, "wal_sender_timeout"] wal_sender_timeout: Duration(0..=HOUR);
+        [28, "wal_rate"] wal_rate: Count(1..=1 << 30);
     }
 }
 
@@ -278,7 +276,7 @@ impl ProtocolSettings for LeaseSettings {
             Some(timeout) => timeout.min(timing.validity.saturating_sub(timing.retry_period)),
             None => timing.retry_period.min(timing.validity),
         };
-        let may_lead = self.replica(ProcessId::Node(1), &Lease::default()).exclusion.is_none();
+        let may_lead = self.healthy_replica(ProcessId::Node(1), &Lease::default()).exclusion.is_none();
         ElectionRequirements { may_lead, ..ElectionRequirements::new(limit) }
     }
 

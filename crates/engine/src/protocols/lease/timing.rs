@@ -119,6 +119,13 @@ impl LeaseSettings {
         self.timing().retry_period.min(2 * SECOND)
     }
 
+    /// The time between failsafe checks. Each cycle spends `retry_timeout` on the service, and one that overruns
+    /// `loop_wait` is followed by the next at once (patroni/__main__.py, schedule_next_run).
+    pub(super) fn failsafe_interval(&self) -> Micros {
+        let Timing { validity, retry_period, .. } = self.timing();
+        if self.track_replicas { retry_period.max(validity.saturating_sub(retry_period)) } else { validity }
+    }
+
     /// Minimum time from the last renewal until another candidate may acquire the lease.
     pub(super) fn free_after(&self) -> Micros {
         self.timing().lease_duration + self.lock_delay

@@ -2,7 +2,7 @@
 
 use super::leadership_metrics::Status;
 use crate::sim::protocol::{Disk, Protocol};
-use crate::sim::{Kernel, Micros, ProcessId, Request, RequestId, Response, Topology};
+use crate::sim::{Fault, Kernel, Micros, ProcessId, Request, RequestId, Response, Topology};
 
 /// A safety property of a protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -229,4 +229,15 @@ pub trait InvariantChecker<P: Protocol>: Clone + Default {
     fn replication(&self, _: &WorldView<'_, P>) -> Option<crate::sim::Replication<'_>> {
         None
     }
+
+    // For a protocol whose nodes each manage a database. These affect the run, so they are called even without checks.
+
+    const SIMULATES_DATABASES: bool = false;
+
+    /// Called after every event and injected action, if `SIMULATES_DATABASES` is true.
+    fn update_databases(&mut self, _: &WorldView<'_, P>) {}
+    fn before_action(&mut self, _: &Fault) {}
+    fn wipe_database(&mut self, _slot: usize) {}
+    /// Tells a process the state of its database, before it handles an event.
+    fn share_database(&self, _: &mut P, _: &Kernel, _: &[P::Settings]) {}
 }

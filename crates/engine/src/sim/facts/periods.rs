@@ -15,7 +15,7 @@ impl Period {
     }
 }
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Periods(Vec<Period>);
 
 impl Periods {
@@ -51,7 +51,7 @@ impl Periods {
         }
     }
 
-    pub(super) fn set(&mut self, now: Micros, holds: bool) {
+    pub(crate) fn set(&mut self, now: Micros, holds: bool) {
         match self.0.last_mut().filter(|period| period.until.is_none()) {
             Some(period) if !holds => period.until = Some(now),
             None if holds => self.0.push(Period { from: now, until: None }),

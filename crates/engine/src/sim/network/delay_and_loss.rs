@@ -179,6 +179,12 @@ impl Network {
         self.link(from, to).cut
     }
 
+    /// Whether a directed link is cut or has 100% packet loss.
+    pub(crate) fn drops_everything(&self, from: ProcessId, to: ProcessId) -> bool {
+        let link = self.link(from, to);
+        link.cut || link.overrides.loss.unwrap_or(self.config.loss) >= 1_000_000
+    }
+
     /// Cuts or restores a directed link. Returns true if its state changed.
     pub(crate) fn set_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) -> bool {
         let link = self.link_mut(from, to);

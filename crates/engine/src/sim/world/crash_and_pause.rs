@@ -3,7 +3,9 @@
 use super::World;
 use crate::sim::event_queue::QueueItem;
 use crate::sim::protocol::{LinkChange, Protocol, ProtocolSettings, Transport};
-use crate::sim::{Effects, EventKind, FlightState, LossReason, ProcessId, ResumeOrder, Simulation, Status};
+use crate::sim::{
+    Effects, EventKind, FlightState, InvariantChecker, LossReason, ProcessId, ResumeOrder, Simulation, Status,
+};
 
 impl<P: Protocol> World<P> {
     pub(super) fn boot(&mut self, slot: usize) {
@@ -76,6 +78,7 @@ impl<P: Protocol> World<P> {
         let process = self.kernel.topology.process_at(slot);
         let old_disk = std::mem::take(&mut self.disks[slot]);
         self.kernel.runtimes[slot].wiped = true;
+        self.checker.wipe_database(slot);
         self.kernel.record(process, EventKind::Wiped);
         // Wiping an empty disk loses nothing. Clients of a coordination service always have empty disks.
         if old_disk != P::Disk::default() {

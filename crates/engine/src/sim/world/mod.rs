@@ -216,6 +216,7 @@ impl<P: Protocol> World<P> {
         let Some(instance) = self.processes[slot].as_mut() else { return };
         let held = || self.pending_io.iter().map(|io| io.held.len()).sum::<usize>();
         instance.check_backlog(|| self.kernel.undelivered_count() + held());
+        self.checker.share_database(instance, &self.kernel, &self.settings);
         let now = self.kernel.local_now(slot);
         let runtime = &mut self.kernel.runtimes[slot];
         let mut fx = Effects {
@@ -236,8 +237,15 @@ impl<P: Protocol> World<P> {
         self.kernel.changes.slots |= 1 << slot;
         self.update_role_state(slot);
         self.update_members(slot);
+        self.update_databases();
         if self.checks_enabled {
             self.with_view(|checker, view, verdicts| checker.check(view, view.topology.process_at(slot), verdicts));
+        }
+    }
+
+    fn update_databases(&mut self) {
+        if P::Checker::SIMULATES_DATABASES {
+            self.with_view(|checker, view, _| checker.update_databases(view));
         }
     }
 

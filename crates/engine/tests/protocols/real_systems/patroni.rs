@@ -149,8 +149,8 @@ fn replica_that_does_not_answer_is_ignored() {
 }
 
 #[test]
-fn replica_yields_to_a_better_one_that_cannot_reach_etcd() {
-    assert_outcome("", ["", "lag: 500"], &format!("{KILL}, {{ after: 0ms, cut: {{ from: 2, to: S1 }} }}"), None);
+fn replica_yields_to_a_better_one_that_has_only_just_lost_etcd() {
+    assert_outcome("", ["", "lag: 500"], &format!("{KILL}, {{ after: 5s, cut: {{ from: 2, to: S1 }} }}"), None);
 }
 
 #[test]
@@ -161,7 +161,7 @@ fn primary_replaces_a_failed_standby_and_avoids_nofailover() {
 
 #[test]
 fn switchover_lets_the_replica_catch_up() {
-    assert_outcome("", ["lag: 9", "lag: 5"], "{ at: 11s, resign: 1 }", Some((3, false)));
+    assert_outcome("", ["lag: 9, failover_priority: 2", "lag: 5"], "{ at: 11s, resign: 1 }", Some((2, false)));
 }
 
 #[test]

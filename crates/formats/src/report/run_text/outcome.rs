@@ -121,6 +121,11 @@ fn availability(simulation: &dyn Simulation) -> Vec<Row> {
     let outages = describe_periods(&availability.outages, now, &|_| String::new());
     let mut rows =
         vec![("Unavailable", outages.map_or("never without a leader".into(), |text| format!("{problem} for {text}.")))];
+    let blocked =
+        simulation.replication().and_then(|state| describe_periods(state.blocked_commits, now, &|_| String::new()));
+    rows.extend(
+        blocked.map(|text| ("Commits blocked", format!("The primary waited for its synchronous standby for {text}."))),
+    );
     let name_leaders = |period: Period| {
         let tenures = simulation.kernel().metrics.tenures.iter().filter(|tenure| {
             period.until.is_none_or(|until| tenure.from < until) && tenure.until.is_none_or(|until| until > period.from)

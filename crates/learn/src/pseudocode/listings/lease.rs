@@ -20,6 +20,9 @@ const PATRONI_TIMEOUTS: Requirement = AnyOf(&[On("ttl"), On("loop_wait"), On("re
 const COMPARES_WAL: Requirement = On("compare_wal");
 const SYNCHRONOUS: Requirement = AllOf(&[COMPARES_WAL, On("synchronous_mode")]);
 const FAILSAFE: Requirement = AllOf(&[COMPARES_WAL, On("failsafe_mode")]);
+const TRACKS_REPLICAS: Requirement = AllOf(&[COMPARES_WAL, On("track_replicas")]);
+const PROBES_STANDBY: Requirement = AllOf(&[SYNCHRONOUS, Off("track_replicas")]);
+const FAILSAFE_LIST: Requirement = AllOf(&[FAILSAFE, TRACKS_REPLICAS]);
 
 const LINES: &[Line] = &[
     line("on start, and on losing the lease: take a new identity")
@@ -45,9 +48,16 @@ const LINES: &[Line] = &[
         .routine()
         .shows(|s| Some(format!("renew as version {}", s.sent_field("put", "version")?))),
     line("  otherwise: Get the lease record").rules("L-1").when(&[Sent("get")]).routine(),
+    line("in every Put that names me:").requires(COMPARES_WAL).when(&[If(|s| s.sent_field("put", "holder") > Some(0))]),
+    line("  standby ← my standby if it has caught up, or else none; a takeover starts with none").requires(SYNCHRONOUS).routine(),
+    line("  failsafeList ← members").requires(FAILSAFE_LIST).routine(),
+    line("  lastHolder ← me").wordings(&[(TRACKS_REPLICAS, "lastHolder ← me; position ← my WAL position")]).routine(),
+    line("on any message from the lease service:").requires(TRACKS_REPLICAS).when(&[Received("record done conflict")]),
+    line("  members ← the nodes with a member key; while the lease is free, only add to them").rules("L-14").routine(),
     line("on Record(holder, version), unless I lead:")
         .wordings(&[(ROUNDS, "on Record(holder, version):")])
         .when(&[Received("record"), If(|s| !leads(s) || s.configuration().meets(ROUNDS))]),
+    line("  if it is older than my copy: ignore it").when(&[If(is_outdated)]).routine(),
     line("  if version is new: keep a copy; observedTime ← now")
         .rules("L-2")
         .when(&[If(|s| s.field("version") > s.before.number("version"))])
@@ -57,61 +67,82 @@ const LINES: &[Line] = &[
         .wordings(&[(SERVICE_EXPIRES, "if another node holds it: wait")])
         .rules("L-2")
         .switch("take_what_is_held")
-        .when(&[Reason("lease_is_held")])
+        .when(&[Reason("lease_is_held"), Not(&If(is_outdated))])
         .routine()
         .shows(time_left),
     line("  if another node holds it and it expired less than lockDelay ago: wait")
         .requires(AllOf(&[On("lock_delay"), Off("service_ends_leases")]))
         .rules("L-7")
-        .when(&[Reason("lock_delay")])
+        .when(&[Reason("lock_delay"), Not(&If(is_outdated))])
         .shows(|s| Some(format!("lockDelay is {}", s.duration_setting("lock_delay")?))),
+    line("  if my data was wiped and not cloned since: release the lease if it names me; wait")
+        .requires(TRACKS_REPLICAS).rules("L-15").when(&[Reason("has_no_data")]),
+    line("  if it names me: skip to the Put below").requires(COMPARES_WAL).when(&[If(names_me), Rule("L-3")]),
     line("  if I am tagged nofailover: wait")
         .requires(AnyOf(&[COMPARES_WAL, OnAnyNode("nofailover")]))
         .rules("L-11")
         .when(&[Reason("has_nofailover")]),
-    line("  if I am neither its synchronous standby nor its last holder: wait")
+    line("  if it has a lastHolder, and I am neither that nor its standby: wait")
         .requires(SYNCHRONOUS)
         .rules("L-12")
         .when(&[Reason("not_synchronous")]),
     line("  if I am not the holder and my replica lags too far: wait")
+.wordings(&[(TRACKS_REPLICAS, "if my replica lags too far behind its position: wait")])
         .requires(AnyOf(&[On("maximum_lag"), OnAnyNode("lag")]))
         .rules("L-10")
         .when(&[Reason("lags_too_far")]),
+    line("  if it has a failsafeList that omits me: wait").requires(FAILSAFE_LIST).rules("L-13").when(&[Reason("not_in_failsafe_list")]),
     line("  if the primary sent me a failsafe request less than ttl ago: wait")
         .requires(FAILSAFE)
         .rules("L-13")
         .when(&[Reason("primary_is_alive")]),
     line("  if other replicas may take over: ask for their Status, and wait up to 2 s")
+        .wordings(&[
+            (AllOf(&[TRACKS_REPLICAS, SYNCHRONOUS]), "if another member is its lastHolder or standby: ask for its Status, and wait up to 2 s"),
+            (FAILSAFE_LIST, "if members or failsafeList has other nodes: ask for their Status, and wait up to 2 s"),
+            (TRACKS_REPLICAS, "if there are other members: ask for their Status, and wait up to 2 s"),
+        ])
         .requires(COMPARES_WAL)
         .rules("L-11")
         .when(&[Sent("get_status")]),
     line("  otherwise: Put(holder ← me, version + 1, transitions + 1)")
         .rules("L-3")
-        .when(&[Sent("put")])
+        .when(&[Rule("L-3"), Sent("put")])
         .begins_election()
         .shows(acquire),
-    line("once the replicas have sent their Status, or time is up:")
+    line("on a request for my Status:").wordings(&[(FAILSAFE, "on a request for my Status, or a failsafe request:")])
+        .requires(COMPARES_WAL).when(&[Received("get_status")]),
+    line("  reply with my WAL position, my priority and tags, and whether I lead").routine(),
+    line("once the nodes that I asked have sent their Status, or time is up:")
         .requires(COMPARES_WAL)
         .when(&[Rule("L-11"), Not(&Received("record"))])
         .or(&[
             If(|s| !leads(s) && matches!(s.received().or(s.timer()), Some("member_status" | "status"))),
             Sent("put"),
         ]),
-    line("  if one is the primary, is ahead of me, or is level with a higher priority: wait")
-        .rules("L-11")
-        .when(&[Reason("primary_is_alive another_is_ahead another_has_priority")]),
+    line("  if one of them leads: wait")
+        .wordings(&[(FAILSAFE, "if one of them leads, or a failsafe request has arrived meanwhile: wait")])
+        .rules("L-11").when(&[Reason("primary_is_alive")]),
+    line("  rivals ← those that answered, except lastHolder and any tagged nofailover")
+        .wordings(&[
+            (AllOf(&[TRACKS_REPLICAS, SYNCHRONOUS]), "rivals ← those that answered and have data, except lastHolder and any tagged nofailover"),
+            (TRACKS_REPLICAS, "rivals ← those that answered and have data, except any tagged nofailover")])
+        .rules("L-11").when(&[Not(&Reason("primary_is_alive"))]),
+    line("  if a rival has more WAL: wait").rules("L-11").when(&[Reason("another_is_ahead")]),
+    line("  if a rival other than lastHolder has as much WAL and a higher priority: wait").rules("L-11").when(&[Reason("another_has_priority")]),
     line("  otherwise, if my copy hasn't changed: Put(holder ← me, version + 1, transitions + 1)")
         .rules("L-3")
         .when(&[Sent("put")]),
     line("on Done, the reply to my Put:").when(&[Received("done")]),
-    line("  if its version is new: keep a copy")
+    line("  if its version is new: keep a copy; observedTime ← now")
         .rules("L-2")
         .when(&[If(|s| s.field("version") > s.before.number("version"))])
         .routine(),
-    line("  if its request has timed out or another reply came first: ignore it")
-        .wordings(&[(Is("retry_policy", "next_poll"), "if it answers an earlier request or came too late: ignore it")])
-        .when(&[Reason("old_answer answered_too_late")])
-        .routine(),
+    line("  if its request has timed out, was abandoned, or another reply came first: ignore it")
+        .wordings(&[(Is("retry_policy", "next_poll"), "if it answers an earlier or abandoned request: ignore it")])
+        .when(&[Reason("old_answer")]).routine(),
+    line("  if I sent the Put more than validity ago: ignore it").requires(NO_ROUNDS).when(&[Reason("answered_too_late")]).routine(),
+    line("  if it doesn't name me: ignore it").when(&[NoReason, Not(&Rule("L-3 L-4"))]).routine(),
     line("  deadline ← validity, counted from when I sent the Put")
         .requires(NO_ROUNDS)
         .rules("L-4")
@@ -136,14 +167,20 @@ const LINES: &[Line] = &[
         .when(&[Rule("L-3 L-4")])
         .routine()
         .shows(|s| Some(format!("version {} is mine", s.field("version")?))),
-    line("  if I wasn't the leader: start leading").rules("L-3").when(&[Noted(&[NoteKind::LeaseAcquired])]).shows(|s| {
+    line("  if I wasn't the leader: start leading").wordings(&[(On("pause_in_jeopardy"), "end any grace period and resume work; if I wasn't the leader: start leading")]).rules("L-3").when(&[Noted(&[NoteKind::LeaseAcquired])]).shows(|s| {
         from_note!(s, Note::LeaseAcquired { transitions } => format!("{} leads with transitions {transitions}", s.me))
     }),
-    line("  ask the replicas for their Status").requires(SYNCHRONOUS).when(&[Sent("get_status")]).routine(),
-    line("if my synchronous standby doesn't answer, or I have none:")
+    line("  if members differs from its failsafeList: renew again now").requires(FAILSAFE_LIST).rules("L-14").when(&[Rule("L-14")]).routine(),
+    line("  ask the replicas for their Status").requires(PROBES_STANDBY).when(&[Sent("get_status")]).routine(),
+    line("after each Done that I accept, to choose my synchronous standby:")
+        .wordings(&[(PROBES_STANDBY, "after that round of Status replies, to choose my synchronous standby:")])
         .requires(SYNCHRONOUS)
-        .when(&[Rule("L-12"), Noted(&[NoteKind::StandbyChosen, NoteKind::StandbyDropped])]),
-    line("  standby ← the replica with the least lag, if any answered; renew to record it").rules("L-12"),
+        .when(&[Rule("L-12"), If(|s| s.after.role().role == Role::Leader), Sent("put")]),
+    line("  consider the members whose replication connection hasn't closed or timed out")
+        .wordings(&[(PROBES_STANDBY, "consider the replicas that answered")]).rules("L-12"),
+    line("  prefer one without nofailover, then my current standby, then the least lag").rules("L-12"),
+    line("  if my choice has changed or has just caught up: renew to record it").rules("L-12"),
+    line("  commits wait for both my choice and the standby in my copy, if any").rules("L-12"),
     line("on Conflict, or on a Record while I lead:")
         .wordings(&[(ROUNDS, "on Conflict:")])
         .when(&[Received("conflict")])
@@ -152,12 +189,13 @@ const LINES: &[Line] = &[
         .rules("L-2")
         .routine_unless(|s| s.before.role().leader == Some(s.me))
         .shows(|s| Some(format!("{}, version {}", holder(s.field("holder")?), s.field("version")?))),
-    line("  if I lead, it is free and I held it last: Put(holder ← me) and keep leading")
+    line("  if it is older than my copy, or answers an abandoned request: ignore it").when(&[Reason("old_answer")]).routine(),
+    line("  if I lead, it is free and I am its lastHolder: Put(holder ← me, version + 1, transitions + 1)")
         .requires(COMPARES_WAL)
         .rules("L-3")
         .when(&[If(|s| leads(s) && s.field("holder") == Some(0)), Sent("put")]),
     line("  if I lead but am not the holder: stop leading")
-        .wordings(&[(ROUNDS, "if I lead but am not the holder: keep leading and retrying until the deadline")])
+        .wordings(&[(ROUNDS, "if I lead but am not the holder: keep leading and retrying until the deadline"), (COMPARES_WAL, "otherwise, if I lead but am not the holder: stop leading")])
         .rules("L-5")
         .when(&[Reason("another_holds_it tries_until_its_deadline")]),
     line("  if I lead and it names me: renew again with its version")
@@ -169,8 +207,12 @@ const LINES: &[Line] = &[
         .rules("L-7")
         .when(&[NoReason, If(|s| !leads(s) && s.field("holder") == Some(0))])
         .routine(),
-    line("when the deadline passes:").when(&[Timer("deadline")]),
-    line("  first send every node a failsafe request; if all confirm, set a new deadline")
+    line("when the deadline passes while I lead:").when(&[Timer("deadline")]),
+    line("  send all other nodes a failsafe request")
+        .wordings(&[(FAILSAFE_LIST, "send a failsafe request to the other nodes in members and failsafeList")])
+        .requires(FAILSAFE).rules("L-13").when(&[Rule("L-13")]),
+    line("  if all answer within 2 s and none leads: deadline ← validity, counted from the request")
+        .wordings(&[(FAILSAFE_LIST, "if all answer within 2 s and none leads: deadline ← request time + max(loop_wait, retry_timeout)")])
         .requires(FAILSAFE)
         .rules("L-13")
         .when(&[Rule("L-13")]),
@@ -190,9 +232,14 @@ const LINES: &[Line] = &[
         .when(&[Noted(&[NoteKind::LeaseLost])])
         .shows(missed_deadline),
     line("to resign:").when(&[Rule("L-6")]),
-    line("  stop leading; let the lease expire")
-        .wordings(&[(On("release"), "stop leading; then Put(holder ← none, version + 1)")])
+    line("  stop leading; abandon my unanswered requests").rules("L-6"),
+    line("  if my copy names me: Put(holder ← none, version + 1)").requires(On("release")).rules("L-6").when(&[Sent("put")]),
+    line("  pause my polling until the others have had time to take over")
+        .wordings(&[(Off("release"), "let the lease expire; pause my polling until the others have had time to take over")])
         .rules("L-6"),
+    line("lease service, on any request: keep the sender's member key for another ttl")
+        .requires(TRACKS_REPLICAS).rules("L-14").when(&[Received("get put")]).routine(),
+    line("lease service, on Get: reply Record once it is on disk").when(&[Received("get")]).routine(),
     line("lease service, on Put(holder, version):").when(&[Received("put")]),
     line("  if version ≠ stored version + 1: reply Conflict")
         .rules("L-3")
@@ -210,7 +257,7 @@ const LINES: &[Line] = &[
             s.field("holder") != Some(s.before.process("holder").map_or(0, |node| node.number().into()))
         })
         .shows(|s| Some(format!("{}, version {}", holder(s.field("holder")?), s.field("version")?))),
-    line("lease service, after leaseDuration without a Put:").requires(SERVICE_EXPIRES).when(&[Rule("L-9")]),
+    line("lease service, when a held lease goes unrenewed for leaseDuration:").requires(SERVICE_EXPIRES).when(&[Rule("L-9")]),
     line("  holder ← none; version += 1; write the record to disk; send it to all")
         .rules("L-9")
         .shows(|s| from_note!(s, Note::LeaseExpired { holder } => format!("{holder} didn't renew"))),
@@ -218,6 +265,14 @@ const LINES: &[Line] = &[
 
 fn leads(s: &Step<'_>) -> bool {
     s.before.role().role == Role::Leader
+}
+
+fn names_me(s: &Step<'_>) -> bool {
+    s.field("holder") == Some(s.me.number().into())
+}
+
+fn is_outdated(s: &Step<'_>) -> bool {
+    s.field("version") < s.after.number("version")
 }
 
 fn missed_deadline(s: &Step<'_>) -> Option<String> {

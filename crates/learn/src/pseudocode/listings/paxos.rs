@@ -71,7 +71,7 @@ const LINES: &[Line] = &[
         .when(&[Noted(&[NoteKind::Adopted])])
         .shows(|s| slots(s, NoteKind::Adopted)),
     line("      pick the one with the highest ballot").rules("P-3").switch("lowest_adopted").when(&[Noted(&[NoteKind::Adopted])]),
-    line("    propose no-ops in every other slot from first up to the last reported one")
+    line("    propose no-ops in the remaining slots from first up to the last reported one")
         .requires(MULTI)
         .rules("P-9")
         .switch("holes_left")

@@ -37,6 +37,7 @@ impl<P: Protocol> World<P> {
             self.kernel.history.actions.push(action);
         }
         self.kernel.begin_action(resolved.unwrap_or(ProcessId::Store), EventKind::Action { index });
+        self.checker.before_action(fault);
         if let Err(reason) = self.execute_action(fault, resolved) {
             self.kernel.record(resolved.unwrap_or(ProcessId::Store), EventKind::ActionFailed);
             self.kernel.ignore(reason);
@@ -46,6 +47,7 @@ impl<P: Protocol> World<P> {
                 self.update_service_members(fault);
             }
         }
+        self.update_databases();
         if self.checks_enabled {
             self.with_view(|checker, view, verdicts| checker.on_action(view, verdicts));
         }
