@@ -106,7 +106,7 @@ fn a_promotion_names_the_replaced_primary_and_the_span_of_its_lost_writes() {
     assert_in_order(
         &text,
         &[
-            "N3 acknowledged without replication, before or after the promotion (69.8 s in total)",
+            "N3 acknowledged without replication, before or after the promotion (67.9 s in total)",
             "N2 was promoted to replace N1, and no other replica competed.",
         ],
     );

@@ -104,7 +104,7 @@ pub fn for_each_step(algorithm: Algorithm, mut check: impl FnMut(&dyn Simulation
         run(elections_without_an_isr(), false, &mut check);
     }
     if algorithm.id() == "lease" {
-        patroni_failovers().into_iter().for_each(|scenario| run(scenario, false, &mut check));
+        lease_failovers().into_iter().for_each(|scenario| run(scenario, false, &mut check));
     }
     for builtin in BuiltinScenario::all() {
         let scenario = builtin.scenario();
@@ -122,8 +122,8 @@ fn unclean_election() -> Scenario {
     Scenario { nodes: 2, script, ..configured("appointed", "quick", &[("unclean", Value::Bool(true))]) }
 }
 
-/// Patroni's modes and tags, which random faults rarely combine with the failure that they are for, and a late reply.
-fn patroni_failovers() -> [Scenario; 8] {
+/// Lease settings that random faults rarely combine with the failure that they are for.
+fn lease_failovers() -> [Scenario; 9] {
     let parse = |fields: &str| {
         let text = format!("{{ algorithm: lease, nodes: 4, network: {{ latency: 10ms }}, {fields} }}");
         conclave_formats::document::parse_scenario(&text).expect("a valid scenario").scenario
@@ -140,6 +140,7 @@ fn patroni_failovers() -> [Scenario; 8] {
         script: [{ at: 1s, crash: 4 }, { at: 45s, crash: 1 }, { at: 46s, restart: 4 }]",
         "settings: { preset: patroni, failsafe_mode: true },
         script: [{ at: 5s, cut: { from: 1, to: S1 } }, { at: 32s, crash: 2 }, { at: 33s, restart: 2 }]",
+        "settings: { lock_delay: 3s }, script: [{ at: 1s, crash: 1 }]",
         "settings: { preset: chubby }, script: [{ at: 4050ms, pause: 1 }, { at: 20s, resume: 1 }]",
     ]
     .map(parse)

@@ -17,7 +17,8 @@ const SERVICE: ProcessId = ProcessId::Server(1);
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct LocalState {
     pub wal: Wal,
-    /// A synchronous primary's open replication connections, as in `pg_stat_replication`.
+    /// A synchronous primary's open replication connections, as in `pg_stat_replication`. Promotion takes no time, so
+    /// a replica already has those that would open if this event promoted it.
     pub connections: Vec<ConnectedReplica>,
     /// The crashed nodes whose hosts refuse a connection at once.
     pub refusing: NodeSet,
@@ -121,13 +122,15 @@ impl Databases {
         let own_slot = kernel.topology.slot(me);
         let timeout = settings[own_slot].wal_sender_timeout;
         let is_open = |(primary, heard_at)| primary == me && (timeout == 0 || kernel.now < heard_at + timeout);
+        let is_synchronous = settings[own_slot].synchronous_mode;
+        let is_replica = is_synchronous && !kernel.leaders().contains(me);
         let mut state = LocalState { wal: wal(own_slot), ..LocalState::default() };
         for (slot, (node, database)) in kernel.topology.nodes().zip(&self.list).enumerate() {
-            if settings[own_slot].synchronous_mode
-                && (database.streams_from(me) || database.connection.is_some_and(is_open))
-            {
-                let has_nofailover = settings[slot].priority() == 0;
-                state.connections.push(ConnectedReplica { node, wal: wal(slot), has_nofailover });
+            let is_joining = is_replica && node != me && database.would_stream(kernel, node, me);
+            let is_streaming = is_joining || database.streams_from(me);
+            if is_synchronous && (is_streaming || database.connection.is_some_and(is_open)) {
+                let (wal, has_nofailover) = (Wal { is_streaming, ..wal(slot) }, settings[slot].priority() == 0);
+                state.connections.push(ConnectedReplica { node, wal, has_nofailover });
             }
             if kernel.statuses[slot] == Status::Down && !database.is_host_lost && is_linked(kernel, me, node) {
                 state.refusing.insert(node);
@@ -165,12 +168,19 @@ impl Database {
         self.is_streaming && self.upstream == Some(primary)
     }
 
+    /// Whether this database, on `node`, would stream from `primary` as soon as that was promoted.
+    fn would_stream(&self, kernel: &Kernel, node: ProcessId, primary: ProcessId) -> bool {
+        let follows =
+            self.upstream == Some(primary) || sees_leader_key(kernel, node) && !kernel.leaders().contains(node);
+        follows && kernel.is_working(kernel.topology.slot(node)) && is_linked(kernel, primary, node)
+    }
+
     /// An agent learns of a new primary only from the service (patroni/ha.py, _get_node_to_follow).
     fn follow_leader_key(&mut self, view: &View<'_>, node: ProcessId) {
         let (kernel, holder) = (view.kernel, view.disk(SERVICE).lease.last_holder);
         if candidate(view, node).is_none_or(Candidate::is_leader) {
             self.upstream = None;
-        } else if holder != 0 && kernel.is_up(node) && kernel.is_up(SERVICE) && is_linked(kernel, node, SERVICE) {
+        } else if holder != 0 && sees_leader_key(kernel, node) {
             let holder = ProcessId::Node(holder);
             self.upstream = leader(view, holder).map(|_| holder).or(self.upstream);
         }
@@ -205,6 +215,10 @@ fn written(rate: u64, from: Micros, until: Micros) -> Lsn {
 /// Whether TCP works between two processes, which takes both directions.
 fn is_linked(kernel: &Kernel, a: ProcessId, b: ProcessId) -> bool {
     !kernel.network.drops_everything(a, b) && !kernel.network.drops_everything(b, a)
+}
+
+fn sees_leader_key(kernel: &Kernel, node: ProcessId) -> bool {
+    kernel.is_up(node) && kernel.is_up(SERVICE) && is_linked(kernel, node, SERVICE)
 }
 
 fn is_working(view: &View<'_>, node: ProcessId) -> bool {

@@ -142,7 +142,6 @@ impl Candidate {
             return self.poll(fx);
         }
         if fx.settings.is_failsafe() && fx.settings.track_replicas && lease.members != self.agent.members {
-            fx.because(rule(14));
             self.poll(fx);
         }
     }

@@ -115,7 +115,7 @@ fn seconds_after_last_renewal(settings: &str) -> (u64, u64) {
 /// last renewal, whatever the `ttl`. `_validate_and_adjust_timeouts` in patroni/config.py corrects invalid values.
 #[test]
 fn patroni_timeouts_mean_what_they_mean_in_patroni() {
-    for (timeouts, expected) in [
+    for (timeouts, (demotion, expiry)) in [
         ("ttl: 30s, loop_wait: 10s, retry_timeout: 10s", (20, 30)),
         ("ttl: 60s", (20, 60)),
         ("ttl: 40s, loop_wait: 20s, retry_timeout: 10s", (30, 40)),
@@ -126,7 +126,9 @@ fn patroni_timeouts_mean_what_they_mean_in_patroni() {
         ("ttl: 5s", (10, 20)),
     ] {
         let settings = format!("preset: patroni, {timeouts}");
-        assert_eq!(seconds_after_last_renewal(&settings), expected, "{timeouts}");
+        // The successor waits for the isolated primary's status for 2 s, or one `loop_wait` if that is shorter.
+        let wait = if timeouts == "retry_timeout: 30s" || timeouts == "ttl: 5s" { 1 } else { 2 };
+        assert_eq!(seconds_after_last_renewal(&settings), (demotion, expiry + wait), "{timeouts}");
         assert!(has_one_tenure(&lease(&settings, "", 300)), "{timeouts}");
     }
 }

@@ -209,6 +209,11 @@ fn new_standby_is_not_recorded_until_it_has_caught_up() {
 }
 
 #[test]
+fn new_primary_chooses_a_standby_at_once() {
+    trials(SYNCHRONOUS, &["0s, wipe: 1", "1s, restart: 1", "1s, crash: 2"]).end_with(&[3]).lose_writes(false);
+}
+
+#[test]
 fn wiped_primary_releases_the_key() {
     trials(ASYNCHRONOUS, &["0s, wipe: 1", "2s, restart: 1"]).end_with(&[2, 3]).lose_writes(false).promote_after(2..=2);
 }

@@ -170,7 +170,7 @@ const LINES: &[Line] = &[
     line("  if I wasn't the leader: start leading").wordings(&[(On("pause_in_jeopardy"), "end any grace period and resume work; if I wasn't the leader: start leading")]).rules("L-3").when(&[Noted(&[NoteKind::LeaseAcquired])]).shows(|s| {
         from_note!(s, Note::LeaseAcquired { transitions } => format!("{} leads with transitions {transitions}", s.me))
     }),
-    line("  if members differs from its failsafeList: renew again now").requires(FAILSAFE_LIST).rules("L-14").when(&[Rule("L-14")]).routine(),
+    line("  if members differs from its failsafeList: renew again now").requires(FAILSAFE_LIST).rules("L-14").when(&[Sent("put"), Not(&Rule("L-12"))]).routine(),
     line("  ask the replicas for their Status").requires(PROBES_STANDBY).when(&[Sent("get_status")]).routine(),
     line("after each Done that I accept, to choose my synchronous standby:")
         .wordings(&[(PROBES_STANDBY, "after that round of Status replies, to choose my synchronous standby:")])
