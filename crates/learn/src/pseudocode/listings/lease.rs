@@ -49,16 +49,16 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("renew as version {}", s.sent_field("put", "version")?))),
     line("  otherwise: Get the lease record").rules("L-1").when(&[Sent("get")]).routine(),
     line("in every Put that names me:").requires(COMPARES_WAL).when(&[If(|s| s.sent_field("put", "holder") > Some(0))]),
-    line("  standby ← my standby if it has caught up, or else none; a takeover starts with none").requires(SYNCHRONOUS).routine(),
+    line("  standby ← my standby if it had all my commits at my last accepted Done, or else none; a takeover starts with none").requires(SYNCHRONOUS).routine(),
     line("  failsafeList ← members").requires(FAILSAFE_LIST).routine(),
     line("  lastHolder ← me").wordings(&[(TRACKS_REPLICAS, "lastHolder ← me; position ← my WAL position")]).routine(),
     line("on any message from the lease service:").requires(TRACKS_REPLICAS).when(&[Received("record done conflict")]),
-    line("  members ← the nodes with a member key; while the lease is free, only add to them").rules("L-14").routine(),
+    line("  members ← the nodes with a member key; drop none if the lease is free, the message is outdated, or I lead and have its version").rules("L-14").routine(),
     line("on Record(holder, version), unless I lead:")
         .wordings(&[(ROUNDS, "on Record(holder, version):")])
         .when(&[Received("record"), If(|s| !leads(s) || s.configuration().meets(ROUNDS))]),
     line("  if it is older than my copy: ignore it").when(&[If(is_outdated)]).routine(),
-    line("  if version is new: keep a copy; observedTime ← now")
+    line("  if version is above my copy's: keep a copy; observedTime ← now")
         .rules("L-2")
         .when(&[If(|s| s.field("version") > s.before.number("version"))])
         .routine()
@@ -134,12 +134,12 @@ const LINES: &[Line] = &[
         .rules("L-3")
         .when(&[Sent("put")]),
     line("on Done, the reply to my Put:").when(&[Received("done")]),
-    line("  if its version is new: keep a copy; observedTime ← now")
+    line("  if its version is above my copy's: keep a copy; observedTime ← now")
         .rules("L-2")
         .when(&[If(|s| s.field("version") > s.before.number("version"))])
         .routine(),
-    line("  if its request has timed out, was abandoned, or another reply came first: ignore it")
-        .wordings(&[(Is("retry_policy", "next_poll"), "if it answers an earlier or abandoned request: ignore it")])
+    line("  if its request has timed out, was abandoned, or was sent before I last accepted a Done: ignore it")
+        .wordings(&[(Is("retry_policy", "next_poll"), "if it doesn't answer my latest request, or I abandoned that: ignore it")])
         .when(&[Reason("old_answer")]).routine(),
     line("  if I sent the Put more than validity ago: ignore it").requires(NO_ROUNDS).when(&[Reason("answered_too_late")]).routine(),
     line("  if it doesn't name me: ignore it").when(&[NoReason, Not(&Rule("L-3 L-4"))]).routine(),
@@ -185,7 +185,7 @@ const LINES: &[Line] = &[
         .wordings(&[(ROUNDS, "on Conflict:")])
         .when(&[Received("conflict")])
         .or(&[Reason("another_holds_it")]),
-    line("  if its version is new: keep a copy; observedTime ← now")
+    line("  if its version is above my copy's: keep a copy; observedTime ← now")
         .rules("L-2")
         .routine_unless(|s| s.before.role().leader == Some(s.me))
         .shows(|s| Some(format!("{}, version {}", holder(s.field("holder")?), s.field("version")?))),
@@ -233,7 +233,7 @@ const LINES: &[Line] = &[
         .shows(missed_deadline),
     line("to resign:").when(&[Rule("L-6")]),
     line("  stop leading; abandon my unanswered requests").rules("L-6"),
-    line("  if my copy names me: Put(holder ← none, version + 1)").requires(On("release")).rules("L-6").when(&[Sent("put")]),
+    line("  if my copy names me: Put(holder ← none, version + 1), keeping its other fields").requires(On("release")).rules("L-6").when(&[Sent("put")]),
     line("  pause my polling until the others have had time to take over")
         .wordings(&[(Off("release"), "let the lease expire; pause my polling until the others have had time to take over")])
         .rules("L-6"),
@@ -241,23 +241,23 @@ const LINES: &[Line] = &[
         .requires(TRACKS_REPLICAS).rules("L-14").when(&[Received("get put")]).routine(),
     line("lease service, on Get: reply Record once it is on disk").when(&[Received("get")]).routine(),
     line("lease service, on Put(holder, version):").when(&[Received("put")]),
-    line("  if version ≠ stored version + 1: reply Conflict")
+    line("  if version ≠ stored version + 1: reject with Conflict, once the stored record is on disk")
         .rules("L-3")
         .switch("last_writer_wins")
         .when(&[Reason("version_has_moved")])
         .shows(conflict),
-    line("  if the lease expired less than lockDelay ago: reply Conflict")
+    line("  if the lease expired less than lockDelay ago: reject with Conflict likewise")
         .requires(AllOf(&[On("lock_delay"), SERVICE_EXPIRES]))
         .rules("L-7")
         .when(&[Reason("lock_delay")]),
-    line("  otherwise: write the record to disk; then reply Done")
+    line("  otherwise: store the record at once; reply Done once it is on disk")
         .rules("L-3")
         .when(&[NoReason])
         .routine_unless(|s| {
             s.field("holder") != Some(s.before.process("holder").map_or(0, |node| node.number().into()))
         })
         .shows(|s| Some(format!("{}, version {}", holder(s.field("holder")?), s.field("version")?))),
-    line("lease service, when a held lease goes unrenewed for leaseDuration:").requires(SERVICE_EXPIRES).when(&[Rule("L-9")]),
+    line("lease service, when a held lease goes unrenewed for leaseDuration, counted anew after a restart:").requires(SERVICE_EXPIRES).when(&[Rule("L-9")]),
     line("  holder ← none; version += 1; write the record to disk; send it to all")
         .rules("L-9")
         .shows(|s| from_note!(s, Note::LeaseExpired { holder } => format!("{holder} didn't renew"))),
