@@ -72,8 +72,9 @@ pub(super) struct Answer {
 impl Candidate {
     /// Takes the member keys from a response, unless a later response overtook it (L-14, `load_cluster_from_dcs`).
     pub(super) fn observe_members(&mut self, lease: &Lease, members: NodeSet) {
-        // Two responses with one version may be out of order, and a primary must not forget a member that it has listed.
-        let is_repeated = self.is_leader() && self.observed.is_some_and(|(latest, _)| lease.version == latest.version);
+        // Two responses with one version may be out of order, and the holder must not forget a member that it has listed.
+        let is_repeated =
+            lease.holder == self.me && self.observed.is_some_and(|(latest, _)| lease.version == latest.version);
         if lease.holder == 0 || is_repeated {
             self.agent.members = self.agent.members | members;
         } else if self.observed.is_none_or(|(latest, _)| lease.version >= latest.version) {

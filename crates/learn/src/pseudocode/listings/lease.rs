@@ -49,11 +49,11 @@ const LINES: &[Line] = &[
         .shows(|s| Some(format!("renew as version {}", s.sent_field("put", "version")?))),
     line("  otherwise: Get the lease record").rules("L-1").when(&[Sent("get")]).routine(),
     line("in every Put that names me:").requires(COMPARES_WAL).when(&[If(|s| s.sent_field("put", "holder") > Some(0))]),
-    line("  standby ← my standby if it had all my commits at my last accepted Done, or else none; a takeover starts with none").requires(SYNCHRONOUS).routine(),
+    line("  standby ← my standby if it had all my WAL at my last accepted Done, or else none; a Put that raises transitions first resets my standby, to the record's if I am its lastHolder and otherwise to none").requires(SYNCHRONOUS).routine(),
     line("  failsafeList ← members").requires(FAILSAFE_LIST).routine(),
     line("  lastHolder ← me").wordings(&[(TRACKS_REPLICAS, "lastHolder ← me; position ← my WAL position")]).routine(),
     line("on any message from the lease service:").requires(TRACKS_REPLICAS).when(&[Received("record done conflict")]),
-    line("  members ← the nodes with a member key; drop none if the lease is free, the message is outdated, or I lead and have its version").rules("L-14").routine(),
+    line("  members ← the nodes with a member key; drop none if the lease is free, the message is outdated, or it names me and I have its version").rules("L-14").routine(),
     line("on Record(holder, version), unless I lead:")
         .wordings(&[(ROUNDS, "on Record(holder, version):")])
         .when(&[Received("record"), If(|s| !leads(s) || s.configuration().meets(ROUNDS))]),
