@@ -11,5 +11,7 @@ export function holdLinkTarget() {
   for (const type of READER_EVENTS) addEventListener(type, () => (isHeld = false), { capture: true, passive: true });
   addEventListener("hashchange", () => (isHeld = true));
   const returnToTarget = () => isHeld && document.querySelector(":target")?.scrollIntoView();
+  // A figure that ends up as tall as before still moves the page, because it measures itself at another height.
+  addEventListener("ready", returnToTarget, { capture: true });
   new ResizeObserver(returnToTarget).observe(document.documentElement);
 }

@@ -159,7 +159,7 @@ test("when etcd goes down with one of two sites, the hint offers a tiebreaker", 
   const play = new PlayPage(page);
   const follow = (name) => play.hint.getByRole("button", { name }).click();
   await page.setViewportSize({ width: 375, height: 812 });
-  await openApp(page, "#/play/raft?t=0", { firstVisit: true });
+  await openApp(page, "#/play/raft", { firstVisit: true });
   await play.algorithmPicker.click();
   await play.menuItem("Patroni").click();
   await expect(play.algorithmPicker).toContainText("Patroni");
