@@ -81,7 +81,7 @@ board-committed-short = Die Einträge bis { $index } sind committet.
 ## Voter lists. $share is a phrase such as "2 of 3".
 
 board-reach = Ausgefüllt: Knoten, die { $node } erreicht
-board-majorities = Ausgefüllt: Mehrheiten mit kleinster Überschneidung
+board-majorities = Umrandet: zwei möglichst verschiedene Mehrheiten
 board-majorities-apart = Sie teilen keinen Knoten. Während der Änderung reicht die Mehrheit einer Liste daher nicht.
 board-majorities-overlap = Selbst diese teilen sich { $nodes } und können in einem Term keine zwei Leader wählen.
 board-voters = Wähler

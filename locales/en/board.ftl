@@ -81,7 +81,7 @@ board-committed-short = Entries up to { $index } are committed.
 ## Voter lists. $share is a phrase such as "2 of 3".
 
 board-reach = Filled: the nodes that { $node } can reach
-board-majorities = Filled: the two majorities that overlap least
+board-majorities = Circled: an old and a new majority, as far apart as possible
 board-majorities-apart = They share no node, so a majority of one list isn't enough during the change.
 board-majorities-overlap = Even these share { $nodes }, so they can't elect two leaders in one term.
 board-voters = Voters

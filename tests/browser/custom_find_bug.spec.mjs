@@ -116,7 +116,7 @@ test("an exercise leads from Learn to its explanation and back", async ({ page, 
   await expect(list.root).toContainText("0 of 9 tasks solved");
   expect(requests.filter((url) => /sandbox|editor\.(js|ftl)/.test(url))).toEqual([]);
   await list.tasks.first().click();
-  await expect(editor.task).toContainText("Exercise 1 of 5");
+  await expect(editor.task).toContainText("Bug 1 of 5");
   await editor.check.click();
   await expect(editor.result("no_leader")).toBeVisible(SEARCH);
   await editor.showHint.click();
@@ -126,7 +126,7 @@ test("an exercise leads from Learn to its explanation and back", async ({ page, 
   await expect(editor.explanation).toContainText("split vote", SEARCH);
   await expectAccessible(page, { within: CodeEditor.SELECTOR });
   await editor.nextTask.click();
-  await expect(editor.task).toContainText("Exercise 2 of 5");
+  await expect(editor.task).toContainText("Bug 2 of 5");
   await expect(editor.line("This script has one bug.")).toBeVisible();
   await editor.allTasks.click();
   await expect(list.root).toBeFocused();

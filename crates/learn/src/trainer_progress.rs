@@ -114,10 +114,16 @@ impl TrainerProgress {
         }
     }
 
-    pub fn record_answer(&mut self, id: &str, is_correct: bool, now: u64) {
+    /// Counts an answer without scheduling a review.
+    pub fn count_answer(&mut self, id: &str, is_correct: bool, now: u64) {
         let entry = self.touch(id, now);
         entry.correct += u64::from(is_correct);
         entry.missed += u64::from(!is_correct);
+    }
+
+    pub fn record_answer(&mut self, id: &str, is_correct: bool, now: u64) {
+        self.count_answer(id, is_correct, now);
+        let entry = self.touch(id, now);
         let next = match entry.due {
             _ if !is_correct => Some(0),
             // A correct answer before the review is due does not advance the schedule.

@@ -71,6 +71,7 @@ pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
         ("leaderless", "") => text(format_duration(floor_to_ms(leaderless_time(sim)))),
         ("two_leaders", "") => text(format_duration(floor_to_ms(metrics.multi_leader))),
         ("two_leaders", "ms") => number(metrics.multi_leader / MILLISECOND),
+        ("since_fault", "") => text(format_duration(floor_to_ms(sim.now() - sim.history().actions.last()?.at))),
         ("acts", "") => number(sim.history().actions.len() as u64),
         ("elections", "") => count_events(sim, |kind| is_transition_to(kind, Role::Candidate)),
         ("answers", "stale") => number(check_linearizability(&kernel.clients).stale_reads.len() as u64),

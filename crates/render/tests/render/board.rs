@@ -56,7 +56,7 @@ fn a_lesson_about_the_voters_leaves_out_spares_and_compares_majorities() {
     let options = StageOptions { board_topic: BoardTopic::Majorities, ..options(875.0, 660.0) };
     let [one_voter, two_voters] = [801, 2_001].map(|at| picture(run(JOINT, ms(at)).sim.as_ref(), &options));
     assert_eq!(one_voter.nodes.len(), 4);
-    assert!(one_voter.describe_board().contains("Even these share N1"));
+    assert!(one_voter.describe_board().contains("Even these share N2"));
     assert!(two_voters.describe_board().contains("They share no node"));
 }
 

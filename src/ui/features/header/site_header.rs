@@ -39,13 +39,14 @@ pub fn SiteHeader(
     shares_run: Signal<bool>,
 ) -> impl IntoView {
     let (overlays, current) = (Overlays::from_context(), history::current_page());
-    // The code editor is on the Play page, but is listed under Tools.
-    let is_tool = Memo::new(move |_| match current {
+    // The code editor is on the Play page, but is listed under Tools, and its tasks under Learn.
+    let section = move || if overlays.has_coding_task.get() { PageKind::Learn } else { current };
+    let is_tool = Memo::new(move |_| match section() {
         PageKind::Play => session.is_some_and(|session| session.has_code()),
-        _ => !matches!(current, PageKind::Learn | PageKind::Search),
+        section => !matches!(section, PageKind::Learn | PageKind::Search),
     });
     let link = move |page: PageKind, label: &'static str, url: fn() -> String| {
-        let is_current = move || page == current && !is_tool.get();
+        let is_current = move || page == section() && !is_tool.get();
         // On Play, this is only a label, because following the link would discard the run.
         let href = move || (page != PageKind::Play || !is_current()).then(url);
         view! { <a class="header-item" href=href aria-current=move || is_current().then_some("page")>{label}</a> }

@@ -71,7 +71,7 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
         Some(Ok(question)) => view! {
             {storage::load().needs_review(&format!("practice/{}", question.id)).then(|| view! { <p class="aside-line">{t!("learn-practice-review")}</p> })}
             <p class="caption" hidden=move || player.answer().is_some()><b>{algorithm_name(question.recording.scenario.algorithm.id())}":"</b>" "{question.intro.clone()}</p>
-            <Prediction player question=question.with_node_facts() on_answer=Some(on_answer)/>
+            <Prediction player question=question.with_node_facts() on_answer/>
         }
         .into_any(),
         Some(Err(error)) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),

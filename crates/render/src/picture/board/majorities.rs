@@ -1,19 +1,21 @@
 //! Finds the worst case of a membership change: an old and a new majority with as few nodes in common as possible.
 
-use conclave_engine::sim::{NodeSet, VoterChange};
+use conclave_engine::sim::{NodeSet, ProcessId, VoterChange};
 
-pub(super) fn furthest_apart(VoterChange { old, new }: VoterChange) -> [NodeSet; 2] {
-    let majority_avoiding = |voters: NodeSet, others: NodeSet| -> NodeSet {
-        (voters - others).nodes().chain((voters & others).nodes()).take(voters.len() / 2 + 1).collect()
-    };
-    let old_majority = majority_avoiding(old, new);
-    [old_majority, majority_avoiding(new, old_majority)]
+/// The voters that leave, then those that stay, then those that join.
+pub(super) fn from_old_to_new(VoterChange { old, new }: VoterChange) -> Vec<ProcessId> {
+    [old - new, old & new, new - old].into_iter().flat_map(NodeSet::nodes).collect()
+}
+
+/// The old majority at the start of `from_old_to_new`, and the new majority at its end.
+pub(super) fn furthest_apart(change: VoterChange) -> [NodeSet; 2] {
+    let voters = from_old_to_new(change).into_iter();
+    [voters.clone().take(change.old.len() / 2 + 1).collect(), voters.rev().take(change.new.len() / 2 + 1).collect()]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::ProcessId;
 
     #[test]
     fn only_a_change_of_several_voters_can_split_the_majorities() {

@@ -1,6 +1,6 @@
 //! Draws the voter lists as one node sees them, each with a tally of the voters that the node can reach.
 
-use super::majorities::furthest_apart;
+use super::majorities::{from_old_to_new, furthest_apart};
 use super::placement::Sizes;
 use super::text_block::{Phrase, paragraph};
 use super::{Node, name_list};
@@ -33,7 +33,6 @@ pub(super) fn absent_nodes(nodes: &[Node], topic: BoardTopic) -> NodeSet {
 struct List {
     title: &'static str,
     nodes: NodeSet,
-    filled: NodeSet,
     /// Whether the viewer needs a majority of this list.
     counts: bool,
     tally: Phrase,
@@ -44,7 +43,7 @@ struct View<'a> {
     viewer: Node<'a>,
     members: Members,
     reached: NodeSet,
-    /// The old and the new majority to compare, in place of what the viewer reaches.
+    /// The old and the new majority to compare.
     majorities: Option<[NodeSet; 2]>,
 }
 
@@ -79,7 +78,7 @@ impl<'a> View<'a> {
                 true => Phrase::plain([&t!("board-majority", share), &share]),
                 false => Phrase::strong([&t!("board-no-majority", share), &share]),
             };
-            List { title, nodes, filled: self.reached, counts, tally }
+            List { title, nodes, counts, tally }
         };
         let mut lists = match self.viewer.facts.voter_change {
             Some(change) => vec![
@@ -94,7 +93,7 @@ impl<'a> View<'a> {
         for (list, majority) in lists.iter_mut().zip(self.majorities.into_iter().flatten()) {
             let share = t!("stage-side-share", count = majority.len(), total = list.nodes.len());
             list.tally = Phrase::plain([&t!("board-majority", share), &share]);
-            (list.filled, list.counts) = (majority, true);
+            list.counts = true;
         }
         lists.retain(|list| !list.nodes.is_empty());
         lists
@@ -160,28 +159,30 @@ pub(super) fn draw(context: Context, nodes: &[Node], rect: Rect, sizes: Sizes) -
     ];
     let (lists, row) = (view.lists(context), sizes.voter_row());
     let title_width = 7.0 * sizes.font;
-    let listed: Vec<ProcessId> = lists.iter().fold(NodeSet::default(), |all, list| all | list.nodes).nodes().collect();
+    let listed: Vec<ProcessId> = match view.majorities.and(view.viewer.facts.voter_change) {
+        Some(change) => from_old_to_new(change),
+        None => lists.iter().fold(NodeSet::default(), |all, list| all | list.nodes).nodes().collect(),
+    };
     let widest = listed.iter().map(|&process| Font::bold(sizes.font).width(&context.name(process))).fold(0.0, f64::max);
     let room = inner.w - title_width - 9.6 * sizes.font;
     let pitch = (room / listed.len() as f64).min(widest + 1.6 * sizes.font);
     let color = context.state.find(view.viewer.process).and_then(|(_, facts)| facts.color);
-    // Two majorities belong to no term.
-    let color = color.filter(|_| view.majorities.is_none());
-    let shared = view.majorities.map(|[old, new]| old & new).unwrap_or_default();
-    for (column, _) in listed.iter().enumerate().filter(|(_, process)| shared.contains(**process)) {
-        let (x, y) = (inner.x + title_width + pitch * column as f64, inner.y + sizes.line + sizes.gap() / 2.0);
-        marks.push(Mark::Box(Rect::new(x, y, pitch, 2.0 * row), 0.3 * row, "st-break"));
-    }
     for (position, list) in lists.iter().enumerate() {
         let y = inner.y + sizes.line + sizes.gap() / 2.0 + row * (position as f64 + 0.5);
         let title = Phrase { is_strong: list.counts && !context.options.hides_outcome, ..Phrase::plain([list.title]) };
         marks.push(title.line(sizes.font, Point::new(inner.x, y), title_width - 2.0));
+        if let Some(majority) = view.majorities.map(|majorities| majorities[position]) {
+            let first = listed.iter().take_while(|&&process| !majority.contains(process)).count();
+            let (x, width) = (inner.x + title_width + pitch * first as f64, pitch * majority.len() as f64);
+            marks.push(Mark::Box(Rect::new(x, y - row / 2.0 + 1.5, width, row - 3.0), row / 2.0 - 1.5, "st-break"));
+        }
         // Each node keeps its column, which shows who stays, who leaves and who joins.
         let members = listed.iter().enumerate().filter(|(_, process)| list.nodes.contains(**process));
         let chips = members.flat_map(|(column, &process)| {
             let center = Point::new(inner.x + title_width + pitch * (column as f64 + 0.5), y);
             let cell = Rect::from_center(center, pitch * 0.88, (row - 4.0).min(0.88 * pitch));
-            chip(context, process, cell, list.filled.contains(process), sizes.font)
+            let cell = cell.inflate(if view.majorities.is_some() { -2.5 } else { 0.0 });
+            chip(context, process, cell, view.reached.contains(process), sizes.font)
         });
         marks.push(Mark::Colored(color.filter(|_| list.counts), chips.collect()));
         let x = inner.x + title_width + pitch * listed.len() as f64 + 0.5 * sizes.font;
@@ -193,8 +194,8 @@ pub(super) fn draw(context: Context, nodes: &[Node], rect: Rect, sizes: Sizes) -
 }
 
 /// A voter with its name, or else its number, if that fits.
-fn chip(context: Context, process: ProcessId, cell: Rect, is_filled: bool, font_size: f64) -> Vec<Mark> {
-    let (fill, ink) = if is_filled { ("st-solid", "st-on-term") } else { ("st-rim", "st-soft") };
+fn chip(context: Context, process: ProcessId, cell: Rect, is_reached: bool, font_size: f64) -> Vec<Mark> {
+    let (fill, ink) = if is_reached { ("st-solid", "st-on-term") } else { ("st-rim", "st-soft") };
     let names = [context.name(process), process.number().to_string()];
     let name = Font::bold(font_size).pick_or_shrink(&names, cell.w - 2.0).filter(|_| cell.h >= MIN_FONT_PX);
     let label = name.map(|(font, name)| Mark::Text(font.label(name, cell.center(), Anchor::Middle, ink)));

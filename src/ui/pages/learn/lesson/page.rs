@@ -37,6 +37,9 @@ fn LessonView(
     let at_end = Memo::new(move |_| player.step() >= player.last_step() && player.mode() == LessonMode::Held);
     let course = fetch("lessons/index.json".into(), Course::parse);
     let exit = next_in_course(course, id.clone());
+    let key = lesson_key(&id);
+    let on_answer =
+        Callback::new(move |is_correct| storage::update(|progress, now| progress.count_answer(&key, is_correct, now)));
     let sources = lesson.teacher.sources;
     view! {
         <article class="learn-column lesson">
@@ -44,7 +47,7 @@ fn LessonView(
             <StepDots player/>
             <StepText player/>
             {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
-            {show_questions.then(|| view! { <StepQuestion player/> })}
+            {show_questions.then(|| view! { <StepQuestion player on_answer/> })}
             {move || at_end.get().then(|| view! { <LessonEnd course id=id.clone() sources=sources.clone() offers_duel/> })}
             <p class="go"><FreePlayButton player locked/></p>
         </article>

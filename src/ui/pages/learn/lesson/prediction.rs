@@ -13,7 +13,7 @@ pub fn Prediction(
     player: LessonPlayer,
     question: Question,
     /// Called once when the user answers the prediction question, with `true` if the answer was correct.
-    on_answer: Option<Callback<bool>>,
+    on_answer: Callback<bool>,
 ) -> impl IntoView {
     let selected = Memo::new(move |_| player.answer());
     let correct = question.correct;
@@ -32,9 +32,7 @@ pub fn Prediction(
     Effect::new(move |_| {
         if let (true, false, Some(answer)) = (player.is_revealed(), reported.get_untracked(), selected.get()) {
             reported.set(true);
-            if let Some(on_answer) = on_answer {
-                on_answer.run(answer == correct);
-            }
+            on_answer.run(answer == correct);
         }
     });
     let question = StoredValue::new(question);

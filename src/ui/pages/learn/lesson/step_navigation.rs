@@ -39,8 +39,8 @@ pub fn StepDots(player: LessonPlayer) -> impl IntoView {
         let current = move || (player.step() == index).then_some("step");
         let label = Memo::new(move |_| match player.has_scenes() {
             true => t!("lecture-scene", number = index + 1, title = stop.title),
-            // A later title could answer the open question.
-            false if index > player.step() && player.is_question_open() => {
+            // A later title could answer a question.
+            false if index > player.step() => {
                 t!("learn-step-of", number = index + 1, total = player.step_count())
             }
             false => t!("learn-step-name", number = index + 1, title = stop.title),
@@ -65,15 +65,13 @@ pub fn StepDots(player: LessonPlayer) -> impl IntoView {
 
 /// Shows the current lesson step's question, if any, which asks the user to predict what happens next.
 #[component]
-pub fn StepQuestion(player: LessonPlayer) -> impl IntoView {
+pub fn StepQuestion(player: LessonPlayer, on_answer: Callback<bool>) -> impl IntoView {
     let question = Memo::new(move |_| {
         player.track_steps();
         player.question(player.step())
     });
     let is_due = Memo::new(move |_| player.mode() != LessonMode::Free && !player.is_approaching());
-    move || {
-        question.get().filter(|_| is_due.get()).map(|question| view! { <Prediction player question on_answer=None/> })
-    }
+    move || question.get().filter(|_| is_due.get()).map(|question| view! { <Prediction player question on_answer/> })
 }
 
 /// The walkthrough's Back and Next buttons, around `children`. With `show_questions`, Next becomes Skip while the

@@ -2,7 +2,8 @@
 
 use super::player::{LessonMode, LessonPlayer};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use conclave_text::t;
+use conclave_engine::sim::MILLISECOND;
+use conclave_text::{format_duration, t};
 use leptos::prelude::*;
 
 const POSITIONS: f64 = 200.0;
@@ -16,6 +17,7 @@ pub fn StepScrubber(player: LessonPlayer) -> impl IntoView {
     });
     let label = move || button.get().1;
     let position = Memo::new(move |_| player.progress().map(|progress| (progress * POSITIONS).round()));
+    let elapsed = move || format!("+{}", format_duration(player.elapsed() / MILLISECOND * MILLISECOND));
     let on_input = move |event| player.scrub(event_target_value(&event).parse().unwrap_or(POSITIONS) / POSITIONS);
     view! {
         <div class="step-scrubber" class:away=move || position.get().is_none()>
@@ -24,11 +26,13 @@ pub fn StepScrubber(player: LessonPlayer) -> impl IntoView {
             </button>
             <input
                 type="range"
+                aria-valuetext=elapsed
                 max=POSITIONS
                 aria-label=t!("learn-step-position")
                 prop:value=move || position.get().unwrap_or_default()
                 on:input=on_input
             />
+            <span aria-hidden="true">{elapsed}</span>
         </div>
     }
 }

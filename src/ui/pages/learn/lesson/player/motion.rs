@@ -88,6 +88,10 @@ impl LessonPlayer {
         let Some(motion) = self.motion.get_untracked() else { return };
         self.cancel_lead_in();
         self.session.seek_bounded(motion.end);
+        // The event that decides an answer can precede the time that the question asks about.
+        if self.session.now().get_untracked() < motion.until {
+            self.session.seek_bounded(SeekTarget::At(motion.until));
+        }
         self.mode.set(LessonMode::Held);
         if self.answer.get_untracked().is_some() {
             self.revealed.set(true);
@@ -122,7 +126,12 @@ impl LessonPlayer {
     /// How much of the motion has played, from 0 to 1. `None` if there is nothing to play.
     pub fn progress(&self) -> Option<f64> {
         let motion = self.motion.get().filter(|motion| motion.length() > 0)?;
-        Some((self.session.now().get().saturating_sub(motion.from) as f64 / motion.length() as f64).min(1.0))
+        Some((self.elapsed() as f64 / motion.length() as f64).min(1.0))
+    }
+
+    /// The simulated time since the motion's start.
+    pub fn elapsed(&self) -> Micros {
+        self.motion.get().map_or(0, |motion| self.session.now().get().saturating_sub(motion.from))
     }
 
     /// Pauses or resumes the motion, or replays it once it has ended.
