@@ -2,10 +2,13 @@
 
 use super::aliases::Aliases;
 use super::coverage::has_whole_logs;
+use super::lost_leaders::{TimingMatch, mentions_as_peer};
 use super::membership::Membership;
 use crate::input_problems::{InputWarning, UnusedFile};
 use crate::line_ref::LineRef;
-use crate::parse::{GroupInfo, LogEvent, LogEventKind, MemberId, MemberNames, RelatedEvent, SymptomKind, System};
+use crate::parse::{
+    GroupInfo, LogEvent, LogEventKind, MemberId, MemberNames, Quirk, RelatedEvent, SymptomKind, System,
+};
 use crate::split::TimeBasis;
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
@@ -86,6 +89,7 @@ pub struct ClusterLog {
     /// Members whose logs do not say who wrote them and that no other line refers to. Each may be the same process as a
     /// member that has no log.
     pub anonymous_members: Vec<MemberId>,
+    pub(crate) timing_matches: Vec<TimingMatch>,
     /// The lines about a change of leadership that were skipped because their writer is unknown, with their times.
     pub(crate) skipped_changes: Vec<(LogTime, LineRef)>,
     /// Whether some file holds several members' lines without a prefix that tells them apart.
@@ -224,6 +228,19 @@ impl ClusterLog {
 
     pub(crate) fn has_log(&self, id: MemberId) -> bool {
         !self.lines_of(id).is_empty()
+    }
+
+    /// Whether `id` may be the writer of a log that no line links to that name.
+    pub(crate) fn may_have_log(&self, id: MemberId) -> bool {
+        self.members.iter().any(|&writer| {
+            let is_peer = |events| mentions_as_peer(&self.names, events, writer, id);
+            let is_unlinked = self.anonymous_members.contains(&writer) || !self.system.has(Quirk::OneNamePerMember);
+            self.has_log(writer)
+                && is_unlinked
+                && self.aliases.may_be_same(writer, id)
+                && !is_peer(&self.events)
+                && !is_peer(&self.symptoms)
+        })
     }
 
     /// The time of a member's last line before `at`.

@@ -10,6 +10,7 @@ use super::clock_skew::{align_time_zones, correct_skew};
 use super::cluster_log::{ClockOffset, ClusterLog, ContactLoss, SLACK};
 use super::elimination::{identify_by_elimination, name_remaining};
 use super::host_names::identify_by_host_name;
+use super::lost_leaders::identify_lost_leaders;
 use super::member_identity as identity;
 use super::membership::Membership;
 use super::provenance::index_lines;
@@ -61,6 +62,7 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
         identify_by_host_name(&mut names, &sources);
     }
     identify_by_elimination(system, &mut names, &sources, &events);
+    let timing_matches = identify_lost_leaders(system, &mut names, &sources, &events);
     let is_unknown = |source: &&LogSource| source.is_leader_only && names.name(source.owner).is_empty();
     let has_led = |source: &&LogSource| {
         let mut own_events = events.iter().filter(|event| event.member == source.owner);
@@ -156,6 +158,7 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
         process_starts,
         duplicate_members,
         unknown_leaders,
+        timing_matches,
         anonymous_members,
         omissions: parsed.omissions,
         unparsed_lines,

@@ -14,6 +14,7 @@ mod host_names;
 mod isolation;
 mod leaderless;
 mod leadership_claims;
+mod lost_leaders;
 mod member_identity;
 mod membership;
 mod merge;

@@ -222,6 +222,10 @@ fn may_be_anonymous_leader(log: &ClusterLog, claims: &mut [Claim], report: &Peer
     }
     let is_announcement = report.is_announcement(log);
     let latest = claims.last().map(|claim| claim.tenure.first_seen);
+    // The masters of the other shards keep leading, so their logs say nothing about this one.
+    if log.system.is_sharded && !log.losses_of(report.leader).is_empty() {
+        return false;
+    }
     let may_be_named = |claim: &&mut Claim| {
         // A lock keeps the name of its last holder until another member takes it.
         let may_linger = log.system.uses_lock

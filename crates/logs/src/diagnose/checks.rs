@@ -72,6 +72,7 @@ fn relevant_advice(finding: &Finding) -> &'static [Advice] {
         }
         Cause::VotesUnanswered { .. } => &[Names, Members],
         Cause::LostQuorum { .. } | Cause::Unknown => &[Members, Network],
+        Cause::Trigger(_) => &[Members],
         Cause::MasterDown { .. } => &[Members, Timeout],
         Cause::FellSilent(_) => &[Load, Members],
         Cause::MissedRenewal { .. } => &[Load, Timeout],

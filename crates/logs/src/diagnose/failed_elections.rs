@@ -3,7 +3,7 @@
 use super::Evidence;
 use super::connections::{Explanation, ROUND_TIME, explain_failures, retain_lasting};
 use super::finding::{Attempts, Cause, Finding, Incident};
-use crate::analyze::SLACK;
+use crate::analyze::{RETRY_INTERVAL, SLACK};
 use crate::line_ref::LineRef;
 use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, Quirk, RefusalReason, SymptomKind};
 use crate::time::{LogTime, SECOND};
@@ -63,7 +63,8 @@ fn is_candidacy(event: &LogEvent) -> bool {
 impl Evidence<'_> {
     pub(super) fn explain_failed_elections(&self) -> Vec<Finding> {
         let periods = self.leaderless_periods().into_iter();
-        let explain = |period| self.explain_period(period).or_else(|| Some(vec![self.explain_witnessed(period)?]));
+        let explain =
+            |period| self.explain_period(period, false).or_else(|| Some(vec![self.explain_witnessed(period)?]));
         periods.filter_map(explain).flatten().chain(self.explain_rival_leaders()).collect()
     }
 
@@ -136,17 +137,19 @@ impl Evidence<'_> {
     }
 
     /// The finding for the period if it was an incident, and any connection errors that fall short of explaining it.
-    fn explain_period(&self, period: Period) -> Option<Vec<Finding>> {
+    /// `is_only_incident` admits a brief or unexplained period, which would distract from any other finding.
+    pub(super) fn explain_period(&self, period: Period, is_only_incident: bool) -> Option<Vec<Finding>> {
         let candidacies = self.candidacies(period);
         let (&member, candidacy) = candidacies.iter().max_by_key(|(_, candidacy)| candidacy.rounds())?;
         let first = candidacy.events().min_by_key(|event| event.at)?;
         let last = candidacy.events().max_by_key(|event| event.at)?;
         let (end, is_over) = (period.until.unwrap_or(self.log.last), period.until.is_some());
-        let is_startup = self.tenures.first().is_none_or(|tenure| tenure.from > Some(first.at));
+        let is_startup = !is_only_incident && self.tenures.first().is_none_or(|tenure| tenure.from > Some(first.at));
         // Sentinel waits for minutes after an aborted failover, so even one is an incident.
         let is_aborted = self.log.system.has_sentinels && self.reported_obstacle(member, period.from, end).is_some();
-        let is_routine =
-            is_over && !is_aborted && (candidacy.rounds() < MIN_ROUNDS || is_startup && end - first.at < STARTUP_TIME);
+        let is_routine = is_over
+            && !is_aborted
+            && (candidacy.rounds() < MIN_ROUNDS && !is_only_incident || is_startup && end - first.at < STARTUP_TIME);
         // A candidate whose log ends early may have kept trying.
         let observed_until = period.until.or_else(|| self.log.line_before(member, LogTime::MAX)).unwrap_or(end);
         if is_routine || observed_until - last.at > MAX_RETRY_DELAY {
@@ -181,13 +184,18 @@ impl Evidence<'_> {
             .or_else(|| self.silent_voters(member, first.at, end))
             .or_else(|| {
                 // The cluster may have other members, so one unreachable peer explains only elections that keep failing.
-                let keeps_failing = !is_over && candidacy.rounds() >= MIN_ROUNDS && self.log.system.uses_quorum;
-                self.only_peer_unreachable(member, &failures, first.at.midpoint(last.at)).filter(|_| keeps_failing)
+                let keeps_failing = candidacy.rounds() >= MIN_ROUNDS && self.log.system.uses_quorum;
+                self.only_peer_unreachable(
+                    member,
+                    &failures,
+                    first.at.midpoint(last.at).min(last.at - RETRY_INTERVAL).max(first.at),
+                )
+                .filter(|_| keeps_failing)
             });
         if let Some((cause, lines)) = explanation {
             return Some(vec![finding(incident, (cause, [lines, attempt_lines].concat()))]);
         }
-        if is_over || is_single_round {
+        if is_over && (!is_only_incident || candidacy.rounds() < MIN_ROUNDS) || is_single_round {
             return None;
         }
         let errors = explain_failures(member, &failures).map(|errors| finding(Incident::Circumstance, errors));

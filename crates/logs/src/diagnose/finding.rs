@@ -1,9 +1,11 @@
 //! An incident together with its likely cause.
 
 use super::notices::{Stated, notice_id};
+use super::shared_losses::SharedLoss;
 use super::silent_leaders::Silence;
 use super::stalls::Stall;
 use super::takeovers::Takeover;
+use super::triggers::Trigger;
 use crate::analyze::SLACK;
 use crate::line_ref::LineRef;
 use crate::parse::{Epochs, Failure, MemberId, Notice, Operation, StallKind};
@@ -25,6 +27,8 @@ pub struct Finding {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Incident {
     LeaderChange,
+    /// Several followers lost a leader that no line names.
+    SharedLoss(SharedLoss),
     /// The member won an election, and no line names the previous leader.
     Election,
     /// Something that happened around a leader change, but is not enough to explain it.
@@ -40,6 +44,10 @@ pub enum Incident {
     ContactLoss {
         leader: MemberId,
         until: LogTime,
+    },
+    /// The member lost `leader`, and the logs don't show whether that ended its tenure.
+    ReportedLoss {
+        leader: MemberId,
     },
     /// The member could not join a leader.
     FailedJoin,
@@ -77,6 +85,8 @@ pub enum Cause {
     LeaderDown,
     Shutdown,
     LeaderRemoved,
+    /// A restart or a membership change.
+    Trigger(Trigger),
     PlannedTransfer {
         to: MemberId,
     },
@@ -176,6 +186,8 @@ impl Finding {
             Cause::FatalError => "fatal_error",
             Cause::LeaderDown => "leader_down",
             Cause::Shutdown => "shutdown",
+            Cause::Trigger(trigger) if trigger.is_restart() => "restart",
+            Cause::Trigger(_) => "membership_change",
             Cause::LeaderRemoved => "leader_removed",
             Cause::PlannedTransfer { .. } | Cause::ManualFailover(_) => "planned_transfer",
             Cause::Partition => "partition",
@@ -239,8 +251,11 @@ impl Finding {
             (Incident::Circumstance | Incident::Warning | Incident::Election | Incident::Stated(_), _) => 0,
             (_, Cause::PlannedTransfer { .. } | Cause::ManualFailover(_)) => 1,
             (Incident::LeaderChange, Cause::Unknown) => 2,
+            (Incident::ReportedLoss { .. }, _) => 1,
             (_, Cause::LockVacant(_) | Cause::LostContact | Cause::SawHigherTerm | Cause::FollowerTimedOut { .. }) => 2,
             (Incident::LeaderChange, Cause::Stated(_)) => 3,
+            (_, Cause::Trigger(trigger)) if trigger.is_unreachable_voter() => 8,
+            (_, Cause::Trigger(_)) => 5,
             (_, Cause::Shutdown | Cause::LeaderRemoved) => 3,
             (_, Cause::Unresponsive | Cause::FellSilent(_) | Cause::HigherTerm { rejoined: false, .. }) => 4,
             (_, Cause::StillRunning { .. } | Cause::MasterDown { .. }) => 4,

@@ -16,13 +16,17 @@ mod manual_failovers;
 mod missed_renewals;
 mod notices;
 mod open_failovers;
+mod recoveries;
 mod rejected_candidates;
+mod reported_losses;
+mod shared_losses;
 mod silent_leaders;
 mod simulations;
 mod stalls;
 mod stated_causes;
 mod stuck_operations;
 mod takeovers;
+mod triggers;
 mod unresponsive_leaders;
 mod warnings;
 mod witnessed_elections;
@@ -30,10 +34,12 @@ mod witnessed_elections;
 pub(crate) use checks::{checks_for, store_disk_check};
 pub(crate) use finding::{Attempts, Cause, Finding, Incident};
 pub(crate) use notices::Stated;
+pub(crate) use shared_losses::SharedLoss;
 pub(crate) use silent_leaders::Silence;
 pub(crate) use simulations::simulation_for;
 pub(crate) use stalls::Stall;
 pub(crate) use takeovers::Takeover;
+pub(crate) use triggers::{Trigger, TriggerKind};
 
 use crate::analyze::{ClusterLog, Outages, Tenure};
 use crate::parse::{LogEvent, LogEventKind, Symptom};
@@ -73,6 +79,10 @@ pub(crate) fn diagnose(log: &ClusterLog, tenures: &[Tenure], outages: &Outages) 
         }
     }
     evidence.add_missed_renewals(&mut findings);
+    if findings.iter().all(|finding| matches!(finding.cause, Cause::Unknown)) {
+        findings.extend(evidence.explain_shared_loss());
+    }
+    evidence.add_triggers(&mut findings);
     findings.splice(..0, evidence.explain_unused_lock());
     findings.extend(evidence.explain_stuck_operation());
     if !findings.iter().any(Finding::is_planned_transfer) {
@@ -85,6 +95,13 @@ pub(crate) fn diagnose(log: &ClusterLog, tenures: &[Tenure], outages: &Outages) 
     if !findings.iter().any(has_outcome) {
         findings.extend(evidence.explain_open_failover());
     }
+    let lacks_cause = |findings: &[Finding]| findings.iter().all(|finding| finding.id() == "unknown");
+    if lacks_cause(&findings) {
+        findings.extend(evidence.explain_ended_outage());
+    }
+    if lacks_cause(&findings) {
+        findings.extend(evidence.explain_reported_loss().or_else(|| evidence.explain_reported_failure()));
+    }
     findings.sort_by_key(|finding| Reverse((finding.rank(), finding.leaderless)));
     let may_have_recovered = |finding: &Finding| match finding.incident {
         Incident::FailedElections { until, .. } => log.system.has_sentinels && until.is_some(),
@@ -93,6 +110,7 @@ pub(crate) fn diagnose(log: &ClusterLog, tenures: &[Tenure], outages: &Outages) 
     if findings.first().is_some_and(may_have_recovered) {
         findings.extend(evidence.explain_contact_loss());
     }
+    findings.extend(findings.first().map(|main| evidence.candidate_causes(main)).unwrap_or_default());
     findings
 }
 

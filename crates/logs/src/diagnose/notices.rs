@@ -28,6 +28,8 @@ pub struct Stated {
     pub duration: Option<LogTime>,
     /// Whether each of the lines directly follows a startup, when it is normal to have no leader.
     pub is_at_startup: bool,
+    /// When the condition ended, because the logs show a leader or the lost peer again.
+    pub recovered_at: Option<LogTime>,
     pub episodes: Episodes,
     pub lines: Vec<LineRef>,
 }
@@ -50,6 +52,7 @@ impl Stated {
             last: *period.end(),
             duration: None,
             is_at_startup: false,
+            recovered_at: None,
             episodes: Episodes::default(),
             lines,
         }
@@ -185,19 +188,22 @@ impl Evidence<'_> {
         all.retain(|stated| !notices.iter().any(|&other| supersedes(other, stated.notice)));
         // Slow requests accompany most other trouble.
         all.sort_by_key(|stated| stated.notice == Notice::SlowRequest);
-        let explain = |stated: Stated| {
-            let obstacle = obstacles.iter().find(|obstacle| obstacle.member == stated.member);
-            let (cause, lines) = match obstacle {
-                _ if !lacks_leader(stated.notice) => self.preceding_stall(&stated),
-                Some(obstacle) => Some((Cause::Stated(obstacle.clone()), obstacle.lines.clone())),
-                None => self.missing_peers(&stated).or_else(|| self.preceding_stall(&stated)),
-            }
-            .unwrap_or((Cause::Unknown, Vec::new()));
-            Finding { cause, lines: [stated.lines.clone(), lines].concat(), ..stated.into_finding() }
-        };
-        let mut findings: Vec<Finding> = all.into_iter().map(explain).collect();
+        let mut findings: Vec<Finding> =
+            all.into_iter().map(|stated| self.explain_condition(stated, &obstacles)).collect();
         findings.sort_by_key(|finding| !matches!(finding.cause, Cause::Stall(_)));
         findings
+    }
+
+    /// The finding for `stated`, whose cause may be one of the `obstacles`.
+    pub(super) fn explain_condition(&self, stated: Stated, obstacles: &[Stated]) -> Finding {
+        let obstacle = obstacles.iter().find(|obstacle| obstacle.member == stated.member);
+        let (cause, lines) = match obstacle {
+            _ if !lacks_leader(stated.notice) => self.preceding_stall(&stated),
+            Some(obstacle) => Some((Cause::Stated(obstacle.clone()), obstacle.lines.clone())),
+            None => self.missing_peers(&stated).or_else(|| self.preceding_stall(&stated)),
+        }
+        .unwrap_or((Cause::Unknown, Vec::new()));
+        Finding { cause, lines: [stated.lines.clone(), lines].concat(), ..stated.into_finding() }
     }
 
     /// Whether the lines are what the input is about, and not a routine startup or a brief episode in a long log.
@@ -242,7 +248,8 @@ impl Evidence<'_> {
 
     /// The connection errors of a member without a leader, if they cover enough peers to cost it the quorum.
     fn missing_peers(&self, stated: &Stated) -> Option<(Cause, Vec<LineRef>)> {
-        let mut failures = self.failures(stated.member, stated.first - self.lead_time(), self.log.last, self.log.last);
+        let (until, restored_by) = stated.recovered_at.map_or((self.log.last, self.log.last), |at| (at, stated.first));
+        let mut failures = self.failures(stated.member, stated.first - self.lead_time(), until, restored_by);
         if has_just_lost_leader(stated.notice) {
             retain_lasting(&mut failures, stated.first);
         }
@@ -358,12 +365,13 @@ impl Evidence<'_> {
             last: last.at,
             duration: symptom.duration,
             is_at_startup,
+            recovered_at: None,
             episodes,
             lines,
         })
     }
 
-    fn has_just_started(&self, event: &LogEvent) -> bool {
+    pub(super) fn has_just_started(&self, event: &LogEvent) -> bool {
         let since = event.at - JOIN_TIME;
         let mut recent = self.log.events_of(event.member, since).take_while(|other| other.at <= event.at);
         recent.any(|other| other.kind == LogEventKind::Started)

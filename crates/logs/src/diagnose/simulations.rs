@@ -17,6 +17,7 @@ fn simulated_fault(finding: &Finding) -> Option<Fault> {
         Cause::Unresponsive | Cause::FellSilent(_) | Cause::LostContact | Cause::StillRunning { .. } => {
             Fault::LeaderPaused
         }
+        Cause::Trigger(trigger) if trigger.is_restart() => Fault::LeaderCrashed,
         Cause::MissedRenewal { .. } => Fault::LeaderPaused,
         Cause::OutOfMemory | Cause::DiskFull | Cause::FatalError | Cause::LeaderDown | Cause::Shutdown => {
             Fault::LeaderCrashed

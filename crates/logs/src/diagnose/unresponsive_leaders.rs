@@ -54,7 +54,7 @@ impl Evidence<'_> {
     }
 
     /// The lines in which the sentinels mark `master` as down before they replace it.
-    fn master_down(&self, master: MemberId, at: LogTime) -> Option<Explanation> {
+    pub(super) fn master_down(&self, master: MemberId, at: LogTime) -> Option<Explanation> {
         let end = at + self.lead_time();
         let mut later = self.log.events_between(at, end).iter();
         let switch = later.find(|event| event.kind == LogEventKind::LeaderChanged { previous: Some(master) });

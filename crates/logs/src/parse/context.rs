@@ -12,6 +12,9 @@ use crate::time::{LogTime, SECOND};
 /// Fatal errors tend to repeat, so only one is emitted within this time.
 const FATAL_REPEAT_WINDOW: LogTime = 5 * SECOND;
 
+/// A service manager restarts a process within this time.
+const QUICK_RESTART: LogTime = 5 * SECOND;
+
 /// A leader logs why it stepped down within this time.
 const REASON_DELAY: LogTime = 30 * SECOND;
 
@@ -148,7 +151,12 @@ impl ParseContext<'_> {
             return;
         }
         match kind {
-            LogEventKind::Started if self.source.has_role && !self.names_writer && self.source.pid.is_none() => {
+            LogEventKind::Started
+                if self.source.has_role
+                    && !self.names_writer
+                    && self.source.pid.is_none()
+                    && !self.has_just_stepped_down() =>
+            {
                 self.source.unconfirmed_from.get_or_insert(self.source.lines.len() - 1);
             }
             LogEventKind::BecameFollower { .. } => self.source.unconfirmed_from = None,
@@ -179,6 +187,15 @@ impl ParseContext<'_> {
             _ => {}
         }
         self.events.push(LogEvent { at: self.at, source: self.source_index, line: self.line_ref, member, kind });
+    }
+
+    /// Whether a startup on this line is more likely the former leader's restart than the top of another log.
+    fn has_just_stepped_down(&self) -> bool {
+        let has_led = self.source.elected_at.is_some() && !self.source.is_leader;
+        self.follows_pause(SECOND / 10)
+            && (self.emitted_within(QUICK_RESTART, |kind| matches!(kind, LogEventKind::SteppedDown(_)))
+                || has_led
+                    && self.emitted_within(QUICK_RESTART, |kind| matches!(kind, LogEventKind::BecameFollower { .. })))
     }
 
     /// Emits `BecameLeader` for a writer that won an election.

@@ -15,6 +15,8 @@ pub(super) fn cause_label(id: &str) -> &'static str {
         "shutdown" => t!("diagnosis-cause-shutdown"),
         "leader_removed" => t!("diagnosis-cause-leader-removed"),
         "planned_transfer" => t!("diagnosis-cause-planned-transfer"),
+        "restart" => t!("diagnosis-cause-restart"),
+        "membership_change" => t!("diagnosis-cause-membership-change"),
         "partition" => t!("diagnosis-cause-partition"),
         "unresponsive_leader" => t!("diagnosis-cause-unresponsive-leader"),
         "cluster_mismatch" => t!("diagnosis-cause-cluster-mismatch"),

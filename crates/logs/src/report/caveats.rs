@@ -55,6 +55,15 @@ impl Reporter<'_> {
             let text = t!("report-duplicate-name", first, second, name = self.name(*id));
             statements.push(Statement::new(text, self.outer_lines(*id)));
         }
+        for found in self.log.timing_matches.iter().filter(|found| found.name != self.log.name(found.member)) {
+            let text = t!(
+                "diagnosis-matched-by-timing",
+                who = self.name(found.member),
+                name = found.name,
+                role = self.vocab.leader
+            );
+            statements.push(Statement::new(text, found.lines));
+        }
         let unknown = &self.log.unknown_leaders;
         if !unknown.is_empty() {
             let text = log_report::leader_is_unknown(&self.names(unknown.iter().copied()));
@@ -192,13 +201,15 @@ impl Reporter<'_> {
         let has_startup = || self.log.events.iter().any(|event| event.kind == LogEventKind::Started);
         match self.tenures.first() {
             _ if !self.findings.is_empty() => None,
-            None => Some(t!("report-request-more").into()),
+            None => Some(self.request_unnamed(t!("report-request-more"))),
             Some(first) if first.is_elected() && !has_startup() => Some(
                 self.request_suspected_logs()
-                    .unwrap_or_else(|| t!("report-request-previous", role = self.vocab.leader)),
+                    .unwrap_or_else(|| self.request_unnamed(&t!("report-request-previous", role = self.vocab.leader))),
             ),
             Some(_) if self.quote_nearby_warnings(None).is_empty() => None,
-            Some(_) => Some(self.request_suspected_logs().unwrap_or_else(|| t!("diagnosis-missing-election").into())),
+            Some(_) => Some(
+                self.request_suspected_logs().unwrap_or_else(|| self.request_unnamed(t!("diagnosis-missing-election"))),
+            ),
         }
     }
 

@@ -148,6 +148,7 @@ impl Reporter<'_> {
         let is_further = |finding: &&Finding| {
             ![cause, main.id(), "unknown"].contains(&finding.id())
                 && !matches!(finding.incident, Incident::ContactLoss { .. })
+                && !matches!(&main.incident, Incident::SharedLoss(_) if finding.id() == "no_leader_contact")
         };
         for finding in others.iter().filter(is_further) {
             if also.len() < MAX_FURTHER_CAUSES && also.iter().all(|other| other.cause != finding.id()) {

@@ -92,6 +92,20 @@ impl Reporter<'_> {
             Incident::ContactLoss { .. } => self.describe_contact_loss(finding).into_iter().flatten().collect(),
             Incident::Election => vec![t!("diagnosis-election", cause, who, role, at), evidence],
             Incident::FailoverRequest => vec![t!("diagnosis-manual-failover", at), evidence],
+            &Incident::ReportedLoss { leader } => {
+                let headline = t!("diagnosis-contact-lost", witness = who, role, who = self.name(leader), at);
+                let evidence = self.describe_evidence(&Finding { member: leader, ..finding.clone() });
+                match finding.cause {
+                    Cause::LostContact => {
+                        vec![headline, t!("diagnosis-contact-lost-unconfirmed", witness = who, who = self.name(leader))]
+                    }
+                    _ => vec![headline, t!("diagnosis-likely-cause", cause), evidence],
+                }
+            }
+            Incident::SharedLoss(loss) => self.describe_shared_loss(loss, &at, cause),
+            Incident::Circumstance if matches!(finding.cause, Cause::Trigger(_)) => {
+                vec![t!("diagnosis-candidate-cause", text = evidence)]
+            }
             Incident::Circumstance => vec![t!("diagnosis-circumstance", at = self.format_time(finding.at)), evidence],
             Incident::FailedJoin => {
                 vec![t!("diagnosis-failed-join", who, at), t!("diagnosis-likely-cause", cause), evidence]
@@ -252,6 +266,7 @@ impl Reporter<'_> {
         let (who, store) = (self.name(finding.member), self.vocab.store);
         match &finding.cause {
             Cause::Stall(stall) => self.describe_stall(stall),
+            Cause::Trigger(trigger) => self.describe_trigger(trigger, finding.member),
             Cause::Connections { member, failures } => self.describe_failures(*member, failures, &finding.lines),
             &Cause::ManualFailover(Some((promoted, at))) => {
                 t!("diagnosis-failover-completed", who = self.name(promoted), at = self.format_time(at))

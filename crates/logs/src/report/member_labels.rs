@@ -93,7 +93,7 @@ impl Reporter<'_> {
     }
 
     /// Whether the lines show that `member` is a sentinel rather than a Redis server.
-    fn is_sentinel(&self, member: MemberId) -> bool {
+    pub(super) fn is_sentinel(&self, member: MemberId) -> bool {
         let shows_sentinel = |event: &LogEvent| match event.kind {
             LogEventKind::Voted { candidate, .. } => candidate == member || event.member == member,
             LogEventKind::BecameCandidate { .. }

@@ -14,6 +14,7 @@ mod leader_ends;
 mod leader_starts;
 mod leaderless_gaps;
 mod lock_holders;
+mod log_requests;
 mod member_labels;
 mod membership_changes;
 mod nearby_warnings;

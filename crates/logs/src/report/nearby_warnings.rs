@@ -27,6 +27,9 @@ const TOPICS: &str = "leader elect vote voting quorum heartbeat lease lock sessi
     gossip serf contact suspect ping timeout timed deadline unreachable refused reset connect disconnect route tls x509 \
     disk fsync fdatasync slow pause clock overload";
 
+/// Normal steps of an election that hashicorp/raft and Redis log as warnings.
+const ROUTINE_WARNINGS: [&str; 3] = ["starting election", "configEpoch set to", "Start of election delayed"];
+
 struct Warning {
     at: LogTime,
     member: MemberId,
@@ -45,8 +48,9 @@ fn is_election_warning(log: &ClusterLog, line: LineRef) -> bool {
         let is_warning = line.level >= Some(Level::Warning) || line.text.starts_with("# ");
         let error = line.field("error").or_else(|| line.field("err")).unwrap_or_default();
         let message = line.message();
-        // hashicorp/raft logs the start of an election as a warning.
-        is_warning && !message.contains("starting election") && (mentions_topic(&message) || mentions_topic(&error))
+        is_warning
+            && !ROUTINE_WARNINGS.iter().any(|words| message.contains(words))
+            && (mentions_topic(&message) || mentions_topic(&error))
     };
     log.quote(line).is_some_and(|text| is_wanted(strip_prefixes(text, log.last)))
 }
@@ -124,8 +128,7 @@ impl Reporter<'_> {
         });
         let absent: BTreeSet<MemberId> =
             peers.filter(|peer| self.log.members.contains(peer) && !self.log.has_log(*peer)).collect();
-        let count = absent.len();
-        (count > 0).then(|| t!("diagnosis-missing-members", names = self.list(absent), count))
+        (!absent.is_empty()).then(|| self.request_logs(absent))
     }
 
     fn nearby_warnings(&self, diagnosis: Option<&Diagnosis<LineRef>>) -> Vec<Warning> {

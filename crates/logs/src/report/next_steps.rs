@@ -10,18 +10,22 @@ impl Reporter<'_> {
     pub(super) fn describe_missing(&self, finding: &Finding) -> Option<String> {
         let log = self.log;
         let (who, store) = (self.name(finding.member), self.vocab.store);
-        let absent: Vec<MemberId> = log.members.iter().copied().filter(|&member| !log.has_log(member)).collect();
+        let absent: Vec<MemberId> = self.absent_members();
         let has_all_logs = absent.is_empty() && log.members.len() > 1;
-        let others = || match absent.len() {
-            _ if has_all_logs => t!("diagnosis-missing-hosts").into(),
-            0 => t!("diagnosis-missing-others").into(),
-            count => t!("diagnosis-missing-members", names = self.list(absent.clone()), count),
-        };
+        let others =
+            || if has_all_logs { t!("diagnosis-missing-hosts").into() } else { self.request_logs(absent.clone()) };
         let is_change = finding.incident == Incident::LeaderChange;
         Some(match &finding.cause {
             _ if let Some((_, request)) = self.early_failover(finding) => {
-                return request.is_none().then(|| t!("diagnosis-missing-sentinels").into());
+                return request.is_none().then(|| self.request_sentinel_logs(t!("diagnosis-missing-sentinels")));
             }
+            _ if matches!(finding.incident, Incident::SharedLoss(_)) => {
+                self.request_unnamed(t!("diagnosis-missing-former-leader"))
+            }
+            _ if let Incident::ReportedLoss { leader } = finding.incident => {
+                self.request_log(leader, t!("diagnosis-missing-leader", who = self.name(leader)))
+            }
+            Cause::Trigger(trigger) if trigger.is_restart() => t!("diagnosis-missing-exit", who),
             Cause::Stated(stated) => return self.describe_missing_for(stated),
             Cause::Unknown if let Incident::Stated(stated) = &finding.incident => {
                 return self.describe_missing_for(stated);
@@ -32,23 +36,25 @@ impl Reporter<'_> {
             Cause::SessionTimeout(_) => t!("diagnosis-missing-session", who),
             Cause::ManualFailover(None) => t!("diagnosis-missing-outcome", who),
             Cause::IsolatedFollower { .. } => t!("diagnosis-missing-host-or-network", who),
-            Cause::LockVacant(_) if is_change => t!("diagnosis-missing-holder", who),
-            Cause::LockVacant(_) => t!("diagnosis-missing-previous-holder").into(),
+            Cause::LockVacant(_) if is_change => self.request_log(finding.member, t!("diagnosis-missing-holder", who)),
+            Cause::LockVacant(_) => self.request_unnamed(t!("diagnosis-missing-previous-holder")),
             _ if finding.incident == Incident::Warning && self.contact_loss().is_some() => others(),
-            _ if finding.incident == Incident::Warning => t!("diagnosis-missing-election").into(),
+            _ if finding.incident == Incident::Warning => self.request_unnamed(t!("diagnosis-missing-election")),
             Cause::Unknown if is_change && log.system.has_sentinels && !log.has_log(finding.member) => {
-                t!("diagnosis-missing-sentinels").into()
+                self.request_sentinel_logs(t!("diagnosis-missing-sentinels"))
             }
             Cause::Unknown
                 if log.system.has_sentinels && matches!(finding.incident, Incident::FailedElections { .. }) =>
             {
-                t!("diagnosis-missing-votes").into()
+                self.request_sentinel_logs(t!("diagnosis-missing-votes"))
             }
-            Cause::StillRunning { .. } if !log.has_log(finding.member) => t!("diagnosis-missing-stall", who),
+            Cause::StillRunning { .. } if !log.has_log(finding.member) => {
+                self.request_log(finding.member, t!("diagnosis-missing-stall", who))
+            }
             Cause::Unknown if self.stale_message_time(finding).is_some() && !log.has_log(finding.member) => {
-                t!("diagnosis-missing-stall", who)
+                self.request_log(finding.member, t!("diagnosis-missing-stall", who))
             }
-            Cause::EpochMismatch(_) => t!("diagnosis-missing-epoch").into(),
+            Cause::EpochMismatch(_) => self.request_unnamed(t!("diagnosis-missing-epoch")),
             Cause::LeaderDown
             | Cause::Unresponsive
             | Cause::LostContact
@@ -56,7 +62,7 @@ impl Reporter<'_> {
             | Cause::Unknown
                 if is_change && !log.has_log(finding.member) =>
             {
-                t!("diagnosis-missing-leader", who)
+                self.request_log(finding.member, t!("diagnosis-missing-leader", who))
             }
             Cause::Unknown if is_change && self.is_excerpt => t!("diagnosis-missing-context", who),
             Cause::LeaderDown => t!("diagnosis-missing-exit", who),
@@ -67,7 +73,10 @@ impl Reporter<'_> {
                 t!("diagnosis-missing-host", who = self.name(stall.member))
             }
             Cause::HigherTerm { peer, .. } if !log.has_log(*peer) => {
-                t!("diagnosis-missing-rival", peer = self.name(*peer))
+                self.request_log(*peer, t!("diagnosis-missing-rival", peer = self.name(*peer)))
+            }
+            Cause::LeaseRenewal(_) | Cause::StoreUnreachable(_) | Cause::SessionExpired if self.has_store_logs() => {
+                t!("diagnosis-missing-host-or-network", who)
             }
             Cause::LeaseRenewal(Some(Failure::Etcd)) | Cause::StoreUnreachable(Failure::Etcd) => {
                 t!("diagnosis-missing-etcd").into()

@@ -162,6 +162,12 @@ impl Reporter<'_> {
             Notice::VotesDenied => t!("diagnosis-notice-votes-denied", who, names, when),
             Notice::ShardTakenOver => t!("diagnosis-notice-shard-taken-over", who, names, when),
         };
+        if let Some(at) = stated.recovered_at {
+            return format!(
+                "{text} {}",
+                t!("diagnosis-recovered", role = self.vocab.leader, at = self.format_time(at))
+            );
+        }
         if stated.is_at_startup { format!("{text} {}", t!("diagnosis-notice-at-startup")) } else { text }
     }
 
@@ -172,6 +178,9 @@ impl Reporter<'_> {
             [leader] => t!("diagnosis-notice-lost-leader", who, names = self.name(leader), at),
             _ => t!("diagnosis-notice-stopped-following", who, at),
         };
+        if stated.recovered_at.is_some() {
+            return loss;
+        }
         let is_at_end = self.log.line_after(stated.member, stated.first + SLACK).is_none();
         format!("{loss} {}", t!("diagnosis-notice-rejoining-unknown", is_at_end))
     }
@@ -241,8 +250,7 @@ impl Reporter<'_> {
             {
                 t!("diagnosis-missing-hosts").into()
             }
-            _ if stated.peers.is_empty() => t!("diagnosis-missing-others").into(),
-            _ => t!("diagnosis-missing-members", names = self.list(stated.peers.clone()), count = stated.peers.len()),
+            _ => self.request_logs(stated.peers.clone()),
         })
     }
 }

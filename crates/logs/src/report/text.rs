@@ -46,6 +46,7 @@ impl Report {
 pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
     let reporter = Reporter::new(log, tenures);
     let main = reporter.findings.first();
+    let shutdowns = reporter.describe_shutdowns();
     let mut causes: Vec<(String, Option<LogTime>)> = Vec::new();
     let mut changes: Vec<(LogTime, Statement)> = Vec::new();
     if let Some(first) = tenures.first().filter(|_| log.system.uses_quorum) {
@@ -59,7 +60,8 @@ pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
         // Without a time or a term, the entry would say only that the member had led.
         if !(is_diagnosed && tenure.term.is_none() && reporter.is_known_only_by_its_end(tenure)) {
             let seen = tenure.first_seen.at.min(tenure.until.map_or(LogTime::MAX, |until| until - 1));
-            let at = tenure.from.unwrap_or(if index == 0 { LogTime::MIN } else { seen });
+            let is_first = index == 0 && shutdowns.iter().all(|&(at, _)| at >= seen);
+            let at = tenure.from.unwrap_or(if is_first { LogTime::MIN } else { seen });
             changes.push((at, reporter.describe_start(tenure)));
         }
         if let Some(end) = reporter.describe_end(tenure, next) {
@@ -106,7 +108,7 @@ pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
         causes.truncate(MAX_CAUSES - 1);
         causes.push((t!("report-omitted", count = cause_count + 1 - MAX_CAUSES), None));
     }
-    changes.extend(reporter.describe_shutdowns());
+    changes.extend(shutdowns);
     changes.sort_by_key(|(at, _)| *at);
     changes.dedup();
     let diagnosis = reporter.diagnosis();

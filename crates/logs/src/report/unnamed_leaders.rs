@@ -1,14 +1,36 @@
-//! Describes ZooKeeper servers that found a leader, in logs that name none.
+//! Describes ZooKeeper servers that lost or found a leader, in logs that name none.
 
 use super::reporter::Reporter;
 use super::statement::Statement;
 use super::time_format::format_duration;
+use crate::diagnose::SharedLoss;
 use crate::parse::{LogEvent, LogEventKind, Quirk, SymptomKind};
 use crate::time::LogTime;
 use conclave_text::t;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Reporter<'_> {
+    /// The sentences on followers that lost their leader together at the time `at`.
+    pub(super) fn describe_shared_loss(&self, loss: &SharedLoss, at: &str, cause: &str) -> Vec<String> {
+        let names = self.list(loss.followers.iter().copied());
+        let headline = match loss.spread {
+            0 => t!("diagnosis-shared-loss-at-once", names, at),
+            spread => t!("diagnosis-shared-loss", names, at, duration = format_duration(spread)),
+        };
+        let successor = loss.successor.map(|(to, at)| {
+            let (to, at) = (self.name(to), self.format_time(at));
+            if loss.is_confirmed {
+                t!("diagnosis-successor", to, at, is_dated = true)
+            } else {
+                t!("diagnosis-probable-successor", to, at)
+            }
+        });
+        [headline, t!("diagnosis-likely-cause", cause), t!("diagnosis-unresponsive").into()]
+            .into_iter()
+            .chain(successor)
+            .collect()
+    }
+
     /// For each server, describes its last search that ended with a leader.
     pub(super) fn describe_unnamed_leaders(&self) -> Vec<(LogTime, Statement)> {
         if !self.log.system.has(Quirk::FollowsUnnamedLeader) || !self.tenures.is_empty() {

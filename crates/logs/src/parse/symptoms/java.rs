@@ -24,6 +24,13 @@ pub const EXCEPTIONS: &[(&str, Notice)] = &[
 /// Checked against ZooKeeper 3.4 and the main branch: `FileTxnLog`, `JvmPauseMonitor`, `QuorumCnxManager`,
 /// `FastLeaderElection`, `Leader`, `Learner`, `LearnerHandler`, `NIOServerCnxn` and `ZKTrustManager`.
 pub const ZOOKEEPER: &[Pattern] = &[
+    on("Incremental reconfig", "Incremental reconfig", |cx, _| cx.emit_symptom(SymptomKind::Reconfigured, None)),
+    on("Non-incremental reconfig", "Non-incremental reconfig", |cx, _| {
+        cx.emit_symptom(SymptomKind::Reconfigured, None)
+    }),
+    on("Committing a reconfiguration", "Committing a reconfiguration", |cx, _| {
+        cx.emit_symptom(SymptomKind::Reconfigured, None)
+    }),
     on(
         "fsync-ing the write ahead log in ..took {} ",
         "fsync-ing the write ahead log in SyncThread:3 took 12408ms which will adversely effect operation latency.",
@@ -156,6 +163,9 @@ pub const ZOOKEEPER: &[Pattern] = &[
 
 /// Checked against `ZooKeeperClient` in Kafka 1.1 to 3.9, `KafkaController` in 0.10, and ZooKeeper's `ClientCnxn`.
 pub const KAFKA: &[Pattern] = &[
+    on("New broker startup callback for ", "New broker startup callback for 4", |cx, _| {
+        cx.emit_symptom(SymptomKind::Reconfigured, None)
+    }),
     on("Session expired.$", "Session expired.", |cx, _| emit_session_expired(cx)),
     on("ZK expired; shut down", "ZK expired; shut down all controller components and try to re-elect", |cx, _| {
         emit_session_expired(cx)
@@ -208,6 +218,9 @@ pub const KAFKA: &[Pattern] = &[
 /// Checked against `NetworkClient`, `KafkaRaftClient`, `QuorumController` and the registration of brokers and controllers
 /// in Kafka 3.9 and 4.2.
 pub const KRAFT: &[Pattern] = &[
+    on("Latest set of voters is ", "Latest set of voters is VoterSet(voters={}) at offset 90", |cx, _| {
+        cx.emit_symptom(SymptomKind::Reconfigured, None)
+    }),
     on(
         "Error connecting to node {} (id: {} ",
         "Error connecting to node kafka-2:9093 (id: 2 rack: null)",

@@ -14,6 +14,15 @@ use crate::time::SECOND;
 const CLUSTER_DOWN: SymptomKind = SymptomKind::Notice(Notice::ClusterDown);
 
 pub const PATTERNS: &[Pattern] = &[
+    on("+sentinel sentinel ", "+sentinel sentinel b2b2b2b2 192.0.2.22 26379 @ cache 192.0.2.11 6379", |cx, _| {
+        cx.emit_symptom(SymptomKind::Reconfigured, None)
+    }),
+    on("Cluster forget ", "Cluster forget c3c3c3c3 (user request from 'id=7').", |cx, _| {
+        cx.emit_symptom(SymptomKind::Reconfigured, None)
+    }),
+    on("Cluster meet ", "Cluster meet 192.0.2.14:6379 (user request from 'id=7').", |cx, _| {
+        cx.emit_symptom(SymptomKind::Reconfigured, None)
+    }),
     on(
         "Asynchronous AOF fsync is taking too long",
         "Asynchronous AOF fsync is taking too long (disk is busy?).",

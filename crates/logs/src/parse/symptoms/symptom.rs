@@ -96,12 +96,17 @@ pub enum SymptomKind {
     Snapshot(u64),
     /// A Kafka broker's connection to the controller closed, which also happens when it is idle.
     ChannelClosed,
+    /// The membership changed, or a change was requested. The line may not say how.
+    Reconfigured,
+    /// The cluster has this many voters after the addition that the line reports.
+    VoterCount(usize),
 }
 
 impl SymptomKind {
     /// Whether a healthy cluster logs this too, so that it only adds detail to a report.
     pub(crate) fn is_background(self) -> bool {
         matches!(self, SymptomKind::NamedMaster | SymptomKind::Snapshot(_) | SymptomKind::ChannelClosed)
+            || matches!(self, SymptomKind::Reconfigured | SymptomKind::VoterCount(_))
     }
 
     /// Why the connection or request that the symptom reports failed.

@@ -36,11 +36,7 @@ const RECONNECT_DELAY: Range<LogTime> = SECOND / 2..3 * SECOND;
 const LEVELS: &[&str] = &["[INF] ", "[DBG] ", "[WRN] ", "[ERR] ", "[TRC] ", "[FTL] "];
 
 pub const PATTERNS: &[Pattern] = &[
-    on("Starting nats-server", "Starting nats-server", |cx, _| {
-        cx.emit(Kind::Started);
-        cx.source.connections.clear();
-        cx.source.leader = None;
-    }),
+    on("Starting nats-server", "Starting nats-server", |cx, _| started(cx)),
     on("Version: {}$", "Version:  2.9.10", |cx, _| cx.emit(Kind::Started)).generic(),
     on("Name: {}$", "Name:     n1", |cx, [name, ..]| {
         let id = intern_server_name(cx, name);
@@ -65,6 +61,8 @@ pub const PATTERNS: &[Pattern] = &[
     // These follow the start closely, so they show that the server is about to learn of an existing leader.
     on("Starting JetStream", "Starting JetStream cluster", starting),
     on("Creating JetStream metadata controller", "Creating JetStream metadata controller", starting),
+    on("JetStream cluster recovering state", "JetStream cluster recovering state", starting),
+    on("JetStream cluster bootstrapping", "JetStream cluster bootstrapping", starting),
     on("Server is ready", "Server is ready", starting).generic(),
     on("Self is new JetStream cluster metadata leader", "Self is new JetStream cluster metadata leader", elected),
     on("JetStream cluster no metadata leader", "JetStream cluster no metadata leader", no_leader),
@@ -275,7 +273,18 @@ pub fn has_just_started(cx: &ParseContext) -> bool {
     !cx.source.is_leader && start.is_some_and(|start| cx.at - start < SECOND / 2)
 }
 
+fn started(cx: &mut ParseContext) {
+    cx.emit(Kind::Started);
+    cx.source.connections.clear();
+    cx.source.leader = None;
+}
+
 fn starting(cx: &mut ParseContext, _: Captures) {
+    // An excerpt may lack the first lines of a restart.
+    let was_running = cx.source.has_role && cx.source.state != STARTING && cx.follows_pause(SECOND / 10);
+    if was_running && !cx.emitted_within(30 * SECOND, |kind| kind == Kind::Started) {
+        started(cx);
+    }
     cx.source.state = STARTING;
 }
 

@@ -195,6 +195,10 @@ fn parse(cx: &mut ParseContext) {
     if message.starts_with("MASTER <-> ") {
         step_down(cx);
     }
+    let is_shutdown = message.starts_with("User requested shutdown");
+    if is_shutdown && role_letter(&cx.line) == Some('M') {
+        cx.emit_leader_activity();
+    }
     let is_known = dispatch(PATTERNS, cx, message) || dispatch(SERVER_PATTERNS, cx, message);
     if !is_known && role_letter(&cx.line) == Some('M') && !is_role_transition(message) {
         // Redis 4 and older say `slave`.

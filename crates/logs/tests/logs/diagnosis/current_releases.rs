@@ -61,7 +61,8 @@ fn a_valkey_node_is_in_a_minority_only_if_its_cluster_was_working() {
     assert_eq!(diagnosis["cause"], "lost_quorum");
     assert_says(&diagnosis["text"], &["minority partition"]);
     assert_eq!(cause(&redis(&[NEW_MASTER, minority])), "none");
-    assert_eq!(cause(&redis(&[NEW_MASTER, ok, fail, minority, "M 10:09.000 * Cluster state changed: ok"])), "none");
+    let recovered = diagnose(&redis(&[NEW_MASTER, ok, fail, minority, "M 10:09.000 * Cluster state changed: ok"]));
+    assert_says(&recovered["text"], &["minority partition", "again at"]);
 }
 
 #[test]

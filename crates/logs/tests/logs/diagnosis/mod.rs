@@ -4,6 +4,7 @@
 mod advice;
 mod causes;
 mod current_releases;
+mod former_leaders;
 mod identities;
 mod incomplete_changes;
 mod joined_excerpts;
@@ -26,6 +27,7 @@ mod short_excerpts;
 mod short_reports;
 mod stated_conditions;
 mod stuck_leaders;
+mod triggers;
 mod unsupported;
 mod wording;
 

@@ -33,9 +33,10 @@ fn no_cluster_leader_is_reported_with_its_cause() {
 }
 
 #[test]
-fn a_later_leader_settles_the_trouble() {
+fn a_later_leader_ends_the_trouble_but_keeps_its_cause() {
     let elected = "00:09 [INFO] consul: New leader elected: n2";
-    assert_eq!(cause(&consul(&["00:01 [WARN] raft: no known peers, aborting election", NO_LEADER, elected])), "none");
+    let text = consul(&["00:01 [WARN] raft: no known peers, aborting election", NO_LEADER, elected]);
+    assert_diagnosis(&text, "not_a_voter", "a leader again at 10:00:09");
 }
 
 #[test]

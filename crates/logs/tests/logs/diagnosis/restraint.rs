@@ -105,7 +105,11 @@ fn a_warning_in_a_long_stable_log_is_not_an_incident() {
 #[test]
 fn elections_that_fail_while_a_cluster_starts_are_not_an_incident() {
     let joined = zookeeper(&["10:00:03,000 FOLLOWING"]).replace("myid:3", "myid:1").replace("myid=3", "myid=1");
-    assert_eq!(cause(&(excerpt("zookeeper-no-leader-dns") + &joined)), "none");
+    let text = excerpt("zookeeper-no-leader-dns") + &joined;
+    let start =
+        "2024-03-12 09:59:59,000 [myid:] - INFO  [main:QuorumPeerConfig@1] - Reading configuration from: zoo.cfg";
+    assert_eq!(cause(&format!("{start}\n{text}")), "none");
+    assert_eq!(cause(&text), "dns");
 }
 
 #[test]

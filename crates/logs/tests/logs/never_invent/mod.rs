@@ -14,6 +14,7 @@
 mod claims;
 mod excerpt;
 mod fields;
+mod growing_input;
 mod rules;
 mod selection;
 mod short_excerpts;

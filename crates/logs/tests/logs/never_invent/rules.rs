@@ -132,6 +132,14 @@ const RARE_RULES: &[Rule] = &[
     ("report-duplicate-name", |_| false),
     ("report-demotion-began", |claim| claim.truth.has_handover() || claim.truth.is_store_failing(claim.at)),
     ("report-fatal-error", |_| false),
+    ("diagnosis-restarted", |claim| claim.truth.is_restarted_by(claim.who(), claim.time("at"))),
+    ("diagnosis-probable-successor", |claim| is_successor(claim, true)),
+    ("diagnosis-matched-by-timing", |claim| {
+        let members = claim.truth.member(claim.who()).zip(claim.truth.member(claim.text("name")));
+        members.is_none_or(|(writer, named)| writer == named)
+    }),
+    ("diagnosis-voter-added", |_| false),
+    ("diagnosis-member-removed", |_| false),
     ("report-leader-removed", |_| false),
 ];
 

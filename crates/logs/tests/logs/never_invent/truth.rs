@@ -184,6 +184,11 @@ impl Truth {
         })
     }
 
+    /// Whether the member restarted in the 30 s before `at`. An excerpt may lack the first lines of the new process.
+    pub fn is_restarted_by(&self, name: &str, at: f64) -> bool {
+        (0..=30).any(|age| self.restarts(name, at - f64::from(age)))
+    }
+
     /// Whether the diagnosis with the ID `cause` describes something that happened.
     pub fn has_cause(&self, cause: &str) -> bool {
         let has_failure = self.has_fault(&["SIGKILL", "SIGSTOP", "SIGTERM", "partitioned"]);
@@ -197,6 +202,7 @@ impl Truth {
                 self.has_handover()
                     || self.leaders.iter().any(|leader| self.is_shut_down(&leader.member, leader.until()))
             }
+            "restart" => loses_leader && self.has_fault(&["SIGKILL", "SIGTERM"]),
             "planned_transfer" => self.has_handover(),
             "lease_renewal" | "store_unreachable" => self.has_fault(&["503", "SIGSTOP"]),
             "lost_quorum" => {
@@ -209,7 +215,7 @@ impl Truth {
             // A Patroni replica declines the lock whenever another one is ahead of it.
             "no_eligible_replica" => self.system == "patroni" && (loses_leader || self.has_handover()),
             "partition" | "isolated_follower" => self.has_fault(&["partitioned"]),
-            "lock_vacant" | "failover_started" => loses_leader || self.has_handover(),
+            "lock_vacant" | "failover_started" | "demoted" => loses_leader || self.has_handover(),
             _ => false,
         }
     }

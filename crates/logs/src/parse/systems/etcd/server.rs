@@ -4,7 +4,7 @@
 use crate::parse::context::ParseContext;
 use crate::parse::patterns::{Pattern, match_pattern, on, parse_duration};
 use crate::parse::template::Captures;
-use crate::parse::{LogEventKind as Kind, MemberId, NameOrigin};
+use crate::parse::{LogEventKind as Kind, MemberId, NameOrigin, SymptomKind};
 use crate::strings::contains;
 use crate::time::{LogTime, SECOND};
 
@@ -236,6 +236,9 @@ fn change_membership(cx: &mut ParseContext, id: &str, joins: bool) {
         let is_voter = cx.source.voters.is_empty() && cx.line.field("added-peer-id").is_none()
             || u64::from_str_radix(id, 16).is_ok_and(|id| cx.source.voters.contains(&id));
         cx.emit_for(member, if joins { Kind::Joined { is_voter } } else { Kind::Left });
+        if joins && is_voter && !cx.source.voters.is_empty() {
+            cx.emit_peer_symptom(SymptomKind::VoterCount(cx.source.voters.len()), Some(member));
+        }
     }
 }
 

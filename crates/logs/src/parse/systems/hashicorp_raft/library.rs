@@ -381,6 +381,11 @@ fn update_configuration(cx: &mut ParseContext, _: Captures) {
     };
     let member = cx.names.intern(&id);
     cx.emit_for(member, change);
+    let voters = cx.line.text.matches("Suffrage:Voter").count();
+    // A clipped line lists only some of the servers.
+    if change == (Kind::Joined { is_voter: true }) && voters > 0 && cx.line.text.contains("}]") {
+        cx.emit_peer_symptom(SymptomKind::VoterCount(voters), Some(member));
+    }
 }
 
 fn time_without_contact(cx: &ParseContext) -> Option<LogTime> {

@@ -1,0 +1,46 @@
+//! Keeps the diagnosis of an outage that has ended. A recovery doesn't contradict the evidence for what went wrong.
+
+use super::Evidence;
+use super::failed_elections::Period;
+use super::finding::Finding;
+use super::notices::{is_obstacle, lacks_leader};
+use crate::analyze::SLACK;
+use crate::parse::{LogEventKind, MemberId, Notice};
+
+impl Evidence<'_> {
+    /// The findings for the first period without a leader in which a member logged trouble, if that period ended.
+    pub(super) fn explain_ended_outage(&self) -> Vec<Finding> {
+        let mut ended = self.leaderless_periods().into_iter().filter(|period| period.until.is_some());
+        let findings = ended.find_map(|period| {
+            let mut findings =
+                self.explain_period(period, true).unwrap_or_else(|| self.explain_ended_conditions(period));
+            findings.retain(|finding| !self.starts_or_stops(finding.member, period));
+            (!findings.is_empty()).then_some(findings)
+        });
+        findings.unwrap_or_default()
+    }
+
+    fn explain_ended_conditions(&self, period: Period) -> Vec<Finding> {
+        let Some(until) = period.until else { return Vec::new() };
+        let obstacles = self.stated(period.from, until - 1, |_, notice| is_obstacle(notice));
+        let mut conditions = self.stated(period.from, until - 1, |_, notice| {
+            lacks_leader(notice) || matches!(notice, Notice::InMinority | Notice::StoreFailed(_))
+        });
+        // A known holder keeps its lock through a few failed requests.
+        let has_holder = self.tenures.first().is_some_and(|tenure| tenure.from < Some(until - SLACK));
+        conditions
+            .retain(|stated| !(stated.is_at_startup || has_holder && matches!(stated.notice, Notice::StoreFailed(_))));
+        let explain = |mut stated: super::Stated| {
+            stated.recovered_at = Some(until);
+            self.explain_condition(stated, &obstacles)
+        };
+        conditions.into_iter().map(explain).collect()
+    }
+
+    /// A member that starts or shuts down is briefly without a leader, even in a healthy cluster.
+    fn starts_or_stops(&self, member: MemberId, period: Period) -> bool {
+        let mut events =
+            self.log.events_of(member, period.from - SLACK).take_while(|event| Some(event.at) <= period.until);
+        events.any(|event| matches!(event.kind, LogEventKind::Started | LogEventKind::ShutdownRequested))
+    }
+}
