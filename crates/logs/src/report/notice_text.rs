@@ -163,10 +163,12 @@ impl Reporter<'_> {
             Notice::ShardTakenOver => t!("diagnosis-notice-shard-taken-over", who, names, when),
         };
         if let Some(at) = stated.recovered_at {
-            return format!(
-                "{text} {}",
-                t!("diagnosis-recovered", role = self.vocab.leader, at = self.format_time(at))
-            );
+            let at = self.format_time(at);
+            let recovery = match stated.notice {
+                Notice::SentinelDown => t!("diagnosis-peer-reached", at),
+                _ => t!("diagnosis-recovered", role = self.vocab.leader, at),
+            };
+            return format!("{text} {recovery}");
         }
         if stated.is_at_startup { format!("{text} {}", t!("diagnosis-notice-at-startup")) } else { text }
     }
