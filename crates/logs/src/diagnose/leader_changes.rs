@@ -42,8 +42,8 @@ impl Evidence<'_> {
             let next = next_tenure(self.log, self.tenures, index);
             let Some(end) = end_cause(self.log, self.outages, tenure, next) else { continue };
             let leaderless = next.and_then(|next| next.from).unwrap_or(self.log.last) - at;
-            let (last_seen, replaced_by) =
-                (tenure.last_seen.line, next.filter(|_| tenure.end == Some(TenureEnd::Lost)));
+            let is_unlogged = tenure.end == Some(TenureEnd::Lost) || self.log.system.uses_lock && !tenure.is_end_dated;
+            let (last_seen, replaced_by) = (tenure.last_seen.line, next.filter(|_| is_unlogged));
             let first_seen = tenure.first_seen.at;
             let (leader, is_dated) = (tenure.leader, tenure.is_end_dated);
             let change = Change { evidence: self, leader, at, end, is_dated, first_seen, last_seen, replaced_by };

@@ -4,6 +4,7 @@ use super::Evidence;
 use super::failed_elections::Period;
 use super::finding::Finding;
 use super::notices::{is_obstacle, lacks_leader};
+use super::warnings::MAX_EXCERPT_SPAN;
 use crate::analyze::SLACK;
 use crate::parse::{LogEventKind, MemberId, Notice};
 
@@ -26,10 +27,10 @@ impl Evidence<'_> {
         let mut conditions = self.stated(period.from, until - 1, |_, notice| {
             lacks_leader(notice) || matches!(notice, Notice::InMinority | Notice::StoreFailed(_))
         });
-        // A known holder keeps its lock through a few failed requests.
-        let has_holder = self.tenures.first().is_some_and(|tenure| tenure.from < Some(until - SLACK));
+        // Most long logs have a few failed requests.
+        let is_long = self.log.last - self.log.first > MAX_EXCERPT_SPAN;
         conditions
-            .retain(|stated| !(stated.is_at_startup || has_holder && matches!(stated.notice, Notice::StoreFailed(_))));
+            .retain(|stated| !(stated.is_at_startup || is_long && matches!(stated.notice, Notice::StoreFailed(_))));
         let explain = |mut stated: super::Stated| {
             stated.recovered_at = Some(until);
             self.explain_condition(stated, &obstacles)

@@ -11,7 +11,11 @@ impl Evidence<'_> {
     /// A finding for the first member that lost its leader at a time at which no tenure is known to end.
     pub(super) fn explain_reported_loss(&self) -> Option<Finding> {
         let log = self.log;
-        let (loss, leader) = log.events.iter().find_map(|event| Some((event, self.unaccounted_loss(event)?)))?;
+        let loss = log.events.iter().find_map(|event| Some((event, self.unaccounted_loss(event)?)));
+        let mut agreements = self
+            .symptoms(log.first, log.last)
+            .filter(|(_, symptom)| matches!(symptom.kind, SymptomKind::MasterDownAgreed(_)));
+        let (loss, leader) = loss.or_else(|| agreements.find_map(|(event, symptom)| Some((event, symptom.peer?))))?;
         let refusal = log.losses_between(leader, loss.at, loss.at + SLACK).iter().find(|loss| loss.closed);
         let (cause, lines) = match (self.master_down(leader, loss.at), refusal) {
             (Some(agreed @ (Cause::MasterDown { is_agreed: true, .. }, _)), _) => agreed,

@@ -165,7 +165,7 @@ impl Reporter<'_> {
         if let Some(at) = stated.recovered_at {
             let at = self.format_time(at);
             let recovery = match stated.notice {
-                Notice::SentinelDown => t!("diagnosis-peer-reached", at),
+                Notice::StoreFailed(_) | Notice::SentinelDown => t!("diagnosis-peer-reached", at),
                 _ => t!("diagnosis-recovered", role = self.vocab.leader, at),
             };
             return format!("{text} {recovery}");

@@ -2,12 +2,11 @@
 //! that it has. `PARTS=N` cuts each recording into N periods.
 
 use super::excerpt::{TimedLog, add_times, join_lines};
-use super::setting;
-use super::truth::{Recording, Truth, load_recordings};
+use super::truth::{Recording, Truth};
+use super::{chosen_recordings, setting};
 use crate::recorded::{Logs, parse_files};
 use conclave_logs::analyze::find_tenures;
 use conclave_logs::report::build_report;
-use conclave_test_support::repo;
 use conclave_text::message_trace::{TracedMessage, trace_messages};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -41,7 +40,7 @@ struct Outcome {
 type Outcomes = BTreeMap<Input, Outcome>;
 
 static OUTCOMES: LazyLock<Vec<(Outcomes, Recording)>> = LazyLock::new(|| {
-    let recordings = load_recordings(&repo::path("tests/golden/recordings")).into_iter();
+    let recordings = chosen_recordings().into_iter();
     recordings.map(|recording| (analyze_parts(&add_times(&recording.logs)), recording)).collect()
 });
 
@@ -109,7 +108,7 @@ fn more_input_never_removes_a_diagnosis_that_it_does_not_contradict() {
             }
         }
     }
-    assert!(checked > 500, "only {checked} inputs had a diagnosis");
+    assert!(checked > 5 * OUTCOMES.len(), "only {checked} inputs had a diagnosis");
     assert!(lost.is_empty(), "{} of {checked} diagnoses were lost:\n{}", lost.len(), lost.join("\n"));
 }
 
@@ -140,6 +139,6 @@ fn a_report_never_asks_for_a_log_that_it_has() {
             }
         }
     }
-    assert!(checked > 200, "only {checked} reports asked for a log");
+    assert!(checked > OUTCOMES.len(), "only {checked} reports asked for a log");
     assert!(needless.is_empty(), "{} of {checked} requests were needless:\n{}", needless.len(), needless.join("\n"));
 }

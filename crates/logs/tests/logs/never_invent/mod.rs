@@ -72,11 +72,14 @@ fn setting(name: &str) -> Option<usize> {
     std::env::var(name).ok().map(|value| value.parse().expect("a number"))
 }
 
+fn chosen_recordings() -> Vec<Recording> {
+    load_recordings(&std::env::var_os("RECORDINGS").map_or_else(|| repo::path("tests/golden/recordings"), Into::into))
+}
+
 /// Calls `check_recording` for each recording, and asserts that no report was wrong.
 fn check_recordings(check_recording: impl Fn(&mut Tally, &Recording, &[TimedLog])) -> Tally {
-    let directory = std::env::var_os("RECORDINGS").map_or_else(|| repo::path("tests/golden/recordings"), Into::into);
     let mut tally = Tally::default();
-    for recording in load_recordings(&directory) {
+    for recording in chosen_recordings() {
         check_recording(&mut tally, &recording, &add_times(&recording.logs));
     }
     tally.assert_correct();
