@@ -34,10 +34,15 @@ export async function html(input, { site = "conclave/", options, name = input, a
  * Validates scenarios and the code blocks of Markdown files, and prints their warnings to standard error.
  *
  * @param {string[]} inputs
+ * @param {{ captions?: boolean }} flags With `captions`, also prints each caption with the state that it is shown with.
  */
-export async function check(inputs) {
+export async function check(inputs, { captions }) {
   await forEachScenario(inputs, async (engine, { name, line, ...job }) => {
     unwrap(await engine.parts(job), name, line);
+    if (!captions) return;
+    const outcome = await engine.captions(job);
+    const place = line > 0 ? `${name}:${line}` : name;
+    print(`== ${printable(place)}\n\n${outcome.value ?? unwrap(outcome, name, line)}`);
   });
 }
 

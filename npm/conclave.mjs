@@ -28,6 +28,7 @@ Options:
   --port PORT        port to listen on (default: 8080, or the next free port)
   --script-only      copy: copy only embed.js, which is all that recorded figures need
   --lang LANGUAGE    copy: the language of that script, en or de
+  --captions         check: also print each caption with the state that it is shown with
   --watch            hugo: render again after each edit; add "-- hugo server" to run that too
   --site URL         html, hugo: URL of the web app (default: conclave/), or "" for no link to it
   --options TEXT     html: attributes for the element, such as 'start=2s loop caption="A crash"'
@@ -55,7 +56,7 @@ const OUTPUT = { output: { ...STRING, short: "o" } };
 const COMMANDS = {
   copy: { flags: { "script-only": BOOLEAN, lang: STRING }, run: copy },
   run: { flags: { text: BOOLEAN, until: STRING, choice: STRING, ...OUTPUT }, run },
-  check: { flags: {}, run: (_first, _flags, all) => check(all) },
+  check: { flags: { captions: BOOLEAN }, run: (_first, flags, all) => check(all, flags) },
   html: { flags: { site: STRING, options: STRING, name: STRING, above: STRING, ...OUTPUT }, run: html },
   link: { flags: { base: STRING, ...OUTPUT }, run: link },
   export: {

@@ -91,6 +91,8 @@ export function openEngine(app, language = "en") {
     animation: (job) => run("animation", job),
     /** @type {(job: Job) => Promise<Outcome<string>>} The same report as from `conclave-cli run --text`. */
     text: (job) => run("text", job),
+    /** @type {(job: Job) => Promise<Outcome<string>>} The same list as from `conclave-cli check --captions`. */
+    captions: (job) => run("captions", job),
     work,
     close: () => worker.terminate(),
   };

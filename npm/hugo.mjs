@@ -1,5 +1,5 @@
 // `conclave hugo`: Hugo can't run programs, so this renders a site's code blocks ahead of time into a data file. The render
-// hook (examples/embed/hugo/layouts/_markup/render-codeblock-conclave.html) looks each block up there.
+// hook (examples/embed/hugo/layouts/_default/_markup/render-codeblock-conclave.html) looks each block up there.
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";

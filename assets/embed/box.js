@@ -14,7 +14,7 @@ const MAX_HEIGHT = 2000;
 /** A live figure shrinks by up to this many pixels to fit the space of its still. Its caption may wrap differently. */
 const MAX_SHRINK = 40;
 /** A recorded figure leaves at most this many pixels empty to keep the page from shifting. */
-const MAX_SLACK = 400;
+const MAX_SLACK = 120;
 
 /**
  * Unlike a <style> element, this needs no exception in the page's Content Security Policy.
@@ -105,7 +105,7 @@ export class Box {
     this.#error.before(figure);
     classList.add("playing");
     const needed = figure.offsetHeight;
-    const isBottomSeen = this.#isSeen(Math.min(reserved, needed));
+    const isBottomSeen = this.#isSeen(reserved);
     if (wasShowing || !this.hasStill || !isBottomSeen || !reserved || reserved - needed > MAX_SLACK) return;
     classList.add("held");
     style.minHeight = `${needed - MAX_SHRINK}px`;

@@ -9,6 +9,7 @@ share-copy = Kopieren
 share-preview = Vorschau
 share-base-url = Conclave-URL
 share-base-url-invalid = Gib eine gültige URL ein, etwa https://docs.example/conclave/. Bis dahin gilt die vorherige URL.
+share-snippet-local = Dieser Code verweist auf { $url }, eine lokale Adresse, die deine Leser nicht erreichen. Gib oben eine öffentliche Conclave-URL ein.
 share-base-url-local = Diese Seite ist eine lokale Datei, daher funktionieren Links darauf bei anderen nicht. Gib die URL an, unter der Conclave gehostet ist.
 
 ## Link tab
@@ -193,6 +194,7 @@ search-cli-none =
 
 figure-language = de
 figure-position = Position
+figure-pictured = (im Bild)
 figure-open = Im Simulator öffnen
 figure-too-long = dieser Ablauf ist zu lang für eine Aufzeichnung, deshalb lädt die Seite die viel größere Live-Abbildung. Kürze ihn mit "until" oder mit den Optionen "start" und "stop". Die Option "live" blendet diese Warnung aus
 figure-button-no-effect = die Schaltfläche hat bei { $ms } ms, wo eine Aufzeichnung auf sie wartet, keine Wirkung ({ $reason }). Die Seite lädt stattdessen die viel größere Live-Abbildung. Verschiebe den Zeitpunkt mit "until". Die Option "live" blendet diese Warnung aus

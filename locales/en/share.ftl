@@ -9,6 +9,7 @@ share-copy = Copy
 share-preview = Preview
 share-base-url = Conclave URL
 share-base-url-invalid = Enter a valid URL, such as https://docs.example/conclave/. Until then, the previous URL is used.
+share-snippet-local = This code points to { $url }, a local address that your readers can't reach. Enter a public Conclave URL above.
 share-base-url-local = This page is a local file, so its links won't work for other people. Enter the URL where Conclave is hosted.
 
 ## Link tab
@@ -196,6 +197,8 @@ search-cli-none =
 # The tag of this catalog's language, which a recording stores.
 figure-language = en
 figure-position = Position
+# Follows the caption that belongs to the still image.
+figure-pictured = (pictured)
 figure-open = Open in the simulator
 figure-too-long = this story is too long to record, so the page loads the live figure, which is much larger. Shorten the story with "until", or with the options "start" and "stop". The option "live" hides this warning
 figure-button-no-effect = the button has no effect at { $ms } ms, where a recording waits for it ({ $reason }). The page loads the live figure instead, which is much larger. Use "until" to move that point. The option "live" hides this warning

@@ -9,7 +9,7 @@ import { Html, markup } from "./html.mjs";
  * @typedef {{ name: string, line: number }} Origin Where a scenario is written. Its first line follows `line`.
  */
 
-const CAPTION_LIST = /<ol class="conclave-captions">[^]*?<\/ol>/;
+const CAPTION_LIST = /<ol class="conclave-captions"[^]*?<\/ol>/;
 /** A run that is too long to record is cut to this much time before its key step. */
 const EXCERPT_MICROS = 2_000_000;
 

@@ -2,44 +2,60 @@
 
 use crate::code_file::parse_with_code_file;
 use crate::input::{format_errors, format_warning, report_errors};
-use crate::output::print_stderr;
-use crate::source::{is_reference, read_file_or_reference};
+use crate::output::{print_stderr, print_text, sanitize};
+use crate::source::{is_reference, parse_source, read_file_or_reference};
 use conclave_formats::RunSource;
 use conclave_formats::document::{DocumentError, authoring_warnings};
+use conclave_formats::report::describe_captions;
 use conclave_learn::validate::{Document, validate_json};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
 #[command(after_help = "Examples:
-  conclave-cli check SCENARIO.yaml EXERCISE.yaml")]
+  conclave-cli check SCENARIO.yaml EXERCISE.yaml
+  conclave-cli check FIGURE.yaml --captions")]
 pub struct CheckArgs {
     /// Scenario, experiment, exercise or scene files (JSON or YAML), custom algorithms (.js), links, files that contain
     /// a link, or names of built-in scenarios. Use - for standard input.
     #[arg(required = true)]
     files: Vec<String>,
+    /// Also print each caption of a scenario with the state that it is shown with
+    #[arg(long)]
+    captions: bool,
 }
 
 pub fn check(args: &CheckArgs) -> ExitCode {
-    let mut errors = Vec::new();
+    let (mut errors, mut report) = (Vec::new(), String::new());
     for file in &args.files {
-        match check_file(file) {
-            Ok(warnings) => warnings.iter().for_each(|problem| print_stderr(format_warning(file, 0, problem))),
+        let checked = read_file_or_reference(file).map_err(|error| vec![error]).and_then(|text| {
+            check_text(file, &text)?.iter().for_each(|problem| print_stderr(format_warning(file, 0, problem)));
+            if args.captions { list_captions(file, &text) } else { Ok(String::new()) }
+        });
+        match checked {
+            Ok(captions) => report += &captions,
             Err(problems) => errors.extend(format_errors(file, 0, &problems)),
         }
     }
-    if errors.is_empty() { ExitCode::SUCCESS } else { report_errors(&errors) }
+    let status = print_text(report);
+    if errors.is_empty() { status } else { report_errors(&errors) }
 }
 
-fn check_file(file: &str) -> Result<Vec<DocumentError>, Vec<DocumentError>> {
-    let text = read_file_or_reference(file).map_err(|error| vec![error])?;
-    if is_reference(file, &text) {
-        return RunSource::parse(&text)
+/// Empty for a valid file that isn't a scenario.
+fn list_captions(file: &str, text: &str) -> Result<String, Vec<DocumentError>> {
+    let Ok(source) = parse_source(file, text) else { return Ok(String::new()) };
+    let captions = describe_captions(&source).map_err(|error| vec![DocumentError::at_line(1, error)])?;
+    Ok(format!("== {}\n\n{captions}", sanitize(file)))
+}
+
+fn check_text(file: &str, text: &str) -> Result<Vec<DocumentError>, Vec<DocumentError>> {
+    if is_reference(file, text) {
+        return RunSource::parse(text)
             .map(|_| Vec::new())
             .map_err(|error| error.messages().iter().map(|message| DocumentError::at_line(1, message)).collect());
     }
-    let (document, mut warnings) = parse_with_code_file(file, &text, validate_json)?;
+    let (document, mut warnings) = parse_with_code_file(file, text, validate_json)?;
     if let Document::Scenario(recording) = document {
-        warnings.extend(authoring_warnings(&recording, &text));
+        warnings.extend(authoring_warnings(&recording, text));
     }
     Ok(warnings)
 }

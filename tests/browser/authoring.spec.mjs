@@ -52,6 +52,14 @@ test("an author turns a run into a figure, which outlasts the dialog and a reloa
   const html = await figure.html.inputValue();
   expect(html).toMatch(/^<script src=".*embed\.js"[^]*<leader-election [^]*An election starts\./);
   expect(marked.lexer(html).filter(({ type }) => type !== "html" && type !== "space")).toEqual([]);
+
+  await expect(share.root.getByRole("slider")).toHaveCount(1);
+  await expect(share.root).toContainText("a local address");
+  const download = page.waitForEvent("download");
+  await share.root.getByRole("link", { name: "Download embed.js" }).click();
+  expect((await download).suggestedFilename()).toBe("embed.js");
+  await expect(figure.html).toHaveValue(/^<script src="embed\.js"/);
+  await expect(share.root).not.toContainText("a local address");
 });
 
 test("the gallery loads on demand, and Back restores the run that an example replaced", async ({ page }) => {

@@ -152,6 +152,7 @@ test("conclave link, export and run print the same as the CLI, and name what onl
     ["export", "raft-split-vote", "--svg", "--at", "1s", "--theme", "dark", "--phone"],
     ["export", "-", "--animated-svg"],
     ["run", "-", "--text"],
+    ["check", "-", "--captions"],
   ]) {
     const expected = expectSuccess(run("conclave-cli", args, { input, env: envWithCli() }));
     expect(expectSuccess(run(program, args, { input })), args.join(" ")).toBe(expected);

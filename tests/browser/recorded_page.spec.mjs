@@ -107,6 +107,27 @@ test("print has the still in the page's colors, and every caption", async ({ pag
   await expect(figure.still.locator('[fill^="var(--conclave-term-1"]').first()).toHaveCSS("fill", "rgb(255, 215, 0)");
 });
 
+test("screen readers and print get the selected option, in dark ink", async ({ page, record, openPage }) => {
+  const script = "[{ at: 1s, crash: leader, caption: Gone }, { at: 2s, caption: Stuck }]";
+  const choices = `{ choices: { label: Nodes, options: [{ label: Three }, { label: Two, nodes: 2, script: ${script} }] } }`;
+  const html = await record(withCaption("Calm").replace("{}", choices));
+  const figure = await openPage(`<style>body { color: #eee; background: #111 }</style>${html}`);
+  const ink = "rgb(23, 32, 42)";
+  await expect(figure.player.getByRole("img")).toHaveAccessibleName(/^Three\. Raft, 3 nodes/);
+  await page.emulateMedia({ media: "print" });
+  await expect(figure.still).toHaveCSS("color", ink);
+
+  await page.emulateMedia({ media: "screen" });
+  await figure.player.getByRole("radio", { name: "Two" }).click();
+  await expect(figure.player.getByRole("img")).toHaveAccessibleName(/^Two\. Raft, 2 nodes/);
+  const captions = figure.root.getByRole("listitem");
+  await expect(captions).toHaveText(["Gone", "Stuck"]);
+  await page.emulateMedia({ media: "print" });
+  await expect(figure.still).toBeHidden();
+  await expect(captions.last()).toHaveCSS("color", ink);
+  await expect(figure.root.locator(".transcript .st-down")).toBeVisible();
+});
+
 // Never regenerate this file. It stands for the recordings in published pages.
 test("a recording in the first version of the format still plays", async ({ openPage }) => {
   const figure = await openPage(readFileSync(join(import.meta.dirname, "fixtures/recording_1.txt"), "utf8"));

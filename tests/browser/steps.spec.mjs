@@ -51,7 +51,7 @@ test("a figure plays the steps one by one, and leaves the run where it is", asyn
   await steps.deliver("RequestVote", "N1", "N2");
   await steps.deliver("", "N2", "N1");
   await share.open("Figure");
-  await share.button("Play from start").click();
+  await share.button("Play").click();
   for (const caption of ["Step 1: N1 times out.", "Step 2: N2 votes for N1."]) {
     await expect(share.preview.getByText(caption).filter({ visible: true }).first()).toBeVisible();
   }

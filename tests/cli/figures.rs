@@ -68,3 +68,11 @@ fn captions_and_titles_stay_text() {
         assert!(text.contains(escaped) && !text.contains("<b>") && !text.contains("<i>"), "{format}: {text}");
     }
 }
+
+#[test]
+fn check_lists_each_caption_with_its_state() {
+    let list = output(&["check", FIGURE, "--captions"], "");
+    let failover =
+        list.split("\n\n").find(|part| part.contains("scheduler-b takes over with token 2.")).expect("a caption");
+    assert!(failover.contains("scheduler-a: paused") && failover.contains("scheduler-b: leader"), "{list}");
+}

@@ -64,6 +64,7 @@ export class Controls {
     const scrubber = create("div", { className: "scrubber" });
     scrubber.append(this.#stops, this.#slider);
     const transport = create("div", { className: "transport" });
+    transport.part.add("transport");
     transport.append(this.#toggle, scrubber, this.#link);
     this.rows.append(recording.runs.length > 1 ? createChoices(recording, actions) : this.#button, transport);
     // A slide deck would also act on the keys that operate a control.

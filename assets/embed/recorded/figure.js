@@ -7,6 +7,7 @@ import { HOTSPOT_CSS, Hotspots } from "./hotspots.js";
 import { Playback } from "./playback.js";
 import { fitLabels } from "./shapes.js";
 import { Stage } from "./stage.js";
+import { createTranscript } from "./transcript.js";
 
 // @ts-expect-error The bundler replaces this name with the text of figure.css.
 const sheet = createSheet(CONCLAVE_FIGURE_CSS);
@@ -25,7 +26,7 @@ const TIME_EVENT_INTERVAL_MS = 250;
 /**
  * @typedef {object} Host What the figure needs from its element.
  * @property {URLSearchParams} parameters The options, as the live figure would get them.
- * @property {string} description
+ * @property {(run: import("./format.js").Run) => string} describe
  * @property {(fragment: string) => { href: string, text: string } | undefined} link
  * @property {(event: string, detail: object) => void} dispatch
  */
@@ -36,6 +37,7 @@ export class RecordedFigure {
   #picture = create("div", { className: "picture", role: "img" });
   #pictureRoot = this.#picture.attachShadow({ mode: "open" });
   #stageBox = create("div", { className: "stage" });
+  #transcript = create("div", { className: "transcript" });
   #recording;
   #host;
   #controls;
@@ -71,13 +73,12 @@ export class RecordedFigure {
     // The recording's styles get a tree of their own, so they can't affect the controls of a later release.
     this.#pictureRoot.adoptedStyleSheets = [pictureSheet, createSheet(recording.css)];
     this.#pictureRoot.append(this.#stageBox);
-    this.#picture.ariaLabel = host.description;
     this.#picture.style.height = `${Math.max(...recording.runs.map((run) => run.height))}px`;
     this.#player.append(this.#picture, this.#controls.caption, this.#controls.rows);
     const shadow = this.root.attachShadow({ mode: "open" });
     shadow.adoptedStyleSheets = [sheet];
-    shadow.append(this.#player);
-    this.root.setAttribute("exportparts", "caption");
+    shadow.append(this.#player, this.#transcript);
+    this.root.setAttribute("exportparts", "caption,transport");
   }
 
   /** The commands that bring a live figure to this run and moment. The live figure's button isn't pressed. */
@@ -158,6 +159,10 @@ export class RecordedFigure {
     const offersButton = parameters.get("lock") !== "1" && parameters.get("controls") !== "none";
     const playback = new Playback(this.#recording.runs[index], offersButton);
     this.#controls.setRun(playback);
+    this.#picture.ariaLabel = this.#host.describe(playback.run);
+    const sheets = [...this.#pictureRoot.adoptedStyleSheets];
+    this.#transcript.replaceChildren(...createTranscript(this.#recording, playback, sheets));
+    this.root.classList.toggle("other-option", index !== this.#recording.default);
     return playback;
   }
 

@@ -32,6 +32,7 @@
  * @typedef {object} Run
  * @property {string} label The option's label, if the figure has choices.
  * @property {string} link The fragment that opens the run in the web app. It is empty for the element's own run.
+ * @property {string} [description] Describes the poster of an option other than the default. Older recordings have none.
  * @property {string} title
  * @property {string} speed
  * @property {number} start
@@ -46,7 +47,7 @@
  *
  * @typedef {object} Recording
  * @property {string} lang
- * @property {Record<"play" | "pause" | "replay" | "position", string>} words
+ * @property {Record<"play" | "pause" | "replay" | "position", string> & { pictured?: string }} words
  * @property {(string | null)[]} range The `start` and `stop` attributes that it was made for.
  * @property {string} choices The label of the choices.
  * @property {number} default The index of the run to show first.

@@ -36,7 +36,12 @@ export function createFigure(element, recording) {
   const stillDescription = element.querySelector(".conclave-still")?.getAttribute("aria-label");
   return new RecordedFigure(recording, {
     parameters: playerParameters(element, "").parameters,
-    description: element.getAttribute("caption") || stillDescription || "{{page-embed-title}}",
+    describe(run) {
+      const isDefault = run === recording.runs[recording.default];
+      const picture = isDefault ? stillDescription : (run.description ?? run.captions[1].at(-1)?.[0]);
+      const text = element.getAttribute("caption") || picture || "{{page-embed-title}}";
+      return run.label ? `${run.label}. ${text}` : text;
+    },
     link: (fragment) => simulatorLink(element, fragment),
     dispatch: (event, detail) => element.dispatchEvent(new CustomEvent(event, { detail })),
   });

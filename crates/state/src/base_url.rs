@@ -13,3 +13,15 @@ pub fn parse(input: &str, default: &str) -> Option<String> {
     let is_valid = folder.chars().all(|c| c.is_ascii_graphic() && !"\"<>'`".contains(c)) && !folder.contains(":///");
     is_valid.then(|| if folder.ends_with('/') { folder } else { folder + "/" })
 }
+
+/// Whether `url` works only on this computer or its private network.
+pub fn is_local(url: &str) -> bool {
+    let Some((scheme, rest)) = url.split_once("://") else { return false };
+    let authority = rest.split('/').next().unwrap_or_default().to_ascii_lowercase();
+    let host = authority.split(':').next().unwrap_or_default();
+    let octets: Option<Vec<u8>> = host.split('.').map(|octet| octet.parse().ok()).collect();
+    scheme == "file"
+        || matches!(host.rsplit('.').next(), Some("localhost" | "local"))
+        || ["[::", "[fc", "[fd", "[fe80:"].iter().any(|prefix| authority.starts_with(prefix))
+        || matches!(octets.as_deref(), Some([0 | 10 | 127, ..] | [169, 254, ..] | [172, 16..=31, ..] | [192, 168, ..]))
+}

@@ -3,6 +3,7 @@
 //! A separate simulation watches the run, so captions can't affect the one that is being played.
 
 use super::bounded_seek::{is_overloaded, step_budget};
+use super::placeholders::{CaptionValues, Placeholder};
 use super::recording::Recording;
 use super::scheduler::{NextStep, Scheduler};
 use crate::scenarios::{Condition, ScriptLine, Trigger};
@@ -16,8 +17,10 @@ pub(super) const MAX_WAITING_STEPS: u64 = 50_000;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cue {
     pub at: Micros,
-    /// Empty if the cue clears the caption.
+    /// The text with its placeholders filled in. Empty if the cue clears the caption.
     pub text: String,
+    /// Whether the caption has a `when` trigger.
+    pub has_condition: bool,
 }
 
 /// The captions of one recording. It is out of date once the recording's user actions change.
@@ -82,7 +85,9 @@ fn find_cues(recording: &Recording) -> Option<Vec<Cue>> {
     loop {
         let next = scheduler.peek(sim.as_ref(), actions);
         sequence.observe(sim.as_ref(), last_change, next.map_or(END_OF_TIME, |(at, _)| at));
-        let is_done = sequence.waiting.is_empty() && presses_left == 0;
+        let is_done = sequence.waiting.is_empty()
+            && presses_left == 0
+            && next.is_none_or(|(at, _)| !sequence.has_placeholder_from(at));
         let is_over_limit = waiting_steps > MAX_WAITING_STEPS
             || scheduler.steps >= step_budget(recording)
             || is_overloaded(sim.kernel());
@@ -105,6 +110,9 @@ fn find_cues(recording: &Recording) -> Option<Vec<Cue>> {
         }
     }
     cues.extend(sequence.cues());
+    for cue in &mut cues {
+        cue.text = CaptionValues::at(sim.as_ref(), cue.at).fill(&cue.text);
+    }
     Some(cues)
 }
 
@@ -172,9 +180,21 @@ impl<'a> Sequence<'a> {
         anchor.map_or(self.pressed_at, |anchor| self.times[anchor])
     }
 
+    /// Whether a caption that appears at `time` or later has a placeholder.
+    fn has_placeholder_from(&self, time: Micros) -> bool {
+        self.lines.iter().zip(&self.times).any(|(line, &at)| match line {
+            ScriptLine::Caption(caption) => at >= Some(time) && Placeholder::find_all(&caption.text).next().is_some(),
+            ScriptLine::Action(_) => false,
+        })
+    }
+
     fn cues(&self) -> impl Iterator<Item = Cue> {
         self.lines.iter().zip(&self.times).filter_map(|(line, &at)| match line {
-            ScriptLine::Caption(caption) => Some(Cue { at: at?, text: caption.text.clone() }),
+            ScriptLine::Caption(caption) => Some(Cue {
+                at: at?,
+                text: caption.text.clone(),
+                has_condition: matches!(caption.trigger, Trigger::When(_)),
+            }),
             ScriptLine::Action(_) => None,
         })
     }

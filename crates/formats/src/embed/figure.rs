@@ -1,9 +1,9 @@
 //! Prepares a figure for a page: records its runs unless it must be live, and chooses the fallback content.
 
 use super::block_options::BlockOptions;
-use super::figure_html::{FigureContent, Line};
+use super::figure_html::{CaptionList, FigureContent, Line};
 use super::recorded::{FigureInfo, FigureRun, record};
-use super::still::Embed;
+use super::still::{Embed, describe_option};
 use crate::document::DocumentError;
 use crate::run_source::RunSource;
 use conclave_engine::playback::{CaptionTrack, SeekTarget};
@@ -42,7 +42,10 @@ impl PageFigure {
                 }
             };
             let link = if is_default { String::new() } else { source.url.clone() };
-            Ok(FigureRun { label: label.to_owned(), link, story, poster })
+            let span = story.span();
+            let pictured = || player_at(&story.recording, poster.clamp(span.from, span.to));
+            let description = if is_default { String::new() } else { describe_option(&pictured()?) };
+            Ok(FigureRun { label: label.to_owned(), link, description, story, poster })
         };
         let runs: Result<Vec<FigureRun>, RecordError> = sources.iter().enumerate().map(plan).collect();
         let info = FigureInfo { choices_label, default_run, range: ["start", "stop"].map(|name| options.get(name)) };
@@ -58,12 +61,6 @@ impl PageFigure {
         };
 
         let runs = runs.unwrap_or_default();
-        let has_choices = runs.len() > 1;
-        let lines = match &runs[..] {
-            [] => caption_lines(embed.captions(), 0, Micros::MAX),
-            [run] => story_lines(&run.story),
-            runs => runs.iter().map(|run| option_line(choices_label, run)).collect(),
-        };
         // The key moment of a figure with a button comes after the press.
         let pressed = runs.first().map(|run| &run.story).filter(|story| story.pressed_at.is_some());
         let pressed = pressed.and_then(|story| {
@@ -71,6 +68,19 @@ impl PageFigure {
             player_at(&story.recording, at).ok()
         });
         let sim = pressed.as_ref().map_or(embed.sim(), |player| player.sim());
+        let list = |(index, run): (usize, &FigureRun)| {
+            let pictured = (index == default_run).then(|| run.story.slides.shown_at(sim.now()));
+            CaptionList {
+                label: run.label.clone(),
+                is_pictured: pictured.is_some(),
+                lines: story_lines(&run.story, pictured),
+            }
+        };
+        let mut lists: Vec<CaptionList> = runs.iter().enumerate().map(list).collect();
+        if lists.is_empty() {
+            let lines = caption_lines(embed.captions(), 0, Micros::MAX, Some(sim.now()));
+            lists.push(CaptionList { label: String::new(), is_pictured: true, lines });
+        }
         let stage = FigureStage::new(&source.recordings[0].scenario);
         let heights = runs.iter().map(|run| FigureStage::new(&run.story.recording.scenario).height());
         let cues = runs.iter().flat_map(|run| run.story.captions.cues());
@@ -78,7 +88,7 @@ impl PageFigure {
             (heights.fold(stage.height(), f64::max), cues.map(|cue| cue.text.chars().count()).max().unwrap_or(0));
         let href = Some(embed.href.as_str()).filter(|href| !site.is_empty() || !href.starts_with('#'));
         let content =
-            FigureContent { sim, stage, alt: &embed.describe(sim), lines: &lines, has_choices, player_size, href };
+            FigureContent { sim, stage, alt: &embed.describe(sim), choices_label, lists: &lists, player_size, href };
         PageFigure {
             recording: recording.and_then(Result::ok),
             html: content.html(),
@@ -108,30 +118,25 @@ fn plan_story(source: &RunSource, options: &BlockOptions) -> Result<FigureStory,
     FigureStory::plan(recording, from, to, !is_locked)
 }
 
-fn caption_lines(captions: &CaptionTrack, from: Micros, to: Micros) -> Vec<Line> {
-    captions.within(from, to).map(|(_, text)| Line { label: String::new(), caption: text.to_owned() }).collect()
+/// `pictured` is the time that the still shows, if it shows this run.
+fn caption_lines(captions: &CaptionTrack, from: Micros, to: Micros, pictured: Option<Micros>) -> Vec<Line> {
+    let shown =
+        pictured.filter(|&at| at >= from && captions.at(at).is_some()).and_then(|at| captions.within(from, at).last());
+    let line =
+        |cue: (Micros, &str)| Line { label: String::new(), caption: cue.1.to_owned(), is_pictured: Some(cue) == shown };
+    captions.within(from, to).map(line).collect()
 }
 
 /// The story's captions, with the button's label where it is pressed.
-fn story_lines(story: &FigureStory) -> Vec<Line> {
+fn story_lines(story: &FigureStory, pictured: Option<Micros>) -> Vec<Line> {
     let (span, captions) = (story.span(), &story.captions);
-    let mut lines = caption_lines(captions, span.from, span.to);
+    let mut lines = caption_lines(captions, span.from, span.to, pictured);
     if let Some((at, button)) = story.pressed_at.zip(story.recording.scenario.button()) {
         let index = captions.within(span.from, span.to).take_while(|&(shown_at, _)| shown_at < at).count();
         if index == lines.len() {
-            lines.push(Line { label: String::new(), caption: String::new() });
+            lines.push(Line::default());
         }
         lines[index].label.clone_from(&button.label);
     }
     lines
-}
-
-/// An option's label and its last caption.
-fn option_line(choices_label: &str, run: &FigureRun) -> Line {
-    let span = run.story.span();
-    let last = run.story.captions.within(span.from, span.to).last();
-    Line {
-        label: format!("{choices_label} {}", run.label).trim().to_owned(),
-        caption: last.map(|(_, text)| text.to_owned()).unwrap_or_default(),
-    }
 }

@@ -14,12 +14,23 @@ const CONTROL_ROW_PX: f64 = 44.0;
 const LINE_PX: f64 = 24.0;
 /// The number of characters in a line of text on a phone.
 const PHONE_LINE_CHARS: usize = 38;
+const CAPTIONS_CLASS: &str = " class=\"conclave-captions\"";
 
 /// One item of the list below the still.
+#[derive(Default)]
 pub(super) struct Line {
-    /// The label of the button or the option that leads to the caption, or an empty string.
+    /// The label of the button that leads to the caption, or an empty string.
     pub label: String,
     pub caption: String,
+    pub is_pictured: bool,
+}
+
+/// The captions of the figure, or of one option of its choices.
+pub(super) struct CaptionList {
+    /// The option's label.
+    pub label: String,
+    pub is_pictured: bool,
+    pub lines: Vec<Line>,
 }
 
 pub(super) struct FigureContent<'a> {
@@ -27,9 +38,8 @@ pub(super) struct FigureContent<'a> {
     pub sim: &'a dyn Simulation,
     pub stage: FigureStage,
     pub alt: &'a str,
-    pub lines: &'a [Line],
-    /// Whether the lines are alternatives, rather than the steps of one story.
-    pub has_choices: bool,
+    pub choices_label: &'a str,
+    pub lists: &'a [CaptionList],
     /// The height of the player's tallest stage, and the length of its longest caption.
     pub player_size: (f64, usize),
     /// The URL that opens the run in the web app, if the site is known.
@@ -38,14 +48,37 @@ pub(super) struct FigureContent<'a> {
 
 impl FigureContent<'_> {
     pub fn html(&self) -> String {
-        let tag = if self.has_choices { "ul" } else { "ol" };
-        let items: String = self.lines.iter().map(Line::html).collect();
-        let list = (!items.is_empty()).then(|| format!("<{tag} class=\"conclave-captions\">{items}</{tag}>"));
+        let list = match self.lists {
+            [list] => list.html(CAPTIONS_CLASS, list.lines.len() > 1),
+            _ => Some(self.options()),
+        };
         let link = self.href.map(|href| {
             let [href, text] = [href, t!("figure-open")].map(escape_html);
             format!("<div class=\"conclave-link\"><a href=\"{href}\">{text}</a></div>")
         });
         [Some(self.still()), list, link].into_iter().flatten().collect::<Vec<String>>().join("\n")
+    }
+
+    /// The label of the choices, and each option with its captions.
+    fn options(&self) -> String {
+        let option = |list: &CaptionList| {
+            let mark = pictured_mark(list.is_pictured && !list.lines.iter().any(|line| line.is_pictured));
+            let captions = list.html("", true).unwrap_or_default();
+            format!("<li dir=\"{}\"><b>{}</b>{mark}{captions}</li>", direction(&list.label), escape_html(&list.label))
+        };
+        let heading = match self.choices_label {
+            "" => String::new(),
+            label => format!("<div dir=\"{}\"><b>{}</b></div>", direction(label), escape_html(label)),
+        };
+        let direction = self.lists.first().map_or("ltr", |list| direction(&list.label));
+        format!(
+            "<div{CAPTIONS_CLASS}>{heading}<ul dir=\"{direction}\">{}</ul></div>",
+            self.lists.iter().map(option).collect::<String>()
+        )
+    }
+
+    fn lines(&self) -> impl Iterator<Item = &Line> {
+        self.lists.iter().flat_map(|list| &list.lines)
     }
 
     /// The narrow layout, which is legible on any screen. The outer element has no aspect ratio, so that the page's
@@ -67,27 +100,49 @@ impl FigureContent<'_> {
     /// The player takes the place of the content, so the still leaves room for whatever the text doesn't cover.
     fn player_height(&self) -> f64 {
         let (stage_height, longest_caption) = self.player_size;
-        let has_second_row = self.lines.iter().any(|line| !line.label.is_empty());
+        let has_second_row = self.lists.len() > 1 || self.lines().any(|line| !line.label.is_empty());
         let caption_lines = longest_caption.div_ceil(PHONE_LINE_CHARS);
-        let longest_line = self.lines.iter().map(|line| line.caption.chars().count()).max().unwrap_or(0);
+        let longest_line = self.lines().map(|line| line.caption.chars().count()).max().unwrap_or(0);
         // On a narrow screen, the list wraps too.
         let extra_lines = caption_lines.saturating_sub(longest_line.div_ceil(PHONE_LINE_CHARS).saturating_sub(1));
         stage_height + LINE_PX * extra_lines as f64 + CONTROL_ROW_PX * if has_second_row { 2.0 } else { 1.0 }
     }
 
     fn text_height(&self) -> f64 {
-        LINE_PX * (self.lines.len() + usize::from(self.href.is_some())) as f64
+        let labels = if self.lists.len() > 1 { self.lists.len() } else { 0 };
+        LINE_PX * (self.lines().count() + labels + usize::from(self.href.is_some())) as f64
+    }
+}
+
+impl CaptionList {
+    fn html(&self, attributes: &str, marks_pictured: bool) -> Option<String> {
+        let items: String = self.lines.iter().map(|line| line.html(marks_pictured)).collect();
+        // The list's padding must be on the side of its numbers, or they would widen the page.
+        let direction = self.lines.first()?.direction();
+        Some(format!("<ol{attributes} dir=\"{direction}\">{items}</ol>"))
     }
 }
 
 impl Line {
-    fn html(&self) -> String {
-        let direction = if is_right_to_left(&format!("{} {}", self.caption, self.label)) { "rtl" } else { "ltr" };
+    fn direction(&self) -> &'static str {
+        direction(&format!("{} {}", self.caption, self.label))
+    }
+
+    fn html(&self, marks_pictured: bool) -> String {
+        let (direction, mark) = (self.direction(), pictured_mark(marks_pictured && self.is_pictured));
         let label = match (self.label.as_str(), self.caption.as_str()) {
             ("", _) => String::new(),
             (label, "") => format!("<b>{}</b>", escape_html(label)),
             (label, _) => format!("<b>{}:</b> ", escape_html(label)),
         };
-        format!("<li dir=\"{direction}\">{label}{}</li>", escape_html(&self.caption))
+        format!("<li dir=\"{direction}\">{label}{}{mark}</li>", escape_html(&self.caption))
     }
+}
+
+fn direction(text: &str) -> &'static str {
+    if is_right_to_left(text) { "rtl" } else { "ltr" }
+}
+
+fn pictured_mark(is_pictured: bool) -> String {
+    if is_pictured { format!(" <i>{}</i>", t!("figure-pictured")) } else { String::new() }
 }

@@ -5,7 +5,7 @@ use super::scenario_html::{Block, Checked};
 use super::still::Still;
 use crate::document::{DocumentError, parse_duration};
 use crate::export_span::{SpanKind, SpanRequest};
-use crate::report::{describe_controls, describe_run, story_end};
+use crate::report::{describe_captions, describe_controls, describe_run, story_end};
 use crate::run_source::RunSource;
 use crate::syntax::encoding_and_file_type::decode_text;
 use conclave_engine::playback::player::Moment;
@@ -40,6 +40,7 @@ enum Output {
     Svg,
     Animation,
     Text,
+    Captions,
 }
 
 #[derive(Deserialize, Default)]
@@ -119,6 +120,10 @@ impl Job {
                 Ok((Value::Text(source.absolute_url(&self.site)), source.warnings))
             }
             Output::Svg | Output::Animation => self.svg(&self.chosen_source(block)?, at),
+            Output::Captions => {
+                let source = block.source()?;
+                Ok((Value::Text(describe_captions(&source).map_err(failure)?), source.warnings))
+            }
             Output::Text => text_report(self.chosen_source(block)?, parse_time("until", self.to.as_deref())?),
         }
     }

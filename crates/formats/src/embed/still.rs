@@ -125,10 +125,7 @@ impl Embed {
             caption if caption.is_empty() || self.is_figure() => description,
             caption => format!("{caption} {description}"),
         };
-        printable(&match self.recording().scenario.title.trim() {
-            "" => description,
-            title => format!("{title}: {description}"),
-        })
+        with_title(self.recording(), description)
     }
 
     /// Draws the run. A figure's still is its stage alone, without a caption or a background.
@@ -144,6 +141,19 @@ impl Embed {
         });
         Still { svg, width, height }
     }
+}
+
+/// Describes the picture of one option of a figure's choices.
+pub(super) fn describe_option(player: &Player) -> String {
+    let context = ExportContext::new(player.recording(), "", BUNDLED_STYLESHEETS, Theme::Auto);
+    with_title(player.recording(), context.alt_text(&headline(&context.words, player.sim())))
+}
+
+fn with_title(recording: &Recording, description: String) -> String {
+    printable(&match recording.scenario.title.trim() {
+        "" => description,
+        title => format!("{title}: {description}"),
+    })
 }
 
 /// Adds the attributes that the author left out and that the link can't express.

@@ -17,6 +17,6 @@ pub use event_lines::{DisabledRulesLine, EventLine};
 pub use event_log::{EventLog, export_json_lines, export_json_lines_up_to, export_shiviz, replay_events, replay_to};
 pub use lab_csv::{csv_header, decode_csv, parse_csv, write_csv_rows};
 pub use lab_json::LabSummaryLine;
-pub use run_text::{describe_controls, describe_run, story_end};
+pub use run_text::{describe_captions, describe_controls, describe_run, story_end};
 pub use shiviz::{MAX_SHIVIZ_EVENTS, ShivizWriter};
 pub use spreadsheet::escape_formula;

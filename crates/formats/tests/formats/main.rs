@@ -1,6 +1,7 @@
 //! Tests for scenario files, share links, URLs and reports. The link fuzzer is a separate binary because it measures
 //! the memory use of its process.
 
+mod caption_checks;
 mod choices;
 mod cluster_form;
 mod cluster_growth;

@@ -48,7 +48,7 @@ fn every_gallery_figure_is_recorded_in_at_most_16_kib() {
 #[test]
 fn the_fallback_is_one_still_and_each_caption_once() {
     let (html, _) = render(&failover("{}"), "");
-    assert_eq!(items(&html), ["Calm", "&lt;Oops&gt; &#123;&#123;x&#125;&#125;", "Recovered"]);
+    assert_eq!(items(&html), ["Calm", "&lt;Oops&gt; &#123;&#123;x&#125;&#125;", "Recovered <i>(pictured)</i>"]);
     assert_eq!((html.matches("Recovered").count(), html.matches("role=\"img\"").count()), (1, 1));
     assert!(html.contains(">Leader</text>") && html.contains("fill=\"currentColor\"") && html.contains("fill=\"#"));
     for unsafe_text in ["style=", "<style", "data:", "var(--term", "hidden", "{", "\n\n"] {
@@ -70,17 +70,21 @@ fn the_fallback_of_a_button_includes_the_press() {
     let text = "algorithm: raft\nnodes: 3\nscript: [{ when: followed, caption: Calm }]\n\
                 figure: { button: { label: Crash it, crash: leader, caption: Gone } }";
     let (html, _) = render(text, "");
-    assert_eq!(items(&html), ["Calm", "<b>Crash it:</b> Gone"]);
+    assert_eq!(items(&html), ["Calm", "<b>Crash it:</b> Gone <i>(pictured)</i>"]);
     assert!(html.contains(">Down</text>"), "the still shows the result of the press");
     assert_eq!(items(&render(text, "lock").0), ["Calm"]);
 }
 
 #[test]
-fn the_fallback_of_choices_has_each_options_last_caption() {
+fn the_fallback_of_choices_has_its_label_once_and_every_caption() {
     let choices = "{ choices: { label: Nodes, options: [{ label: Three }, { label: Two, nodes: 2, script: [{ at: 1s, caption: Pair }] }] } }";
     let (html, _) = render(&failover(choices), "");
     assert!(is_recorded(&html));
-    assert_eq!(items(&html), ["<b>Nodes Three:</b> Recovered", "<b>Nodes Two:</b> Pair"]);
+    let list = html.split("conclave-captions").nth(1).expect("a list").split('<');
+    let texts: Vec<&str> =
+        list.filter_map(|tag| Some(tag.split_once('>')?.1.trim()).filter(|it| !it.is_empty())).collect();
+    assert_eq!(texts[..3], ["Nodes", "Three", "Calm"]);
+    assert_eq!(texts[4..8], ["Recovered", "(pictured)", "Two", "Pair"]);
     assert!(render(&failover(choices), "live").1[0].contains("only the default option"));
 }
 

@@ -9,11 +9,11 @@ const WORK: &str = "work: { job: scheduler }\n";
 const FENCING: &str = "settings: { sequencer: true }\n";
 const PAUSE: &str = "{ when: at work after 2 writes, pause: leader }";
 
-fn source(text: &str) -> RunSource {
+pub fn source(text: &str) -> RunSource {
     RunSource::parse(text).unwrap_or_else(|error| panic!("{text}: {error}")).with_authoring_warnings(text)
 }
 
-fn warnings(text: &str) -> Vec<String> {
+pub fn warnings(text: &str) -> Vec<String> {
     source(text).warnings.iter().map(ToString::to_string).collect()
 }
 
@@ -23,7 +23,7 @@ fn lease(fields: &str, entries: &[&str]) -> String {
 }
 
 #[track_caller]
-fn assert_warns(text: &str, expected: &[&str]) {
+pub fn assert_warns(text: &str, expected: &[&str]) {
     let warnings = warnings(text);
     assert!(warnings.len() == 1 && expected.iter().all(|part| warnings[0].contains(part)), "{text}\n{warnings:#?}");
 }
@@ -111,11 +111,11 @@ fn a_caption_that_names_the_wrong_node_is_reported() {
     }
     assert_warns(&caption("at: 1s, pause: leader", "a is paused."), &["the action hits b"]);
     let text = lease("", &["{ at: 1s, crash: leader }", "{ when: elected, caption: b takes over. }"]);
-    assert_warns(&text, &["names b as the leader, but a is elected"]);
+    assert_warns(&text, &["names b, but a is elected"]);
     for text in
         ["b leads, and a waits.", "If b fails, a takes over.", "a thinks that it leads.", "a is the leader's backup."]
     {
-        assert_eq!(warnings(&caption("when: elected", text)), [""; 0], "{text}");
+        assert_eq!(warnings(&caption("at: 1s", text)), [""; 0], "{text}");
     }
 }
 

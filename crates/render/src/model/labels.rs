@@ -64,10 +64,20 @@ pub fn kind_id(kinds: &'static [MessageKind], kind: u8) -> &'static str {
 
 /// Shortens a name to `max_chars` by dropping its start, since long names tend to differ at the end.
 pub fn truncate_start(name: &str, max_chars: usize) -> String {
-    let count = name.chars().count();
-    match count > max_chars.max(3) {
-        true => format!("…{}", name.chars().skip(count + 1 - max_chars.max(3)).collect::<String>()),
-        false => name.to_owned(),
+    let excess = name.chars().count().saturating_sub(max_chars.max(3));
+    let start = name.char_indices().nth(excess + 1).filter(|_| excess > 0);
+    name_from(name, start.map_or(0, |(start, _)| start))
+}
+
+/// `name` with an ellipsis in place of its first `start` bytes, and of the rest of that word if another follows.
+pub fn name_from(name: &str, start: usize) -> String {
+    let (dropped, end) = name.split_at(start);
+    let end = end.split_once(' ').filter(|_| !dropped.ends_with(' ')).map_or(end, |(_, words)| words);
+    match end.chars().next() {
+        _ if start == 0 => name.to_owned(),
+        // The right-to-left mark keeps the ellipsis on the side where a Hebrew or Arabic name starts.
+        Some('\u{590}'..='\u{8ff}') => ["\u{200f}…", end].concat(),
+        _ => ["…", end].concat(),
     }
 }
 

@@ -114,17 +114,29 @@ pub(super) fn link_views(context: Context, focus: &[ProcessId]) -> Vec<LinkView>
     views
 }
 
-/// Where a link breaks, as a fraction of `route`. Links that cross in the middle of the ring break off center.
+/// Where a link breaks, as a fraction of `route`. It breaks off center if another link crosses its middle.
 pub(super) fn break_fraction(context: Context, route: &Route, from: ProcessId, to: ProcessId) -> f64 {
     let layout = context.layout;
     let middle = layout.group_of(from.min(to)).map(|group| layout.inner_area(group).center());
     let is_central =
         layout.arrangement.nodes > 3 && middle.is_some_and(|middle| middle.distance(route.point_at(0.5)) < 8.0);
-    match (is_central, from < to) {
-        (false, _) => 0.5,
-        (true, true) => 0.28,
-        (true, false) => 0.72,
+    let oriented = |fraction: f64| if from < to { fraction } else { 1.0 - fraction };
+    let mut best = (oriented(if is_central { 0.28 } else { 0.5 }), 0.0);
+    if layout.arrangement.nodes > MAX_FULL_MESH
+        || !layout.arrangement.has_peer_links
+        || from.max(to) == ProcessId::Store
+    {
+        return best.0;
     }
+    let (own, links) = (layout.route(from.min(to), from.max(to)), layout.possible_links());
+    for fraction in [best.0, oriented(0.36), oriented(0.64), oriented(0.22), oriented(0.78)] {
+        let others = links.iter().filter(|&&link| Some(link) != own);
+        let clearance = others.map(|link| link.distance_to(route.point_at(fraction))).fold(BREAK_PX + 2.0, f64::min);
+        if clearance > best.1 + 1.0 {
+            best = (fraction, clearance);
+        }
+    }
+    best.0
 }
 
 /// The route between the edges of two processes, with up to `margin` to spare at both ends.
@@ -171,7 +183,7 @@ fn is_in_use(context: Context, a: ProcessId, b: ProcessId) -> bool {
 fn link_view(context: Context, model: LinkModel, is_lit: bool, is_selected: bool) -> Option<LinkView> {
     let (a, b, state) = (model.a, model.b, context.state);
     let route = open_route(context, a, b, 0.0)?;
-    let at = break_fraction(context, &route, a, b);
+    let at = if model.cut_a_to_b || model.cut_b_to_a { break_fraction(context, &route, a, b) } else { 0.5 };
     let line = |route: Route, class| Mark::Path(route.path(), if is_selected { "st-chosen" } else { class });
     let arrow = |route: Route| {
         let route = route.trim(0.0, 4.0);

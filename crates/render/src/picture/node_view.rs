@@ -119,7 +119,7 @@ pub(super) fn pause_icon(at: Point, radius: f64) -> [Mark; 2] {
 }
 
 pub(super) fn pause_badge(radius: f64) -> [Mark; 2] {
-    pause_icon(ORIGIN.on_ellipse(radius, radius, -45.0), (0.27 * radius).max(7.5))
+    pause_icon(ORIGIN.on_ellipse(radius + 2.0, radius + 2.0, -58.0), (0.27 * radius).max(7.5))
 }
 
 /// The words for a node's role, longest first.
@@ -186,7 +186,9 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
         let words = role_words(context, node, look);
         // A late writer's subtitle belongs to the role that it has taken since.
         let has_subtitle = node.subtitle_kind != SubtitleKind::Role && !is_late_writer(context, node);
-        let has_term = context.shows(StageLayer::Terms) && has_subtitle && (radius >= 31.0 || words.is_empty());
+        // A figure has no tooltip for the term, so it packs its lines more tightly.
+        let has_room = radius >= if context.options.is_figure { 27.0 } else { 31.0 };
+        let has_term = context.shows(StageLayer::Terms) && has_subtitle && (has_room || words.is_empty());
         let subtitles = if has_term { subtitles(context, node) } else { Vec::new() };
         rows.extend((!words.is_empty()).then(|| (words, Font::bold((0.3 * radius).max(MIN_FONT_PX)), strong)));
         let font = Font::regular((0.28 * radius).max(MIN_FONT_PX));

@@ -6,12 +6,15 @@ use super::links::{cut_class, stub};
 use super::mark::Mark;
 use super::route::Route;
 use super::state::StageState;
-use super::text::Font;
+use super::text::{Font, MIN_FONT_PX};
 use super::{Context, Picture, backdrop};
 use crate::anchor::Anchor;
-use crate::model::Rect;
+use crate::model::{Point, Rect};
 use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, Region, links_between};
 use conclave_text::{format_duration, t};
+
+/// How far a latency is from its straight link, which leaves room for the messages.
+const LABEL_OFFSET_PX: f64 = 21.0;
 
 impl StageState {
     /// The nodes of each region, followed by any other nodes. Empty if one line between each two groups can't show
@@ -55,12 +58,28 @@ pub(super) fn region_marks(context: Context) -> Vec<Mark> {
         return marks;
     }
     for (index, region) in context.state.labels.regions.iter().enumerate() {
-        marks.push(backdrop::title(context, index, &titles(context, &region.name, &groups[index])));
+        marks.extend(title(context, index, &region.name));
     }
     for right in 0..groups.len() {
         (0..right).for_each(|left| marks.extend(trunk(context, left, right)));
     }
     marks
+}
+
+/// A region's name and status, on two lines if they don't fit on one.
+fn title(context: Context, group: usize, region: &str) -> Vec<Mark> {
+    let titles = titles(context, region, &context.layout.arrangement.groups[group]);
+    let (area, font) = (context.layout.areas[group], Font::bold(MIN_FONT_PX));
+    let status = titles[0].strip_prefix(region).unwrap_or_default().trim();
+    if status.is_empty() || font.width(&titles[0]) <= area.w - 12.0 {
+        return vec![backdrop::title(context, group, &titles)];
+    }
+    let line = |choices: &[&str], y: f64| {
+        let at = Point::new(area.center().x, area.y + y);
+        Mark::Text(font.label(font.pick_or_shorten(choices, area.w - 4.0), at, Anchor::Middle, "st-soft"))
+    };
+    let without_verb = status.split_once(' ').map_or(status, |(_, rest)| rest);
+    vec![line(&[region], 11.0), line(&[status, without_verb], 24.0)]
 }
 
 /// Versions of a region's title, longest first.
@@ -106,7 +125,7 @@ fn latency_labels(route: Route, latency: (Micros, Micros)) -> Vec<Mark> {
         return vec![label(font, font.pick_or_shorten(&[in_full], 150.0), dx, 0.0, anchor)];
     }
     let lines = match route.is_straight() {
-        true => vec![(times, -16.0), (vec![one_way.to_owned()], 16.0)],
+        true => vec![(times, -LABEL_OFFSET_PX), (vec![one_way.to_owned()], LABEL_OFFSET_PX)],
         false => vec![(vec![in_full], -16.0)],
     };
     let fitted = lines.iter().map_while(|(choices, dy)| {

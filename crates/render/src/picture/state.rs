@@ -64,6 +64,8 @@ pub struct StageState {
     /// The contenders in a Zab election, best first. `None` for a protocol that has no ranking.
     pub(super) ranking: Option<Vec<ServerRank>>,
     pub(super) members: Members,
+    /// The log index and the value of each acknowledged write that is lost.
+    pub(super) lost_writes: Vec<(u64, u64)>,
     pub(super) has_disabled_rules: bool,
     pub(super) is_ring: bool,
     pub(super) has_terms: bool,
@@ -104,6 +106,7 @@ impl StageState {
             ranking: is_ranked.then(|| zab::ranking(sim, inspections)),
             is_ring: inspections.iter().any(|inspection| inspection.ring.is_some()),
             members: kernel.members,
+            lost_writes: kernel.clients.lost_writes().map(|(_, index, (_, value))| (index, value)).collect(),
             has_disabled_rules: kernel.disabled_rules != 0,
             has_terms,
             kinds: sim.message_kinds(),

@@ -1,7 +1,7 @@
 //! Measures text without a browser and fits it into a given width.
 
 use crate::anchor::Anchor;
-use crate::model::{Point, Rect};
+use crate::model::{Point, Rect, name_from};
 
 /// The advance widths of the printable ASCII characters in Atkinson Hyperlegible Next with tabular figures, in
 /// hundredths of the font size, rounded up.
@@ -51,6 +51,8 @@ impl Font {
         let widths = if self.is_bold { &BOLD_WIDTHS } else { &REGULAR_WIDTHS };
         let advance = |ch: char| match ch {
             ' '..='~' => u32::from(widths[ch as usize - 32]),
+            '\u{200f}' => 0,
+            '\u{590}'..='\u{6ff}' => 58,
             '·' | '\u{a0}' | '\u{202f}' => 32,
             '×' | 'ß'..='ÿ' => 62,
             '¡'..='\u{52f}' => 76,
@@ -83,8 +85,7 @@ impl Font {
 
     /// `name` if it fits in `width`, or else an ellipsis and its end, because names tend to differ there.
     pub(crate) fn shorten_name(self, name: &str, width: f64) -> String {
-        let mut ends =
-            name.char_indices().map(|(start, _)| [if start > 0 { "…" } else { "" }, &name[start..]].concat());
+        let mut ends = name.char_indices().map(|(start, _)| name_from(name, start));
         ends.find(|end| self.width(end) <= width).unwrap_or_default()
     }
 

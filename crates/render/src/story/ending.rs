@@ -4,7 +4,6 @@ use super::scan::{KeyEvent, KeyEventKind};
 use super::whole_ms;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, MilestoneKind, last_action_time};
-use conclave_engine::scenarios::Trigger;
 use conclave_engine::sim::Micros;
 
 /// Simulated times near the end of a figure.
@@ -33,10 +32,7 @@ pub fn find_ending(player: &Player, captions: &CaptionTrack, events: &[KeyEvent]
     }
     let first = |kind: KeyEventKind| events.iter().find(|it| it.kind == kind && it.at >= last_action).map(|it| it.at);
     let verdict_at = first(KeyEventKind::Damage).or_else(|| first(KeyEventKind::FencedWrite));
-    let after_press = scenario.button().into_iter().flat_map(|button| &button.captions);
-    let mut written = scenario.captions.iter().chain(after_press);
-    let has_condition = written.any(|caption| caption.text == cue.text && matches!(caption.trigger, Trigger::When(_)));
-    if !has_condition && verdict_at.is_none_or(|at| at > cue.at) {
+    if !cue.has_condition && verdict_at.is_none_or(|at| at > cue.at) {
         return None;
     }
     // The still shows the first verdict, so the story includes it even if no caption does.

@@ -3,6 +3,7 @@
 //! GIFs, animated figures and embeds all play a `Story`. It only maps real time to simulated time, and never changes a
 //! run's history.
 
+mod catch_up;
 mod election_pacer;
 mod ending;
 mod figure_story;
@@ -27,6 +28,7 @@ pub use speed::{SPEEDS, default_speed, menu_speeds};
 
 use crate::export::{ExportContext, ReplayError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording, last_action_time};
+use conclave_engine::scenarios::FigureLayer;
 use conclave_engine::sim::{END_OF_TIME, MILLISECOND, Micros, SECOND};
 use schedule::{FRAME_TIME, Schedule};
 use tempo::Tempo;
@@ -65,7 +67,7 @@ pub struct Story {
 impl Story {
     /// Plans the story between two simulated times. By default, it starts at the first caption or just before the first
     /// fault, and ends when the cluster has settled and the last caption has been read. A figure whose last caption
-    /// states an outcome ends there.
+    /// states an outcome ends there, once its logs have caught up.
     ///
     /// # Errors
     /// Fails if the run can't be replayed as far as the start.
@@ -97,9 +99,18 @@ impl Story {
         if let Some(ending) = ending {
             scan.events.retain(|event| event.at <= ending.outcome_at);
         }
-        let schedule = Schedule::new(&scan, &captions, from, to);
-        let wanted_end = to.unwrap_or_else(|| whole_ms(schedule.default_end()).max(from + MILLISECOND));
-        let wanted_end = ending.map_or(wanted_end, |ending| wanted_end.min(ending.latest));
+        let latest = ending.map_or(Micros::MAX, |ending| ending.latest);
+        let default_end = |schedule: &Schedule| whole_ms(schedule.default_end()).max(from + MILLISECOND).min(latest);
+        let mut schedule = Schedule::new(&scan, &captions, from, to);
+        let scenario = &recording.scenario;
+        let waits_for_logs = ending.is_none() || scenario.figure_layers().contains(&FigureLayer::Log);
+        if to.is_none() && scenario.figure.is_some() && waits_for_logs {
+            let limit = player.now().min(latest);
+            player.seek(default_end(&schedule).min(limit));
+            scan.events.extend(catch_up::remaining_replication(&mut player, limit));
+            schedule = Schedule::new(&scan, &captions, from, to);
+        }
+        let wanted_end = to.unwrap_or_else(|| default_end(&schedule));
         let end = scan.stopped_at.map_or(wanted_end, |at| wanted_end.min(at.saturating_sub(1)).max(from));
         // A figure with a button plays on while it waits for the reader.
         let final_pause = if to.is_none() && recording.scenario.button().is_some() { 0 } else { FINAL_PAUSE };
@@ -158,6 +169,16 @@ impl Story {
 
     pub fn captions(&self) -> &CaptionTrack {
         &self.captions
+    }
+
+    /// Each caption with the first and the last simulated time at which the planned frames show it.
+    pub fn caption_spans(&self) -> Vec<(TimeSpan, &str)> {
+        let end = self.map.end().simulated;
+        let span = |from: Micros| {
+            let next = self.captions.cues().iter().find(|cue| cue.at > from);
+            TimeSpan { from, to: next.map_or(end, |cue| end.min(cue.at - 1)) }
+        };
+        self.captions.within(self.span.from, end).map(|(from, text)| (span(from), text)).collect()
     }
 
     pub fn frames(&self) -> &[PlannedFrame] {

@@ -98,7 +98,7 @@ impl Slides {
 
     /// The author's `captions`, and those of the steps.
     pub(super) fn add_captions(&self, captions: &CaptionTrack) -> CaptionTrack {
-        let cue = |at, text: Option<&str>| Cue { at, text: text.unwrap_or_default().to_owned() };
+        let cue = |at, text: Option<&str>| Cue { at, text: text.unwrap_or_default().to_owned(), has_condition: false };
         let kept = captions.cues().iter().filter(|cue| !self.replaces(cue.at)).cloned();
         let own = self.slides.iter().map(|slide| cue(slide.at, slide.caption.as_deref().or(captions.at(slide.at))));
         let restored = self.replaced.iter().map(|range| cue(range.end, captions.at(range.end)));

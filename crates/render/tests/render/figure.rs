@@ -8,6 +8,8 @@ use conclave_render::export::{
     BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_figure_still, export_snapshot, frame_size, replay_until,
 };
 use conclave_render::figure::FigureStage;
+use conclave_render::model::truncate_start;
+use conclave_render::story::{Story, player_at};
 
 fn parse(fields: &str) -> Recording {
     parse_scenario(&format!("{{ {fields} }}")).expect("a valid scenario")
@@ -100,4 +102,55 @@ fn the_still_for_a_page_has_neither_caption_nor_background() {
     assert!(still.contains(&format!("viewBox=\"0 0 340 {}\"", stage.height())), "{still}");
     assert!(!visible_text(&still).contains("Hello") && !still.contains("class=\"ground\""), "{still}");
     assert!(frame_size(&context).1 > stage.height());
+}
+
+const REGIONS: &str = "algorithm: raft, first_leader: 1, settings: { preset: etcd }, network: { latency: 1ms }, figure: {},
+    regions: { us-east-1: [1, 2], west: [3, 4], eu: [5] },
+    links: [{ from: us-east-1, to: west, latency: 35ms }, { from: us-east-1, to: eu, latency: 35ms }, { from: west, to: eu, latency: 35ms }],
+    script: [{ at: 4s, crash: us-east-1 }, { at: 8s, request: k=1 }, { at: 10s, restart: us-east-1, caption: Back }]";
+
+#[test]
+fn a_figure_ends_after_its_logs_have_caught_up() {
+    let restart = |algorithm| {
+        let script =
+            "[{ at: 2s, crash: follower }, { at: 5s, request: k=1 }, { at: 6s, restart: follower, caption: Back }]";
+        format!("algorithm: {algorithm}, nodes: 3, script: {script}, figure: {{}}")
+    };
+    for fields in ["raft", "paxos", "zab", "kafka"].map(restart).into_iter().chain([REGIONS.to_owned()]) {
+        let recording = parse(&fields);
+        let player =
+            player_at(&recording, Story::plan(&recording, None, None).expect("a story").span().to).expect("a run");
+        for node in player.sim().kernel().topology.nodes() {
+            let log = player.sim().inspect(node).replica.expect("a log").entries;
+            assert!(log.iter().any(|entry| entry.value.is_some() && entry.is_committed), "{node} in {fields}");
+        }
+    }
+}
+
+#[test]
+fn short_logs_show_their_values_and_a_lost_write() {
+    let unclean = "algorithm: kafka, nodes: 2, settings: { unclean: true, min_insync: 1 }, figure: {}, script: [
+        { at: 1s, request: order-41 }, { at: 2s, isolate: 2 }, { at: 6s, request: order-42 }, { at: 7s, crash: 1 },
+        { at: 10s, rejoin: 2 }, { at: 15s, restart: 1 }]";
+    let [crashed, lost, truncated] = [8_000, 14_000, 20_000].map(|ms| snapshot(unclean, ms, ImageSize::Phone));
+    let count = |svg: &str, class: &str| svg.matches(&format!("<rect class=\"{class}\"")).count();
+    assert_eq!(["order-41", "order-42"].map(|value| visible_text(&crashed).matches(value).count()), [2, 1]);
+    assert_eq!((count(&crashed, "st-pending"), count(&crashed, "st-damaged")), (0, 0));
+    assert_eq!(count(&lost, "st-damaged"), 2, "the entry and the banner");
+    assert!(visible_text(&truncated).contains("Acknowledged, then lost: order-42"));
+}
+
+#[test]
+fn without_votes_neither_a_node_nor_its_log_is_a_candidate() {
+    let text = |layers: &str| {
+        let run = "algorithm: raft, nodes: 3, script: [{ at: 1s, isolate: follower }]";
+        visible_text(&snapshot(&format!("{run}, figure: {{ show: [{layers}] }}"), 2_000, ImageSize::Desktop))
+    };
+    assert!(text("roles, log, votes").contains("candidate in term") && !text("roles, log").contains("andidate"));
+}
+
+#[test]
+fn a_phone_keeps_a_regions_status_and_the_start_of_words() {
+    assert!(visible_text(&snapshot(REGIONS, 5_000, ImageSize::Phone)).contains("us-east-1 is down"));
+    assert_eq!(truncate_start("الخادم الأول", 9), "\u{200f}…الأول");
 }

@@ -44,3 +44,13 @@ pub fn BaseUrlField(base_url: BaseUrl) -> impl IntoView {
         </div>
     }
 }
+
+/// Warns that a snippet points to an address which readers can't reach.
+#[component]
+pub fn LocalUrlWarning(base_url: BaseUrl) -> impl IntoView {
+    move || {
+        let url = base_url.url.get();
+        conclave_state::base_url::is_local(&url)
+            .then(|| view! { <p class="hint wrong">{t!("share-snippet-local", url)}</p> })
+    }
+}

@@ -1,6 +1,6 @@
 //! The Embed tab: options, a live preview and the snippet to paste.
 
-use super::base_url::BaseUrl;
+use super::base_url::{BaseUrl, LocalUrlWarning};
 use super::embed_size::{EmbedSize, SizeFields};
 use super::run_links::default_embed;
 use super::start_position::{EventField, StartMode, StartPosition};
@@ -144,6 +144,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         </div>
         <div class="chip-row" role="group" aria-label=t!("share-format")>{format_buttons.collect_view()}</div>
         <CopyField text=snippet label=share_dialog::tabs()[1] rows=5/>
+        <LocalUrlWarning base_url/>
         <p class="hint">{move || if format.get() == SnippetFormat::Markdown { t!("share-markdown-hint") } else { "" }}</p>
         <h3>{t!("share-preview")}</h3>
         <div class="share-preview" role="group" aria-label=t!("share-preview") tabindex="0">

@@ -9,6 +9,7 @@ use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::features::stage::{StageSignals, StaticStage};
 use crate::ui::widgets::toast::Toast;
+use conclave_engine::playback::Placeholder;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::Micros;
 use conclave_formats::url::Controls;
@@ -97,9 +98,11 @@ fn FigureButton(playback: FigurePlayback) -> impl IntoView {
     }
 }
 
+/// Every caption, with the longest node name in place of each placeholder.
 fn caption_texts(scenario: &Scenario) -> Vec<String> {
+    let longest_name = |_| scenario.labels.nodes.iter().max_by_key(|name| name.len()).cloned();
     let after_press = scenario.button().into_iter().flat_map(|button| &button.captions);
-    scenario.captions.iter().chain(after_press).map(|caption| caption.text.clone()).collect()
+    scenario.captions.iter().chain(after_press).map(|caption| Placeholder::fill(&caption.text, &longest_name)).collect()
 }
 
 /// The element's height in pixels, once it is mounted.

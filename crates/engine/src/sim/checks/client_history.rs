@@ -196,7 +196,7 @@ impl ClientHistory {
     }
 
     /// The request ID, log index and digest of each lost write.
-    pub(crate) fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
+    pub fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
         self.all().filter_map(|(id, request)| match request.outcome {
             RequestOutcome::Written { index, digest: Some(digest), is_lost: true } => Some((id, index, digest)),
             _ => None,

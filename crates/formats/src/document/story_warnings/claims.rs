@@ -1,35 +1,101 @@
-//! Finds captions that name the wrong node. To avoid false alarms, only a clause that starts with a node's name and
-//! continues with one of a few plain phrases counts as a claim.
+//! Finds captions that name the wrong node or term at the instant when they appear.
 
+use super::wording::{find_claim, mentions, numbered};
 use super::{Checker, format_time};
 use crate::document::scenario::first_leader::process_name;
+use conclave_engine::playback::CaptionValues;
 use conclave_engine::scenarios::{Condition, ScriptLine, Trigger};
 use conclave_engine::sim::{Fault, Micros, ProcessId, Target};
 use conclave_text::t;
 
-/// Phrases in English and German, separated by commas. They say that a node leads, has just won, crashes or pauses.
-const LEADS: &str = "leads,is leader,is the leader,is our leader,is the first leader,is primary,is the primary,is active,\
+/// Phrases in English and German, separated by commas. They say that a node leads, has just won or has failed.
+pub(super) const LEADS: &str = "leads,is leader,is the leader,is our leader,is the first leader,is primary,is the primary,is active,\
     is the active,is the coordinator,is the master,is in charge,holds the lease,holds the lock,has the lease,has the lock,\
     renews its lease,renews the lease,runs the jobs,ist leader,ist der leader,hält die lease,hält den lease";
-const WINS: &str = "wins the election,wins the lease,is elected,takes over,takes the lease,takes the lock,gets the lease,\
-    acquires the lease,acquires the lock,becomes leader,becomes the leader,gewinnt die wahl,übernimmt,wird leader";
+pub(super) const WINS: &str = "wins,is elected,takes over,takes the lease,takes the lock,gets the lease,\
+    acquires the lease,acquires the lock,becomes leader,becomes the leader,is promoted,becomes primary,\
+    becomes the primary,becomes the new,is the new leader,is the new primary,becomes coordinator,\
+    becomes the coordinator,gewinnt die wahl,übernimmt,wird leader";
 const CRASHES: &str = "crashes,has crashed,dies,is down,is gone,stürzt ab";
-const PAUSES: &str = "pauses,is paused,freezes,pausiert";
+const PAUSES: &str = "pauses,is paused,freezes,pausiert,stalls";
+const IS_ISOLATED: &str = "is cut off,is isolated,is partitioned,ist abgeschnitten";
+const TERM_NOUNS: [&str; 4] = ["term", "epoch", "epoche", "token"];
 
 impl Checker<'_> {
     /// The warning for the caption `index`, which appears at the time `at`, if the picture contradicts its `text`.
     pub(super) fn false_claim(&self, index: usize, text: &str, at: Micros) -> Option<String> {
-        let wrong_node = self.wrong_leader(index, text, at).or_else(|| self.wrong_target(index, text));
-        wrong_node.or_else(|| self.wrong_number(index, text, at))
+        let values = CaptionValues::at(self.trace.sim.as_ref(), at);
+        let filled = &values.fill(text);
+        super::placeholders::problem(text, &values, at)
+            .or_else(|| self.wrong_leader(index, filled, at))
+            .or_else(|| self.wrong_target(index, filled))
+            .or_else(|| self.wrong_term(index, filled, at))
+            .or_else(|| self.wrong_number(index, filled, at))
     }
 
-    fn name(&self, node: ProcessId) -> String {
+    pub(super) fn name(&self, node: ProcessId) -> String {
         process_name(node, &self.recording.scenario)
     }
 
     fn subjects(&self, text: &str, phrases: &str) -> Vec<ProcessId> {
         let nodes = self.recording.scenario.topology().nodes();
-        nodes.filter(|&node| has_claim(text, &self.name(node), phrases)).collect()
+        nodes.filter(|&node| find_claim(text, &self.name(node), phrases).is_some()).collect()
+    }
+
+    fn named_nodes(&self, text: &str) -> Vec<ProcessId> {
+        let scenario = &self.recording.scenario;
+        let nodes: Vec<ProcessId> = scenario.topology().nodes().collect();
+        // The name of a region, a server or the store may contain a node's name.
+        let others = scenario.topology().all().filter(|process| !process.is_node());
+        let names = nodes.iter().copied().chain(others).map(|process| self.name(process));
+        let names: Vec<String> = names.chain(scenario.labels.regions.iter().map(|it| it.name.clone())).collect();
+        mentions(text, &names).into_iter().filter_map(|index| nodes.get(index).copied()).collect()
+    }
+
+    /// The action that runs together with the caption `index`.
+    pub(super) fn own_action(&self, index: usize) -> Option<usize> {
+        index.checked_sub(1).filter(|&action| self.is_action(action) && self.time(action) == self.time(index))
+    }
+
+    fn follows_election(&self, index: usize) -> bool {
+        let waits = |line: usize| self.lines[line].trigger() == Trigger::When(Condition::Elected);
+        waits(index) || self.own_action(index).is_some_and(waits)
+    }
+
+    /// A node that the caption of an election names without naming the winner. It may name the old leader, and the
+    /// nodes that its own action is about.
+    fn named_loser(&self, index: usize, text: &str, at: Micros) -> Option<ProcessId> {
+        let (action, named) = (self.own_action(index), self.named_nodes(text));
+        if let Some(ScriptLine::Action(entry)) = action.map(|action| self.lines[action])
+            && ["cut", "partition"].contains(&entry.action.id())
+        {
+            return None;
+        }
+        let tenures = self.trace.sim.kernel().metrics.tenures.iter();
+        let mut leaders = tenures.rev().filter(|tenure| tenure.from <= at).map(|tenure| tenure.process);
+        let winner = leaders.next().filter(|winner| !named.contains(winner))?;
+        let excused = [leaders.find(|&node| node != winner), action.and_then(|action| self.trace.lines[action].target)];
+        named.into_iter().find(|&node| !excused.contains(&Some(node)))
+    }
+
+    /// The caption of an election may give the winner's term, or else only the terms of earlier leaders.
+    fn wrong_term(&self, index: usize, text: &str, at: Micros) -> Option<String> {
+        let (sim, text) = (self.trace.sim.as_ref(), text.to_lowercase());
+        let actual = CaptionValues::at(sim, at).term.filter(|_| self.follows_election(index))?.number;
+        let terms = self.named_terms(&text);
+        let had_leader = |number: u64| {
+            sim.kernel().metrics.tenures.iter().any(|it| it.from <= at && it.term.is_some_and(|it| it.number == number))
+        };
+        let &(noun, named) = terms.iter().find(|&&(_, number)| !had_leader(number))?;
+        let names_actual = terms.iter().any(|&(_, number)| number == actual);
+        (!names_actual).then(|| t!("error-caption-wrong-term", noun, named, actual, placeholder = "{term}"))
+    }
+
+    /// The terms in a lowercase `text`. A fencing token is the term, unless the store grants it.
+    pub(super) fn named_terms<'a>(&self, text: &'a str) -> Vec<(&'a str, u64)> {
+        let mut terms = numbered(text, &TERM_NOUNS);
+        terms.retain(|&(noun, _)| noun != "token" || !self.trace.sim.kernel().store.config.grants_tokens);
+        terms
     }
 
     fn wrong_leader(&self, index: usize, text: &str, at: Micros) -> Option<String> {
@@ -37,56 +103,46 @@ impl Checker<'_> {
         // A caption before the first election speaks of its winner.
         let begun = tenures.get(..tenures.partition_point(|tenure| tenure.from <= at).max(1))?;
         let latest = begun.last()?;
-        let follows_election = self.lines[index].trigger() == Trigger::When(Condition::Elected);
+        let follows_election = self.follows_election(index);
         if !follows_election && latest.until.is_some_and(|until| until <= at) {
             return None;
         }
         let has_never_led = |node: &ProcessId| begun.iter().all(|tenure| tenure.process != *node);
         let winner = self.subjects(text, WINS).into_iter().find(|&node| follows_election && node != latest.process);
+        let winner = winner.or_else(|| self.named_loser(index, text, at).filter(|_| follows_election));
         let named = self.name(winner.or_else(|| self.subjects(text, LEADS).into_iter().find(has_never_led))?);
         let leader = self.name(latest.process);
         Some(match begun.len() {
             1 => t!("error-caption-wrong-first-leader", named, leader),
-            _ => t!("error-caption-wrong-leader", named, leader, time = format_time(latest.from)),
+            _ => t!(
+                "error-caption-wrong-leader",
+                named,
+                leader,
+                time = format_time(latest.from),
+                placeholder = "{leader}"
+            ),
         })
     }
 
     /// A caption that comes with the crash or pause of a role such as `leader` may name a node that doesn't have it.
     fn wrong_target(&self, index: usize, text: &str) -> Option<String> {
-        let action = index.checked_sub(1).filter(|&action| self.time(action) == self.time(index))?;
+        let action = self.own_action(index)?;
         let ScriptLine::Action(entry) = self.lines[action] else { return None };
         let phrases = match entry.action {
             Fault::Crash(_) => CRASHES,
             Fault::Pause(_) | Fault::FreezeAgent(_) => PAUSES,
+            Fault::Isolate(_) => IS_ISOLATED,
             _ => return None,
         };
         let was_hit =
             |node: &ProcessId| self.trace.lines.iter().any(|it| it.target == Some(*node) && it.at <= self.time(index));
         let target = self.trace.lines[action].target.filter(|_| entry.action.target().is_some_and(is_one_node))?;
         let named = self.subjects(text, phrases).into_iter().find(|node| !was_hit(node))?;
-        let (named, target) = (self.name(named), self.name(target));
-        (!text.contains(&target)).then(|| t!("error-caption-wrong-target", named, target))
+        let names_target = self.named_nodes(text).contains(&target);
+        (!names_target).then(|| t!("error-caption-wrong-target", named = self.name(named), target = self.name(target)))
     }
 }
 
 fn is_one_node(target: Target) -> bool {
     !matches!(target, Target::Region(_))
-}
-
-/// Whether a statement in `text` starts with `name`, followed by one of the `phrases`.
-fn has_claim(text: &str, name: &str, phrases: &str) -> bool {
-    let is_hypothetical = |sentence: &str| {
-        let first_word = sentence.split([' ', ',']).next().unwrap_or_default().to_lowercase();
-        sentence.ends_with('?')
-            || ["if", "when", "once", "suppose", "soon", "later", "wenn"].contains(&first_word.as_str())
-    };
-    let sentences = text.split_inclusive(['.', '!', '?']).map(str::trim).filter(|sentence| !is_hypothetical(sentence));
-    sentences.flat_map(|sentence| sentence.split(", ")).any(|clause| {
-        let clause =
-            ["and ", "so ", "Now ", "und "].iter().find_map(|word| clause.strip_prefix(word)).unwrap_or(clause);
-        let Some(rest) = clause.strip_prefix(name).and_then(|rest| rest.strip_prefix(' ')) else { return false };
-        let rest = rest.to_lowercase();
-        let ends_word = |after: &str| !after.starts_with(|c: char| c.is_alphanumeric() || c == '\'' || c == '’');
-        phrases.split(',').any(|phrase| rest.strip_prefix(phrase).is_some_and(ends_word))
-    })
 }

@@ -1,6 +1,7 @@
 //! Finds captions that name another job or seat than the one that the picture shows as paused, duplicated or rejected.
 
 use super::Checker;
+use super::wording::numbered;
 use conclave_engine::scenarios::ScriptLine;
 use conclave_engine::sim::{Fault, Job, MILLISECOND, Micros, ProcessId, WriteOutcome};
 use conclave_render::story::player_at;
@@ -40,7 +41,7 @@ impl Checker<'_> {
 
     /// The node that is paused together with the caption `index`.
     fn paused_with(&self, index: usize) -> Option<ProcessId> {
-        let action = index.checked_sub(1).filter(|&action| self.time(action) == self.time(index))?;
+        let action = self.own_action(index)?;
         let is_pause =
             matches!(self.lines[action], ScriptLine::Action(entry) if matches!(entry.action, Fault::Pause(_)));
         self.trace.lines[action].target.filter(|process| is_pause && process.is_node())
@@ -55,7 +56,5 @@ fn named_items(text: &str, job: Job) -> Vec<(&str, u64)> {
         Job::Database => &["seat", "platz"],
         Job::Partition => &["offset"],
     };
-    let words: Vec<&str> = text.split(' ').map(|word| word.trim_matches(|c: char| !c.is_alphanumeric())).collect();
-    let named = words.windows(2).filter(|pair| nouns.iter().any(|&noun| noun == pair[0]));
-    named.filter_map(|pair| Some((pair[0], pair[1].parse::<u64>().ok()?))).collect()
+    numbered(text, nouns)
 }

@@ -3,7 +3,12 @@
 
 mod claims;
 mod item_numbers;
+mod outcomes;
+mod placeholders;
 mod unmet_conditions;
+mod wording;
+
+pub use placeholders::label_warnings;
 
 use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS};
 use super::fields::expect_list;
@@ -58,15 +63,29 @@ struct Checker<'a> {
 
 /// The warnings about the script of a scenario that was parsed from `json`.
 pub fn script_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
+    script_checker(recording, json).map(Checker::warnings).unwrap_or_default()
+}
+
+/// The warnings about what the script's captions say will happen. Unlike the others, they need the story's schedule.
+pub fn outcome_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
+    let check = || {
+        recording.scenario.captions.first()?;
+        let story = Story::plan(recording, None, until_field(json)).ok()?;
+        Some(script_checker(recording, json)?.outcome_warnings(&story))
+    };
+    check().unwrap_or_default()
+}
+
+fn script_checker<'a>(recording: &'a Recording, json: &Json) -> Option<Checker<'a>> {
     let scenario = &recording.scenario;
     let (lines, places) = (scenario.script_lines(), script_places(scenario, json));
     // The web app adds such writes for elections that may never happen.
     if lines.is_empty() || lines.len() != places.len() || has_only_leader_writes(scenario) && !scenario.is_narrated() {
-        return Vec::new();
+        return None;
     }
-    let Some(trace) = ScriptTrace::of_script(recording, max_steps(recording)) else { return Vec::new() };
+    let trace = ScriptTrace::of_script(recording, max_steps(recording))?;
     let until = until_field(json).filter(|_| scenario.is_narrated());
-    Checker { recording, lines, places, trace, until, reruns_left: MAX_RERUNS }.warnings()
+    Some(Checker { recording, lines, places, trace, until, reruns_left: MAX_RERUNS })
 }
 
 /// The warnings about the figure's button, if the reader presses it where the figure waits.
@@ -84,7 +103,8 @@ pub fn button_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError>
         let lines = button.captions.iter().map(ScriptLine::Caption).collect();
         let pressed = recording.with_press_at(at);
         let checker = Checker { recording: &pressed, lines, places, trace, until: None, reruns_left: 0 };
-        Some(checker.warnings())
+        let outcomes = Story::plan(&pressed, Some(at), None).map(|story| checker.outcome_warnings(&story));
+        Some([checker.warnings(), outcomes.unwrap_or_default()].concat())
     };
     check().unwrap_or_default()
 }
@@ -130,9 +150,10 @@ impl Checker<'_> {
                     no_effect_message(&entry.action, self.trace.lines[index], &self.recording.scenario)
                         .or_else(|| self.runs_before_caption(index, at))
                 }
-                (ScriptLine::Caption(caption), Some(at)) => {
-                    self.replaced(index, at).or_else(|| self.false_claim(index, &caption.text, at))
-                }
+                (ScriptLine::Caption(caption), Some(at)) => self
+                    .replaced(index, at)
+                    .or_else(|| self.overtakes(index, at))
+                    .or_else(|| self.false_claim(index, &caption.text, at)),
             };
             warnings.extend(message.map(|message| self.places[index].warn(message)));
             warnings.dedup();
@@ -182,7 +203,15 @@ impl Checker<'_> {
         Some(t!("error-caption-replaced", other = self.describe(later), time = format_time(at)))
     }
 
-    /// An action that is timed from the previous entry skips the captions in between, and may overtake them.
+    /// A caption with a fixed time may come before the caption above it, which waits for its condition.
+    fn overtakes(&self, index: usize, at: Micros) -> Option<String> {
+        let above = index.checked_sub(1).filter(|&above| !self.is_action(above))?;
+        let other_time = self.time(above).filter(|&time| time > at).map(format_time)?;
+        matches!(self.lines[above].trigger(), Trigger::When(_))
+            .then(|| t!("error-caption-overtakes", time = format_time(at), other = self.describe(above), other_time))
+    }
+
+    /// An action doesn't wait for the captions above it, and may overtake them.
     fn runs_before_caption(&self, index: usize, at: Micros) -> Option<String> {
         let between = self.previous_action(index).map_or(0, |previous| previous + 1)..index;
         let (caption_at, caption) = between.filter_map(|caption| Some((self.time(caption)?, caption))).max()?;
@@ -191,7 +220,9 @@ impl Checker<'_> {
         }
         let (other, time) = (self.describe(caption), format_time(at));
         let cause = match self.lines[index].trigger() {
-            Trigger::At(..) => return None,
+            // An author can't know when a condition comes true, so only that order is a surprise.
+            Trigger::At(..) if !matches!(self.lines[caption].trigger(), Trigger::When(_)) => return None,
+            Trigger::At(..) => t!("error-cause-at-skips-captions").into(),
             Trigger::After(..) => self.explain_after(index, caption_at),
             Trigger::When(_) => t!("error-cause-when-skips-captions").into(),
         };

@@ -34,6 +34,8 @@ pub(super) struct FigureRun {
     pub label: String,
     /// The URL fragment that opens the option in the web app. It is empty for the element's own run.
     pub link: String,
+    /// Describes the poster. It is empty for the element's own run, whose still has a description.
+    pub description: String,
     pub story: FigureStory,
     /// The time that the figure shows while it waits to be played.
     pub poster: Micros,
@@ -63,6 +65,7 @@ pub(super) fn record(runs: &[FigureRun], info: &FigureInfo) -> Result<String, Re
             "pause": t!("playback-pause"),
             "replay": t!("embed-replay"),
             "position": t!("figure-position"),
+            "pictured": t!("figure-pictured"),
         },
         "range": info.range,
         "choices": printable(info.choices_label),
@@ -79,7 +82,7 @@ pub(super) fn record(runs: &[FigureRun], info: &FigureInfo) -> Result<String, Re
 }
 
 fn encode_run(
-    FigureRun { label, link, story, poster }: &FigureRun,
+    FigureRun { label, link, description, story, poster }: &FigureRun,
     targets: &ClickTargets,
     shapes: &mut Shapes,
 ) -> Result<Value, RecordError> {
@@ -100,6 +103,7 @@ fn encode_run(
     Ok(json!({
         "label": printable(label),
         "link": link,
+        "description": description,
         "title": printable(&scenario.title),
         "speed": format!("{numerator}/{denominator}"),
         "start": span.from,

@@ -7,8 +7,11 @@ mod outcome;
 mod protocol_lines;
 mod recap;
 mod single_decree;
+mod storyboard;
 mod timeline;
 mod write_rows;
+
+pub use storyboard::describe_captions;
 
 use crate::RunSource;
 use conclave_engine::playback::Recording;

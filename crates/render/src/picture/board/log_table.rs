@@ -1,14 +1,15 @@
 //! Draws the replicated logs: aligned entries with their terms, and a note for each node.
 
 use super::Node;
+use super::cells::{Detail, draw_entry, loss, loss_banner};
 use super::columns::fold;
-use super::node_status::{cites_voting_rule, status};
+use super::node_status::{cites_voting_rule, shown_role, status};
 use super::placement::Sizes;
 use super::rows::{Row, Table, merged};
 use super::safety::Outlook;
 use super::text_block::{Phrase, paragraph};
 use crate::anchor::Anchor;
-use crate::model::{Point, Rect, term_class};
+use crate::model::{Point, Rect};
 use crate::picture::Context;
 use crate::picture::mark::Mark;
 use crate::picture::text::{Font, MIN_FONT_PX};
@@ -31,7 +32,9 @@ struct Grid {
     band: Rect,
     name_width: f64,
     cells_x: f64,
-    pitch: f64,
+    /// The width of each column.
+    widths: Vec<f64>,
+    detail: Detail,
     note_x: f64,
 }
 
@@ -56,7 +59,45 @@ impl Grid {
         let width = name_width + pitch * places + note_width + 4.0 * padding;
         let band = Rect { x: rect.center().x - width / 2.0, w: width, ..rect };
         let cells_x = band.x + name_width + 2.0 * padding;
-        Grid { columns, band, name_width, cells_x, pitch, note_x: cells_x + pitch * places + padding }
+        let widths = vec![pitch; columns.len()];
+        Grid {
+            columns,
+            band,
+            name_width,
+            cells_x,
+            widths,
+            detail: Detail::Term,
+            note_x: cells_x + pitch * places + padding,
+        }
+    }
+
+    /// A grid whose cells show the clients' values. `None` if there are none, or if the logs are too long for that.
+    fn with_values(table: &Table<Content>, name_width: f64, rect: Rect) -> Option<Grid> {
+        let logs = || table.rows.iter().map(|row| row.content.0);
+        let last = logs().map(<[LogEntry]>::len).max().filter(|&last| last <= MAX_COLUMNS)?;
+        logs().flatten().find_map(|entry| entry.value)?;
+        let padding = if rect.w < 420.0 { 3.0 } else { 10.0 };
+        let free = rect.w - name_width - 4.0 * padding;
+        [(Detail::TermAndValue, 112.0), (Detail::Value, 62.0)].into_iter().find_map(|(detail, least_note)| {
+            let width = |at: usize| {
+                logs().filter_map(|log| log.get(at)).map(|&it| detail.column_width(it)).fold(20.0, f64::max)
+            };
+            let widths: Vec<f64> = (0..last).map(width).collect();
+            let cells = Some(widths.iter().sum::<f64>()).filter(|cells| cells + least_note <= free)?;
+            // The table keeps its place until the notes run out of room.
+            let width = (rect.w - free + (cells + 150.0).max(308.0)).min(rect.w);
+            let band = Rect { x: rect.center().x - width / 2.0, w: width, ..rect };
+            let (columns, cells_x) = ((1..=last).map(Some).collect(), band.x + name_width + 2.0 * padding);
+            Some(Grid {
+                columns,
+                band,
+                name_width,
+                cells_x,
+                widths,
+                detail,
+                note_x: cells_x + cells.max(104.0) + padding,
+            })
+        })
     }
 
     fn name_right(&self) -> f64 {
@@ -64,7 +105,7 @@ impl Grid {
     }
 
     fn x(&self, position: usize) -> f64 {
-        self.cells_x + self.pitch * (position as f64 + 0.5)
+        self.cells_x + self.widths[..position].iter().sum::<f64>() + self.widths[position] / 2.0
     }
 }
 
@@ -89,7 +130,8 @@ pub(super) fn draw(context: Context, kind: LogKind, nodes: &[Node], rect: Rect, 
     let title_width = if rect.w < 420.0 { 0.0 } else { small.width(title) };
     let name_width = table.name_width(context, name_font, (0.18 * rect.w).min(130.0)).max(title_width);
     let marked = outlook.as_ref().filter(|outlook| outlook.is_unsafe());
-    let grid = Grid::new(&table, marked.map(|outlook| outlook.index), name_width, rect, sizes);
+    let grid = context.options.is_figure.then(|| Grid::with_values(&table, name_width, rect)).flatten();
+    let grid = grid.unwrap_or_else(|| Grid::new(&table, marked.map(|outlook| outlook.index), name_width, rect, sizes));
     let mut marks = header(title, &grid, small, rect.y + sizes.line / 2.0 - 1.0);
     for (position, row) in table.rows.iter().enumerate() {
         let line = Rect { y: table.y(position) - table.pitch / 2.0, h: table.pitch, ..grid.band };
@@ -99,7 +141,12 @@ pub(super) fn draw(context: Context, kind: LogKind, nodes: &[Node], rect: Rect, 
     }
     marks.extend(table.overflow(grid.cells_x, small));
     let sentences = conclusions(context, kind, nodes, outlook.as_ref());
-    marks.extend(paragraph(Some(key(kind, nodes)), &sentences, table.footer, sizes));
+    let mut footer = table.footer;
+    if let Some(loss) = loss(context).filter(|_| footer.h + 0.01 >= sizes.line) {
+        marks.extend(loss_banner(&loss, Rect { y: footer.y - 2.0, h: sizes.line, ..footer }, sizes.font));
+        footer = Rect { y: footer.y + sizes.line, h: footer.h - sizes.line, ..footer };
+    }
+    marks.extend(paragraph(Some(key(kind, nodes, grid.detail)), &sentences, footer, sizes));
     marks
 }
 
@@ -133,7 +180,7 @@ fn draw_row(
     let (node, (log, note), y) = (row.node, &row.content, line.center().y);
     let mut marks = Vec::new();
     let backs_another = node.model.proposed_leader.is_some_and(|vote| vote.candidate != node.process);
-    if node.role() != Role::Follower && !backs_another {
+    if shown_role(context, node) != Role::Follower && !backs_another {
         let color = context.state.find(node.process).and_then(|(_, facts)| facts.color);
         marks.push(Mark::Colored(color, vec![Mark::Box(line, 0.25 * line.h, "st-fill st-faintest")]));
     }
@@ -141,19 +188,19 @@ fn draw_row(
     let name = row.name(context, font, grid.name_width + 0.01);
     let ink = if node.is_down() { "st-muted" } else { "st-ink" };
     marks.push(Mark::Text(font.label(name, Point::new(grid.name_right(), y), Anchor::End, ink)));
-    let inset = if grid.pitch.min(line.h) < 24.0 { 2.5 } else { 5.0 };
     let mut shown = 0;
     for (position, column) in grid.columns.iter().enumerate() {
-        let center = Point::new(grid.x(position), y);
-        let cell = Rect::from_center(center, grid.pitch - inset, line.h.min(1.4 * grid.pitch) - inset);
+        let (center, pitch) = (Point::new(grid.x(position), y), grid.widths[position]);
+        let inset = if pitch.min(line.h) < 24.0 { 2.5 } else { 5.0 };
+        let cell = Rect::from_center(center, pitch - inset, line.h.min(1.4 * pitch) - inset);
         match *column {
             Some(index) => {
                 shown = index;
-                let band = Mark::Box(Rect::from_center(center, grid.pitch + 0.6 * inset, line.h), 0.0, "st-bar");
+                let band = Mark::Box(Rect::from_center(center, pitch + 0.6 * inset, line.h), 0.0, "st-bar");
                 if marked == Some(index) {
                     marks.insert(0, band);
                 }
-                marks.extend(log.get(index - 1).and_then(|&entry| draw_entry(entry, cell, sizes.font)));
+                marks.extend(draw_entry(context, node, index, cell, grid.detail, sizes.font));
             }
             None if log.len() > shown => {
                 marks.push(Mark::Text(Font::bold(MIN_FONT_PX).label("…", center, Anchor::Middle, "st-muted")));
@@ -168,21 +215,8 @@ fn draw_row(
     marks
 }
 
-/// `None` for a gap in the log.
-fn draw_entry(entry: LogEntry, cell: Rect, font_size: f64) -> Option<Mark> {
-    // The colors repeat, so an uncommitted entry from their second round has no tint.
-    let pending = if term_class(entry.term).ends_with("again") { "st-no-vote" } else { "st-pending" };
-    let (fill, ink) = if entry.is_committed { ("st-solid", "st-on-term") } else { (pending, "st-term") };
-    let corner = cell.w.min(cell.h) * if entry.changes_members { 0.5 } else { 0.2 };
-    let number = entry.term.map(|term| term.number.to_string()).unwrap_or_default();
-    let font = Font::bold(font_size);
-    let font = if font.width(&number) + 2.0 > cell.w { Font::bold(MIN_FONT_PX) } else { font };
-    let marks = vec![Mark::Box(cell, corner, fill), Mark::Text(font.label(number, cell.center(), Anchor::Middle, ink))];
-    (entry.term.is_some() || entry.is_committed).then_some(Mark::Colored(entry.term, marks))
-}
-
 /// Explains the cells.
-fn key(kind: LogKind, nodes: &[Node]) -> Phrase {
+fn key(kind: LogKind, nodes: &[Node], detail: Detail) -> Phrase {
     if nodes.iter().all(|node| node.log().is_empty()) {
         return Phrase::plain([t!("board-key-empty")]);
     }
@@ -190,6 +224,12 @@ fn key(kind: LogKind, nodes: &[Node]) -> Phrase {
         LogKind::Entries => (t!("board-key-terms"), t!("board-key-committed")),
         LogKind::Slots => (t!("board-key-ballots"), t!("board-key-chosen")),
         LogKind::Transactions | LogKind::Records => (t!("board-key-epochs"), t!("board-key-committed")),
+    };
+    let numbers = match kind {
+        _ if detail == Detail::Term => numbers,
+        LogKind::Entries => t!("board-key-term-colors"),
+        LogKind::Slots => t!("board-key-ballot-colors"),
+        LogKind::Transactions | LogKind::Records => t!("board-key-epoch-colors"),
     };
     let short = if kind == LogKind::Slots { t!("board-key-chosen-short") } else { t!("board-key-committed-short") };
     match nodes.iter().any(|node| node.log().iter().any(|entry| entry.changes_members)) {
@@ -223,8 +263,11 @@ pub(super) fn describe(context: Context, kind: LogKind, nodes: &[Node]) -> Vec<S
         parts.extend(note.versions.first().cloned());
         format!("{}: {}.", super::name_list(context, row.processes.iter().copied()), parts.join("; "))
     };
-    let conclusions = conclusions(context, kind, nodes, outlook.as_ref());
-    rows.iter().map(describe_row).chain(conclusions.iter().map(|sentence| sentence.full().to_owned())).collect()
+    let (loss, conclusions) = (loss(context), conclusions(context, kind, nodes, outlook.as_ref()));
+    rows.iter()
+        .map(describe_row)
+        .chain(loss.iter().chain(&conclusions).map(|sentence| sentence.full().to_owned()))
+        .collect()
 }
 
 /// The latest runs of entries that share a term, such as "4 to 5 from term 4".

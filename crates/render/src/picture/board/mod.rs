@@ -4,6 +4,7 @@
 //! single-decree Paxos. Apart from `facts`, this code is reached only through `Boxes::BOARD`.
 
 mod acceptors;
+mod cells;
 mod columns;
 mod facts;
 mod log_table;

@@ -22,6 +22,11 @@ pub(super) fn term_phrase(kind: LogKind, value: &str) -> String {
     }
 }
 
+/// The role that the node's circle shows. Without the votes, a figure draws a candidate as a follower.
+pub(super) fn shown_role(context: Context, node: Node) -> Role {
+    if node.role() == Role::Candidate && !context.options.shows_candidates() { Role::Follower } else { node.role() }
+}
+
 pub(super) fn status(context: Context, kind: LogKind, nodes: &[Node], node: Node, outlook: Option<&Outlook>) -> Phrase {
     let is_rival = outlook.is_some_and(|outlook| outlook.rivals.contains(node.process));
     let vote = || match kind {
@@ -33,7 +38,7 @@ pub(super) fn status(context: Context, kind: LogKind, nodes: &[Node], node: Node
     };
     let has_chances = outlook.is_some() || context.options.prospects == Prospects::Answered;
     let chances = || chances(context, kind, nodes, node).filter(|_| has_chances);
-    match (node.model.status, node.role()) {
+    match (node.model.status, shown_role(context, node)) {
         (Status::Down, _) if is_rival => Phrase::strong([t!("board-crashed-could-win"), t!("board-could-win")]),
         (Status::Down, _) => Phrase::plain([t!("stage-node-crashed"), t!("stage-note-crashed-short")]),
         (Status::Paused, Role::Follower) => Phrase::plain([t!("stage-note-paused")]),

@@ -84,7 +84,7 @@ impl StageLayout {
     }
 
     /// The routes of all the links that this layout can show, which labels must avoid.
-    pub(super) fn possible_links(&self) -> Vec<Route> {
+    pub(in crate::picture) fn possible_links(&self) -> Vec<Route> {
         let mut routes = Vec::new();
         for (index, from) in self.places.iter().enumerate().filter(|(_, place)| !place.is_in_hub) {
             let peers = self.places[index + 1..].iter().filter(|to| to.group == from.group && !to.is_in_hub);

@@ -3,9 +3,10 @@
 use super::draft::{Draft, format_time, single_line};
 use super::preview::Preview;
 use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_engine::playback::Placeholder;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::figure_draft::remove_caption;
-use conclave_text::t;
+use conclave_text::{format_list, t};
 use js_sys::Reflect;
 use leptos::html;
 use leptos::prelude::*;
@@ -71,7 +72,8 @@ pub fn CaptionList(draft: Draft, preview: Preview, typed: RwSignal<String>) -> i
             </div>
             <p class="hint wrong" role="alert">{error}</p>
             <p class="hint">
-                {move || if draft.times().with(Vec::is_empty) { t!("authoring-captions-hint") } else { "" }}
+                {move || if draft.times().with(Vec::is_empty) { t!("authoring-captions-hint") } else { "" }} " "
+                {t!("authoring-placeholders-hint", placeholders = format_list(&Placeholder::ALL.map(|it| it.text().to_owned())))}
             </p>
             <ol class="author-captions">{rows}</ol>
         </section>

@@ -62,7 +62,7 @@ fn FigureTab(session: Session, base_url: BaseUrl, typed: RwSignal<String>) -> im
     view! {
         <div class="author">
             <Gallery session preview/>
-            <div class="author-stage">
+            <div class="author-stage" class:has-steps=move || draft.ends_in_steps()>
                 <PreviewFrame preview/>
                 <MomentPicker draft preview/>
             </div>

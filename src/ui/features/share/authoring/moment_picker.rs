@@ -39,13 +39,12 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
     };
     let has_steps = move || draft.ends_in_steps();
     view! {
-        <div class="author-time">
-            <button class="btn icon" class:gone=has_steps aria-label=t!("authoring-previous") title=t!("authoring-previous") on:click=move |_| step(false)>
+        <div class="author-time" class:gone=has_steps>
+            <button class="btn icon" aria-label=t!("authoring-previous") title=t!("authoring-previous") on:click=move |_| step(false)>
                 <Icon glyph=Glyph::StepBack/>
             </button>
             <input
                 type="range"
-                class:gone=has_steps
                 min="0"
                 max=end_ms
                 step="any"
@@ -54,12 +53,15 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
                 prop:value=move || (draft.moment() / MILLISECOND).min(end_ms()).to_string()
                 on:input=on_slide
             />
-            <button class="btn icon" class:gone=has_steps aria-label=t!("authoring-next") title=t!("authoring-next") on:click=move |_| step(true)>
+            <button class="btn icon" aria-label=t!("authoring-next") title=t!("authoring-next") on:click=move |_| step(true)>
                 <Icon glyph=Glyph::StepForward/>
             </button>
             {Preview::is_available().then(|| view! {
-                <button class="btn" on:click=move |_| preview.play_from_start()>
-                    <Icon glyph=Glyph::Play/>{t!("authoring-play")}
+                <button class="btn" on:click=move |_| if untrack(|| preview.is_moving()) { preview.pause() } else { preview.play_from_start() }>
+                    {move || {
+                        let (glyph, label) = if preview.is_moving() { (Glyph::Pause, t!("playback-pause")) } else { (Glyph::Play, t!("authoring-play")) };
+                        view! { <Icon glyph/>{label} }
+                    }}
                 </button>
             })}
         </div>

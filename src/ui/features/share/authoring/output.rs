@@ -1,9 +1,10 @@
 //! Offers the finished figure as a Markdown code block, as HTML or as a GIF.
 
 use super::draft::Draft;
+use super::preview::Preview;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::loading::lazy_view::Lazy;
-use crate::ui::features::share::base_url::BaseUrl;
+use crate::ui::features::share::base_url::{BaseUrl, LocalUrlWarning};
 use crate::ui::features::share::gif::load_gif_panel;
 use crate::ui::widgets::copy_button::CopyField;
 use conclave_formats::embed::Block;
@@ -21,6 +22,7 @@ enum Format {
 #[component]
 pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
     let format = RwSignal::new(Format::CodeBlock);
+    let hosts_script = RwSignal::new(false);
     let text = Memo::new(move |_| draft.figure().with(figure_text));
     let formats = [
         (Format::CodeBlock, t!("authoring-format-code-block")),
@@ -35,18 +37,11 @@ pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
     let content = move || {
         match format.get() {
         Format::CodeBlock => view! {
-            <CopyField text=Signal::derive(move || code_block(&text.get())) label=t!("authoring-format-code-block") rows=8/>
+            <CopyField text=Signal::derive(move || code_block(&text.get())) label=t!("authoring-format-code-block") rows=4/>
             <p class="hint">{t!("authoring-code-block-hint")}</p>
         }
         .into_any(),
-        Format::Html => match html(&text.get(), &base_url.url.get()) {
-            Ok(html) => view! {
-                <CopyField text=html label=t!("authoring-format-html") rows=8/>
-                <p class="hint">{t!("authoring-html-hint")}</p>
-            }
-            .into_any(),
-            Err(ErrorMessage(message)) => view! { <p class="hint wrong" role="alert">{message}</p> }.into_any(),
-        },
+        Format::Html => view! { <HtmlOutput text base_url hosts_script/> }.into_any(),
         Format::Gif => {
             let figure = draft.figure().get();
             view! { <Lazy load=move || load_gif_panel(draft.session(), base_url, figure.clone())/> }.into_any()
@@ -59,6 +54,28 @@ pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
             <div class="chip-row" role="group" aria-labelledby="author-formats">{formats.map(chip)}</div>
             {content}
         </section>
+    }
+}
+
+/// With `hosts_script`, the HTML loads the script from its own directory and has no link to the app.
+#[component]
+fn HtmlOutput(text: Memo<String>, base_url: BaseUrl, hosts_script: RwSignal<bool>) -> impl IntoView {
+    let site = move || if hosts_script.get() { String::new() } else { base_url.url.get() };
+    let field = move || match html(&text.get(), &site()) {
+        Ok(html) => view! { <CopyField text=html label=t!("authoring-format-html") rows=4/> }.into_any(),
+        Err(ErrorMessage(message)) => view! { <p class="hint wrong" role="alert">{message}</p> }.into_any(),
+    };
+    view! {
+        {move || (!hosts_script.get()).then(|| view! { <LocalUrlWarning base_url/> })}
+        {field}
+        <div class="chip-row" class:gone=!Preview::is_available()>
+            <label class="check">
+                <input type="checkbox" prop:checked=hosts_script on:change=move |event| hosts_script.set(event_target_checked(&event))/>
+                {t!("authoring-host-script")}
+            </label>
+            <a class="btn" href="embed.js" download="embed.js" on:click=move |_| hosts_script.set(true)>{t!("authoring-download-script")}</a>
+        </div>
+        <p class="hint">{move || if hosts_script.get() { t!("authoring-host-script-hint") } else { t!("authoring-html-hint") }}</p>
     }
 }
 

@@ -46,6 +46,8 @@ pub struct Preview {
     state: StoredValue<ElementState>,
     /// Why there is no preview, or what is wrong with the figure.
     problem: RwSignal<String>,
+    /// Whether the element last said that it plays.
+    is_moving: RwSignal<bool>,
 }
 
 impl Preview {
@@ -56,6 +58,7 @@ impl Preview {
             text: Memo::new(move |_| draft.figure().with(figure_text)),
             state: StoredValue::new(ElementState::default()),
             problem: RwSignal::new(String::new()),
+            is_moving: RwSignal::new(false),
         }
     }
 
@@ -79,6 +82,10 @@ impl Preview {
     pub fn play_from_start(self) {
         self.state.update_value(|state| state.should_play = true);
         self.update();
+    }
+
+    pub fn is_moving(self) -> bool {
+        self.is_moving.get()
     }
 
     pub fn pause(self) {
@@ -146,11 +153,16 @@ impl Preview {
         }
         match event.type_().as_str() {
             "ready" => {
+                self.is_moving.set(false);
                 self.state.update_value(|state| (state.is_loading, state.is_playing) = (false, false));
                 self.update();
             }
             "error" => self.state.update_value(|state| state.is_loading = false),
-            "statechange" => self.state.update_value(|state| state.is_playing = field("playing").is_truthy()),
+            "statechange" => {
+                let is_playing = field("playing").is_truthy();
+                self.state.update_value(|state| state.is_playing = is_playing);
+                self.is_moving.set(is_playing);
+            }
             _ => {}
         }
     }

@@ -1,0 +1,87 @@
+//! Fills in the placeholders of a caption: `{leader}`, `{old_leader}` and `{term}`.
+
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::{Kernel, Micros, ProcessId, Simulation};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Placeholder {
+    Leader,
+    OldLeader,
+    Term,
+}
+
+impl Placeholder {
+    pub const ALL: [Placeholder; 3] = [Placeholder::Leader, Placeholder::OldLeader, Placeholder::Term];
+
+    /// The placeholder as an author writes it.
+    pub fn text(self) -> &'static str {
+        ["{leader}", "{old_leader}", "{term}"][self as usize]
+    }
+
+    /// The placeholders in `text` with their offsets. Double braces belong to template languages, and stay text.
+    pub fn find_all(text: &str) -> impl Iterator<Item = (usize, Placeholder)> {
+        text.match_indices('{').filter_map(|(start, _)| {
+            let found = Placeholder::ALL.into_iter().find(|it| text[start..].starts_with(it.text()))?;
+            let is_doubled = text[..start].ends_with('{') && text[start + found.text().len()..].starts_with('}');
+            (!is_doubled).then_some((start, found))
+        })
+    }
+
+    /// Replaces each placeholder that has a `value`.
+    pub fn fill(text: &str, value: &dyn Fn(Placeholder) -> Option<String>) -> String {
+        let (mut filled, mut copied) = (String::new(), 0);
+        for (start, placeholder) in Placeholder::find_all(text) {
+            if let Some(value) = value(placeholder) {
+                filled += &text[copied..start];
+                filled += &value;
+                copied = start + placeholder.text().len();
+            }
+        }
+        filled + &text[copied..]
+    }
+}
+
+/// What the placeholders stand for when a caption appears.
+pub struct CaptionValues<'a> {
+    kernel: &'a Kernel,
+    /// The newest of the current leaders. It may crash or step down at that very instant.
+    pub leader: Option<ProcessId>,
+    /// The latest leader that has been replaced or has stopped leading.
+    pub old_leader: Option<ProcessId>,
+    pub term: Option<Term>,
+}
+
+impl CaptionValues<'_> {
+    /// There are no values if `sim` hasn't reached the time `at`.
+    pub fn at(sim: &dyn Simulation, at: Micros) -> CaptionValues<'_> {
+        let kernel = sim.kernel();
+        let is_known = sim.next_event_at().is_none_or(|next| next > at);
+        let begun = || kernel.metrics.tenures.iter().rev().filter(|tenure| is_known && tenure.from <= at);
+        let current = begun().find(|tenure| tenure.until.is_none_or(|until| until >= at));
+        let lasting = current.filter(|tenure| tenure.until != Some(at)).map(|tenure| tenure.process);
+        CaptionValues {
+            kernel,
+            leader: current.map(|tenure| tenure.process),
+            old_leader: begun().map(|tenure| tenure.process).find(|&node| Some(node) != lasting),
+            term: current.and_then(|tenure| tenure.term).filter(|_| kernel.has_terms()),
+        }
+    }
+
+    /// The value as the stage writes it.
+    pub fn get(&self, placeholder: Placeholder) -> Option<String> {
+        let (labels, topology) = (&self.kernel.labels, self.kernel.topology);
+        let name = |node: ProcessId| labels.name(node, topology).unwrap_or_else(|| node.to_string());
+        match placeholder {
+            Placeholder::Leader => self.leader.map(name),
+            Placeholder::OldLeader => self.old_leader.map(name),
+            Placeholder::Term => self.term.map(|term| match term.node > 0 && !labels.nodes.is_empty() {
+                true => format!("{}·{}", term.number, term.node),
+                false => term.to_string(),
+            }),
+        }
+    }
+
+    pub fn fill(&self, text: &str) -> String {
+        Placeholder::fill(text, &|placeholder| self.get(placeholder))
+    }
+}

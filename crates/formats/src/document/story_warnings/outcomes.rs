@@ -1,0 +1,141 @@
+//! Finds captions that describe something which doesn't happen while they are shown, such as a commit or a step-down.
+
+use super::claims::{LEADS, WINS};
+use super::wording::{clauses, find_claim, has_phrase, mentions};
+use super::{Checker, format_time};
+use crate::document::DocumentError;
+use conclave_engine::playback::player::Player;
+use conclave_engine::scenarios::ScriptLine;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::facts::{Fate, Write, Writes};
+use conclave_engine::sim::{CoordinationState, Micros, ProcessId, RequestOutcome, Simulation, Status, Target, Tenure};
+use conclave_render::export::TimeSpan;
+use conclave_render::story::{Story, player_at};
+use conclave_text::t;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+/// Phrases that follow a node's name.
+const STAYS: &str = "stays leader,stays the leader,remains leader,remains the leader,stays primary,stays the primary,\
+    remains primary,remains the primary,keeps the lease,keeps the lock,bleibt leader";
+const STILL_LEADS: &str = "still leads,keeps leading,is still leader,is still the leader,is still the primary";
+const FOLLOWS: &str = "steps down,demotes itself,is demoted,is deposed,follows,becomes a follower,rejoins as,\
+    returns as a,comes back as a,tritt zurück,folgt";
+const CAMPAIGNS: &str = "times out first,starts an election,asks for votes,becomes a candidate,beginnt eine wahl";
+const CATCHES_UP: &str = "catches up,has caught up,holt auf";
+const LEAVES_ISR: &str = "drops out of the isr,falls out of the isr,leaves the isr,is removed from the isr";
+const JOINS_ISR: &str = "rejoins the isr,is back in the isr";
+/// Phrases in a clause that has the value of a write.
+const COMMITTED: &str = "commits,is committed,are committed,is acknowledged,are acknowledged,acknowledges,is chosen";
+const STUCK: &str = "never commit,never commits,can't commit,cannot commit,is rejected,is refused";
+const LOST: &str = "is lost,are lost,is gone,are gone,is overwritten,are overwritten,is truncated,is discarded";
+const SURVIVES: &str = "survives,survive";
+const NEGATIONS: &str = "no,not,never,nobody,nothing,neither,none,only";
+
+/// What happens while one caption is shown.
+struct Stretch<'a> {
+    from: Micros,
+    /// The state just before the caption goes.
+    sim: &'a dyn Simulation,
+    /// The roles that running nodes had.
+    roles: BTreeSet<(ProcessId, Role)>,
+}
+
+impl Checker<'_> {
+    /// The warnings for the captions of `story` that have no other warning.
+    pub(super) fn outcome_warnings(&self, story: &Story) -> Vec<DocumentError> {
+        let Ok(mut player) = player_at(self.recording, story.span().from) else { return Vec::new() };
+        let check = |(span, text): (TimeSpan, &str)| {
+            let index = (0..self.lines.len()).rfind(|&it| !self.is_action(it) && self.time(it) == Some(span.from))?;
+            let ScriptLine::Caption(caption) = self.lines[index] else { return None };
+            let stretch = Stretch::play(&mut player, span.from, span.to);
+            let claim = self.false_outcome(text, &stretch)?;
+            let (claim, [from, to]) =
+                (claim.trim_end_matches(['.', ',', ';', ':', '!']), [span.from, span.to].map(format_time));
+            let is_new = self.false_claim(index, &caption.text, span.from).is_none();
+            is_new.then(|| self.places[index].warn(t!("error-caption-not-shown", claim, from, to)))
+        };
+        story.caption_spans().into_iter().filter_map(check).collect()
+    }
+
+    /// The words of `text` that `stretch` contradicts.
+    fn false_outcome(&self, text: &str, stretch: &Stretch) -> Option<String> {
+        let kernel = stretch.sim.kernel();
+        let about_node = |node: ProcessId| {
+            let mut untrue = stretch.facts(node).into_iter().filter(|&(_, is_true)| !is_true);
+            untrue.find_map(|(phrases, _)| find_claim(text, &self.name(node), phrases))
+        };
+        let about_term = |clause: &String| {
+            let terms = kernel.role_states.iter().map(|state| state.term).chain([kernel.metrics.highest_term]);
+            // A pre-candidate asks for the next term.
+            let has_candidate = stretch.roles.iter().any(|&(_, role)| role == Role::Candidate);
+            let highest = terms.max().flatten().map(|term| term.number + u64::from(has_candidate));
+            self.named_terms(&clause.to_lowercase()).iter().any(|&(_, named)| highest.is_some_and(|it| named > it))
+        };
+        let writes = Writes::of(stretch.sim).requests;
+        let wrong_node = kernel.topology.nodes().filter(|_| stretch.sim.elects_leader()).find_map(about_node);
+        wrong_node.or_else(|| clauses(text).into_iter().find(|it| about_term(it) || misstates_write(it, &writes)))
+    }
+}
+
+fn misstates_write(clause: &str, writes: &[Write]) -> bool {
+    let mut values: Vec<String> = writes.iter().map(|write| write.value.to_string()).collect();
+    // A bare number is more likely an index or a count.
+    values.retain(|value| value.contains(char::is_alphabetic));
+    let [named] = mentions(clause, &values)[..] else { return false };
+    let any = |test: fn(&Write) -> bool| writes.iter().any(|it| it.value.to_string() == values[named] && test(it));
+    let is_kept = any(|write| write.fate == Fate::Committed);
+    let is_gone = !any(|write| matches!(write.fate, Fate::Committed | Fate::Stored));
+    let was_committed = is_kept || any(|write| matches!(write.outcome, RequestOutcome::Written { .. }));
+    let says = |phrases| has_phrase(clause, phrases);
+    let affirms = |phrases| says(phrases) && !says(NEGATIONS);
+    affirms(COMMITTED) && !was_committed
+        || says(STUCK) && is_kept && !says("yet,alone,without")
+        || affirms(LOST) && is_kept
+        || affirms(SURVIVES) && is_gone
+}
+
+impl Stretch<'_> {
+    fn play(player: &mut Player, from: Micros, to: Micros) -> Stretch<'_> {
+        let roles = RefCell::new(BTreeSet::new());
+        let observe = |sim: &dyn Simulation| {
+            let kernel = sim.kernel();
+            let slots = kernel.topology.nodes().map(|node| (node, kernel.topology.slot(node)));
+            let running = slots.filter(|&(_, slot)| kernel.statuses[slot] != Status::Down);
+            roles.borrow_mut().extend(running.map(|(node, slot)| (node, kernel.role_states[slot].role)));
+            false
+        };
+        player.seek(from);
+        observe(player.sim());
+        player.advance_until(to - from, &observe);
+        observe(player.sim());
+        Stretch { from, sim: player.sim(), roles: roles.into_inner() }
+    }
+
+    /// Each group of phrases, and whether it is true of `node`.
+    fn facts(&self, node: ProcessId) -> [(&'static str, bool); 9] {
+        let (sim, kernel) = (self.sim, self.sim.kernel());
+        let tenures = || kernel.metrics.tenures.iter().filter(|it| it.until.is_none_or(|until| until >= self.from));
+        let leads = tenures().any(|tenure| tenure.process == node);
+        let is_won = |tenure: &&Tenure| tenure.from >= self.from;
+        let winners: Vec<ProcessId> = tenures().filter(is_won).map(|tenure| tenure.process).collect();
+        let was = |role| self.roles.contains(&(node, role));
+        let length = |node| sim.inspect(node).replica.map(|log| log.entries.len());
+        let controller = (kernel.topology.servers > 0).then(|| sim.inspect(ProcessId::Server(1)).coordination);
+        let is_in_sync = match controller.flatten() {
+            Some(CoordinationState::Partition { in_sync, .. }) => Some(in_sync.contains(&node)),
+            _ => None,
+        };
+        [
+            (LEADS, leads),
+            (STILL_LEADS, leads),
+            (WINS, winners.contains(&node) || leads && winners.is_empty()),
+            (STAYS, kernel.leaders().contains(node)),
+            (FOLLOWS, was(Role::Follower) || was(Role::Candidate)),
+            (CAMPAIGNS, was(Role::Candidate) || leads),
+            (CATCHES_UP, kernel.resolve(Target::Leader).is_none_or(|leader| length(leader) == length(node))),
+            (LEAVES_ISR, is_in_sync != Some(true)),
+            (JOINS_ISR, is_in_sync != Some(false)),
+        ]
+    }
+}

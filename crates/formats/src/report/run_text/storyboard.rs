@@ -1,0 +1,119 @@
+//! The output of `check --captions`: each caption with the state that readers see above it.
+
+use super::write_rows::write_rows;
+use crate::RunSource;
+use conclave_engine::playback::Recording;
+use conclave_engine::sim::{CoordinationState, Job, LogEntry, Micros, NodeSet, ProcessId, Simulation};
+use conclave_render::export::ReplayError;
+use conclave_render::model::describe_node;
+use conclave_render::picture::{Layers, StageLayer, StageState};
+use conclave_render::story::{Story, player_at};
+use conclave_text::headline::headline;
+use conclave_text::narrators::patroni::report_rows;
+use conclave_text::{Words, format_instant, format_node_set, printable, with_names};
+
+/// Of a longer log, only the end is listed.
+const MAX_ENTRIES: usize = 8;
+
+/// Covers every option of a figure's choices, and the press of its button.
+///
+/// # Errors
+/// Fails if a story takes too long to reach.
+pub fn describe_captions(source: &RunSource) -> Result<String, ReplayError> {
+    if let Some(choices) = source.choices() {
+        let describe = |(label, option): &(String, RunSource)| {
+            Ok(format!("-- Option \"{}\"\n\n{}", printable(label), describe_captions(option)?))
+        };
+        return choices.options.iter().map(describe).collect();
+    }
+    let recording = &source.recordings[0];
+    let (mut text, end) = describe_story(recording, None, source.figure_end())?;
+    if let Some(button) = recording.scenario.button() {
+        let (pressed, _) = describe_story(&recording.with_press_at(end), Some(end), None)?;
+        text += &format!("-- After a press of \"{}\"\n\n{pressed}", printable(&button.label));
+    }
+    Ok(text)
+}
+
+/// Also returns the time at which the story ends.
+fn describe_story(
+    recording: &Recording,
+    from: Option<Micros>,
+    to: Option<Micros>,
+) -> Result<(String, Micros), ReplayError> {
+    let story = Story::plan(recording, from, to)?;
+    let words = Words::for_algorithm(recording.scenario.algorithm.id());
+    let (mut player, mut text) = (player_at(recording, story.span().from)?, String::new());
+    for (span, caption) in story.caption_spans() {
+        text += &format!("\"{}\"\n", printable(caption));
+        let [first, mut last] = [span.from, span.to].map(|at| {
+            player.seek(at);
+            describe_state(&words, player.sim())
+        });
+        if last == first {
+            last = vec!["No change".into()];
+        }
+        for (word, at, lines) in [("from", span.from, first), ("to", span.to, last)] {
+            let mut label = format!("{word} {} ms", format_instant(at));
+            for line in lines {
+                text += &format!("{:>17}  {line}\n", std::mem::take(&mut label));
+            }
+        }
+        text += "\n";
+    }
+    if text.is_empty() {
+        text += "No captions\n\n";
+    }
+    if story.cut().is_some() && recording.scenario.is_narrated() {
+        text += "The rest of the story is too long to list.\n\n";
+    }
+    Ok((text, story.span().to))
+}
+
+fn describe_state(words: &Words, sim: &dyn Simulation) -> Vec<String> {
+    let mut lines = vec![headline(words, sim).title];
+    let names = |nodes: NodeSet| with_names(sim, format_node_set(nodes));
+    lines.extend(node_groups(sim).into_iter().map(|(nodes, state)| format!("{}: {state}", names(nodes))));
+    let kernel = sim.kernel();
+    let controller = (kernel.topology.servers > 0).then(|| sim.inspect(ProcessId::Server(1)).coordination);
+    if let Some(CoordinationState::Partition { in_sync, .. }) = controller.flatten() {
+        lines.push(format!("ISR: {}", names(in_sync.into_iter().collect())));
+    }
+    if kernel.workload.job != Job::None {
+        let stats = kernel.store.stats;
+        lines.push(format!("Stale writes to the store: {} rejected, {} accepted", stats.rejected, stats.corrupted));
+    }
+    let rows =
+        write_rows(words, sim).into_iter().chain(report_rows(sim)).filter(|(label, _)| label.ends_with("writes"));
+    lines.extend(rows.map(|(label, value)| format!("{label}: {}", with_names(sim, value))));
+    lines.iter().map(|line| printable(line)).collect()
+}
+
+/// The nodes, grouped by their role, term and log.
+fn node_groups(sim: &dyn Simulation) -> Vec<(NodeSet, String)> {
+    let layers = Layers::NONE.with(StageLayer::Roles, true).with(StageLayer::Terms, true);
+    let mut groups: Vec<(NodeSet, String)> = Vec::new();
+    for (node, model) in sim.kernel().topology.nodes().zip(StageState::from_sim(sim).scene.nodes) {
+        let spoken = describe_node(&model, None, layers);
+        let mut state = with_names(sim, spoken.split_once(", ").map_or("", |(_, state)| state).to_owned());
+        if let Some(log) = sim.inspect(node).replica.filter(|log| !log.entries.is_empty()) {
+            state += &format!(", log [{}]", describe_log(&log.entries));
+        }
+        match groups.iter_mut().find(|(_, other)| *other == state) {
+            Some((nodes, _)) => *nodes = *nodes | node.into(),
+            None => groups.push((node.into(), state)),
+        }
+    }
+    groups
+}
+
+/// An entry is its value, or else its term. A question mark says that the node doesn't know it to be committed.
+fn describe_log(entries: &[LogEntry]) -> String {
+    let describe = |entry: &LogEntry| {
+        let term = || entry.term.map_or("-".into(), |term| term.number.to_string());
+        entry.value.map_or_else(term, |value| value.to_string()) + if entry.is_committed { "" } else { "?" }
+    };
+    let hidden = entries.len().saturating_sub(MAX_ENTRIES);
+    let earlier = (hidden > 0).then(|| format!("{hidden} earlier"));
+    earlier.into_iter().chain(entries[hidden..].iter().map(describe)).collect::<Vec<_>>().join(", ")
+}
