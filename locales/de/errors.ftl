@@ -203,6 +203,7 @@ error-placeholder-in-label = { $placeholder } bleibt hier Text, weil nur Bildunt
 error-cause-nobody-leads = zu dieser Zeit ist kein Leader bekannt; zeige die Bildunterschrift mit when: elected
 error-cause-no-old-leader = bisher wurde kein Leader abgelöst, und keiner hat aufgehört zu führen; schreibe { $other } für den aktuellen
 error-cause-no-terms = dieser Cluster hat keine Terms, Epochen oder Fencing-Tokens
+error-caption-wrong-returner = { $target } führt sofort nach dem Neustart, also ist der alte Leader hier { $named }; schreibe stattdessen den Namen
 error-caption-wrong-target = diese Bildunterschrift nennt { $named }, aber die Aktion trifft { $target }; nenne den Knoten in der Aktion oder setze "first_leader"
 error-caption-wrong-paused-item = diese Bildunterschrift nennt "{ $item } { $named }", aber der Leader pausiert vor dem Schreibzugriff für Nummer { $actual }; nenne diese Nummer oder keine
 error-caption-wrong-written-item = diese Bildunterschrift nennt "{ $item } { $named }", aber der veraltete Schreibzugriff betrifft Nummer { $actual }; nenne diese Nummer oder keine

@@ -203,6 +203,7 @@ error-placeholder-in-label = { $placeholder } stays text here, because only capt
 error-cause-nobody-leads = no leader is known at that time; show the caption with when: elected
 error-cause-no-old-leader = no leader has been replaced or has stopped leading yet; write { $other } for the current one
 error-cause-no-terms = this cluster has no terms, epochs or fencing tokens
+error-caption-wrong-returner = { $target } leads as soon as it restarts, so the old leader here is { $named }; write the name instead
 error-caption-wrong-target = this caption names { $named }, but the action hits { $target }; name the node in the action, or set "first_leader"
 error-caption-wrong-paused-item = this caption says "{ $item } { $named }", but the leader is paused before its write for { $item } { $actual }; write that number, or none
 error-caption-wrong-written-item = this caption says "{ $item } { $named }", but the stale write is for { $item } { $actual }; write that number, or none

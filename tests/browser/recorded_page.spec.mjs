@@ -35,6 +35,14 @@ for (const width of [375, 800]) {
   });
 }
 
+test("a figure leaves no gap for a long list of captions on a phone", async ({ page, record, openPage }) => {
+  await page.setViewportSize({ width: 375, height: 900 });
+  const figure = await openPage(`<style>li { line-height: 2 }</style>${await record(gallery("fenced-write"))}`);
+  await expect(figure.picture).toBeVisible();
+  const [slider, after] = await Promise.all([figure.slider, page.locator("#after")].map((it) => it.boundingBox()));
+  expect(after.y - slider.y - slider.height).toBeLessThan(24);
+});
+
 test("a figure works under a strict Content Security Policy, and is accessible", async ({ page, record, openPage }) => {
   const headers = { "content-security-policy": "default-src 'self'; require-trusted-types-for 'script'" };
   const figure = await openPage(`<h1>Post</h1>${await record(gallery("heartbeat"), "autoplay=0")}`, { headers });

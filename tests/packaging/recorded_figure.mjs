@@ -4,6 +4,7 @@ import { expect } from "../browser/support/test.mjs";
 
 /** Captions that Vue, MDX, Go templates or an HTML parser would interpret. */
 const CAPTIONS = ["{{x}} and {y} stay text", '<b>1 < 2</b> & "q" {% z %}', "*Done* `now` $a$"];
+const LISTED = CAPTIONS.with(2, `${CAPTIONS[2]} (pictured)`);
 
 export const FIGURE = `algorithm: standby
 nodes: ["{{a}}", "<b>"]
@@ -37,7 +38,7 @@ export async function expectFigure(page, url) {
     await reader.goto(url);
     const { still, fallbackCaptions } = new RecordedFigure(reader);
     await expect(still).toBeVisible();
-    await expect(fallbackCaptions).toHaveText(CAPTIONS);
+    await expect(fallbackCaptions).toHaveText(LISTED);
   } finally {
     await context.close();
   }
@@ -54,5 +55,5 @@ export async function expectFeed(page, feed) {
     body.querySelectorAll("li").forEach((item) => item.append("\n"));
     return body.textContent.split("\n").map((line) => line.trim());
   }, feed);
-  expect(lines.filter(Boolean)).toEqual(CAPTIONS);
+  expect(lines.filter(Boolean)).toEqual(LISTED);
 }

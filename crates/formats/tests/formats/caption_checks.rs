@@ -101,3 +101,17 @@ fn a_fixed_time_that_overtakes_a_condition_is_reported() {
         );
     }
 }
+
+#[test]
+fn likely_guesses_about_other_algorithms_are_reported() {
+    for (algorithm, entry, expected) in [
+        ("bully", "at: 5s, restart: leader, caption: '{old_leader} returns'", "the old leader here is N1"),
+        ("zookeeper", "when: elected, caption: '{leader} takes over with token 2'", "write {term}"),
+        ("zookeeper", "at: 5s, caption: 'The old token 1'", "doesn't show"),
+        ("kafka", "at: 9s, request: x, caption: 'The write succeeds'", "doesn't show"),
+        ("raft", "at: 5s, caption: 'A new leader is elected'", "doesn't show"),
+    ] {
+        let script = format!("[{{ at: 2s, crash: leader }}, {{ {entry} }}]");
+        assert_warns(&format!("algorithm: {algorithm}\nnodes: 2\nscript: {script}"), &[expected]);
+    }
+}

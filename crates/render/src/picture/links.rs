@@ -129,7 +129,7 @@ pub(super) fn break_fraction(context: Context, route: &Route, from: ProcessId, t
         return best.0;
     }
     let (own, links) = (layout.route(from.min(to), from.max(to)), layout.possible_links());
-    for fraction in [best.0, oriented(0.36), oriented(0.64), oriented(0.22), oriented(0.78)] {
+    for fraction in [best.0, oriented(0.39), oriented(0.61), oriented(0.22), oriented(0.78)] {
         let others = links.iter().filter(|&&link| Some(link) != own);
         let clearance = others.map(|link| link.distance_to(route.point_at(fraction))).fold(BREAK_PX + 2.0, f64::min);
         if clearance > best.1 + 1.0 {

@@ -186,8 +186,9 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
         let words = role_words(context, node, look);
         // A late writer's subtitle belongs to the role that it has taken since.
         let has_subtitle = node.subtitle_kind != SubtitleKind::Role && !is_late_writer(context, node);
-        // A figure has no tooltip for the term, so it packs its lines more tightly.
-        let has_room = radius >= if context.options.is_figure { 27.0 } else { 31.0 };
+        // A figure has no tooltip for the term, so it packs its lines more tightly if the name still fits.
+        let has_short_name = || Font::bold(MIN_FONT_PX).width(&context.name(place.process)) <= 1.35 * radius;
+        let has_room = radius >= 31.0 || context.options.is_figure && radius >= 27.0 && has_short_name();
         let has_term = context.shows(StageLayer::Terms) && has_subtitle && (has_room || words.is_empty());
         let subtitles = if has_term { subtitles(context, node) } else { Vec::new() };
         rows.extend((!words.is_empty()).then(|| (words, Font::bold((0.3 * radius).max(MIN_FONT_PX)), strong)));

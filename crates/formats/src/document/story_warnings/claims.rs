@@ -3,7 +3,7 @@
 use super::wording::{find_claim, mentions, numbered};
 use super::{Checker, format_time};
 use crate::document::scenario::first_leader::process_name;
-use conclave_engine::playback::CaptionValues;
+use conclave_engine::playback::{CaptionValues, Placeholder};
 use conclave_engine::scenarios::{Condition, ScriptLine, Trigger};
 use conclave_engine::sim::{Fault, Micros, ProcessId, Target};
 use conclave_text::t;
@@ -29,6 +29,7 @@ impl Checker<'_> {
         super::placeholders::problem(text, &values, at)
             .or_else(|| self.wrong_leader(index, filled, at))
             .or_else(|| self.wrong_target(index, filled))
+            .or_else(|| self.wrong_returner(index, text, &values))
             .or_else(|| self.wrong_term(index, filled, at))
             .or_else(|| self.wrong_number(index, filled, at))
     }
@@ -81,12 +82,18 @@ impl Checker<'_> {
     /// The caption of an election may give the winner's term, or else only the terms of earlier leaders.
     fn wrong_term(&self, index: usize, text: &str, at: Micros) -> Option<String> {
         let (sim, text) = (self.trace.sim.as_ref(), text.to_lowercase());
-        let actual = CaptionValues::at(sim, at).term.filter(|_| self.follows_election(index))?.number;
+        let values = self.follows_election(index).then(|| CaptionValues::at(sim, at))?;
+        let (winner, actual) = (values.leader?, values.term?.number);
         let terms = self.named_terms(&text);
         let had_leader = |number: u64| {
             sim.kernel().metrics.tenures.iter().any(|it| it.from <= at && it.term.is_some_and(|it| it.number == number))
         };
-        let &(noun, named) = terms.iter().find(|&&(_, number)| !had_leader(number))?;
+        let is_winners = |number: u64| {
+            let name = self.name(winner).to_lowercase();
+            let claim = find_claim(&text, &name, &[WINS, LEADS, "gets"].join(",")).unwrap_or_default();
+            self.named_terms(&claim).iter().any(|&(_, named)| named == number)
+        };
+        let &(noun, named) = terms.iter().find(|&&(_, number)| !had_leader(number) || is_winners(number))?;
         let names_actual = terms.iter().any(|&(_, number)| number == actual);
         (!names_actual).then(|| t!("error-caption-wrong-term", noun, named, actual, placeholder = "{term}"))
     }
@@ -122,6 +129,16 @@ impl Checker<'_> {
                 placeholder = "{leader}"
             ),
         })
+    }
+
+    /// In Bully, a restarted node may lead again at once, which makes `{old_leader}` its stand-in.
+    fn wrong_returner(&self, index: usize, text: &str, values: &CaptionValues) -> Option<String> {
+        let action = self.own_action(index)?;
+        let is_restart = matches!(self.lines[action], ScriptLine::Action(entry) if entry.action.id() == "restart");
+        let target = self.trace.lines[action].target.filter(|&node| is_restart && Some(node) == values.leader)?;
+        let named = values.old_leader.filter(|_| text.contains(Placeholder::OldLeader.text()))?;
+        (!self.named_nodes(&values.fill(text)).contains(&target))
+            .then(|| t!("error-caption-wrong-returner", named = self.name(named), target = self.name(target)))
     }
 
     /// A caption that comes with the crash or pause of a role such as `leader` may name a node that doesn't have it.

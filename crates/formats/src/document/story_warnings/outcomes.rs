@@ -26,10 +26,14 @@ const CATCHES_UP: &str = "catches up,has caught up,holt auf";
 const LEAVES_ISR: &str = "drops out of the isr,falls out of the isr,leaves the isr,is removed from the isr";
 const JOINS_ISR: &str = "rejoins the isr,is back in the isr";
 /// Phrases in a clause that has the value of a write.
-const COMMITTED: &str = "commits,is committed,are committed,is acknowledged,are acknowledged,acknowledges,is chosen";
-const STUCK: &str = "never commit,never commits,can't commit,cannot commit,is rejected,is refused";
+const COMMITTED: &str = "commits,is committed,are committed,is acknowledged,are acknowledged,acknowledges,is chosen,\
+    succeeds,succeed,goes through";
+const STUCK: &str = "never commit,never commits,can't commit,cannot commit,is rejected,is refused,are rejected";
 const LOST: &str = "is lost,are lost,is gone,are gone,is overwritten,are overwritten,is truncated,is discarded";
 const SURVIVES: &str = "survives,survive";
+/// Phrases about the whole cluster.
+const FAILOVER: &str = "elects a new leader,a new leader is elected,a new leader takes over,a replica is promoted";
+const NO_FAILOVER: &str = "nobody is promoted,there is no failover,there is no election";
 const NEGATIONS: &str = "no,not,never,nobody,nothing,neither,none,only";
 
 /// What happens while one caption is shown.
@@ -70,20 +74,36 @@ impl Checker<'_> {
             // A pre-candidate asks for the next term.
             let has_candidate = stretch.roles.iter().any(|&(_, role)| role == Role::Candidate);
             let highest = terms.max().flatten().map(|term| term.number + u64::from(has_candidate));
-            self.named_terms(&clause.to_lowercase()).iter().any(|&(_, named)| highest.is_some_and(|it| named > it))
+            let is_token =
+                |number| kernel.metrics.tenures.iter().any(|it| it.term.is_some_and(|it| it.number == number));
+            let is_wrong = |&(noun, named): &(&str, u64)| {
+                highest.is_some_and(|it| named > it || noun == "token" && !is_token(named))
+            };
+            self.named_terms(&clause.to_lowercase()).iter().any(is_wrong)
         };
         let writes = Writes::of(stretch.sim).requests;
+        let own =
+            writes.iter().rfind(|it| kernel.clients.request(it.id).is_some_and(|it| it.invoked.0 == stretch.from));
         let wrong_node = kernel.topology.nodes().filter(|_| stretch.sim.elects_leader()).find_map(about_node);
-        wrong_node.or_else(|| clauses(text).into_iter().find(|it| about_term(it) || misstates_write(it, &writes)))
+        wrong_node.or_else(|| {
+            clauses(text)
+                .into_iter()
+                .find(|it| about_term(it) || stretch.misstates_election(it) || misstates_write(it, &writes, own))
+        })
     }
 }
 
-fn misstates_write(clause: &str, writes: &[Write]) -> bool {
+/// `own` is the write that is sent together with the caption.
+fn misstates_write(clause: &str, writes: &[Write], own: Option<&Write>) -> bool {
     let mut values: Vec<String> = writes.iter().map(|write| write.value.to_string()).collect();
     // A bare number is more likely an index or a count.
     values.retain(|value| value.contains(char::is_alphabetic));
-    let [named] = mentions(clause, &values)[..] else { return false };
-    let any = |test: fn(&Write) -> bool| writes.iter().any(|it| it.value.to_string() == values[named] && test(it));
+    let value = match (&mentions(clause, &values)[..], own) {
+        (&[named], _) => values.swap_remove(named),
+        ([], Some(own)) if has_phrase(clause, "a write,the write,writes") => own.value.to_string(),
+        _ => return false,
+    };
+    let any = |test: fn(&Write) -> bool| writes.iter().any(|it| it.value.to_string() == value && test(it));
     let is_kept = any(|write| write.fate == Fate::Committed);
     let is_gone = !any(|write| matches!(write.fate, Fate::Committed | Fate::Stored));
     let was_committed = is_kept || any(|write| matches!(write.outcome, RequestOutcome::Written { .. }));
@@ -110,6 +130,12 @@ impl Stretch<'_> {
         player.advance_until(to - from, &observe);
         observe(player.sim());
         Stretch { from, sim: player.sim(), roles: roles.into_inner() }
+    }
+
+    fn misstates_election(&self, clause: &str) -> bool {
+        let tenures = &self.sim.kernel().metrics.tenures;
+        has_phrase(clause, FAILOVER) && !has_phrase(clause, NEGATIONS) && tenures.len() < 2
+            || has_phrase(clause, NO_FAILOVER) && tenures.iter().skip(1).any(|tenure| tenure.from > self.from)
     }
 
     /// Each group of phrases, and whether it is true of `node`.

@@ -3,7 +3,9 @@
 use super::write_rows::write_rows;
 use crate::RunSource;
 use conclave_engine::playback::Recording;
-use conclave_engine::sim::{CoordinationState, Job, LogEntry, Micros, NodeSet, ProcessId, Simulation};
+use conclave_engine::sim::{
+    CoordinationState, Job, LogEntry, Micros, NodeSet, ProcessId, RequestOutcome, ShortText, Simulation,
+};
 use conclave_render::export::ReplayError;
 use conclave_render::model::describe_node;
 use conclave_render::picture::{Layers, StageLayer, StageState};
@@ -86,12 +88,21 @@ fn describe_state(words: &Words, sim: &dyn Simulation) -> Vec<String> {
     let rows =
         write_rows(words, sim).into_iter().chain(report_rows(sim)).filter(|(label, _)| label.ends_with("writes"));
     lines.extend(rows.map(|(label, value)| format!("{label}: {}", with_names(sim, value))));
+    if let Some((_, read)) = kernel.clients.all().filter(|(_, request)| request.is_read).last() {
+        let result = match read.outcome {
+            RequestOutcome::Read { found: Some(value) } => format!("returned \"{}\"", ShortText::from_u64(value)),
+            RequestOutcome::Read { found: None } => "answered".into(),
+            RequestOutcome::Rejected => "rejected".into(),
+            _ => "unanswered".into(),
+        };
+        lines.push(format!("Latest read: {result}"));
+    }
     lines.iter().map(|line| printable(line)).collect()
 }
 
 /// The nodes, grouped by their role, term and log.
 fn node_groups(sim: &dyn Simulation) -> Vec<(NodeSet, String)> {
-    let layers = Layers::NONE.with(StageLayer::Roles, true).with(StageLayer::Terms, true);
+    let layers = Layers::NONE.with(StageLayer::Roles, true).with(StageLayer::Terms, true).with(StageLayer::Store, true);
     let mut groups: Vec<(NodeSet, String)> = Vec::new();
     for (node, model) in sim.kernel().topology.nodes().zip(StageState::from_sim(sim).scene.nodes) {
         let spoken = describe_node(&model, None, layers);

@@ -13,7 +13,7 @@ use conclave_text::{format_list, t};
 const VALUE_FONT: Font = Font::regular(MIN_FONT_PX);
 const TERM_FONT: Font = Font::bold(MIN_FONT_PX);
 /// The room between a term and a value, and the room that a column needs around its text.
-const GAP_PX: f64 = 5.0;
+const GAP_PX: f64 = 9.0;
 const PADDING_PX: f64 = 10.0;
 
 /// What the cell of a client's write says. Any other entry shows its term.
