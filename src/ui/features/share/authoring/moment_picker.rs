@@ -59,7 +59,7 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
             {Preview::is_available().then(|| view! {
                 <button class="btn" on:click=move |_| if untrack(|| preview.is_moving()) { preview.pause() } else { preview.play_from_start() }>
                     {move || {
-                        let (glyph, label) = if preview.is_moving() { (Glyph::Pause, t!("playback-pause")) } else { (Glyph::Play, t!("authoring-play")) };
+                        let (glyph, label) = if preview.is_moving() { (Glyph::PauseBars, t!("playback-pause")) } else { (Glyph::Play, t!("authoring-play")) };
                         view! { <Icon glyph/>{label} }
                     }}
                 </button>
