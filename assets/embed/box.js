@@ -14,7 +14,7 @@ const MAX_HEIGHT = 2000;
 /** A live figure shrinks by up to this many pixels to fit the space of its still. Its caption may wrap differently. */
 const MAX_SHRINK = 40;
 /** A recorded figure leaves at most this many pixels empty to keep the page from shifting. */
-const MAX_SLACK = 120;
+const MAX_SLACK = 150;
 
 /**
  * Unlike a <style> element, this needs no exception in the page's Content Security Policy.

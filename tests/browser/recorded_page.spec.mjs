@@ -121,13 +121,13 @@ test("screen readers and print get the selected option, in dark ink", async ({ p
   const html = await record(withCaption("Calm").replace("{}", choices));
   const figure = await openPage(`<style>body { color: #eee; background: #111 }</style>${html}`);
   const ink = "rgb(23, 32, 42)";
-  await expect(figure.player.getByRole("img")).toHaveAccessibleName(/^Three\. Raft, 3 nodes/);
+  await expect(figure.player.locator(".picture")).toHaveAccessibleName(/^Three\. Raft, 3 nodes/);
   await page.emulateMedia({ media: "print" });
   await expect(figure.still).toHaveCSS("color", ink);
 
   await page.emulateMedia({ media: "screen" });
   await figure.player.getByRole("radio", { name: "Two" }).click();
-  await expect(figure.player.getByRole("img")).toHaveAccessibleName(/^Two\. Raft, 2 nodes/);
+  await expect(figure.player.locator(".picture")).toHaveAccessibleName(/^Two\. Raft, 2 nodes/);
   const captions = figure.root.getByRole("listitem");
   await expect(captions).toHaveText(["Gone", "Stuck"]);
   await page.emulateMedia({ media: "print" });

@@ -53,7 +53,7 @@ test("a figure plays the steps one by one, and leaves the run where it is", asyn
   await share.open("Figure");
   await share.button("Play").click();
   for (const caption of ["Step 1: N1 times out.", "Step 2: N2 votes for N1."]) {
-    await expect(share.preview.getByText(caption).filter({ visible: true }).first()).toBeVisible();
+    await expect(share.preview.getByRole("status")).toContainText(caption);
   }
   await share.close();
   await expect(steps.diagram).toContainText("3. ");
