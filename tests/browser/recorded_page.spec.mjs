@@ -35,6 +35,14 @@ for (const width of [375, 800]) {
   });
 }
 
+test("a figure leaves no gap for a long list of captions on a phone", async ({ page, record, openPage }) => {
+  await page.setViewportSize({ width: 375, height: 900 });
+  const figure = await openPage(`<style>li { line-height: 2 }</style>${await record(gallery("fenced-write"))}`);
+  await expect(figure.picture).toBeVisible();
+  const [slider, after] = await Promise.all([figure.slider, page.locator("#after")].map((it) => it.boundingBox()));
+  expect(after.y - slider.y - slider.height).toBeLessThan(24);
+});
+
 test("a figure works under a strict Content Security Policy, and is accessible", async ({ page, record, openPage }) => {
   const headers = { "content-security-policy": "default-src 'self'; require-trusted-types-for 'script'" };
   const figure = await openPage(`<h1>Post</h1>${await record(gallery("heartbeat"), "autoplay=0")}`, { headers });
@@ -105,6 +113,27 @@ test("print has the still in the page's colors, and every caption", async ({ pag
   await expect(figure.still).toBeVisible();
   await expect(figure.fallbackCaptions.last()).toBeVisible();
   await expect(figure.still.locator('[fill^="var(--conclave-term-1"]').first()).toHaveCSS("fill", "rgb(255, 215, 0)");
+});
+
+test("screen readers and print get the selected option, in dark ink", async ({ page, record, openPage }) => {
+  const script = "[{ at: 1s, crash: leader, caption: Gone }, { at: 2s, caption: Stuck }]";
+  const choices = `{ choices: { label: Nodes, options: [{ label: Three }, { label: Two, nodes: 2, script: ${script} }] } }`;
+  const html = await record(withCaption("Calm").replace("{}", choices));
+  const figure = await openPage(`<style>body { color: #eee; background: #111 }</style>${html}`);
+  const ink = "rgb(23, 32, 42)";
+  await expect(figure.player.locator(".picture")).toHaveAccessibleName(/^Three\. Raft, 3 nodes/);
+  await page.emulateMedia({ media: "print" });
+  await expect(figure.still).toHaveCSS("color", ink);
+
+  await page.emulateMedia({ media: "screen" });
+  await figure.player.getByRole("radio", { name: "Two" }).click();
+  await expect(figure.player.locator(".picture")).toHaveAccessibleName(/^Two\. Raft, 2 nodes/);
+  const captions = figure.root.getByRole("listitem");
+  await expect(captions).toHaveText(["Gone", "Stuck"]);
+  await page.emulateMedia({ media: "print" });
+  await expect(figure.still).toBeHidden();
+  await expect(captions.last()).toHaveCSS("color", ink);
+  await expect(figure.root.locator(".transcript .st-down")).toBeVisible();
 });
 
 // Never regenerate this file. It stands for the recordings in published pages.
