@@ -6,6 +6,7 @@ use super::notices::Stated;
 use super::warnings::MAX_EXCERPT_SPAN;
 use crate::analyze::SLACK;
 use crate::parse::{LogEvent, LogEventKind as Kind, MemberId, Notice, SymptomKind};
+use crate::time::LogTime;
 
 impl Evidence<'_> {
     /// A finding for the first member that lost its leader at a time at which no tenure is known to end.
@@ -28,6 +29,10 @@ impl Evidence<'_> {
         Some(Finding { incident, member: loss.member, at: loss.at, cause, lines, leaderless: 0 })
     }
 
+    fn is_demoted_after(&self, master: MemberId, at: LogTime) -> bool {
+        self.tenures.iter().any(|tenure| tenure.leader == master && tenure.from < Some(at) && tenure.until > Some(at))
+    }
+
     fn is_redis(&self) -> bool {
         self.log.system.has_sentinels || self.log.system.is_sharded
     }
@@ -44,6 +49,8 @@ impl Evidence<'_> {
                 leader?
             }
             Kind::LostPeer { peer, closed: true } if self.is_redis() => peer,
+            // After a failover, sentinels list a master that is still cut off as a replica.
+            Kind::LostPeer { peer, .. } if log.system.has_sentinels && self.is_demoted_after(peer, at) => peer,
             _ => return None,
         };
         let is_routine = log.events_between(at - SLACK, at + SLACK).iter().any(|other| match other.kind {
