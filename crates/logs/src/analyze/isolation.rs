@@ -1,7 +1,7 @@
 //! Distinguishes an isolated member from a stopped one: it keeps running on its own, or some peer still reaches it.
 
 use super::cluster_log::{ClusterLog, SLACK};
-use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, StepDownReason};
+use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, Quirk, StepDownReason, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
@@ -30,7 +30,13 @@ pub fn detect_isolation(log: &ClusterLog, member: MemberId, since: LogTime) -> O
         return None;
     }
     let until = contact.map(|event| event.at);
-    let end = until.or_else(|| log.line_before(member, LogTime::MAX))?;
+    let until = unnamed_leader_found_at(log, member, since, until.unwrap_or(log.last)).or(until);
+    // A running leader notices within a few timeouts that it is cut off. After a longer silence, it may have been down.
+    let max_silence = log.min_timeout().saturating_mul(3).saturating_add(SLACK);
+    let noticed_by = replaced_at.saturating_add(max_silence);
+
+    let end = until.or_else(|| logged_until(log, member, replaced_at, max_silence))?;
+    let has_logged = log.line_after(member, since + SECOND / 10).is_some_and(|at| at <= noticed_by);
     let is_solo_activity = |event: &LogEvent| match event.kind {
         LogEventKind::Isolated => true,
         LogEventKind::BecameCandidate { .. } => event.at >= since,
@@ -41,10 +47,32 @@ pub fn detect_isolation(log: &ClusterLog, member: MemberId, since: LogTime) -> O
         LogEventKind::Voted { candidate, .. } => event.at >= since && candidate == member,
         _ => false,
     };
-    let kept_running = own_events().take_while(|event| end - event.at > CATCH_UP_TIME).any(is_solo_activity)
+    let kept_running = own_events()
+        .take_while(|event| end - event.at > CATCH_UP_TIME)
+        .any(|event| is_solo_activity(event) && (has_logged || event.at <= noticed_by))
         && end - replaced_at > CATCH_UP_TIME;
     let with = if kept_running { None } else { same_side_sentinel(log, member, since, replaced_at) };
     (kept_running || with.is_some()).then_some(Isolation { until, with })
+}
+
+/// The last line of `member` before its first silence after `from` that exceeds `max_silence`.
+fn logged_until(log: &ClusterLog, member: MemberId, from: LogTime, max_silence: LogTime) -> Option<LogTime> {
+    let mut last = from;
+    let lines = log.lines_between(member, from, log.last).iter().copied();
+    let steady = lines.take_while(|&at| at - std::mem::replace(&mut last, at) <= max_silence);
+    steady.last().or_else(|| Some(log.line_before(member, LogTime::MAX)?.min(from)))
+}
+
+/// When `member` first followed a leader after `since` and up to `until`, in a system that may not name the leader.
+pub fn unnamed_leader_found_at(log: &ClusterLog, member: MemberId, since: LogTime, until: LogTime) -> Option<LogTime> {
+    if !log.system.has(Quirk::FollowsUnnamedLeader) {
+        return None;
+    }
+    let later = log.symptoms[log.symptoms.partition_point(|event| event.at <= since)..].iter();
+    let mut own = later.take_while(|event| event.at <= until).filter(|event| event.member == member);
+    let found = own
+        .find(|event| matches!(event.kind, LogEventKind::Symptom(symptom) if symptom.kind == SymptomKind::LeaderFound));
+    found.map(|event| event.at)
 }
 
 /// Whether the event shows that an isolated member regained contact with its peers or restarted.

@@ -1,6 +1,7 @@
 //! Finds the periods without a leader.
 
 use super::cluster_log::{ClusterLog, SLACK};
+use super::isolation::unnamed_leader_found_at;
 use super::tenure::{Sighting, StartEvidence, TRANSITION_WINDOW, Tenure, TenureEnd};
 use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, Quirk};
 use crate::time::{LogTime, SECOND};
@@ -42,11 +43,19 @@ pub fn find_gaps(log: &ClusterLog, tenures: &[Tenure]) -> Vec<Option<Gap>> {
         let until = next.and_then(|next| next.from);
         let is_shown = match next {
             Some(_) => until == Some(leaderless_until(log, tenure, from, next)),
-            None => is_gap_observed(log, tenure, from, log.last),
+            None => is_gap_observed(log, tenure, from, log.last) && !ends_with_unnamed_leader(log, from),
         };
         (until.unwrap_or(log.last) - from > MIN_GAP && is_shown).then_some(Gap { from, until })
     };
     tenures.iter().enumerate().map(gap_after).collect()
+}
+
+/// Whether a member found a leader after `from`, and didn't lose it again.
+fn ends_with_unnamed_leader(log: &ClusterLog, from: LogTime) -> bool {
+    log.members.iter().any(|&member| {
+        let search = log.events_of(member, from).filter(|event| shows_no_leader(event.kind)).last();
+        unnamed_leader_found_at(log, member, search.map_or(from, |event| event.at), log.last).is_some()
+    })
 }
 
 /// The next tenure (one member's period as leader) after the one at `index`, within the same shard.

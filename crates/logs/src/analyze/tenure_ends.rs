@@ -19,6 +19,9 @@ pub fn close_claim(
     reelected_at: Option<LogTime>,
 ) -> (Tenure, Option<Tenure>) {
     let next = successor.map(Claim::start);
+    if let Some(at) = database_shutdown(log, claim, next) {
+        return (inferred_end(claim, Some(at), at, false), None);
+    }
     let tenure = match (claim.end, successor) {
         (Some((at, TenureEnd::Restarted)), _) => end_before_restart(log, claim, at, next),
         (Some((at, TenureEnd::Unexplained)), _)
@@ -32,6 +35,19 @@ pub fn close_claim(
         (_, Some(successor)) => return end_by_replacement(log, claim, successor),
     };
     (tenure, None)
+}
+
+/// When the database of the primary in `claim` was shut down, if it next appears as a replica or is replaced at `next`.
+/// The shutdown alone ends nothing, because a primary keeps its lock while its database restarts.
+fn database_shutdown(log: &ClusterLog, claim: &Claim, next: Option<LogTime>) -> Option<LogTime> {
+    if !log.system.has(Quirk::ManagesDatabase) || claim.end.is_some_and(|(_, end)| end != TenureEnd::Followed) {
+        return None;
+    }
+    let until = claim.end.map(|(at, _)| at).into_iter().chain(next).min()?;
+    let later = log.events_of(claim.tenure.leader, *claim.activity.last()?).take_while(|event| event.at < until);
+    // After a store error, the shutdown is part of a demotion.
+    let mut healthy = later.take_while(|event| event.kind != LogEventKind::StoreFailed);
+    healthy.find(|event| event.kind == LogEventKind::ShutdownRequested).map(|event| event.at)
 }
 
 /// Whether connections to the leader in `claim` were closed between its last sign of leading and `at`.

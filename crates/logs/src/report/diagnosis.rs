@@ -8,7 +8,7 @@ use super::text::Report;
 use crate::analyze::{ClusterLog, SLACK, Tenure};
 use crate::diagnose::{Cause, Finding, Incident, checks_for, simulation_for};
 use crate::line_ref::LineRef;
-use crate::parse::{CheckEntry, MemberId};
+use crate::parse::{CheckEntry, LogEvent, LogEventKind, MemberId};
 use crate::time::LogTime;
 use conclave_text::t;
 use serde::Serialize;
@@ -135,6 +135,10 @@ impl Reporter<'_> {
                 .map(|event| event.line);
             let mut statement = Statement::new(text, finding.lines.iter().copied().chain(takeover).chain(others));
             statement.extend(self.quote_own_error(finding));
+            statement.extend(self.restart_after(finding).map(|start| {
+                let (who, at) = (self.name(start.member), self.format_time(start.at));
+                Statement::new(t!("diagnosis-restarted", who, at), [start.line])
+            }));
             statement
         };
         // A failure can't be the cause of a failover that had already begun.
@@ -145,8 +149,10 @@ impl Reporter<'_> {
         };
         let mut further: Vec<&Finding> = Vec::new();
         let mut also: Vec<FurtherCause<LineRef>> = Vec::new();
+        let restarted = self.restart_after(main).map(|start| start.member);
         let is_further = |finding: &&Finding| {
             ![cause, main.id(), "unknown"].contains(&finding.id())
+                && !matches!(&finding.cause, Cause::Trigger(trigger) if trigger.is_restart() && Some(trigger.member) == restarted)
                 && !matches!(finding.incident, Incident::ContactLoss { .. })
                 && !matches!(&main.incident, Incident::SharedLoss(_) if finding.id() == "no_leader_contact")
         };
@@ -203,6 +209,17 @@ impl Reporter<'_> {
             missing,
             also,
         })
+    }
+
+    /// The startup with which the leader came back, if `finding` says that it went down.
+    fn restart_after(&self, finding: &Finding) -> Option<&LogEvent> {
+        if finding.incident != Incident::LeaderChange || finding.cause != Cause::LeaderDown {
+            return None;
+        }
+        let outages = self.outages.of(finding.member, finding.at, LogTime::MAX);
+        let back_at = outages.filter_map(|outage| outage.until).find(|&until| until > finding.at)?;
+        let mut events = self.log.events_of(finding.member, back_at).take_while(|event| event.at <= back_at + SLACK);
+        events.find(|event| event.kind == LogEventKind::Started)
     }
 
     /// What to check for the most important finding, most useful first.

@@ -20,6 +20,7 @@ mod patroni;
 mod peer_evidence;
 mod quoted_errors;
 mod reported;
+mod restarts;
 mod restraint;
 mod roles;
 mod samples;

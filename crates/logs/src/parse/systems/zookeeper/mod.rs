@@ -61,12 +61,20 @@ pub const SYSTEM: System = System {
 const DEFAULT_TIMEOUT: LogTime = 10 * SECOND;
 const USUAL_SYNC_LIMIT: LogTime = 5;
 
+/// How long a starting server may take to read its configuration and resolve its peers' names.
+const MAX_CONFIGURATION_TIME: LogTime = 30 * SECOND;
+
 /// The upper 32 bits of a zxid are the epoch.
 const EPOCH_SHIFT: u32 = 32;
 
 pub const PATTERNS: &[Pattern] = &[
     on("Reading configuration from: ", "Reading configuration from: /conf/zoo.cfg", |cx, _| cx.emit(Kind::Started))
         .generic(),
+    on("Starting quorum peer", "Starting quorum peer, myid=3", |cx, _| {
+        if !cx.emitted_within(MAX_CONFIGURATION_TIME, |kind| kind == Kind::Started) {
+            cx.emit(Kind::Started);
+        }
+    }),
     on("tickTime set to {}", "tickTime set to 2000", |cx, [tick, ..]| {
         cx.source.timeout = parse_duration(&format!("{tick}ms"));
     }),
