@@ -115,3 +115,64 @@ fn likely_guesses_about_other_algorithms_are_reported() {
         assert_warns(&format!("algorithm: {algorithm}\nnodes: 2\nscript: {script}"), &[expected]);
     }
 }
+
+fn kafka(entries: &[&str]) -> String {
+    let cluster = "algorithm: kafka\nnodes: [b1, b2, b3]\nsettings: { unclean: true, min_insync: 1 }";
+    format!("{cluster}\nscript:\n  - {{ {} }}\nfigure: {{}}", entries.join(" }\n  - { "))
+}
+
+#[test]
+fn a_caption_that_depends_on_the_next_action_is_told_to_move() {
+    let start = ["at: 1s, partition: [[b1], [b2, b3]]", "at: 5s, crash: b1", "when: elected, caption: x"];
+    for heal in ["after: 4s, heal: true", "at: 9s, heal: true"] {
+        assert_warns(&kafka(&[&start[..], &[heal]].concat()), &["move the caption below", "b2 and b3 can't reach"]);
+        assert_eq!(warnings(&kafka(&[start[0], start[1], heal, start[2]])), [""; 0]);
+    }
+    assert_warns(&kafka(&start), &["never appears", "b2 and b3 can't reach"]);
+}
+
+#[test]
+fn a_step_down_under_an_earlier_caption_is_reported() {
+    let story = |caption: &str| {
+        let heal = format!("at: 6s, heal: true, caption: {caption}");
+        raft(&["at: 1s, isolate: db-1", "when: elected, caption: x", &heal])
+            .replace("settings: {", "settings: { check_quorum: true, pre_vote: true,")
+    };
+    assert_warns(&story("db-1 steps down"), &["says \"db-1 steps down\""]);
+    assert_warns(&story("db-100 steps down"), &["says \"db-100 steps down\""]);
+    assert_eq!(warnings(&story("db-1 becomes a follower")), [""; 0]);
+    let on_time = story("y").replace("isolate: db-1", "partition: [[1], [2], [3]]");
+    assert_eq!(warnings(&on_time.replace("elected, caption: x", "leaderless, caption: db-1 steps down")), [""; 0]);
+}
+
+#[test]
+fn a_claim_about_the_isr_is_checked() {
+    let story =
+        |fault: &str, caption: &str| kafka(&[&format!("at: 1s, {fault}, caption: '{caption}'"), "at: 6s, caption: x"]);
+    for (fault, caption) in [
+        ("cut: { from: b1, to: b2 }", "The ISR shrinks."),
+        ("crash: b2", "The ISR shrinks to b1."),
+        ("crash: b2", "The ISR shrinks to b1 and b2."),
+    ] {
+        assert_warns(&story(fault, caption), &["says \"The ISR shrinks"]);
+    }
+    for (fault, caption) in [
+        ("partition: [[b1], [b2, b3]]", "The ISR shrinks to b1, and b2 falls behind."),
+        ("crash: b2", "The ISR shrinks to b1 and b3."),
+        ("crash: b2", "The ISR shrinks to two brokers."),
+    ] {
+        assert_eq!(warnings(&story(fault, caption)), [""; 0], "{caption}");
+    }
+}
+
+#[test]
+fn a_crashed_node_is_listed_with_the_commits_that_the_figure_draws() {
+    let text = raft(&[
+        "at: 500ms, request: x=1",
+        "at: 1s, isolate: 1",
+        "at: 1s, request: x=2",
+        "at: 1100ms, crash: 1, caption: x",
+    ]);
+    let list = describe_captions(&source(&text)).expect("a list");
+    assert!(list.lines().any(|line| line.contains("db-1: crashed") && line.ends_with("x=1, x=2?]")), "{list}");
+}

@@ -43,7 +43,7 @@ impl Checker<'_> {
         nodes.filter(|&node| find_claim(text, &self.name(node), phrases).is_some()).collect()
     }
 
-    fn named_nodes(&self, text: &str) -> Vec<ProcessId> {
+    pub(super) fn named_nodes(&self, text: &str) -> Vec<ProcessId> {
         let scenario = &self.recording.scenario;
         let nodes: Vec<ProcessId> = scenario.topology().nodes().collect();
         // The name of a region, a server or the store may contain a node's name.

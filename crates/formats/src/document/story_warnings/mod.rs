@@ -2,6 +2,7 @@
 //! never appears or contradicts the picture. Each warning names its cause.
 
 mod claims;
+mod isr;
 mod item_numbers;
 mod outcomes;
 mod placeholders;
@@ -28,7 +29,7 @@ use conclave_text::{Words, t};
 /// The most simulation steps for checking a script without captions, and one of a custom algorithm.
 const MAX_STEPS: u64 = 60_000;
 const MAX_CUSTOM_STEPS: u64 = 3_000;
-/// Finding the action that prevents a caption takes another run, so only this many captions get that explanation.
+/// Finding the action that causes or prevents a caption takes another run, so only this many captions get that explanation.
 const MAX_RERUNS: usize = 3;
 /// A warning quotes this much of another caption.
 const QUOTED_CHARS: usize = 30;
@@ -212,13 +213,16 @@ impl Checker<'_> {
     }
 
     /// An action doesn't wait for the captions above it, and may overtake them.
-    fn runs_before_caption(&self, index: usize, at: Micros) -> Option<String> {
+    fn runs_before_caption(&mut self, index: usize, at: Micros) -> Option<String> {
         let between = self.previous_action(index).map_or(0, |previous| previous + 1)..index;
         let (caption_at, caption) = between.filter_map(|caption| Some((self.time(caption)?, caption))).max()?;
         if caption_at <= at {
             return None;
         }
         let (other, time) = (self.describe(caption), format_time(at));
+        if let Some(cause) = self.needs_later_action(caption, at) {
+            return Some(t!("error-action-before-caption", time, other, caption_time = format_time(caption_at), cause));
+        }
         let cause = match self.lines[index].trigger() {
             // An author can't know when a condition comes true, so only that order is a surprise.
             Trigger::At(..) if !matches!(self.lines[caption].trigger(), Trigger::When(_)) => return None,

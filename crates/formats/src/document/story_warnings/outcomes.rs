@@ -1,6 +1,7 @@
 //! Finds captions that describe something which doesn't happen while they are shown, such as a commit or a step-down.
 
 use super::claims::{LEADS, WINS};
+use super::isr::current_isr;
 use super::wording::{clauses, find_claim, has_phrase, mentions};
 use super::{Checker, format_time};
 use crate::document::DocumentError;
@@ -8,7 +9,9 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::ScriptLine;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::facts::{Fate, Write, Writes};
-use conclave_engine::sim::{CoordinationState, Micros, ProcessId, RequestOutcome, Simulation, Status, Target, Tenure};
+use conclave_engine::sim::{
+    MILLISECOND, Micros, NodeSet, ProcessId, RequestOutcome, Simulation, Status, Target, Tenure,
+};
 use conclave_render::export::TimeSpan;
 use conclave_render::story::{Story, player_at};
 use conclave_text::t;
@@ -19,8 +22,9 @@ use std::collections::BTreeSet;
 const STAYS: &str = "stays leader,stays the leader,remains leader,remains the leader,stays primary,stays the primary,\
     remains primary,remains the primary,keeps the lease,keeps the lock,bleibt leader";
 const STILL_LEADS: &str = "still leads,keeps leading,is still leader,is still the leader,is still the primary";
-const FOLLOWS: &str = "steps down,demotes itself,is demoted,is deposed,follows,becomes a follower,rejoins as,\
-    returns as a,comes back as a,tritt zurück,folgt";
+const STEPS_DOWN: &str = "steps down,demotes itself,resigns,tritt zurück";
+const FOLLOWS: &str = "has stepped down,is demoted,is deposed,follows,becomes a follower,rejoins as,\
+    returns as a,comes back as a,folgt";
 const CAMPAIGNS: &str = "times out first,starts an election,asks for votes,becomes a candidate,beginnt eine wahl";
 const CATCHES_UP: &str = "catches up,has caught up,holt auf";
 const LEAVES_ISR: &str = "drops out of the isr,falls out of the isr,leaves the isr,is removed from the isr";
@@ -35,6 +39,8 @@ const SURVIVES: &str = "survives,survive";
 const FAILOVER: &str = "elects a new leader,a new leader is elected,a new leader takes over,a replica is promoted";
 const NO_FAILOVER: &str = "nobody is promoted,there is no failover,there is no election";
 const NEGATIONS: &str = "no,not,never,nobody,nothing,neither,none,only";
+/// A caption may report a step-down this long after it.
+const STEP_DOWN_GRACE: Micros = 500 * MILLISECOND;
 
 /// What happens while one caption is shown.
 struct Stretch<'a> {
@@ -43,6 +49,8 @@ struct Stretch<'a> {
     sim: &'a dyn Simulation,
     /// The roles that running nodes had.
     roles: BTreeSet<(ProcessId, Role)>,
+    /// The successive values of Kafka's ISR.
+    isrs: Vec<NodeSet>,
 }
 
 impl Checker<'_> {
@@ -85,7 +93,7 @@ impl Checker<'_> {
         let own =
             writes.iter().rfind(|it| kernel.clients.request(it.id).is_some_and(|it| it.invoked.0 == stretch.from));
         let wrong_node = kernel.topology.nodes().filter(|_| stretch.sim.elects_leader()).find_map(about_node);
-        wrong_node.or_else(|| {
+        wrong_node.or_else(|| self.false_isr_claim(text, &stretch.isrs)).or_else(|| {
             clauses(text)
                 .into_iter()
                 .find(|it| about_term(it) || stretch.misstates_election(it) || misstates_write(it, &writes, own))
@@ -118,18 +126,21 @@ fn misstates_write(clause: &str, writes: &[Write], own: Option<&Write>) -> bool 
 impl Stretch<'_> {
     fn play(player: &mut Player, from: Micros, to: Micros) -> Stretch<'_> {
         let roles = RefCell::new(BTreeSet::new());
+        player.seek(from);
+        let isrs = RefCell::new(Vec::from_iter(current_isr(player.sim())));
         let observe = |sim: &dyn Simulation| {
+            let changed = isrs.borrow().last().and_then(|last| current_isr(sim).filter(|isr| isr != last));
+            isrs.borrow_mut().extend(changed);
             let kernel = sim.kernel();
             let slots = kernel.topology.nodes().map(|node| (node, kernel.topology.slot(node)));
             let running = slots.filter(|&(_, slot)| kernel.statuses[slot] != Status::Down);
             roles.borrow_mut().extend(running.map(|(node, slot)| (node, kernel.role_states[slot].role)));
             false
         };
-        player.seek(from);
         observe(player.sim());
         player.advance_until(to - from, &observe);
         observe(player.sim());
-        Stretch { from, sim: player.sim(), roles: roles.into_inner() }
+        Stretch { from, sim: player.sim(), roles: roles.into_inner(), isrs: isrs.into_inner() }
     }
 
     fn misstates_election(&self, clause: &str) -> bool {
@@ -139,7 +150,7 @@ impl Stretch<'_> {
     }
 
     /// Each group of phrases, and whether it is true of `node`.
-    fn facts(&self, node: ProcessId) -> [(&'static str, bool); 9] {
+    fn facts(&self, node: ProcessId) -> [(&'static str, bool); 10] {
         let (sim, kernel) = (self.sim, self.sim.kernel());
         let tenures = || kernel.metrics.tenures.iter().filter(|it| it.until.is_none_or(|until| until >= self.from));
         let leads = tenures().any(|tenure| tenure.process == node);
@@ -147,17 +158,17 @@ impl Stretch<'_> {
         let winners: Vec<ProcessId> = tenures().filter(is_won).map(|tenure| tenure.process).collect();
         let was = |role| self.roles.contains(&(node, role));
         let length = |node| sim.inspect(node).replica.map(|log| log.entries.len());
-        let controller = (kernel.topology.servers > 0).then(|| sim.inspect(ProcessId::Server(1)).coordination);
-        let is_in_sync = match controller.flatten() {
-            Some(CoordinationState::Partition { in_sync, .. }) => Some(in_sync.contains(&node)),
-            _ => None,
-        };
+        let is_in_sync = self.isrs.last().map(|isr| isr.contains(node));
+        let follows = was(Role::Follower) || was(Role::Candidate);
+        let just_ended =
+            |it: &Tenure| it.process == node && it.until.is_some_and(|at| at + STEP_DOWN_GRACE >= self.from);
         [
             (LEADS, leads),
             (STILL_LEADS, leads),
             (WINS, winners.contains(&node) || leads && winners.is_empty()),
             (STAYS, kernel.leaders().contains(node)),
-            (FOLLOWS, was(Role::Follower) || was(Role::Candidate)),
+            (STEPS_DOWN, follows && kernel.metrics.tenures.iter().any(just_ended)),
+            (FOLLOWS, follows),
             (CAMPAIGNS, was(Role::Candidate) || leads),
             (CATCHES_UP, kernel.resolve(Target::Leader).is_none_or(|leader| length(leader) == length(node))),
             (LEAVES_ISR, is_in_sync != Some(true)),

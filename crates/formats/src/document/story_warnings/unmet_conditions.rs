@@ -5,8 +5,8 @@ use crate::document::scenario::first_leader::process_name;
 use crate::document::scenario::script::standard_condition_name;
 use conclave_engine::playback::ScriptTrace;
 use conclave_engine::scenarios::{Condition, ScriptLine, Trigger};
-use conclave_engine::sim::{FencingMode, Job, Micros, ProcessId, Status, WriteOutcome, field_by_id};
-use conclave_text::t;
+use conclave_engine::sim::{Fault, FencingMode, Job, Micros, NodeSet, ProcessId, Status, WriteOutcome, field_by_id};
+use conclave_text::{format_node_set, t, with_names};
 
 impl Checker<'_> {
     /// The warning for a line that never comes. `None` if it only waits for another such line.
@@ -50,16 +50,45 @@ impl Checker<'_> {
         (!has_tokens).then(|| t!("error-cause-no-tokens", fix))
     }
 
-    /// Runs the script again without the actions that follow the caption `index`, to see whether they come too soon.
-    fn preventing_action(&mut self, index: usize) -> Option<String> {
+    /// Runs the script again without the lines that follow the caption `index`.
+    fn rerun_through(&mut self, index: usize) -> Option<ScriptTrace> {
         let ScriptLine::Caption(caption) = self.lines[index] else { return None };
-        let next = (index..self.lines.len()).find(|&later| self.is_action(later))?;
-        let (ScriptLine::Action(entry), Some(at)) = (self.lines[next], self.time(next)) else { return None };
         self.reruns_left = self.reruns_left.checked_sub(1)?;
         let mut shortened = self.recording.clone();
         shortened.scenario.script.truncate(caption.position);
         shortened.scenario.captions.truncate(index + 1 - caption.position);
-        let caption_at = ScriptTrace::of_script(&shortened, max_steps(&shortened))?.lines.get(index)?.at?;
+        ScriptTrace::of_script(&shortened, max_steps(&shortened))
+    }
+
+    /// The explanation if the caption `index` only appears because of the actions below it, which start at `action_at`.
+    pub(super) fn needs_later_action(&mut self, index: usize, action_at: Micros) -> Option<String> {
+        let trace = self.rerun_through(index)?;
+        let unmet = (0..=index).find(|&line| trace.lines[line].at.is_none() && self.time(line) >= Some(action_at))?;
+        let Trigger::When(condition) = self.lines[unmet].trigger() else { return None };
+        let cause = t!("error-cause-needs-action", condition = standard_condition_name(condition));
+        Some(self.with_service_note(cause, &trace))
+    }
+
+    /// Adds the nodes that a partition has cut off from the service at the end of `trace`, which is easy to overlook.
+    fn with_service_note(&self, cause: String, trace: &ScriptTrace) -> String {
+        let (kernel, service) = (trace.sim.kernel(), ProcessId::Server(1));
+        let has_partition = self.recording.scenario.script.iter().any(|it| matches!(it.action, Fault::Partition(_)));
+        if !has_partition || kernel.topology.servers != 1 {
+            return cause;
+        }
+        let nodes: NodeSet = kernel.topology.nodes().filter(|&node| kernel.network.is_cut(node, service)).collect();
+        if nodes.is_empty() {
+            return cause;
+        }
+        let nodes = with_names(trace.sim.as_ref(), format_node_set(nodes));
+        t!("error-cause-cut-from-service", cause, nodes, service = self.name(service))
+    }
+
+    /// The explanation if the actions that follow the caption `index` come too soon.
+    fn preventing_action(&mut self, index: usize) -> Option<String> {
+        let next = (index..self.lines.len()).find(|&later| self.is_action(later))?;
+        let (ScriptLine::Action(entry), Some(at)) = (self.lines[next], self.time(next)) else { return None };
+        let caption_at = self.rerun_through(index)?.lines.get(index)?.at?;
         let advice = match entry.trigger {
             Trigger::After(..) => self.explain_after(next, caption_at),
             _ => t!("error-cause-move-action", time = format_time(caption_at)),
@@ -80,9 +109,13 @@ impl Checker<'_> {
         let has_status = |status| move |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == status;
         match condition {
             Condition::Elected if latest.until.is_none() && has_status(Status::Up)(&latest.process) => {
-                Some(t!("error-cause-still-leader", node = name(latest.process), time = format_time(latest.from)))
+                let cause =
+                    t!("error-cause-still-leader", node = name(latest.process), time = format_time(latest.from));
+                Some(self.with_service_note(cause, &self.trace))
             }
-            Condition::Elected => Some(t!("error-cause-no-new-leader", time = format_time(since?))),
+            Condition::Elected => {
+                Some(self.with_service_note(t!("error-cause-no-new-leader", time = format_time(since?)), &self.trace))
+            }
             Condition::WriteRejected if stats.rejected > 0 => self.too_early(&[WriteOutcome::Rejected], since?),
             Condition::StoreCorrupted if stats.corrupted > 0 => {
                 self.too_early(&[WriteOutcome::Stale, WriteOutcome::Overwrote], since?)

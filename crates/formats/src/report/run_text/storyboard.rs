@@ -4,7 +4,7 @@ use super::write_rows::write_rows;
 use crate::RunSource;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{
-    CoordinationState, Job, LogEntry, Micros, NodeSet, ProcessId, RequestOutcome, ShortText, Simulation,
+    CoordinationState, Job, LogEntry, Micros, NodeSet, ProcessId, RequestOutcome, ShortText, Simulation, Status,
 };
 use conclave_render::export::ReplayError;
 use conclave_render::model::describe_node;
@@ -107,7 +107,14 @@ fn node_groups(sim: &dyn Simulation) -> Vec<(NodeSet, String)> {
     for (node, model) in sim.kernel().topology.nodes().zip(StageState::from_sim(sim).scene.nodes) {
         let spoken = describe_node(&model, None, layers);
         let mut state = with_names(sim, spoken.split_once(", ").map_or("", |(_, state)| state).to_owned());
-        if let Some(log) = sim.inspect(node).replica.filter(|log| !log.entries.is_empty()) {
+        if let Some(mut log) = sim.inspect(node).replica.filter(|log| !log.entries.is_empty()) {
+            // A crash erases the commit index, but a figure still draws the committed entries as such.
+            let kernel = sim.kernel();
+            if kernel.statuses[kernel.topology.slot(node)] == Status::Down
+                && let Some(last) = (0..log.entries.len()).rfind(|&at| kernel.facts.commits.contains(&log, at))
+            {
+                log.entries[..=last].iter_mut().for_each(|entry| entry.is_committed = true);
+            }
             state += &format!(", log [{}]", describe_log(&log.entries));
         }
         match groups.iter_mut().find(|(_, other)| *other == state) {
