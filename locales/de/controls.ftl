@@ -285,3 +285,86 @@ embed-open-in-conclave = In Conclave öffnen
 embed-full-screen = Vollbild
 embed-replay = Wiederholen
 embed-skipping-idle-time = Leerlauf wird übersprungen
+
+## Timeline labels and markers
+
+timeline-overview = Übersicht des Laufs
+timeline-zoom = Zoom der Zeitleiste
+timeline-zoom-out = Verkleinern
+timeline-zoom-out-hint = Verkleinern (Minustaste oder Mausrad)
+timeline-zoom-in = Vergrößern
+timeline-zoom-in-hint = Vergrößern (Plustaste oder Mausrad)
+timeline-position = Wiedergabeposition
+timeline-position-long = Zeitleiste: Wiedergabeposition
+timeline-position-value = { $milliseconds } Millisekunden. { $headline }
+timeline-lane-service = Dienst
+timeline-lane-store = Store
+timeline-lane-clients = Clients
+timeline-read = Lesen
+timeline-read-value = liest { $value }
+timeline-marker-action = Aktion
+timeline-marker-your-action = Du hast { $action }
+timeline-marker-elected = { $node } gewählt
+timeline-marker-candidate = { $node } startet Wahl
+timeline-marker-proposer = { $node } sendet Prepare
+timeline-marker-decision = Wert gewählt
+timeline-marker-steps-down = { $node } tritt zurück
+timeline-marker-pauses = { $node } pausiert
+timeline-marker-rejects = { $node } lehnt ab
+timeline-marker-committed = Commit { $number }
+timeline-marker-write-rejected = Abgelehnt
+timeline-marker-corruption = Datenschaden
+timeline-marker-write-lost = Datenverlust
+timeline-marker-violation = Verletzung
+
+## Descriptions of actions
+
+action-by-user = Du hast { $action }.
+action-by-scenario = Das Szenario hat { $action }.
+action-unnamed = eine Aktion ausgeführt
+action-enabled-all-rules = alle Regeln wieder aktiviert
+action-disabled-rules =
+    { $count ->
+        [one] eine Regel deaktiviert
+       *[other] { $count } Regeln deaktiviert
+    }
+action-disabled-rules-named =
+    { $count ->
+        [one] eine Regel deaktiviert ({ $effects })
+       *[other] { $count } Regeln deaktiviert ({ $effects })
+    }
+action-target-leader = den Leader
+action-target-old-leader = den alten Leader
+action-target-candidate = den Kandidaten
+action-target-follower = einen Follower
+action-target-most-followed = den Knoten mit den meisten Followern
+action-target-best-successor = den besten Nachfolger
+action-target-others = alle anderen Knoten
+action-as-learner = {" "}als Learner
+action-forced = {" "}(erzwungen)
+action-on-node = {" "}auf { $node }
+action-link-defaults = Standardwerte
+action-link-latency = { $latency } Latenz pro Richtung
+action-link-loss = { $loss } Paketverlust
+action-link-latency-and-loss = { $latency } Latenz pro Richtung, { $loss } Paketverlust
+action-one-message = eine Nachricht von { $from } an { $to }
+action-any-messages =
+    { $every ->
+        [true] jede Nachricht
+       *[false] die nächste Nachricht
+    }
+action-named-messages =
+    { $every ->
+        [true] jede Nachricht vom Typ { $name }
+       *[false] die nächste Nachricht vom Typ { $name }
+    }
+action-messages-from = { $messages } von { $node }
+action-messages-to = { $messages } an { $node }
+action-clock-normal = normal schnell
+action-clock-drift =
+    { $fast ->
+        [true] { $percent } zu schnell
+       *[false] { $percent } zu langsam
+    }
+action-value-on = an
+action-value-off = aus

@@ -11,15 +11,6 @@ stage-ensemble = ZooKeeper
 stage-close = Close
 stage-keys = Arrow keys move, Enter opens the actions
 timeline-title = Timeline
-timeline-overview = Run overview
-timeline-zoom = Timeline zoom
-timeline-zoom-out = Zoom out
-timeline-zoom-out-hint = Zoom out (minus key or scroll wheel)
-timeline-zoom-in = Zoom in
-timeline-zoom-in-hint = Zoom in (plus key or scroll wheel)
-timeline-position = Playback position
-timeline-position-long = Timeline: playback position
-timeline-position-value = { $milliseconds } milliseconds. { $headline }
 
 ## Legend and roles
 
@@ -475,29 +466,6 @@ stage-znodes-list = Queue: { $znodes }.
 stage-znode-owner = { $node } owns znode { $number }{ $watch }
 stage-znode-watch = {" "}and watches { $node }'s znode
 
-## Timeline lanes and markers
-
-timeline-lane-service = Service
-timeline-lane-store = Store
-timeline-lane-clients = Clients
-timeline-read = read
-timeline-read-value = read { $value }
-timeline-marker-action = Action
-# $action is a past-tense phrase, such as "crashed N1".
-timeline-marker-your-action = You { $action }
-timeline-marker-elected = { $node } elected
-timeline-marker-candidate = { $node } starts election
-timeline-marker-proposer = { $node } sends Prepare
-timeline-marker-decision = Value chosen
-timeline-marker-steps-down = { $node } steps down
-timeline-marker-pauses = { $node } pauses
-timeline-marker-rejects = { $node } rejects
-timeline-marker-committed = Committed { $number }
-timeline-marker-write-rejected = Write rejected
-timeline-marker-corruption = Corruption
-timeline-marker-write-lost = Write lost
-timeline-marker-violation = Violation
-
 ## Lease service and Kafka controller
 
 stage-lease = Lease
@@ -607,58 +575,7 @@ ledger-fencing-wrong-resource = Deliberate bug: the new leader fences the wrong 
 
 ## Actions
 
-# $action is a past-tense phrase, such as "crashed N1". The other messages in this section are parts of such phrases.
-action-by-user = You { $action }.
-action-by-scenario = The scenario { $action }.
-action-unnamed = performed an action
-action-enabled-all-rules = re-enabled all rules
-action-disabled-rules =
-    { $count ->
-        [one] disabled a rule
-       *[other] disabled { $count } rules
-    }
-# $effects says how nodes behave without the rules.
-action-disabled-rules-named =
-    { $count ->
-        [one] disabled a rule, so { $effects }
-       *[other] disabled { $count } rules ({ $effects })
-    }
-action-target-leader = the leader
-action-target-old-leader = the old leader
-action-target-candidate = the candidate
-action-target-follower = a follower
-action-target-most-followed = the node with the most followers
-action-target-best-successor = the best successor
-action-target-others = all other nodes
-action-as-learner = {" "}as a learner
-action-forced = {" "}(forced)
-action-on-node = {" "}on { $node }
-action-link-defaults = default settings
-action-link-latency = { $latency } one-way latency
-action-link-loss = { $loss } packet loss
-action-link-latency-and-loss = { $latency } one-way latency, { $loss } packet loss
-action-one-message = a message from { $from } to { $to }
-action-any-messages =
-    { $every ->
-        [true] every message
-       *[false] the next message
-    }
-action-named-messages =
-    { $every ->
-        [true] every { $name }
-       *[false] the next { $name }
-    }
-action-messages-from = { $messages } from { $node }
-action-messages-to = { $messages } to { $node }
-action-clock-normal = at normal speed
-action-clock-drift =
-    { $fast ->
-        [true] { $percent } fast
-       *[false] { $percent } slow
-    }
 action-value-range = { $low } to { $high }
-action-value-on = on
-action-value-off = off
 
 ## Events
 

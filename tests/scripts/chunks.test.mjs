@@ -35,6 +35,7 @@ test("shared code goes to the pack of its first user, and large pieces get their
   assert.equal(fileOf({ id: "chunk_7", users: ["boxes", "lease"], bytes: 90_000 }), "shared-protocols-7");
   assert.equal(fileOf({ id: "chunk_8", users: ["controls", "embed"], bytes: 90_000 }), "shared-base");
   assert.equal(fileOf({ id: "chunk_9", users: ["controls", "logs"], bytes: 90_000 }), "shared-base-app");
+  assert.equal(fileOf({ id: "chunk_9", users: ["controls", "figure"], bytes: 900 }), "shared-base-optional");
   assert.throws(() => fileOf({ id: "split_new", users: ["new"], bytes: 1 }), /"new" has no row/);
 });
 
