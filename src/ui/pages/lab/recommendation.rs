@@ -22,8 +22,8 @@ pub struct TradeOff {
     pub limit: u32,
     /// Index of the recommended point. `None` until every trial has run, so that the mark doesn't jump around.
     pub recommended: Option<usize>,
-    /// The number of runs per case.
-    runs: usize,
+    /// The number of runs that every case has finished.
+    pub runs: usize,
 }
 
 impl TradeOff {
@@ -32,14 +32,14 @@ impl TradeOff {
         let (points, limit) = (trade_off::points(experiment, values), lab.spurious_limit());
         let is_done = lab.progress().phase == Phase::Done;
         let recommended = trade_off::fastest_within(&points, limit.into()).filter(|_| is_done);
-        let runs = results.iter().map(|case| case.values(1).len()).max().unwrap_or(0);
+        let runs = (0..experiment.cases.len()).map(|case| values(case, 0).len()).min().unwrap_or(0);
         TradeOff { points, limit, recommended, runs }
     }
 
     /// `None` until every timeout has been tried.
     pub fn verdict(&self, experiment: &Experiment, is_rough: bool) -> Option<Verdict> {
         let (points, limit) = (&self.points, f64::from(self.limit));
-        if is_rough && points.len() < experiment.points.len() {
+        if is_rough && self.runs == 0 {
             return None;
         }
         let best = trade_off::fastest_within(points, limit).map(|index| &points[index]);

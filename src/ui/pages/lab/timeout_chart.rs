@@ -3,7 +3,6 @@
 use super::bar_grid::{Bar, BarGrid, BarRow};
 use super::recommendation::{TradeOff, format_rate};
 use super::state::LabState;
-use conclave_engine::lab::job_scheduler::Phase;
 use conclave_engine::lab::trade_off::TradeOffPoint;
 use conclave_engine::lab::{CENSORED, Experiment};
 use conclave_formats::url::TrialId;
@@ -12,7 +11,7 @@ use conclave_text::messages::format_metric;
 use conclave_text::t;
 
 pub fn timeout_chart(lab: LabState, experiment: &Experiment, results: &[CaseResults]) -> BarGrid {
-    let TradeOff { points, limit, recommended, .. } = TradeOff::new(lab, experiment, results);
+    let TradeOff { points, limit, recommended, runs } = TradeOff::new(lab, experiment, results);
     let highest_rate = points.iter().map(|point| point.spurious_per_hour).fold(f64::from(limit), f64::max);
     let slowest = points.iter().map(|point| point.failover).filter(|&time| time != CENSORED).fold(1, u64::max);
     let url = |case: usize, metric: usize, value: u64| {
@@ -38,10 +37,10 @@ pub fn timeout_chart(lab: LabState, experiment: &Experiment, results: &[CaseResu
         };
         vec![elections, failover]
     };
-    // Once every trial has run, a timeout lacks a result only if there never was a leader to crash.
-    let no_result = || match lab.progress().phase {
-        Phase::Done => Bar { text: t!("lab-no-stable-leader").into(), fraction: 1.0, is_harm: true, ..Bar::default() },
-        _ => Bar::default(),
+    // Once every case has been tried, a timeout lacks a result only if there never was a leader to crash.
+    let no_result = || match runs {
+        1.. => Bar { text: t!("lab-no-stable-leader").into(), fraction: 1.0, is_harm: true, ..Bar::default() },
+        0 => Bar::default(),
     };
     let row = |index: usize| {
         let measured = points.iter().position(|point| experiment.cases[point.case].point == index);
