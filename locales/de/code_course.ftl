@@ -90,35 +90,35 @@ task-source-paper = Das Raft-Paper, Abschnitt 5.2
 task-bug1-title = Der Cluster, der nie startet
 task-bug1-instructions =
     Dieser Cluster wählt nie einen Leader, auch nicht in einem intakten Netzwerk.
-    Lass dir mit „Fehler finden“ einen fehlschlagenden Lauf zeigen, korrigiere den Code und wähle dann „Prüfen“.
+    Lass dir mit „Prüfen“ einen fehlschlagenden Lauf zeigen. Korrigiere den Code und prüfe erneut.
 task-bug1-hint1 = Beobachte die Timer-Ringe. Wann wird jeder Knoten Kandidat, und für wen stimmt er?
 task-bug1-hint2 = Sieh dir resetElectionTimer an. node.setTimer akzeptiert auch eine minimale und eine maximale Dauer.
 task-bug1-explanation = Bei gleichen Timeouts werden alle Knoten gleichzeitig Kandidaten und stimmen für sich selbst, sodass jeder Term mit einem Split Vote endet. Raft wählt den Timeout zufällig. So sammelt meist ein Knoten eine Mehrheit, bevor der Timeout des nächsten abläuft.
 task-bug2-title = Der Cluster, der manchmal hängt
 task-bug2-instructions =
     Dieser Cluster wählt meist einen Leader, bleibt aber manchmal für immer ohne.
-    Lass dir mit „Fehler finden“ einen fehlschlagenden Lauf zeigen, korrigiere den Code und wähle dann „Prüfen“.
+    Lass dir mit „Prüfen“ einen fehlschlagenden Lauf zeigen. Korrigiere den Code und prüfe erneut.
 task-bug2-hint1 = Gehe ans Ende des fehlschlagenden Laufs. Worauf wartet jeder Knoten?
 task-bug2-hint2 = Ein Timer läuft nur einmal ab. Welche Timer laufen, nachdem startElection zurückgekehrt ist?
 task-bug2-explanation = Eine Wahl kann ohne Sieger enden, weil sich die Stimmen verteilen oder Nachrichten verloren gehen. Ein Kandidat muss deshalb seinen Election-Timer neu starten und bei dessen Ablauf eine weitere Wahl in einem höheren Term beginnen.
 task-bug3-title = Zwei Mehrheiten in einem Term
 task-bug3-instructions =
     Zwei Kandidaten können im selben Term je eine Mehrheit gewinnen.
-    Lass dir mit „Fehler finden“ einen fehlschlagenden Lauf zeigen, korrigiere den Code und wähle dann „Prüfen“.
+    Lass dir mit „Prüfen“ einen fehlschlagenden Lauf zeigen. Korrigiere den Code und prüfe erneut.
 task-bug3-hint1 = Zwei Mehrheiten haben immer einen Knoten gemeinsam. Was geschieht mit ihm zwischen seinen beiden Stimmen?
 task-bug3-hint2 = node.memory ist nach einem Neustart leer. Welcher Zustand gehört in node.disk?
 task-bug3-explanation = Ein Knoten, der seine Stimme bei einem Absturz vergisst, kann im selben Term erneut abstimmen. Raft speichert deshalb Term und Stimme dauerhaft, bevor es eine Nachricht sendet. Ein Fehlerbericht zu raft-java beschreibt eine Wahl, die beides nicht speicherte.
 task-bug4-title = Sicher mit drei Knoten, aber nicht mit fünf
 task-bug4-instructions =
     Diese Wahl ist mit drei Knoten sicher. Mit fünf kann sie zwei Leader in einem Term wählen.
-    Lass dir mit „Fehler finden“ einen fehlschlagenden Lauf zeigen, korrigiere den Code und wähle dann „Prüfen“.
+    Lass dir mit „Prüfen“ einen fehlschlagenden Lauf zeigen. Korrigiere den Code und prüfe erneut.
 task-bug4-hint1 = Wähle jeden Leader aus und sieh dir memory.votes an. Welche Knoten haben für ihn gestimmt?
 task-bug4-hint2 = Das Netzwerk kann eine Nachricht doppelt zustellen. Was macht onVote mit der zweiten Kopie?
 task-bug4-explanation = Eine Mehrheit besteht aus verschiedenen Knoten, also muss ein Kandidat eine zweite Stimme desselben Knotens ignorieren. Mit drei Knoten bleibt der Fehler verborgen, weil schon die erste fremde Stimme die Wahl entscheidet. Derselbe Fehler wurde in akka-raft gemeldet.
 task-bug5-title = Zwei Leader ohne Absturz
 task-bug5-instructions =
     Jeder Knoten stimmt pro Term nur einmal ab, und trotzdem kann ein Term zwei Leader haben.
-    Lass dir mit „Fehler finden“ einen fehlschlagenden Lauf zeigen, korrigiere den Code und wähle dann „Prüfen“.
+    Lass dir mit „Prüfen“ einen fehlschlagenden Lauf zeigen. Korrigiere den Code und prüfe erneut.
 task-bug5-hint1 = Suche die Stimme, die den jeweiligen Kandidaten zum Leader macht. Wann wurde sie gesendet?
 task-bug5-hint2 = Eine Antwort kann eintreffen, nachdem der Kandidat seine nächste Wahl begonnen hat. Vergleiche in onVote die Terms.
 task-bug5-explanation = Eine Stimme gilt nur für einen Term. Zählt ein Kandidat eine verspätete Stimme aus einem früheren Term, kann deren Absender im aktuellen Term noch einen anderen Knoten wählen. Vergleiche den Term einer Antwort immer mit dem aktuellen, bevor du sie verarbeitest.

@@ -77,6 +77,7 @@ learn-skip = Überspringen
 learn-skip-ahead = Vorspulen
 learn-replay = Wiederholen
 learn-step-position = Position in diesem Schritt
+learn-step-playback = Wiedergabe dieses Schritts
 learn-watch-step = Sieh zu, wie es dazu kommt.
 learn-try-it-yourself = Selbst ausprobieren
 learn-back-to-lesson = Zurück zur Lektion

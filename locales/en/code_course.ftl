@@ -90,35 +90,35 @@ task-source-paper = The Raft paper, section 5.2
 task-bug1-title = The cluster that never starts
 task-bug1-instructions =
     This cluster never elects a leader, even on a healthy network.
-    Use Find my bug to get a failing run, fix the code, then choose Check.
+    Choose Check to get a failing run. Fix the code, and check again.
 task-bug1-hint1 = Watch the timer rings. When does each node become a candidate, and whom does it vote for?
 task-bug1-hint2 = Look at resetElectionTimer. node.setTimer also accepts a minimum and a maximum duration.
 task-bug1-explanation = With equal timeouts, all nodes become candidates at once and vote for themselves, so every term ends in a split vote. Raft randomizes the timeout, which usually lets one node collect a majority before the next one times out.
 task-bug2-title = The cluster that sometimes hangs
 task-bug2-instructions =
     This cluster usually elects a leader, but sometimes stays without one forever.
-    Use Find my bug to get a failing run, fix the code, then choose Check.
+    Choose Check to get a failing run. Fix the code, and check again.
 task-bug2-hint1 = Go to the end of the failing run. What is each node waiting for?
 task-bug2-hint2 = A timer fires only once. Which timers are running after startElection returns?
 task-bug2-explanation = An election can end without a winner, because the vote splits or messages are lost. A candidate must therefore restart its election timer, and start another election in a higher term when it expires.
 task-bug3-title = Two majorities in one term
 task-bug3-instructions =
     Two candidates can each win a majority in the same term.
-    Use Find my bug to get a failing run, fix the code, then choose Check.
+    Choose Check to get a failing run. Fix the code, and check again.
 task-bug3-hint1 = Any two majorities share a node. What happens to that node between its two votes?
 task-bug3-hint2 = node.memory is empty after a restart. Which state must be in node.disk?
 task-bug3-explanation = A node that forgets its vote in a crash can vote again in the same term. Raft therefore persists both the term and the vote before it sends a message. A report against raft-java describes an election that persisted neither.
 task-bug4-title = Safe with three nodes, but not with five
 task-bug4-instructions =
     This election is safe with three nodes. With five, it can elect two leaders in one term.
-    Use Find my bug to get a failing run, fix the code, then choose Check.
+    Choose Check to get a failing run. Fix the code, and check again.
 task-bug4-hint1 = Select each leader and inspect memory.votes. Which nodes voted for it?
 task-bug4-hint2 = The network can deliver a message twice. What does onVote do with the second copy?
 task-bug4-explanation = A majority means distinct voters, so a candidate must ignore a second vote from the same node. With three nodes the bug is hidden, because the first vote from a peer already wins the election. The same bug was reported in akka-raft.
 task-bug5-title = Two leaders without a crash
 task-bug5-instructions =
     Every node votes only once per term, and still two nodes can lead the same term.
-    Use Find my bug to get a failing run, fix the code, then choose Check.
+    Choose Check to get a failing run. Fix the code, and check again.
 task-bug5-hint1 = Find the vote that makes each candidate a leader. When was it sent?
 task-bug5-hint2 = A reply can arrive after the candidate has started its next election. Compare the terms in onVote.
 task-bug5-explanation = A vote is valid for one term only. If a candidate counts a late vote from an earlier term, that voter is still free to elect another node in the current term. Always compare a reply's term with the current term before acting on it.

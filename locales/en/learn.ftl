@@ -77,6 +77,7 @@ learn-skip = Skip
 learn-skip-ahead = Skip ahead
 learn-replay = Replay
 learn-step-position = Position in this step
+learn-step-playback = Playback of this step
 learn-watch-step = Watch how the cluster gets there.
 learn-try-it-yourself = Try it yourself
 learn-back-to-lesson = Back to the lesson

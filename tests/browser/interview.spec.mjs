@@ -38,7 +38,7 @@ test("a missed question is scheduled for review until progress is deleted", asyn
   await checkScreens(page, { viewports: ["desktop", "phone"] });
   await review.deleteProgress.click();
   await expect(review.status).toContainText("Progress deleted");
-  await expect(review.totals("Interview")).toHaveText(["0", "0", "0"]);
+  await expect(review.allTotals).toHaveCount(0);
 });
 
 test("on a phone, the simulation starts collapsed and the self-rating follows the answer", async ({ page }) => {

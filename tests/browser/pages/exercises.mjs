@@ -2,7 +2,7 @@
 import { LearnPage } from "./learn.mjs";
 
 export class ExercisePage extends LearnPage {
-  cards = this.main.locator(".exercise-cards").getByRole("link");
+  cards = this.main.locator(".learn-cards").getByRole("link");
   task = this.main.locator(".question");
   allowedActions = this.main.locator(".allowed");
   goals = this.main.locator(".goal").getByRole("listitem");

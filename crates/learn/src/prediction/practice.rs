@@ -39,6 +39,7 @@ pub struct Situation {
     /// Difficulty, from 1 to 3.
     pub level: u64,
     /// The progress keys of the pages that teach the answer, such as `lesson/bully`. Any one of them is enough.
+    #[serde(default)]
     pub taught_in: Vec<String>,
     /// Caption template that describes the events leading up to the question.
     #[serde(rename = "story")]

@@ -128,6 +128,7 @@ fn practice_asks_about_what_the_learner_has_studied() {
     assert_eq!(algorithms_after(&["lesson/bully"]), ["bully"]);
     assert_eq!(algorithms_after(&[GUIDE_KEY, "lesson/kafka"]), ["raft", "appointed"]);
     assert_eq!(algorithms_after(&["interview/coordination-service", "interview/split-brain"]), ["raft", "zookeeper"]);
+    assert!(situations.iter().all(|situation| !situation.taught_in.is_empty()));
     for key in situations.iter().flat_map(|situation| &situation.taught_in).filter(|key| *key != GUIDE_KEY) {
         assert!(
             repo::read(&format!("assets/{}.en.json", key.replace("lesson/", "lessons/"))).contains("steps"),

@@ -255,9 +255,9 @@ fn the_kubernetes_listing_starts_its_deadline_with_each_round_of_renewals() {
 fn a_holder_that_resigned_ignores_the_replies_to_its_renewal_and_its_release() {
     let (mut player, mut tracer) = open(configured("lease", "quick", &[]));
     let (holder, _) = run_to(&mut player, &mut tracer, "renew with Put", None);
-    run_to(&mut player, &mut tracer, "then reply Done", None);
+    run_to(&mut player, &mut tracer, "reply Done once", None);
     player.apply_action(Fault::Resign(Target::Process(holder)));
-    run_to(&mut player, &mut tracer, "earlier or abandoned request: ignore it", Some(holder));
+    run_to(&mut player, &mut tracer, "or I abandoned that: ignore it", Some(holder));
     run_to(&mut player, &mut tracer, "doesn't name me: ignore it", Some(holder));
     assert_ne!(run_to(&mut player, &mut tracer, "start leading", None).0, holder);
 }

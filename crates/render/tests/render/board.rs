@@ -64,8 +64,9 @@ fn options(width: f64, height: f64) -> StageOptions {
     StageOptions { width, height, layers: Layers::ALL, ..laptop() }
 }
 
+/// The board has the whole width here, and so its longest texts.
 fn board(sim: &dyn Simulation) -> Picture {
-    picture(sim, &options(840.0, 600.0))
+    picture(sim, &options(770.0, 600.0))
 }
 
 /// The texts that are level with the row of the node called `name`, from left to right.
@@ -128,7 +129,7 @@ fn figure_8_names_the_rival_until_an_entry_from_the_current_term_is_on_a_majorit
 fn every_candidate_gets_a_vote_count_once_the_question_is_answered() {
     let notes = |logs: &str, prospects| {
         let run = run(&format!("{{ algorithm: raft, nodes: 3, initial: {{ {logs} }} }}"), ms(1));
-        let shown = picture(run.sim.as_ref(), &StageOptions { prospects, ..options(840.0, 600.0) });
+        let shown = picture(run.sim.as_ref(), &StageOptions { prospects, ..options(770.0, 600.0) });
         assert_eq!(shown.describe_board().contains("win"), prospects != Prospects::Asked);
         row(&shown, "N3")
     };

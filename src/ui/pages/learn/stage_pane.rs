@@ -17,6 +17,7 @@ use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::session::Session;
 use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
+use conclave_render::picture::BoardTopic;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -39,8 +40,12 @@ pub fn StagePane(
     let is_question_open = Memo::new(move |_| player.is_question_open());
     let signals = StageSignals::new();
     let layers = Memo::new(move |_| step.with(|step| step.as_ref()?.layers));
-    let board_topic = Memo::new(move |_| step.with(|step| step.as_ref().map(|step| step.board_topic)));
-    render_effect(move || signals.board_topic.set(board_topic.get().unwrap_or_default()));
+    let board_topic = Memo::new(move |_| match step.with(|step| step.as_ref().map(|step| step.board_topic)) {
+        // The majorities illustrate the caption, so they wait for it.
+        Some(BoardTopic::Majorities) if player.is_approaching() => BoardTopic::Voters,
+        topic => topic.unwrap_or_default(),
+    });
+    render_effect(move || signals.board_topic.set(board_topic.get()));
     render_effect(move || signals.layers.set(layers.get().unwrap_or_default()));
     // A class may want to work out for itself who can win with the initial logs.
     let shows_initial_logs =

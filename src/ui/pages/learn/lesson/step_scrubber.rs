@@ -20,7 +20,7 @@ pub fn StepScrubber(player: LessonPlayer) -> impl IntoView {
     let elapsed = move || format!("+{}", format_duration(player.elapsed() / MILLISECOND * MILLISECOND));
     let on_input = move |event| player.scrub(event_target_value(&event).parse().unwrap_or(POSITIONS) / POSITIONS);
     view! {
-        <div class="step-scrubber" class:away=move || position.get().is_none()>
+        <section class="step-scrubber" aria-label=t!("learn-step-playback") class:away=move || position.get().is_none()>
             <button class="btn quiet" aria-label=label title=label aria-keyshortcuts="Space" on:click=move |_| player.toggle_motion()>
                 <Icon glyph=Signal::derive(move || button.get().0)/>
             </button>
@@ -33,6 +33,6 @@ pub fn StepScrubber(player: LessonPlayer) -> impl IntoView {
                 on:input=on_input
             />
             <span aria-hidden="true">{elapsed}</span>
-        </div>
+        </section>
     }
 }

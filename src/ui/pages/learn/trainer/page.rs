@@ -52,7 +52,7 @@ fn TrainerView(index: InterviewIndex) -> impl IntoView {
     };
     let render_row = move |(prefix, name): (&'static str, &'static str)| {
         let totals = move || progress.with(|progress| progress.totals(prefix));
-        view! { <tr hidden=move || totals().0 == 0><th scope="row">{name}</th><td>{move || totals().0}</td><td>{move || totals().1}</td><td>{move || totals().2}</td></tr> }
+        view! { <tr><th scope="row">{name}</th><td>{move || totals().0}</td><td>{move || totals().1}</td><td>{move || totals().2}</td></tr> }
     };
     let is_new = move || trainer::rows().into_iter().all(|(prefix, _)| progress.read().totals(prefix).0 == 0);
     let on_import = move |event: web_sys::Event| {

@@ -230,6 +230,10 @@ impl LessonPlayer {
     fn enter(&self, step: usize) {
         self.step.set(step);
         self.begin(self.motion_to(step));
+        self.highlight(step);
+    }
+
+    fn highlight(&self, step: usize) {
         let highlighted = self.stop(step).and_then(|stop| stop.highlighted.first().copied());
         self.session.select(highlighted.map(Selection::Process));
     }
@@ -294,10 +298,11 @@ impl LessonPlayer {
         self.mode.set(LessonMode::Free);
     }
 
-    /// The step that decides what the stage shows. Free play has none.
+    /// The step that decides what the stage shows. An answer plays toward the next one, and free play has none.
     pub fn directing_step(&self) -> Option<Step> {
         self.track_steps();
-        self.step_definition(self.step.get()).filter(|_| self.mode.get() != LessonMode::Free)
+        let step = self.step.get() + usize::from(self.answer.get().is_some());
+        self.step_definition(step).filter(|_| self.mode.get() != LessonMode::Free)
     }
 }
 

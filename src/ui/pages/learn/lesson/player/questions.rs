@@ -26,6 +26,7 @@ impl LessonPlayer {
         let start = self.motion.get_untracked().map_or(SeekTarget::At(from), |motion| motion.end);
         self.begin(Some(Motion { from, until, start, end }));
         self.answer.set(Some(choice));
+        self.highlight(self.step.get_untracked() + 1);
         self.play_after_reading(&self.answer_cue().unwrap_or_default());
     }
 
