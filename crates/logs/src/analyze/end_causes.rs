@@ -2,6 +2,7 @@
 
 use super::cluster_log::{ClusterLog, ContactLoss, SLACK};
 use super::isolation::{Isolation, detect_isolation};
+use super::late_restarts::outlived_takeover;
 use super::outage_index::Outages;
 use super::outages::Outage;
 use super::tenure::{Tenure, TenureEnd};
@@ -260,7 +261,8 @@ fn infer_unlogged_cause(
             EndCause::Stopped { back_at: outage.until, stop_kind }
         }
         None if tenure.end == Some(TenureEnd::Restarted)
-            && let Some(restart) = restart() =>
+            && let Some(restart) = restart()
+            && !restart.until.is_some_and(|back_at| outlived_takeover(log, leader, replaced_at, back_at)) =>
         {
             EndCause::Stopped { back_at: restart.until, stop_kind: StopKind::LogGap }
         }

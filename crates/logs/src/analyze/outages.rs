@@ -8,7 +8,7 @@ use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
 /// Two start events less than this far apart count as one startup, unless the member voted, led or stopped.
-const STARTUP_WINDOW: LogTime = 10 * SECOND;
+pub(super) const STARTUP_WINDOW: LogTime = 10 * SECOND;
 
 /// A member logs a failed connection to a peer that stays down at least this often.
 pub const RETRY_INTERVAL: LogTime = 5 * SECOND;

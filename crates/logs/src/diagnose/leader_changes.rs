@@ -4,7 +4,9 @@ use super::Evidence;
 use super::connections::Explanation;
 use super::finding::{Cause, Finding, Incident};
 use super::stalls::Stall;
-use crate::analyze::{EndCause, SLACK, StopKind, Tenure, TenureEnd, end_cause, next_tenure, sole_witness};
+use crate::analyze::{
+    EndCause, SLACK, StopKind, Tenure, TenureEnd, end_cause, may_have_hung, next_tenure, sole_witness,
+};
 use crate::line_ref::LineRef;
 use crate::parse::{Failure, LeaderKind, LogEvent, LogEventKind, MemberId, Quirk, Symptom, SymptomKind};
 use crate::time::{LogTime, SECOND};
@@ -30,6 +32,8 @@ struct Change<'a> {
     last_seen: LineRef,
     /// The next tenure, unless the leader logged the end of its own.
     replaced_by: Option<&'a Tenure>,
+    /// When the next leader took over.
+    replaced_at: Option<LogTime>,
 }
 
 impl Evidence<'_> {
@@ -46,8 +50,17 @@ impl Evidence<'_> {
             let (last_seen, replaced_by) = (tenure.last_seen.line, next.filter(|_| is_unlogged));
             let first_seen = tenure.first_seen.at;
             let (leader, is_dated) = (tenure.leader, tenure.is_end_dated);
-            let change = Change { evidence: self, leader, at, end, is_dated, first_seen, last_seen, replaced_by };
+            let replaced_at = next.and_then(|next| next.from);
+            let change =
+                Change { evidence: self, leader, at, end, is_dated, first_seen, last_seen, replaced_by, replaced_at };
             let mut explained = change.explain(leaderless);
+            if explained[0].cause == Cause::LeaderDown
+                && change.restarted_late()
+                && let Some((cause, lines)) = self.still_running(leader, at).or_else(|| self.stated_loss(&explained[0]))
+            {
+                explained[0].cause = cause;
+                explained[0].lines.splice(..0, lines);
+            }
             let is_vague = matches!(
                 explained[0].cause,
                 Cause::Unknown | Cause::Unresponsive | Cause::LeaderDown | Cause::MasterDown { is_agreed: false, .. }
@@ -104,6 +117,14 @@ impl Change<'_> {
             EndCause::Left => return stated(Cause::LeaderRemoved),
             EndCause::FatalError { disk_full: true, .. } => return stated(Cause::DiskFull),
             EndCause::FatalError { .. } => return self.out_of_memory().unwrap_or(stated(Cause::FatalError)),
+            EndCause::Stopped { stop_kind: StopKind::Requested, .. } if self.shut_down_after_takeover() => {
+                Cause::Shutdown
+            }
+            EndCause::Stopped { stop_kind: StopKind::LogGap | StopKind::ConnectionLost, .. }
+                if self.restarted_late() =>
+            {
+                Cause::LeaderDown
+            }
             EndCause::Stopped { stop_kind: StopKind::Requested, .. } => {
                 return self
                     .lost_lease()
@@ -145,6 +166,19 @@ impl Change<'_> {
             .or_else(|| self.takeover())
             .or_else(|| self.follower_timeout())
             .unwrap_or(stated(fallback))
+    }
+
+    /// Whether only a later restart suggests that the leader had stopped.
+    fn restarted_late(&self) -> bool {
+        let EndCause::Stopped { back_at: Some(back_at), .. } = self.end else { return false };
+        let replaced_at = self.replaced_at.or(self.is_dated.then_some(self.at));
+        replaced_at.is_some_and(|until| may_have_hung(self.evidence.log, self.leader, self.at, until, back_at))
+    }
+
+    fn shut_down_after_takeover(&self) -> bool {
+        let mut own_events = self.evidence.log.events_of(self.leader, self.at - self.evidence.lead_time());
+        let shutdown = own_events.find(|event| event.kind == LogEventKind::ShutdownRequested);
+        shutdown.zip(self.replaced_at).is_some_and(|(shutdown, replaced_at)| shutdown.at > replaced_at)
     }
 
     /// The latest time at which the leader can log why it was lost. A stalled process does so only once it resumes.
@@ -200,7 +234,8 @@ impl Change<'_> {
 
     /// A Kafka controller's latest timeout in waiting for ZooKeeper, if nothing else explains the change.
     fn session_timeout(&self) -> Option<Explanation> {
-        let is_open = self.evidence.log.system.has(Quirk::UsesSessions) && self.end == EndCause::Unknown;
+        let is_open = self.evidence.log.system.has(Quirk::UsesSessions)
+            && (self.end == EndCause::Unknown || self.restarted_late());
         let (event, symptom) =
             self.own_symptoms().find(|(_, symptom)| matches!(symptom.kind, SymptomKind::Store(_)))?;
         is_open.then(|| (Cause::SessionTimeout(symptom.duration), vec![event.line]))

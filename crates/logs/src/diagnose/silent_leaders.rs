@@ -3,7 +3,7 @@
 use super::Evidence;
 use super::connections::Explanation;
 use super::finding::Cause;
-use crate::analyze::{SLACK, Tenure};
+use crate::analyze::{SLACK, Tenure, TenureEnd};
 use crate::parse::{LogEventKind, Quirk};
 use crate::time::LogTime;
 
@@ -58,6 +58,8 @@ impl Evidence<'_> {
         } else {
             return None;
         };
+        // A new process doesn't show that the old one was merely frozen.
+        let until = until.filter(|_| is_total || tenure.end != Some(TenureEnd::Restarted));
         let lines = [Some(from), until].into_iter().filter_map(|at| log.line_at(leader, at?)).collect();
         log.omission_at(leader, from).is_none().then_some((Cause::FellSilent(Silence { from, until, is_total }), lines))
     }

@@ -36,7 +36,7 @@ impl Evidence<'_> {
     }
 
     /// Why a leader gave up its lock or lease, in its own words.
-    fn stated_loss(&self, finding: &Finding) -> Option<Explanation> {
+    pub(super) fn stated_loss(&self, finding: &Finding) -> Option<Explanation> {
         let (from, until) = (finding.at - self.lead_time(), finding.at + SLACK);
         let own = |wanted| {
             let is_wanted = |member, notice| (member, notice) == (finding.member, wanted);

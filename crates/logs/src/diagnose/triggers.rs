@@ -2,7 +2,7 @@
 
 use super::Evidence;
 use super::finding::{Cause, Finding, Incident};
-use crate::analyze::{SLACK, TRANSITION_WINDOW};
+use crate::analyze::{SLACK, TRANSITION_WINDOW, outlived_takeover};
 use crate::line_ref::LineRef;
 use crate::parse::{Failure, LogEvent, LogEventKind as Kind, MemberId, Notice, SymptomKind};
 use crate::time::{LogTime, SECOND};
@@ -86,7 +86,9 @@ impl Evidence<'_> {
                 Cause::Unresponsive | Cause::MasterDown { .. } => trigger.at < finding.at + SLACK,
                 _ => false,
             };
-            return is_change && is_open && trigger.member == finding.member;
+            let replaced_at = self.log.replaced_at(finding.member, finding.at);
+            let is_late = replaced_at.is_some_and(|at| outlived_takeover(self.log, finding.member, at, trigger.at));
+            return is_change && is_open && !is_late && trigger.member == finding.member;
         }
         self.log.system.uses_quorum
             && match &finding.cause {

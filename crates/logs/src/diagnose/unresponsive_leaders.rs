@@ -41,7 +41,7 @@ impl Evidence<'_> {
     }
 
     /// A message that `leader` sent as leader after it was lost, which rules out a crash.
-    fn still_running(&self, leader: MemberId, at: LogTime) -> Option<Explanation> {
+    pub(super) fn still_running(&self, leader: MemberId, at: LogTime) -> Option<Explanation> {
         let later = &self.tenures[self.tenures.partition_point(|tenure| tenure.from <= Some(at))..];
         let soon = later.iter().take_while(|tenure| tenure.from < Some(at + TRANSITION_WINDOW));
         let mut later_tenures = soon.filter(|tenure| tenure.leader == leader && !tenure.resumed);

@@ -212,7 +212,7 @@ impl Reporter<'_> {
     }
 
     /// The startup with which the leader came back, if `finding` says that it went down.
-    fn restart_after(&self, finding: &Finding) -> Option<&LogEvent> {
+    pub(super) fn restart_after(&self, finding: &Finding) -> Option<&LogEvent> {
         if finding.incident != Incident::LeaderChange || finding.cause != Cause::LeaderDown {
             return None;
         }

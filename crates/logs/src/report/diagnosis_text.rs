@@ -37,7 +37,7 @@ impl Reporter<'_> {
         let mut sentences = match &finding.incident {
             Incident::LeaderChange if let Some(text) = self.describe_early_failover(finding) => vec![text],
             Incident::LeaderChange if let Some(silence) = self.describe_silent_leader(finding) => {
-                return [silence, t!("diagnosis-likely-cause", cause), evidence].join(" ");
+                return [silence, t!("diagnosis-likely-cause", cause), evidence].join(" ").trim_end().into();
             }
             Incident::LeaderChange
                 if let Some(witness) = ended.and_then(|tenure| self.sole_witness(tenure))
@@ -354,10 +354,10 @@ impl Reporter<'_> {
                     [leader, own].map(|epoch| if is_hex { format!("{epoch:#x}") } else { epoch.to_string() });
                 t!("diagnosis-epochs", who, leader, own)
             }
+            Cause::LeaderDown => self.describe_downtime(finding),
             Cause::OutOfMemory
             | Cause::DiskFull
             | Cause::FatalError
-            | Cause::LeaderDown
             | Cause::Shutdown
             | Cause::LeaderRemoved
             | Cause::PlannedTransfer { .. }

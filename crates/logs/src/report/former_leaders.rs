@@ -26,7 +26,9 @@ impl Reporter<'_> {
 
     /// Says when the leader in `finding` fell silent and who replaced it, if its silence is the cause.
     pub(super) fn describe_silent_leader(&self, finding: &Finding) -> Option<String> {
-        let Cause::FellSilent(Silence { from, until, is_total }) = finding.cause else { return None };
+        let Cause::FellSilent(Silence { from, until, is_total }) = finding.cause else {
+            return self.describe_silence_before_restart(finding);
+        };
         let next = self.successor_in(finding)?;
         let (who, to, duration) =
             (self.name(finding.member), self.name(next.leader), format_duration(next.from? - from));
@@ -44,6 +46,12 @@ impl Reporter<'_> {
         } else {
             t!("diagnosis-silence-ongoing", who)
         };
+        self.add_database_warning(finding, faults)
+    }
+
+    /// Appends the risk of diverged writes to `faults`, if the leader in `finding` manages a database.
+    pub(super) fn add_database_warning(&self, finding: &Finding, faults: String) -> String {
+        let who = self.name(finding.member);
         match self.describe_unmanaged_database(finding) {
             Some(overlap) => format!("{faults} {overlap} {}", t!("diagnosis-check-diverged-writes", who)),
             None => faults,

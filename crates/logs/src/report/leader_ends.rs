@@ -4,7 +4,8 @@ use super::diagnosis::is_about_end;
 use super::reporter::Reporter;
 use super::statement::Statement;
 use crate::analyze::{
-    EndCause, Isolation, Outage, SLACK, StopKind, TRANSITION_WINDOW, Tenure, TenureEnd, end_cause, sole_witness,
+    EndCause, Isolation, Outage, SLACK, StopKind, TRANSITION_WINDOW, Tenure, TenureEnd, end_cause, may_have_hung,
+    sole_witness,
 };
 use crate::diagnose::Cause;
 use crate::line_ref::LineRef;
@@ -124,6 +125,10 @@ impl Reporter<'_> {
             }
             EndCause::Stopped { back_at, stop_kind } => {
                 let has_restarted = self.restart_line(tenure.leader, back_at).is_some();
+                let replaced_at = next.and_then(|next| next.from);
+                let is_late = replaced_at.zip(back_at).is_some_and(|(replaced_at, back_at)| {
+                    may_have_hung(self.log, tenure.leader, until, replaced_at, back_at)
+                });
                 match (stop_kind, format_time(back_at).as_deref()) {
                     (StopKind::Crashed, _) => t!("report-crashed", at, who = name),
                     (StopKind::Paused, _) => t!("report-paused", at, who = name),
@@ -134,6 +139,11 @@ impl Reporter<'_> {
                             Some(at) => t!("report-log-gap", at, who = name, back),
                             None => t!("report-stopped-undated", who = name, back),
                         }
+                    }
+                    (_, Some(back)) if has_restarted && is_late => {
+                        let cause = t!("diagnosis-cause-unresponsive-leader");
+                        let loss = t!("diagnosis-explained-end", at, who = name, cause);
+                        format!("{loss} {}", t!("diagnosis-restarted", who = name, at = back))
                     }
                     (_, Some(back)) if has_restarted => t!("report-down-restarted", at, who = name, back),
                     (_, back) => log_report::connections_lost(&at, name, back, self.log.has_log(tenure.leader)),
@@ -165,7 +175,12 @@ impl Reporter<'_> {
             EndCause::FatalError { disk_full, back_at } => {
                 log_report::fatal_error(&at, name, disk_full, format_time(back_at).as_deref())
             }
-            EndCause::Left => log_report::leader_removed(&at, name, &self.vocab),
+            EndCause::Left => {
+                let removal =
+                    self.log.events_of(tenure.leader, until - 2 * SLACK).find(|event| event.kind == Kind::Left);
+                let at = removal.map_or(at, |event| self.format_time(event.at));
+                log_report::leader_removed(&at, name, &self.vocab)
+            }
             EndCause::StoreFailed { from } if until - from < SECOND => t!("report-lease-lost", at, who = name),
             EndCause::StoreFailed { from } => {
                 log_report::renewal_failed(&at, name, &self.vocab, &self.format_time(from))

@@ -10,6 +10,7 @@ mod failed_connections;
 mod failed_elections;
 mod failover_background;
 mod former_leaders;
+mod late_restarts;
 mod leader_ends;
 mod leader_starts;
 mod leaderless_gaps;

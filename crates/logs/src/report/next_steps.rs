@@ -65,6 +65,7 @@ impl Reporter<'_> {
                 self.request_log(finding.member, t!("diagnosis-missing-leader", who))
             }
             Cause::Unknown if is_change && self.is_excerpt => t!("diagnosis-missing-context", who),
+            Cause::LeaderDown if self.may_have_hung(finding) => t!("diagnosis-missing-host-or-network", who),
             Cause::LeaderDown => t!("diagnosis-missing-exit", who),
             Cause::Unresponsive | Cause::LostContact | Cause::StillRunning { .. } | Cause::MasterDown { .. } => {
                 t!("diagnosis-missing-host-or-network", who)

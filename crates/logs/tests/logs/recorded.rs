@@ -300,7 +300,7 @@ fn report_states_causes_and_marks_inferred_ones() {
             "server-1 handed leadership to server-2 on request. This was a planned handover",
         ),
         ("hashicorp-raft-vault-sealed", "vault-1 was shut down"),
-        ("hashicorp-raft-vault-begins", "v1 went down. It restarted at 18:42:29.083 (inferred"),
+        ("hashicorp-raft-vault-begins", "stopped responding. v1 had restarted by 18:42:29.083"),
         ("patroni-store-silent", "Requests to the lock service had been failing"),
         ("kubernetes-api-silent", "Requests to the Kubernetes API had been failing"),
         ("kubernetes-two-leaders", "pod-3 logged nothing from this time until 23:53:00.148 and lost leadership"),

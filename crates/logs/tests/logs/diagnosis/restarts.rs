@@ -106,3 +106,63 @@ fn the_diagnosis_cites_the_restart_of_a_leader_that_went_down() {
         assert!(cited_lines(&diagnosis).contains(&2), "{diagnosis}");
     }
 }
+
+/// Summarizes an etcd leader that logs `lines` and is replaced at 10:05:00.3.
+fn replaced_leader(lines: &[&str]) -> Value {
+    let successor = etcd(&[
+        "10:00:00.1 raft: raft.node: B2 elected leader A1 at term 7",
+        "10:05:00.1 raft: raft.node: B2 lost leader A1 at term 7",
+        "10:05:00.2 raft: B2 became candidate at term 8",
+        "10:05:00.3 raft: B2 became leader at term 8",
+    ]);
+    summarize_members(&[etcd(&["10:00:00.0 raft: A1 became leader at term 7"]) + &etcd(lines), successor])
+}
+
+const LATE_START: &str = "10:05:48.0 etcdmain: etcd Version: 3.4.9";
+
+#[test]
+fn a_later_restart_does_not_displace_a_slow_disk() {
+    for time in ["10:04:59.9", "10:05:03.0"] {
+        let stall = format!("{time} wal: sync duration of 4.01s, expected less than 1s");
+        assert_eq!(replaced_leader(&[&stall, LATE_START])["diagnosis"]["cause"], "slow_disk", "{time}");
+    }
+}
+
+#[test]
+fn a_leader_that_logged_after_the_takeover_had_not_gone_down() {
+    let summary = replaced_leader(&["10:05:20.0 mvcc: finished scheduled compaction at 360", LATE_START]);
+    assert_eq!(summary["diagnosis"]["cause"], "unresponsive_leader");
+}
+
+#[test]
+fn a_late_startup_allows_for_a_hang() {
+    let summary = replaced_leader(&[LATE_START]);
+    assert_says(&summary["diagnosis"]["text"], &["froze or crashed", "had restarted by 10:05:48.000"]);
+    assert!(!summary.to_string().contains("why the process exited"), "{summary}");
+}
+
+#[test]
+fn a_removal_is_dated_by_its_own_line() {
+    let summary = replaced_leader(&[
+        "10:04:59.0 etcdserver/membership: removed member A1 from cluster ef37ad9dc622a7c4",
+        "10:05:00.0 etcdserver: the member has been permanently removed from the cluster",
+    ]);
+    assert_says(&summary["story"].to_string().into(), &["10:04:59.000: n0 was removed"]);
+}
+
+#[test]
+fn a_restarted_primary_may_still_have_diverged() {
+    let primary = "2025-03-04 10:01:00,000 INFO: no action. I am (pg1), the leader with the lock\n\
+        2025-03-04 10:02:10,000 INFO: No PostgreSQL configuration items changed, nothing to reload.\n\
+        2025-03-04 10:02:10,100 WARNING: Postgresql is not running.\n\
+        2025-03-04 10:02:10,100 INFO: Lock owner: pg2; I am pg1\n\
+        2025-03-04 10:02:13,000 INFO: starting as a secondary\n";
+    let successor = "2025-03-04 10:01:00,000 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)\n\
+        2025-03-04 10:01:30,600 INFO: promoted self to leader by acquiring session lock\n";
+    let summary = summarize_members(&[primary.into(), successor.into()]);
+    assert_says(&summary["diagnosis"]["text"], &["10:01:00.000", "for diverged writes", "had restarted"]);
+
+    let broken = "\n2025-03-04 10:01:02.000 UTC [91] LOG:  replication terminated by primary server\n";
+    let summary = summarize_members(&[primary.into(), successor.replacen('\n', broken, 1)]);
+    assert!(!summary.to_string().contains("split brain"), "{summary}");
+}
