@@ -1,21 +1,12 @@
 ## Inspect menu
 
 menu-events = Ereignisse
-menu-safety-properties = Sicherheitseigenschaften
-menu-messages = Nachrichten
 menu-settings = Einstellungen
-menu-toggle-panels = Details öffnen oder schließen
-menu-node-table = Knotentabelle
-menu-compare-logs = Logs ein- oder ausblenden
-menu-links = Verbindungen
 playback-step-by-step = Schritt für Schritt
-menu-event-log = Alle Ereignisse
 
 ## Common buttons
 
 controls-more = Mehr
-controls-undo = Rückgängig
-controls-redo = Wiederholen
 
 ## Suggestions for new users
 
@@ -68,8 +59,6 @@ hint-replay = Mit Fencing lehnt der Store Schreibzugriffe eines abgelösten Lead
 hint-replay-issued-tokens = Fencing braucht Tokens. Dieser Algorithmus hat keine, also muss der Store sie vergeben.
 hint-replay-too-late = Fencing macht den Schaden nicht rückgängig. Es muss an sein, bevor der alte Leader schreibt.
 hint-replay-faulty = Fencing ist an, aber hier nicht korrekt umgesetzt.
-notice-workload-started = Ein neuer Lauf hat begonnen, in dem der Leader in einen Store schreibt.
-notice-tokens-from-start = Jeder Leader braucht ein Token vom Store, daher gilt Fencing jetzt für den ganzen Lauf.
 
 ## Playback
 
@@ -81,12 +70,8 @@ playback-pause = Pause
 playback-speed = Tempo
 playback-speed-tooltip = Simulationstempo im Verhältnis zur Echtzeit
 playback-controls = Wiedergabesteuerung
-playback-to-start = Zum Anfang
 playback-step-back = Ein Ereignis zurück
 playback-step-forward = Ein Ereignis vor
-playback-previous-milestone = Vorheriger Meilenstein
-playback-next-milestone = Nächster Meilenstein
-playback-go-live = Zur Live-Ansicht
 playback-simulated-time = Simulierte Zeit
 playback-simulated-time-value = Simulierte Zeit: { $ms } ms
 playback-ms-suffix = {" "}ms
@@ -104,48 +89,7 @@ settings-algorithm-picker = Algorithmus: { $algorithm }
 settings-cluster = Cluster
 settings-node-count = { $count } Knoten
 settings-region-count = { $count } Regionen
-settings-write-your-own = Selbst schreiben
-settings-nodes = Knoten
-settings-timing = Timing
 settings-cluster-summary = { $algorithm }, { $nodes } Knoten
-settings-scenario = Szenario
-settings-no-scenario = Kein Szenario
-settings-untitled-scenario = Unbenanntes Szenario
-settings-more-scenarios = Mehr…
-settings-scenarios-membership = Mitgliedschaft, Logs und Lesezugriffe
-settings-scenarios-fencing = Split Brain und Fencing
-settings-seed = Seed
-settings-next-seed = Neuen Lauf mit dem aktuellen Seed +1 starten
-settings-reset = Lauf neu starten
-settings-advanced = Erweiterte Einstellungen
-settings-changes-hint = Änderungen wirken sofort und lassen sich rückgängig machen.
-# Followed by a list with "all nodes", N1, N2 and so on.
-settings-scope = Einstellungen für
-settings-scope-all = alle Knoten
-# Appended to the description of a setting.
-settings-per-node-hint = {" "}Diese Einstellung gilt pro Knoten. Wähle oben einen aus.
-settings-group-protocol = Protokoll
-settings-group-network = Netzwerk und Festplatten
-settings-group-pauses = Zufällige Prozesspausen
-settings-group-workload = Workload des Leaders
-settings-group-store = Store
-settings-range-minimum = { $setting } (Minimum)
-settings-range-maximum = { $setting } (Maximum)
-# The accessible name of the text field next to a slider.
-settings-text-input = { $setting } (genauer Wert)
-settings-invalid-value = Gib einen Wert im erlaubten Bereich ein, etwa 500 ms, 1.5 s, 150-300 ms, 5 % oder 1 MB.
-settings-cluster-size =
-    { $failures ->
-        [0] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert keinen Ausfall.
-        [one] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert { $failures } Ausfall.
-       *[other] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert { $failures } Ausfälle.
-    }
-settings-cluster-size-service = Die Knoten brauchen kein eigenes Quorum, weil der Koordinationsdienst den Leader bestimmt.
-settings-cluster-size-even =
-    { $failures ->
-        [one] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert daher nur { $failures } Ausfall.
-       *[other] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert daher nur { $failures } Ausfälle.
-    }
 
 ## Side panels
 
@@ -157,34 +101,7 @@ tab-inspect = Details
 tab-result = Ergebnis
 tab-report = Bericht
 tab-input = Eingabe
-panel-links = Verbindungen
-panel-links-healthy = Alle Verbindungen sind intakt.
 panel-close = Bereich „{ $panel }“ schließen
-
-## Selected node or message
-
-panel-selection = Auswahl
-panel-select-hint = Wähle einen Knoten aus, um seinen Zustand zu sehen.
-panel-deselect = Abwählen
-panel-on-disk = persistent
-panel-crashed = abgestürzt
-panel-paused = { $role }, pausiert
-panel-clock = Uhr
-panel-disk = Festplatte
-# The value of the "Disk" row.
-panel-disk-wiped = in diesem Lauf bereits gelöscht
-panel-time-left = noch { $time }
-panel-time-left-of = noch { $time } von { $total }
-panel-message-delivered = Zugestellte Nachricht
-panel-message-route = { $from } an { $to }
-panel-message-sent = Gesendet
-panel-message-arrived = Zugestellt
-panel-message-lost = Verloren
-panel-message-arrives = Ankunft
-# The next three are values of the "Arrives" row.
-panel-message-arrives-at = bei { $ms } ms (in { $time })
-panel-message-arrives-after-heal = sobald die Verbindung wieder steht
-panel-message-arrives-after-resume = sobald der Empfänger weiterläuft
 
 ## Screen reader announcements
 
@@ -195,13 +112,11 @@ announce-speed-multiple =
        *[other] { $factor }-fachem Echtzeittempo
     }
 announce-speed-fraction = { $numerator }/{ $denominator } des Echtzeittempos
-announce-event = { $ms } ms: { $event }
 # $action is in the past tense: "crashed N1".
 announce-user-action = Du hast { $action }.
 announce-live = Zurück beim aktuellen Stand des Laufs.
 announce-undone = Aktion rückgängig gemacht.
 announce-redone = Aktion wiederholt.
-announce-new-run = Neuer Lauf gestartet.
 
 ## Notices
 
@@ -223,36 +138,14 @@ faults-split-vote = Stimmen teilen
 faults-no-candidates = Im Moment kann kein Knoten eine Wahl starten.
 faults-select-node-first = Wähle zuerst einen Knoten aus.
 faults-on-node = Knoten: { $verb }
-faults-menu = Aktionen für { $target }
 faults-links = Verbindungen …
-faults-wipe-warning = Alle Algorithmen hier setzen stabilen Speicher voraus. Das Löschen einer Festplatte verletzt diese Annahme.
-faults-transfer-leadership = Leadership an { $node } übergeben
 faults-undo = Rückgängig: { $action }
 faults-undo-links = Rückgängig: { $count } Änderungen an Verbindungen
-faults-nothing-to-undo = Nichts rückgängig zu machen
 faults-undo-text-edit = Textänderung rückgängig machen
 
 ## Import and export
 
-files-heading = Szenariodatei
-files-export = Exportieren
-files-import = Importieren
-files-hint = Die exportierte JSON-Datei enthält alle deine Aktionen und läuft auch in conclave-cli. Zum Importieren kannst du eine Datei auch einfach auf die Seite ziehen.
-files-link-length = Auch die URL dieser Seite enthält den Lauf. Sie ist { $length } Zeichen lang.
-files-link-too-long = Der Link zu diesem Lauf ist { $length } Zeichen lang. Manche Chat-Apps kürzen Links nach { $limit } Zeichen. Exportiere deshalb besser eine Datei.
-files-history-heading = Bisheriger Ereignisverlauf
-files-export-json-lines = Als JSON Lines exportieren
-files-export-shiviz = Für ShiViz exportieren
-files-history-hint = Der Verlauf enthält jedes Ereignis mit seiner Ursache und der angewandten Regel. ShiViz zeichnet daraus anhand von Vektoruhren ein Raum-Zeit-Diagramm.
-files-history-truncated = Dieses Format ist auf { $limit } Ereignisse begrenzt. Spätere Ereignisse wurden nicht exportiert.
 files-drop = Datei zum Importieren hier ablegen
-files-saved = Als { $name } gespeichert.
-files-imported = Importiert: { $name }.
-# Takes the place of a file name.
-files-pasted-text = eingefügter Text
-files-save-blocked = Der Browser hat den Download blockiert.
-files-too-large = { $name } ist zu groß für den Import. Erlaubt sind höchstens 4 MB.
-files-unreadable = { $name } konnte nicht gelesen werden.
 files-more-errors =
     { $count ->
         [one] Es gibt { $count } weiteres Problem.
@@ -262,28 +155,13 @@ files-dismiss = Schließen
 
 ## Runs in this session
 
-files-runs-heading = Läufe in dieser Sitzung
-files-runs-hint = Wenn du zurückspulst und eingreifst, zweigt ein neuer Lauf ab. Das Original bleibt in dieser Liste.
 # $label is A, B, ... Z, A2, B2, ...
 files-run-default-name = Lauf { $label }
-files-run-name = Name von { $run }
-files-run-summary = gespielt bis { $ms } ms, { $actions }
-files-run-summary-branched = verzweigt bei { $branch_ms } ms, gespielt bis { $ms } ms, { $actions }
-files-run-actions =
-    { $count ->
-        [0] keine Aktionen
-        [one] { $count } Aktion
-       *[other] { $count } Aktionen
-    }
-files-run-switch = Wechseln
-files-run-switch-to = Wechseln zu { $run }
-files-run-current = aktueller Lauf
 
 ## Embedded player
 
 embed-open-in-conclave = In Conclave öffnen
 embed-full-screen = Vollbild
-embed-replay = Wiederholen
 embed-skipping-idle-time = Leerlauf wird übersprungen
 
 ## Timeline labels and markers

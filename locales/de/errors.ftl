@@ -67,11 +67,8 @@ error-range-between = von { $min } bis { $max }
 error-nonzero-too-short = muss 0s oder mindestens { $min } betragen
 error-out-of-bounds = muss zwischen { $min } und { $max } liegen
 error-out-of-range = liegt außerhalb des gültigen Bereichs
-error-expected-pair = muss eine Liste mit zwei Werten sein
 error-empty = darf nicht leer sein
-error-listed-twice = ist mehrfach aufgeführt
 error-specified-twice = ist mehrfach angegeben
-error-missing-field = das Feld "{ $field }" fehlt
 error-conflicting-fields = gib entweder { $fields } an, nicht beides
 error-or = oder
 
@@ -96,34 +93,19 @@ error-unknown-name = { $kind } "{ $name }" ist unbekannt; möglich sind: { $know
 error-unknown-name-suggestion = { $kind } "{ $name }" ist unbekannt; meintest du "{ $suggestion }"?
 # The error-kind-* messages are inserted as $kind above.
 error-kind-action = Aktion
-error-kind-stop-condition = Endbedingung
 error-kind-trigger = Auslöser
-error-kind-formula = Formel
 error-kind-value = Wert
 error-kind-field = Feld
 error-kind-layer = Ebene
-error-kind-choice = Option
 error-kind-setting = Einstellung
 error-kind-rule = Regelname
-error-kind-metric = Metrik
 error-kind-message-type = Nachrichtentyp
 error-kind-algorithm = Algorithmus
 error-kind-preset = Preset
 error-kind-node-or-role = Knoten oder Rolle
-error-kind-goal = Ziel
-error-kind-option = Option
 error-field-renamed = das Feld "{ $name }" ist unbekannt; verwende stattdessen "{ $field }"
 error-field-outside-settings = "{ $name }" ist keine Einstellung; verwende "{ $field }" auf derselben Ebene wie "settings"
 error-setting-of-other-algorithm = "{ $name }" gibt es bei diesem Algorithmus nicht; die Einstellung "{ $setting }" erfordert "algorithm": "{ $algorithm }"
-
-## The options of a Markdown code block
-
-error-option-invalid = ungültiger Wert "{ $value }"; möglich ist zum Beispiel: { $examples }
-error-option-needs-value = braucht einen Wert, zum Beispiel: { $examples }
-error-option-too-long = überschreitet die Grenze von { $limit } Zeichen
-error-option-unclosed-quote = das schließende Anführungszeichen fehlt
-error-option-start-after-stop = muss vor "stop" oder dem "until" des Szenarios liegen
-error-option-needs-stop = braucht die Option "stop" oder das Feld "until" des Szenarios
 
 ## Algorithms, settings and rules
 
@@ -137,7 +119,6 @@ error-code-too-long = der Code überschreitet die Grenze von { $kilobytes } KB
 error-code-at-line = Zeile { $line } des Codes: { $message }
 error-code-not-allowed = Dieser Lauf enthält eigenen Code, der hier nicht aktiviert ist.
 error-code-needs-feature = Eigener Code erfordert das Cargo-Feature "custom" der Crate conclave.
-error-code-needs-cli = das npm-Paket kann keinen eigenen Code ausführen; verwende conclave-cli oder setze die Option "command" des Plugins auf "conclave-cli"
 error-code-unsupported = Eigener Code wird in Vergleichen, Experimenten, Übungen und Szenen nicht unterstützt.
 error-algorithm-as-field = ist kein Feld; schreibe "algorithm": "{ $algorithm }"
 error-system-not-simulated = Conclave simuliert die Leader-Wahl von { $system } nicht, aber "conclave-cli log FILE" kann die Logs analysieren
@@ -200,7 +181,6 @@ error-option-two-defaults = nur eine Option kann die Voreinstellung sein
 error-option-shared-field = eine Option kann dieses Feld nicht überschreiben; verschiebe es auf die oberste Ebene
 error-option-figure = eine Option kann in "figure" nur "show" überschreiben
 error-in-option = in der Option "{ $label }": { $message }
-error-no-choices = dieses Szenario hat keine "choices"
 error-first-leader-not-a-node = muss ein Knoten des Clusters sein
 error-first-leader-seed = mit Seed { $seed } gewinnt { $winner } die erste Wahl, nicht { $node }; entferne "seed", dann wählt "first_leader" einen aus
 error-first-leader-no-election = { $node } kann nicht gewinnen, weil dieses Szenario nie einen Leader wählt
@@ -210,9 +190,6 @@ error-first-leader-swap = vertausche { $node } und { $winner } in "nodes"
 error-first-leader-use = nimm stattdessen { $winner }
 error-first-leader-check-start = prüfe, ob "initial", "links" oder die Reihenfolge in "nodes" einen anderen Knoten bevorzugt
 error-first-leader-options = mit keinem einzelnen Seed gewinnt dieser Knoten in jeder Option; gib den Optionen einen eigenen "seed"
-error-first-leader-in-experiment = ein Experiment probiert viele Seeds und kann daher den ersten Leader nicht festlegen
-error-detection-timeout-range = dieser Timeout ist für { $algorithm } zu kurz oder zu lang
-error-detection-timeout-conflict = die Einstellungen oder das Preset von { $algorithm } legen schon einen anderen Timeout fest; entferne eins von beiden
 error-expected-regions = muss die Knoten jeder Region nennen, etwa "us-east": [1, 2]
 error-region-empty = eine Region braucht mindestens einen Knoten
 error-region-member = eine Region darf nur Knoten dieses Clusters und Mitglieder seines Dienstes enthalten
@@ -221,8 +198,6 @@ error-service-members = der Dienst kann höchstens { $limit } Mitglieder haben
 error-ids-algorithm = nur ring und bully wählen die höchste ID; entferne dieses Feld oder ändere den Algorithmus
 error-ids-count = erwartet wird eine ID pro Knoten ({ $nodes }), gefunden: { $count }
 error-ids-duplicate = zwei Knoten haben die ID { $id }; jeder Knoten braucht eine eigene
-error-log-matching = { $first } und { $second } haben an Index { $index } beide einen Eintrag aus Term { $term }, unterscheiden sich aber an Index { $earlier } (Terms { $first_term } und { $second_term }); das verletzt Log Matching, daher kann Raft diese Logs nicht erzeugen
-error-log-term-start = Term { $term } beginnt im Log von { $first } an Index { $first_index }, im Log von { $second } aber an Index { $second_index }; ein Term hat nur einen Leader, daher kann Raft diese Logs nicht erzeugen
 error-region-overlap = dieser Knoten gehört schon zur Region "{ $region }"
 error-region-not-allowed = "{ $name }" ist eine Region, aber dieses Feld erwartet einen einzelnen Knoten
 error-no-such-region = eine Aktion betrifft eine Region, die es im Szenario nicht gibt
@@ -254,7 +229,6 @@ error-no-repetition = Skripte unterstützen keine Wiederholungen; lege für jede
 error-comment-field = ist kein gültiges Feld; beginne einen Kommentar mit #
 error-trigger-as-time = ist ein Auslöser und keine Zeit; schreibe "when": "{ $trigger }"
 error-at-work-syntax = erwartet wird "at work" oder eine Anzahl wie in "at work after 3 writes"
-error-split-vote-count = erwartet wird eine Anzahl wie in "split vote twice" oder "split vote 3 times"
 error-quiet-duration-missing = erwartet wird eine Dauer wie in "quiet for 500ms"
 error-quiet-duration-invalid = ungültige Dauer nach "quiet for": { $reason }
 error-delay-missing = erfordert "by", die Dauer der Verzögerung
@@ -268,37 +242,8 @@ error-membership-unsupported = "{ $algorithm }" unterstützt keine Änderungen d
 
 ## Experiments and exercises
 
-error-missing-base = das Feld "base" (das auszuführende Szenario) fehlt
-error-base-has-interventions = darf keine "interventions" enthalten; verschiebe Aktionen, die für jeden Lauf gelten, nach "script"
-error-no-metrics = muss mindestens eine Metrik nennen
-error-too-many-cases = überschreitet die Grenze von { $limit } Fällen
-error-points-and-vary = gib entweder "points" oder "vary" an, nicht beides
-error-expected-vary = muss ein Objekt wie {"{"} "nodes": [3, 5, 7] {"}"} sein
-error-vary-single-parameter = kann nur einen Parameter variieren; verwende "points" für mehrere zugleich
 error-expected-overrides = muss ein Objekt wie {"{"} "settings.heartbeat": "75ms" {"}"} sein
 error-expected-axis-value = muss eine ganze Zahl, eine Dauer wie "150ms" oder eine Wahrscheinlichkeit wie "1%" sein
-error-since-without-script = muss "start" sein, weil das Szenario kein Skript hat
-error-reference-missing = erfordert "points", "formula" oder "measured"
-error-measurement-file-missing = erfordert "file", den Namen einer Datei mit gemessenen Zeiten
-
-## Field paths
-
-error-path-invalid = "{ $path }" ist kein gültiger Feldpfad; verwende einen Pfad wie "settings.heartbeat" oder "script[0].at"
-error-path-not-object = "{ $name }" in "{ $path }" lässt sich nicht setzen, weil der übergeordnete Wert { $found } ist und kein Objekt
-error-path-index-range = der Index in "{ $path }" liegt außerhalb einer Liste der Länge { $count }
-error-path-not-list = "{ $path }" greift per Index auf einen Wert zu, der keine Liste ist
-error-path-unclosed = in "{ $path }" fehlt eine schließende ]
-error-path-index-invalid = der Index "{ $index }" in "{ $path }" ist keine Zahl
-error-path-trailing = "{ $path }" enthält unerwartete Zeichen nach ]
-
-## Experiment results (CSV)
-
-error-results-empty = die Datei enthält keine Zeilen
-error-results-binary = dies ist { $format }; speichere die Zeilen als CSV
-error-results-columns = die Zeile passt nicht zu diesem Experiment; erwartet werden die Spalten { $header }
-error-results-order = erwartet wird die Zeile für Seed { $seed }, { $case }
-error-results-value = "{ $value }" ist kein gültiger Seed oder Messwert; erwartet wird eine ganze Zahl ohne Tausendertrennzeichen
-error-results-incomplete = für den letzten Seed fehlen Zeilen
 
 ## Scenarios that cannot be run
 
@@ -352,8 +297,6 @@ error-initial-zookeeper-server-field = unbekanntes Feld; ein Server kennt "creat
 
 url-checksum-mismatch = Die Prüfsumme dieses Links stimmt nicht. Vielleicht wurde er beim Kopieren abgeschnitten.
 url-too-long = Dieser Link ist zu lang. Ein Conclave-Link fasst höchstens { $limit } Zeichen.
-url-over-limit = Der Link hätte { $length } Zeichen, die Grenze liegt aber bei { $limit }. Teile stattdessen eine Datei.
-url-partition-too-large = In einem Link ist eine Netzwerkpartition auf { $limit } Gruppen mit je { $limit } Mitgliedern begrenzt. Teile stattdessen eine Datei.
 url-invalid-run = Der Link ist vollständig, aber sein Lauf lässt sich nicht öffnen: { $reason }.
 # Inserted as $reason above.
 url-undecodable = die Daten beschreiben keinen gültigen Lauf
@@ -363,20 +306,6 @@ url-newer-format = Dieser Link stammt aus einer neueren Version von Conclave (Fo
 # Follows an error about a link.
 url-showing-default = Stattdessen wird das Standardszenario angezeigt.
 url-seek-too-far = Bis zu diesem Zeitpunkt zu rechnen würde zu lange dauern. Die Simulation hat deshalb vorher angehalten. Die Grenze liegt bei etwa einer Million Schritten, bei einem langen Skript darunter.
-error-replay-too-far = der Lauf erreicht die gewünschte Stelle nicht innerhalb der Grenze von 1.000.000 Simulationsschritten (bei einem langen Skript weniger); wähle eine frühere Stelle
-error-replay-overloaded = der Lauf überschreitet die Grenze von 200.000 ausstehenden Nachrichten oder Timern; wähle eine frühere Stelle
-picture-range-too-long = dieser Zeitraum enthält mehr als { $limit } { $items } und überschreitet damit die Grenze für diesen Export; wähle einen kürzeren Zeitraum, etwa von { $from } bis { $to }
-picture-range-too-dense = schon die erste Millisekunde dieses Zeitraums enthält mehr als { $limit } { $items } und überschreitet damit die Grenze für diesen Export; wähle einen späteren Anfang
-picture-limit-messages = Nachrichten
-picture-limit-events = Ereignisse
-picture-limit-rows = Zeilen
-picture-caption = Bildunterschrift: { $caption }
-picture-repeats-omitted =
-    { $count ->
-        [one] 1 wiederholte Routinenachricht ist ausgeblendet.
-       *[other] { $count } wiederholte Schreibzugriffe und andere Routinenachrichten sind ausgeblendet.
-    }
-picture-range-empty = das Ende des Zeitraums muss nach seinem Anfang liegen
 url-older-engine = Dieser Link wurde mit einer älteren Simulations-Engine erstellt (Revision { $created }; hier läuft Revision { $current }).
 url-newer-engine = Dieser Link wurde mit einer neueren Simulations-Engine erstellt (Revision { $created }; hier läuft Revision { $current }).
 url-history-mismatch = Die Wiedergabe stimmt nicht mit dem im Link gespeicherten Verlauf überein.
@@ -385,12 +314,6 @@ url-diverges-at = Der Lauf weicht ab { $ms } ms vom Original ab.
 url-may-differ = Der Lauf kann vom Original abweichen.
 url-first-of-two = Dieser Link vergleicht zwei Läufe. Hier siehst du nur den ersten, auf der Seite „Vergleichen“ beide.
 url-not-a-comparison = Dieser Link enthält nur einen Lauf, ein Vergleich braucht aber zwei. Öffne ihn auf der Seite „Spielen“.
-url-web-app-only = Diese URL verweist auf keinen Lauf, der sich außerhalb der Web-App abspielen lässt.
-url-copy-blocked = Der Browser hat den Zugriff auf die Zwischenablage blockiert. Kopiere den Link aus der Adressleiste.
-url-page-copied = Der Link zu dieser Seite wurde kopiert.
-url-comparison-copied = Der Link zu beiden Läufen samt ihren Fehlern wurde kopiert.
-url-comparison-too-long = Der Link ist { $length } Zeichen lang, und manche Chat-Apps kürzen Links nach { $limit } Zeichen. Verschicke ihn in einer Textdatei, die Conclave ebenfalls importieren kann.
-url-switched-run = Zu { $run } gewechselt.
 
 ## URL parameters
 
@@ -406,32 +329,10 @@ url-loop-needs-stop = loop=1 erfordert den Parameter stop. Er legt fest, wann de
 url-invalid-seed-range = seeds={ $value } ist kein gültiger Seed-Bereich. Verwende einen Bereich wie 1..1000.
 url-no-trial = Die URL bezeichnet keinen Lauf dieses Experiments.
 
-## Exercise and scene files
-
-# Fills the gap in an "unknown ..." error.
-grade-file-fault-or-setting = Fehler oder Einstellung
-grade-file-missing-goal = braucht ein "goal", zum Beispiel "two leaders"
-grade-file-quiet-goal = "quiet" ist nur in Skripten erlaubt; ein Ziel muss ein Ergebnis sein, zum Beispiel "two leaders"
-grade-file-mixed-operators = darf "and" und "or" nicht mischen; schreibe eine Liste von Zielen und verwende "or" innerhalb der einzelnen Ziele
-grade-file-bad-comparison = muss ein Feld der Zusammenfassung mit einem Wert vergleichen, zum Beispiel "lost_writes >= 1"
-grade-file-unknown-goal = { $error }; in Aufgaben sind außerdem diese Ziele möglich: { $goals }
-grade-file-unknown-field = "{ $field }" bezieht sich auf kein Feld der Zusammenfassung des Laufs
-grade-file-until-too-long = darf höchstens eine Stunde betragen
-grade-file-trivial-goal = Warnung: { $file }: Das Ziel wird ohne jeden Fehler erreicht, also erreicht es jede Antwort
-scenes-file-newer = wurde mit einer neueren Version von Conclave gespeichert; lade die Seite neu oder aktualisiere die CLI und versuche es erneut
-scenes-file-missing-scenes = braucht eine Liste "scenes"
-scenes-file-missing-run = braucht ein Feld "run" mit einem Link oder einem Szenario
-scenes-file-too-many = hat mehr als { $limit } Szenen; verteile sie auf mehrere Dateien
-scenes-file-text-too-long = ist länger als { $limit } Zeichen
-grade-two-runs = Dieser Link vergleicht zwei Läufe, eine Antwort muss aber ein einzelner Lauf sein.
-scenes-two-runs = Dieser Link vergleicht zwei Läufe, eine Szene kann aber nur einen zeigen.
-
 ## Importing the wrong kind of file
 
 # The messages in this section follow a file name.
 files-not-a-scenario = ist offenbar { $format } und keine Conclave-Datei; ein minimales Szenario ist {"{"} "algorithm": "raft" {"}"}
-files-not-utf8 = ist kein gültiges UTF-8; speichere die Datei mit der Kodierung UTF-8
-files-invalid-utf16 = ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig
 files-is-experiment = ist ein Laborexperiment und kein Szenario; führe es mit "conclave-cli lab" aus
 files-is-exercise = ist eine Übung; bewerte Antworten mit "conclave-cli grade" oder führe das Szenario im Feld "base" aus
 files-is-scene-list = ist eine Szenenliste für den Unterricht; öffne sie in der Web-App unter Lernen > Meine Szenen
@@ -443,15 +344,6 @@ files-is-lesson = ist eine eingebaute Lektion und kein Szenario; führe ihren Ab
 
 ## File formats, inserted as $format above
 
-files-format-image = ein Bild
-files-format-pdf = eine PDF-Datei
-files-format-compressed = eine komprimierte Datei
-files-format-zip = ein ZIP-Archiv oder Office-Dokument
-files-format-office = ein Office-Dokument
-files-format-executable = ein ausführbares Programm
-files-format-media = eine Audio- oder Videodatei
-files-format-database = eine Datenbank
-files-format-binary = eine Binärdatei
 files-format-html = eine Webseite (HTML)
 files-format-xml = XML
 files-format-script = ein Skript
@@ -477,7 +369,6 @@ embed-unknown-command = Unbekannter Befehl "{ $name }".
 embed-seek-invalid = seek erwartet "ms" (eine Zahl von 0 bis 3600000) oder "event" (eine Ereignisnummer).
 embed-speed-missing = setSpeed erwartet "speed", etwa 1/50.
 embed-speed-unsupported = setSpeed: Dieses Tempo wird nicht unterstützt.
-embed-speed-in-trace = setSpeed ist für Traces nicht verfügbar. Leerlaufphasen werden dort automatisch vorgespult.
 embed-theme-invalid = setTheme erwartet für "theme" den Wert auto, light oder dark.
 embed-load-missing = load erwartet "scenario" (den Namen eines eingebauten Szenarios) oder "link" (eine URL).
 embed-load-invalid-link = load: Die URL ist kein Conclave-Link.
@@ -491,4 +382,3 @@ embed-load-needs-trace-element = load: Nur ein Element mit dem Attribut "trace" 
 embed-load-failed = load: { $reason }
 # The next two are inserted as $reason above.
 embed-link-not-a-run = Der Link verweist nicht auf einen einzelnen Lauf.
-embed-traces-only = Dieser Frame zeigt einen Trace und kann nur andere Traces laden.

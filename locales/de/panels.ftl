@@ -449,3 +449,158 @@ ledger-total-duplicate-jobs =
 ledger-total-skipped-jobs = { $count } nie gestartet
 ledger-total-unfinished-jobs = { $count } nie beendet
 ledger-stale-leader = { $node } hielt sich nach seiner Ablösung noch { $duration } lang für den Leader.
+
+## Inspect menu
+
+menu-safety-properties = Sicherheitseigenschaften
+menu-messages = Nachrichten
+menu-toggle-panels = Details öffnen oder schließen
+menu-node-table = Knotentabelle
+menu-compare-logs = Logs ein- oder ausblenden
+menu-links = Verbindungen
+menu-event-log = Alle Ereignisse
+
+## Common buttons
+
+controls-undo = Rückgängig
+controls-redo = Wiederholen
+
+## Suggestions for new users
+
+notice-workload-started = Ein neuer Lauf hat begonnen, in dem der Leader in einen Store schreibt.
+notice-tokens-from-start = Jeder Leader braucht ein Token vom Store, daher gilt Fencing jetzt für den ganzen Lauf.
+
+## Playback
+
+playback-to-start = Zum Anfang
+playback-previous-milestone = Vorheriger Meilenstein
+playback-next-milestone = Nächster Meilenstein
+playback-go-live = Zur Live-Ansicht
+
+## Settings
+
+settings-write-your-own = Selbst schreiben
+settings-nodes = Knoten
+settings-timing = Timing
+settings-scenario = Szenario
+settings-no-scenario = Kein Szenario
+settings-untitled-scenario = Unbenanntes Szenario
+settings-more-scenarios = Mehr…
+settings-scenarios-membership = Mitgliedschaft, Logs und Lesezugriffe
+settings-scenarios-fencing = Split Brain und Fencing
+settings-seed = Seed
+settings-next-seed = Neuen Lauf mit dem aktuellen Seed +1 starten
+settings-reset = Lauf neu starten
+settings-advanced = Erweiterte Einstellungen
+settings-changes-hint = Änderungen wirken sofort und lassen sich rückgängig machen.
+# Followed by a list with "all nodes", N1, N2 and so on.
+settings-scope = Einstellungen für
+settings-scope-all = alle Knoten
+# Appended to the description of a setting.
+settings-per-node-hint = {" "}Diese Einstellung gilt pro Knoten. Wähle oben einen aus.
+settings-group-protocol = Protokoll
+settings-group-network = Netzwerk und Festplatten
+settings-group-pauses = Zufällige Prozesspausen
+settings-group-workload = Workload des Leaders
+settings-group-store = Store
+settings-range-minimum = { $setting } (Minimum)
+settings-range-maximum = { $setting } (Maximum)
+# The accessible name of the text field next to a slider.
+settings-text-input = { $setting } (genauer Wert)
+settings-invalid-value = Gib einen Wert im erlaubten Bereich ein, etwa 500 ms, 1.5 s, 150-300 ms, 5 % oder 1 MB.
+settings-cluster-size =
+    { $failures ->
+        [0] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert keinen Ausfall.
+        [one] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert { $failures } Ausfall.
+       *[other] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert { $failures } Ausfälle.
+    }
+settings-cluster-size-service = Die Knoten brauchen kein eigenes Quorum, weil der Koordinationsdienst den Leader bestimmt.
+settings-cluster-size-even =
+    { $failures ->
+        [one] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert daher nur { $failures } Ausfall.
+       *[other] Ein Cluster mit { $nodes } Knoten braucht ein Quorum von { $quorum } und toleriert daher nur { $failures } Ausfälle.
+    }
+
+## Side panels
+
+panel-links = Verbindungen
+panel-links-healthy = Alle Verbindungen sind intakt.
+
+## Selected node or message
+
+panel-selection = Auswahl
+panel-select-hint = Wähle einen Knoten aus, um seinen Zustand zu sehen.
+panel-deselect = Abwählen
+panel-on-disk = persistent
+panel-crashed = abgestürzt
+panel-paused = { $role }, pausiert
+panel-clock = Uhr
+panel-disk = Festplatte
+# The value of the "Disk" row.
+panel-disk-wiped = in diesem Lauf bereits gelöscht
+panel-time-left = noch { $time }
+panel-time-left-of = noch { $time } von { $total }
+panel-message-delivered = Zugestellte Nachricht
+panel-message-route = { $from } an { $to }
+panel-message-sent = Gesendet
+panel-message-arrived = Zugestellt
+panel-message-lost = Verloren
+panel-message-arrives = Ankunft
+# The next three are values of the "Arrives" row.
+panel-message-arrives-at = bei { $ms } ms (in { $time })
+panel-message-arrives-after-heal = sobald die Verbindung wieder steht
+panel-message-arrives-after-resume = sobald der Empfänger weiterläuft
+
+## Screen reader announcements
+
+announce-event = { $ms } ms: { $event }
+announce-new-run = Neuer Lauf gestartet.
+
+## Faults and actions
+
+faults-menu = Aktionen für { $target }
+faults-wipe-warning = Alle Algorithmen hier setzen stabilen Speicher voraus. Das Löschen einer Festplatte verletzt diese Annahme.
+faults-transfer-leadership = Leadership an { $node } übergeben
+faults-nothing-to-undo = Nichts rückgängig zu machen
+
+## Import and export
+
+files-heading = Szenariodatei
+files-export = Exportieren
+files-import = Importieren
+files-hint = Die exportierte JSON-Datei enthält alle deine Aktionen und läuft auch in conclave-cli. Zum Importieren kannst du eine Datei auch einfach auf die Seite ziehen.
+files-link-length = Auch die URL dieser Seite enthält den Lauf. Sie ist { $length } Zeichen lang.
+files-link-too-long = Der Link zu diesem Lauf ist { $length } Zeichen lang. Manche Chat-Apps kürzen Links nach { $limit } Zeichen. Exportiere deshalb besser eine Datei.
+files-history-heading = Bisheriger Ereignisverlauf
+files-export-json-lines = Als JSON Lines exportieren
+files-export-shiviz = Für ShiViz exportieren
+files-history-hint = Der Verlauf enthält jedes Ereignis mit seiner Ursache und der angewandten Regel. ShiViz zeichnet daraus anhand von Vektoruhren ein Raum-Zeit-Diagramm.
+files-history-truncated = Dieses Format ist auf { $limit } Ereignisse begrenzt. Spätere Ereignisse wurden nicht exportiert.
+files-saved = Als { $name } gespeichert.
+files-imported = Importiert: { $name }.
+# Takes the place of a file name.
+files-pasted-text = eingefügter Text
+files-save-blocked = Der Browser hat den Download blockiert.
+files-too-large = { $name } ist zu groß für den Import. Erlaubt sind höchstens 4 MB.
+files-unreadable = { $name } konnte nicht gelesen werden.
+
+## Runs in this session
+
+files-runs-heading = Läufe in dieser Sitzung
+files-runs-hint = Wenn du zurückspulst und eingreifst, zweigt ein neuer Lauf ab. Das Original bleibt in dieser Liste.
+files-run-name = Name von { $run }
+files-run-summary = gespielt bis { $ms } ms, { $actions }
+files-run-summary-branched = verzweigt bei { $branch_ms } ms, gespielt bis { $ms } ms, { $actions }
+files-run-actions =
+    { $count ->
+        [0] keine Aktionen
+        [one] { $count } Aktion
+       *[other] { $count } Aktionen
+    }
+files-run-switch = Wechseln
+files-run-switch-to = Wechseln zu { $run }
+files-run-current = aktueller Lauf
+
+## Embedded player
+
+embed-replay = Wiederholen

@@ -54,3 +54,143 @@ error-names-are-not-ids = die Zahlen in den Namen sind keine IDs, daher hat der 
 error-timeout-misses-first-election = die ersten Election-Timer laufen bei 0 ms schon; um sie zu ändern, setze den Timeout unter "settings" oder für einen Knoten unter "initial"
 error-partition-leader-not-alone = nicht genannte Knoten gehören zur ersten Gruppe und bleiben daher mit dem Leader verbunden; um den Leader von allen anderen Knoten zu trennen, verwende "isolate": "leader"
 error-partition-no-effect = hat keine Wirkung, weil nicht genannte Knoten zur ersten Gruppe gehören; um den Leader von allen anderen Knoten zu trennen, verwende "isolate": "leader"
+
+## Wrong type or value
+
+error-expected-pair = muss eine Liste mit zwei Werten sein
+error-listed-twice = ist mehrfach aufgeführt
+error-missing-field = das Feld "{ $field }" fehlt
+
+## Unknown names
+
+error-kind-stop-condition = Endbedingung
+error-kind-formula = Formel
+error-kind-choice = Option
+error-kind-metric = Metrik
+error-kind-goal = Ziel
+error-kind-option = Option
+
+## The options of a Markdown code block
+
+error-option-invalid = ungültiger Wert "{ $value }"; möglich ist zum Beispiel: { $examples }
+error-option-needs-value = braucht einen Wert, zum Beispiel: { $examples }
+error-option-too-long = überschreitet die Grenze von { $limit } Zeichen
+error-option-unclosed-quote = das schließende Anführungszeichen fehlt
+error-option-start-after-stop = muss vor "stop" oder dem "until" des Szenarios liegen
+error-option-needs-stop = braucht die Option "stop" oder das Feld "until" des Szenarios
+
+## Algorithms, settings and rules
+
+error-code-needs-cli = das npm-Paket kann keinen eigenen Code ausführen; verwende conclave-cli oder setze die Option "command" des Plugins auf "conclave-cli"
+
+## Nodes, links and messages
+
+error-no-choices = dieses Szenario hat keine "choices"
+error-first-leader-in-experiment = ein Experiment probiert viele Seeds und kann daher den ersten Leader nicht festlegen
+error-detection-timeout-range = dieser Timeout ist für { $algorithm } zu kurz oder zu lang
+error-detection-timeout-conflict = die Einstellungen oder das Preset von { $algorithm } legen schon einen anderen Timeout fest; entferne eins von beiden
+error-log-matching = { $first } und { $second } haben an Index { $index } beide einen Eintrag aus Term { $term }, unterscheiden sich aber an Index { $earlier } (Terms { $first_term } und { $second_term }); das verletzt Log Matching, daher kann Raft diese Logs nicht erzeugen
+error-log-term-start = Term { $term } beginnt im Log von { $first } an Index { $first_index }, im Log von { $second } aber an Index { $second_index }; ein Term hat nur einen Leader, daher kann Raft diese Logs nicht erzeugen
+
+## Scripts
+
+error-split-vote-count = erwartet wird eine Anzahl wie in "split vote twice" oder "split vote 3 times"
+
+## Experiments and exercises
+
+error-missing-base = das Feld "base" (das auszuführende Szenario) fehlt
+error-base-has-interventions = darf keine "interventions" enthalten; verschiebe Aktionen, die für jeden Lauf gelten, nach "script"
+error-no-metrics = muss mindestens eine Metrik nennen
+error-too-many-cases = überschreitet die Grenze von { $limit } Fällen
+error-points-and-vary = gib entweder "points" oder "vary" an, nicht beides
+error-expected-vary = muss ein Objekt wie {"{"} "nodes": [3, 5, 7] {"}"} sein
+error-vary-single-parameter = kann nur einen Parameter variieren; verwende "points" für mehrere zugleich
+error-since-without-script = muss "start" sein, weil das Szenario kein Skript hat
+error-reference-missing = erfordert "points", "formula" oder "measured"
+error-measurement-file-missing = erfordert "file", den Namen einer Datei mit gemessenen Zeiten
+
+## Field paths
+
+error-path-invalid = "{ $path }" ist kein gültiger Feldpfad; verwende einen Pfad wie "settings.heartbeat" oder "script[0].at"
+error-path-not-object = "{ $name }" in "{ $path }" lässt sich nicht setzen, weil der übergeordnete Wert { $found } ist und kein Objekt
+error-path-index-range = der Index in "{ $path }" liegt außerhalb einer Liste der Länge { $count }
+error-path-not-list = "{ $path }" greift per Index auf einen Wert zu, der keine Liste ist
+error-path-unclosed = in "{ $path }" fehlt eine schließende ]
+error-path-index-invalid = der Index "{ $index }" in "{ $path }" ist keine Zahl
+error-path-trailing = "{ $path }" enthält unerwartete Zeichen nach ]
+
+## Shared links
+
+url-over-limit = Der Link hätte { $length } Zeichen, die Grenze liegt aber bei { $limit }. Teile stattdessen eine Datei.
+url-partition-too-large = In einem Link ist eine Netzwerkpartition auf { $limit } Gruppen mit je { $limit } Mitgliedern begrenzt. Teile stattdessen eine Datei.
+error-replay-too-far = der Lauf erreicht die gewünschte Stelle nicht innerhalb der Grenze von 1.000.000 Simulationsschritten (bei einem langen Skript weniger); wähle eine frühere Stelle
+error-replay-overloaded = der Lauf überschreitet die Grenze von 200.000 ausstehenden Nachrichten oder Timern; wähle eine frühere Stelle
+picture-range-too-long = dieser Zeitraum enthält mehr als { $limit } { $items } und überschreitet damit die Grenze für diesen Export; wähle einen kürzeren Zeitraum, etwa von { $from } bis { $to }
+picture-range-too-dense = schon die erste Millisekunde dieses Zeitraums enthält mehr als { $limit } { $items } und überschreitet damit die Grenze für diesen Export; wähle einen späteren Anfang
+picture-limit-messages = Nachrichten
+picture-limit-events = Ereignisse
+picture-limit-rows = Zeilen
+picture-caption = Bildunterschrift: { $caption }
+picture-repeats-omitted =
+    { $count ->
+        [one] 1 wiederholte Routinenachricht ist ausgeblendet.
+       *[other] { $count } wiederholte Schreibzugriffe und andere Routinenachrichten sind ausgeblendet.
+    }
+picture-range-empty = das Ende des Zeitraums muss nach seinem Anfang liegen
+url-web-app-only = Diese URL verweist auf keinen Lauf, der sich außerhalb der Web-App abspielen lässt.
+url-copy-blocked = Der Browser hat den Zugriff auf die Zwischenablage blockiert. Kopiere den Link aus der Adressleiste.
+url-page-copied = Der Link zu dieser Seite wurde kopiert.
+url-comparison-copied = Der Link zu beiden Läufen samt ihren Fehlern wurde kopiert.
+url-comparison-too-long = Der Link ist { $length } Zeichen lang, und manche Chat-Apps kürzen Links nach { $limit } Zeichen. Verschicke ihn in einer Textdatei, die Conclave ebenfalls importieren kann.
+url-switched-run = Zu { $run } gewechselt.
+
+## Exercise and scene files
+
+grade-file-trivial-goal = Warnung: { $file }: Das Ziel wird ohne jeden Fehler erreicht, also erreicht es jede Antwort
+# Fills the gap in an "unknown ..." error.
+grade-file-fault-or-setting = Fehler oder Einstellung
+grade-file-missing-goal = braucht ein "goal", zum Beispiel "two leaders"
+grade-file-quiet-goal = "quiet" ist nur in Skripten erlaubt; ein Ziel muss ein Ergebnis sein, zum Beispiel "two leaders"
+grade-file-mixed-operators = darf "and" und "or" nicht mischen; schreibe eine Liste von Zielen und verwende "or" innerhalb der einzelnen Ziele
+grade-file-bad-comparison = muss ein Feld der Zusammenfassung mit einem Wert vergleichen, zum Beispiel "lost_writes >= 1"
+grade-file-unknown-goal = { $error }; in Aufgaben sind außerdem diese Ziele möglich: { $goals }
+grade-file-unknown-field = "{ $field }" bezieht sich auf kein Feld der Zusammenfassung des Laufs
+grade-file-until-too-long = darf höchstens eine Stunde betragen
+scenes-file-newer = wurde mit einer neueren Version von Conclave gespeichert; lade die Seite neu oder aktualisiere die CLI und versuche es erneut
+scenes-file-missing-scenes = braucht eine Liste "scenes"
+scenes-file-missing-run = braucht ein Feld "run" mit einem Link oder einem Szenario
+scenes-file-too-many = hat mehr als { $limit } Szenen; verteile sie auf mehrere Dateien
+scenes-file-text-too-long = ist länger als { $limit } Zeichen
+grade-two-runs = Dieser Link vergleicht zwei Läufe, eine Antwort muss aber ein einzelner Lauf sein.
+scenes-two-runs = Dieser Link vergleicht zwei Läufe, eine Szene kann aber nur einen zeigen.
+
+## Importing the wrong kind of file
+
+files-not-utf8 = ist kein gültiges UTF-8; speichere die Datei mit der Kodierung UTF-8
+files-invalid-utf16 = ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig
+
+## File formats, inserted as $format
+
+files-format-image = ein Bild
+files-format-pdf = eine PDF-Datei
+files-format-compressed = eine komprimierte Datei
+files-format-zip = ein ZIP-Archiv oder Office-Dokument
+files-format-office = ein Office-Dokument
+files-format-executable = ein ausführbares Programm
+files-format-media = eine Audio- oder Videodatei
+files-format-database = eine Datenbank
+files-format-binary = eine Binärdatei
+
+## Errors of an embed. Command and parameter names are not translated.
+
+embed-speed-in-trace = setSpeed ist für Traces nicht verfügbar. Leerlaufphasen werden dort automatisch vorgespult.
+embed-traces-only = Dieser Frame zeigt einen Trace und kann nur andere Traces laden.
+
+## Experiment results (CSV)
+
+error-results-empty = die Datei enthält keine Zeilen
+error-results-binary = dies ist { $format }; speichere die Zeilen als CSV
+error-results-columns = die Zeile passt nicht zu diesem Experiment; erwartet werden die Spalten { $header }
+error-results-order = erwartet wird die Zeile für Seed { $seed }, { $case }
+error-results-value = "{ $value }" ist kein gültiger Seed oder Messwert; erwartet wird eine ganze Zahl ohne Tausendertrennzeichen
+error-results-incomplete = für den letzten Seed fehlen Zeilen

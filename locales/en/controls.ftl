@@ -1,21 +1,12 @@
 ## Inspect menu
 
 menu-events = Events
-menu-safety-properties = Safety properties
-menu-messages = Messages
 menu-settings = Settings
-menu-toggle-panels = Open or close Inspect
-menu-node-table = Node table
-menu-compare-logs = Show or hide the logs
-menu-links = Links
 playback-step-by-step = Step by step
-menu-event-log = All events
 
 ## Common buttons
 
 controls-more = More
-controls-undo = Undo
-controls-redo = Redo
 
 ## Suggestions for new users
 
@@ -68,8 +59,6 @@ hint-replay = With fencing, the store rejects writes from a replaced leader.
 hint-replay-issued-tokens = Fencing needs tokens. This algorithm has none, so the store has to issue them.
 hint-replay-too-late = Fencing can't undo the damage. It has to be on before the stale write arrives.
 hint-replay-faulty = Fencing is on, but it isn't implemented correctly here.
-notice-workload-started = Started a new run, in which the leader writes to a store.
-notice-tokens-from-start = Every leader needs a token from the store, so fencing now applies to the whole run.
 
 ## Playback
 
@@ -81,12 +70,8 @@ playback-pause = Pause
 playback-speed = Speed
 playback-speed-tooltip = Simulation speed relative to real time
 playback-controls = Playback controls
-playback-to-start = Go to the start
 playback-step-back = Step back one event
 playback-step-forward = Step forward one event
-playback-previous-milestone = Previous milestone
-playback-next-milestone = Next milestone
-playback-go-live = Jump to live
 playback-simulated-time = Simulated time
 playback-simulated-time-value = Simulated time: { $ms } ms
 playback-ms-suffix = {" "}ms
@@ -108,52 +93,10 @@ settings-node-count =
        *[other] { $count } nodes
     }
 settings-region-count = { $count } regions
-settings-write-your-own = Write your own
-settings-nodes = Nodes
-settings-timing = Timing
 settings-cluster-summary =
     { $nodes ->
         [one] { $algorithm }, { $nodes } node
        *[other] { $algorithm }, { $nodes } nodes
-    }
-settings-scenario = Scenario
-settings-no-scenario = No scenario
-settings-untitled-scenario = Untitled scenario
-settings-more-scenarios = More…
-settings-scenarios-membership = Membership, logs and reads
-settings-scenarios-fencing = Split brain and fencing
-settings-seed = Seed
-# The accessible name of the "+1" button. It must contain "+1", outside parentheses.
-settings-next-seed = Start a new run with the current seed +1
-settings-reset = Start the run again
-settings-advanced = Advanced settings
-settings-changes-hint = Changes take effect immediately and can be undone.
-# Followed by a list with "all nodes", N1, N2 and so on.
-settings-scope = Settings for
-settings-scope-all = all nodes
-# Appended to the description of a setting.
-settings-per-node-hint = {" "}This is a per-node setting. Select a node above to change it.
-settings-group-protocol = Protocol
-settings-group-network = Network and disks
-settings-group-pauses = Random process pauses
-settings-group-workload = Leader workload
-settings-group-store = Store
-settings-range-minimum = { $setting } (minimum)
-settings-range-maximum = { $setting } (maximum)
-# The accessible name of the text field next to a slider.
-settings-text-input = { $setting } (exact value)
-settings-invalid-value = Enter a value within the allowed range, such as 500 ms, 1.5 s, 150-300 ms, 5% or 1 MB.
-settings-cluster-size =
-    { $failures ->
-        [0] A { $nodes }-node cluster needs a quorum of { $quorum } and cannot tolerate any failures.
-        [one] A { $nodes }-node cluster needs a quorum of { $quorum } and tolerates { $failures } failure.
-       *[other] A { $nodes }-node cluster needs a quorum of { $quorum } and tolerates { $failures } failures.
-    }
-settings-cluster-size-service = The nodes need no quorum of their own, because the coordination service decides who leads.
-settings-cluster-size-even =
-    { $failures ->
-        [one] A { $nodes }-node cluster needs a quorum of { $quorum }, so it tolerates only { $failures } failure.
-       *[other] A { $nodes }-node cluster needs a quorum of { $quorum }, so it tolerates only { $failures } failures.
     }
 
 ## Side panels
@@ -167,34 +110,7 @@ tab-inspect = Inspect
 tab-result = Result
 tab-report = Report
 tab-input = Input
-panel-links = Links
-panel-links-healthy = All links are healthy.
 panel-close = Close the { $panel } panel
-
-## Selected node or message
-
-panel-selection = Selection
-panel-select-hint = Select a node to inspect its state.
-panel-deselect = Deselect
-panel-on-disk = on disk
-panel-crashed = crashed
-panel-paused = { $role }, paused
-panel-clock = Clock
-panel-disk = Disk
-# The value of the "Disk" row.
-panel-disk-wiped = wiped earlier in this run
-panel-time-left = { $time } left
-panel-time-left-of = { $time } of { $total } left
-panel-message-delivered = Delivered message
-panel-message-route = { $from } to { $to }
-panel-message-sent = Sent
-panel-message-arrived = Delivered
-panel-message-lost = Lost
-panel-message-arrives = Arrives
-# The next three are values of the "Arrives" row.
-panel-message-arrives-at = at { $ms } ms (in { $time })
-panel-message-arrives-after-heal = when the link is restored
-panel-message-arrives-after-resume = when the receiver resumes
 
 ## Screen reader announcements
 
@@ -205,13 +121,11 @@ announce-speed-multiple =
        *[other] { $factor } times real-time speed
     }
 announce-speed-fraction = { $numerator }/{ $denominator } of real-time speed
-announce-event = { $ms } ms: { $event }
 # $action is in the past tense: "crashed N1".
 announce-user-action = You { $action }.
 announce-live = Back at the latest point in the run.
 announce-undone = Action undone.
 announce-redone = Action redone.
-announce-new-run = Started a new run.
 
 ## Notices
 
@@ -234,36 +148,14 @@ faults-no-candidates = No node can start an election right now.
 faults-select-node-first = Select a node first.
 # A button that has no node to act on. $verb is its label, such as Crash or Pause.
 faults-on-node = { $verb } node
-faults-menu = Actions for { $target }
 faults-links = Links…
-faults-wipe-warning = All of these algorithms assume stable storage. Wiping a disk violates that assumption.
-faults-transfer-leadership = Transfer leadership to { $node }
 faults-undo = Undo: { $action }
 faults-undo-links = Undo: { $count } changes to links
-faults-nothing-to-undo = Nothing to undo
 faults-undo-text-edit = Undo the text edit
 
 ## Import and export
 
-files-heading = Scenario file
-files-export = Export
-files-import = Import
-files-hint = The exported JSON file includes all your actions and can also be run with conclave-cli. To import a file, drop it anywhere on the page.
-files-link-length = This page's URL also encodes the run. The URL is { $length } characters long.
-files-link-too-long = The link to this run is { $length } characters long. Some chat apps truncate links longer than { $limit } characters, so export a file instead.
-files-history-heading = Event history so far
-files-export-json-lines = Export as JSON Lines
-files-export-shiviz = Export for ShiViz
-files-history-hint = The history lists every event with its cause and the rule that applied. ShiViz uses vector clocks to draw the history as a space-time diagram.
-files-history-truncated = This format is limited to { $limit } events, so later events were not exported.
 files-drop = Drop the file to import it
-files-saved = Saved as { $name }.
-files-imported = Imported { $name }.
-# Takes the place of a file name.
-files-pasted-text = pasted text
-files-save-blocked = The browser blocked the download.
-files-too-large = { $name } is too large to import. The limit is 4 MB.
-files-unreadable = Could not read { $name }.
 files-more-errors =
     { $count ->
         [one] There is { $count } more problem.
@@ -273,28 +165,13 @@ files-dismiss = Dismiss
 
 ## Runs in this session
 
-files-runs-heading = Runs in this session
-files-runs-hint = If you rewind and take an action, a new run starts from that point. The original run stays in this list.
 # $label is A, B, ... Z, A2, B2, ...
 files-run-default-name = Run { $label }
-files-run-name = Name of { $run }
-files-run-summary = played to { $ms } ms, { $actions }
-files-run-summary-branched = branched at { $branch_ms } ms, played to { $ms } ms, { $actions }
-files-run-actions =
-    { $count ->
-        [0] no actions
-        [one] { $count } action
-       *[other] { $count } actions
-    }
-files-run-switch = Switch
-files-run-switch-to = Switch to { $run }
-files-run-current = current run
 
 ## Embedded player
 
 embed-open-in-conclave = Open in Conclave
 embed-full-screen = Full screen
-embed-replay = Replay
 embed-skipping-idle-time = Skipping idle time
 
 ## Timeline labels and markers

@@ -67,11 +67,8 @@ error-range-between = from { $min } to { $max }
 error-nonzero-too-short = must be 0s or at least { $min }
 error-out-of-bounds = must be between { $min } and { $max }
 error-out-of-range = is out of range
-error-expected-pair = must be a list of two values
 error-empty = must not be empty
-error-listed-twice = is listed more than once
 error-specified-twice = is specified more than once
-error-missing-field = missing field "{ $field }"
 error-conflicting-fields = specify either { $fields }, not both
 error-or = or
 
@@ -96,34 +93,19 @@ error-unknown-name = unknown { $kind } "{ $name }"; expected one of: { $known }
 error-unknown-name-suggestion = unknown { $kind } "{ $name }"; did you mean "{ $suggestion }"?
 # The error-kind-* messages are inserted as $kind above.
 error-kind-action = action
-error-kind-stop-condition = stop condition
 error-kind-trigger = trigger
-error-kind-formula = formula
 error-kind-value = value
 error-kind-field = field
 error-kind-layer = layer
-error-kind-choice = option
 error-kind-setting = setting
 error-kind-rule = rule name
-error-kind-metric = metric
 error-kind-message-type = message type
 error-kind-algorithm = algorithm
 error-kind-preset = preset
 error-kind-node-or-role = node or role
-error-kind-goal = goal
-error-kind-option = option
 error-field-renamed = unknown field "{ $name }"; use "{ $field }" instead
 error-field-outside-settings = "{ $name }" is not a setting; use "{ $field }" at the same level as "settings"
 error-setting-of-other-algorithm = "{ $name }" does not apply to this algorithm; the setting "{ $setting }" requires "algorithm": "{ $algorithm }"
-
-## The options of a Markdown code block
-
-error-option-invalid = invalid value "{ $value }"; expected a value such as: { $examples }
-error-option-needs-value = needs a value, such as: { $examples }
-error-option-too-long = is longer than the limit of { $limit } characters
-error-option-unclosed-quote = the closing quotation mark is missing
-error-option-start-after-stop = must be earlier than "stop" or the scenario's "until"
-error-option-needs-stop = needs the option "stop" or the scenario's field "until"
 
 ## Algorithms, settings and rules
 
@@ -137,7 +119,6 @@ error-code-too-long = the code is longer than the limit of { $kilobytes } KB
 error-code-at-line = line { $line } of the code: { $message }
 error-code-not-allowed = This run contains custom code, which is not enabled here.
 error-code-needs-feature = Custom code requires the Cargo feature "custom" of the conclave crate.
-error-code-needs-cli = the npm package can't run custom code; use conclave-cli, or set the plugin's option "command" to "conclave-cli"
 error-code-unsupported = Custom code is not supported in comparisons, experiments, exercises or scenes.
 error-algorithm-as-field = is not a field; write "algorithm": "{ $algorithm }"
 error-system-not-simulated = Conclave does not simulate leader election in { $system }, but "conclave-cli log FILE" can analyze its logs
@@ -200,7 +181,6 @@ error-option-two-defaults = only one option can be the default
 error-option-shared-field = an option can't override this field; move it to the top level
 error-option-figure = an option can override only "show" in "figure"
 error-in-option = in the option "{ $label }": { $message }
-error-no-choices = this scenario has no "choices"
 error-first-leader-not-a-node = must be one of the cluster's nodes
 error-first-leader-seed = with seed { $seed }, { $winner } wins the first election, not { $node }; remove "seed", and "first_leader" picks one
 error-first-leader-no-election = { $node } can't win, because this scenario never elects a leader
@@ -210,9 +190,6 @@ error-first-leader-swap = swap { $node } and { $winner } in "nodes"
 error-first-leader-use = choose { $winner } instead
 error-first-leader-check-start = check whether "initial", "links" or the order of "nodes" favors another node
 error-first-leader-options = no single seed makes this node win in every option; give the options their own "seed"
-error-first-leader-in-experiment = an experiment tries many seeds, so it can't fix the first leader
-error-detection-timeout-range = this timeout is too short or too long for { $algorithm }
-error-detection-timeout-conflict = the settings or the preset of { $algorithm } already give it another timeout; remove one of the two
 error-expected-regions = must list each region's nodes, such as "us-east": [1, 2]
 error-region-empty = a region needs at least one node
 error-region-member = a region can contain only nodes of this cluster and members of its service
@@ -221,8 +198,6 @@ error-service-members = the service can have at most { $limit } members
 error-ids-algorithm = only ring and bully elect the highest ID; remove this field or change the algorithm
 error-ids-count = expected one ID for each node ({ $nodes }), but found { $count }
 error-ids-duplicate = two nodes have the ID { $id }; each node needs its own
-error-log-matching = { $first } and { $second } both have an entry from term { $term } at index { $index }, but differ at index { $earlier } (terms { $first_term } and { $second_term }); this breaks Log Matching, so Raft can't produce these logs
-error-log-term-start = term { $term } starts at index { $first_index } in { $first }'s log but at index { $second_index } in { $second }'s; a term has only one leader, so Raft can't produce these logs
 error-region-overlap = this node is already in the region "{ $region }"
 error-region-not-allowed = "{ $name }" is a region, but this field takes a single node
 error-no-such-region = an action targets a region that the scenario doesn't have
@@ -254,7 +229,6 @@ error-no-repetition = scripts do not support repetition; add an entry for each o
 error-comment-field = is not a valid field; comments start with #
 error-trigger-as-time = is a trigger, not a time; write "when": "{ $trigger }"
 error-at-work-syntax = expected "at work" or a write count, as in "at work after 3 writes"
-error-split-vote-count = expected a count, as in "split vote twice" or "split vote 3 times"
 error-quiet-duration-missing = expected a duration, as in "quiet for 500ms"
 error-quiet-duration-invalid = invalid duration after "quiet for": { $reason }
 error-delay-missing = requires "by", the length of the delay
@@ -268,37 +242,8 @@ error-membership-unsupported = "{ $algorithm }" does not support membership chan
 
 ## Experiments and exercises
 
-error-missing-base = missing field "base" (the scenario to run)
-error-base-has-interventions = must not contain "interventions"; move actions that apply to every run into "script"
-error-no-metrics = must list at least one metric
-error-too-many-cases = exceeds the limit of { $limit } cases
-error-points-and-vary = specify either "points" or "vary", not both
-error-expected-vary = must be an object such as {"{"} "nodes": [3, 5, 7] {"}"}
-error-vary-single-parameter = can vary only one parameter; use "points" to vary several at once
 error-expected-overrides = must be an object such as {"{"} "settings.heartbeat": "75ms" {"}"}
 error-expected-axis-value = must be an integer, a duration such as "150ms" or a probability such as "1%"
-error-since-without-script = must be "start" because the scenario has no script
-error-reference-missing = requires one of "points", "formula" or "measured"
-error-measurement-file-missing = requires "file", the name of a file that contains measured times
-
-## Field paths
-
-error-path-invalid = "{ $path }" is not a valid field path; use a path such as "settings.heartbeat" or "script[0].at"
-error-path-not-object = cannot set "{ $name }" in "{ $path }" because the parent field is { $found }, not an object
-error-path-index-range = the index in "{ $path }" is out of range for a list of length { $count }
-error-path-not-list = "{ $path }" indexes a value that is not a list
-error-path-unclosed = "{ $path }" is missing a closing ]
-error-path-index-invalid = the index "{ $index }" in "{ $path }" is not a number
-error-path-trailing = "{ $path }" has unexpected characters after ]
-
-## Experiment results (CSV)
-
-error-results-empty = the file contains no rows
-error-results-binary = this is { $format }; save the rows as CSV
-error-results-columns = the row does not match this experiment; expected the columns { $header }
-error-results-order = expected the row for seed { $seed }, { $case }
-error-results-value = "{ $value }" is not a valid seed or measurement; expected a whole number without thousands separators
-error-results-incomplete = some rows for the last seed are missing
 
 ## Scenarios that cannot be run
 
@@ -352,8 +297,6 @@ error-initial-zookeeper-server-field = unknown field; a server accepts "created"
 
 url-checksum-mismatch = This link has an invalid checksum, so it may have been truncated when it was copied.
 url-too-long = This link is too long. A Conclave link holds at most { $limit } characters.
-url-over-limit = The link would have { $length } characters, but the limit is { $limit }. Share a file instead.
-url-partition-too-large = In a link, a network partition is limited to { $limit } groups of { $limit } members each. Share a file instead.
 url-invalid-run = This link is intact, but the run it contains cannot be opened: { $reason }.
 # Inserted as $reason above.
 url-undecodable = the data does not describe a valid run
@@ -363,20 +306,6 @@ url-newer-format = This link was created by a newer version of Conclave (format 
 # Follows an error about a link.
 url-showing-default = Showing the default scenario instead.
 url-seek-too-far = Reaching the requested time would take too long, so the simulation stopped early. A replay is limited to about a million steps, or fewer if the script is long.
-error-replay-too-far = the run doesn't reach the requested position within the replay limit of 1,000,000 simulation steps (fewer if the script is long); choose an earlier position
-error-replay-overloaded = the run exceeds the replay limit of 200,000 pending messages or timers; choose an earlier position
-picture-range-too-long = this time range has more than { $limit } { $items }, the limit for this export; choose a shorter range, such as { $from } to { $to }
-picture-range-too-dense = the first millisecond of this time range already has more than { $limit } { $items }, the limit for this export; choose a later start
-picture-limit-messages = messages
-picture-limit-events = events
-picture-limit-rows = rows
-picture-caption = Caption: { $caption }
-picture-repeats-omitted =
-    { $count ->
-        [one] 1 repeated routine message is not shown.
-       *[other] { $count } repeated routine writes and other messages are not shown.
-    }
-picture-range-empty = the end of the time range must be after its start
 url-older-engine = This link was created with an older simulation engine (revision { $created }; this is revision { $current }).
 url-newer-engine = This link was created with a newer simulation engine (revision { $created }; this is revision { $current }).
 url-history-mismatch = The replay does not match the history recorded in this link.
@@ -385,12 +314,6 @@ url-diverges-at = The run diverges from the original at { $ms } ms.
 url-may-differ = The run may differ from the original.
 url-first-of-two = This link compares two runs, and only the first is shown here. Open the link on the Compare page to see both runs.
 url-not-a-comparison = This link contains a single run, but a comparison needs two. Open the link on the Play page instead.
-url-web-app-only = This URL can be opened only in the web app.
-url-copy-blocked = The browser blocked clipboard access. Copy the link from the address bar instead.
-url-page-copied = Copied the link to this page.
-url-comparison-copied = Copied a link to both runs, including their faults.
-url-comparison-too-long = The link is { $length } characters long, and some chat apps truncate links longer than { $limit } characters. Send the link in a text file, which Conclave can also import.
-url-switched-run = Switched to { $run }.
 
 ## URL parameters
 
@@ -406,32 +329,10 @@ url-loop-needs-stop = loop=1 requires a stop parameter, which sets the time at w
 url-invalid-seed-range = seeds={ $value } is not a valid seed range. Use a range such as 1..1000.
 url-no-trial = The URL does not identify a run in this experiment.
 
-## Exercise and scene files
-
-# Fills the gap in an "unknown ..." error.
-grade-file-fault-or-setting = fault or setting
-grade-file-missing-goal = needs a "goal", such as "two leaders"
-grade-file-quiet-goal = "quiet" can be used only in scripts; a goal must be an outcome, such as "two leaders"
-grade-file-mixed-operators = can't mix "and" with "or"; write a list of goals and use "or" within each goal
-grade-file-bad-comparison = must compare a summary field with a value, such as "lost_writes >= 1"
-grade-file-unknown-goal = { $error }; exercises also accept these goals: { $goals }
-grade-file-unknown-field = "{ $field }" is not a field in the run summary
-grade-file-until-too-long = can be at most one hour
-grade-file-trivial-goal = warning: { $file }: the goal is met without any faults, so every answer will pass
-scenes-file-newer = was saved by a newer version of Conclave; reload the page or update the CLI, then try again
-scenes-file-missing-scenes = needs a "scenes" list
-scenes-file-missing-run = needs a "run" field with a link or a scenario
-scenes-file-too-many = has more than { $limit } scenes; split it into several files
-scenes-file-text-too-long = is longer than { $limit } characters
-grade-two-runs = This link compares two runs, but an answer must be a single run.
-scenes-two-runs = This link compares two runs, but a scene can show only one.
-
 ## Importing the wrong kind of file
 
 # The messages in this section follow a file name.
 files-not-a-scenario = appears to be { $format }, not a Conclave file; a minimal scenario is {"{"} "algorithm": "raft" {"}"}
-files-not-utf8 = is not valid UTF-8; save the file with UTF-8 encoding
-files-invalid-utf16 = is truncated or corrupt: it contains an incomplete UTF-16 character
 files-is-experiment = is a lab experiment, not a scenario; run it with "conclave-cli lab"
 files-is-exercise = is an exercise; grade answers with "conclave-cli grade", or run the scenario in its "base" field
 files-is-scene-list = is a list of scenes for a class; open it in the web app under Learn > My scenes
@@ -443,15 +344,6 @@ files-is-lesson = is a built-in lesson file, not a scenario; run its "run" or "b
 
 ## File formats, inserted as $format above
 
-files-format-image = an image
-files-format-pdf = a PDF file
-files-format-compressed = a compressed file
-files-format-zip = a ZIP archive or an office document
-files-format-office = an office document
-files-format-executable = an executable
-files-format-media = an audio or video file
-files-format-database = a database
-files-format-binary = a binary file
 files-format-html = a web page (HTML)
 files-format-xml = XML
 files-format-script = a script
@@ -477,7 +369,6 @@ embed-unknown-command = Unknown command "{ $name }".
 embed-seek-invalid = seek requires "ms" (a number from 0 to 3600000) or "event" (an event number).
 embed-speed-missing = setSpeed requires a "speed" value, such as 1/50.
 embed-speed-unsupported = setSpeed: this speed is not supported.
-embed-speed-in-trace = setSpeed is not available for traces, which fast-forward through idle periods automatically.
 embed-theme-invalid = setTheme requires "theme" to be auto, light or dark.
 embed-load-missing = load requires either "scenario" (the name of a built-in scenario) or "link" (a URL).
 embed-load-invalid-link = load: the URL is not a Conclave link.
@@ -491,4 +382,3 @@ embed-load-needs-trace-element = load: only an element with a "trace" attribute 
 embed-load-failed = load: { $reason }
 # The next two are inserted as $reason above.
 embed-link-not-a-run = The link does not point to a single run.
-embed-traces-only = this frame shows a trace, so it can load only traces.

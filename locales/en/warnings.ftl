@@ -1,4 +1,4 @@
-### Warnings about valid scenario files. Embeds show none, so they don't load this catalog.
+### The warnings and errors that embeds never show, and so don't load. The other errors are in errors.ftl.
 
 error-no-leader-elected = no leader is elected in the first { $time }; check the timeouts, the network latency and which nodes are down
 error-text-ends-at-hash = this text ends after "{ $kept }", because # starts a comment in YAML; put the whole text in quotes
@@ -56,3 +56,143 @@ error-names-are-not-ids = the numbers in the names are not IDs, so the last node
 error-timeout-misses-first-election = the first election timers are already running at 0 ms; to change them, set the timeout under "settings", or under "initial" for one node
 error-partition-leader-not-alone = unlisted nodes join the first group, so they stay connected to the leader; to cut the leader off from all other nodes, use "isolate": "leader"
 error-partition-no-effect = has no effect, because unlisted nodes join the first group; to cut the leader off from all other nodes, use "isolate": "leader"
+
+## Wrong type or value
+
+error-expected-pair = must be a list of two values
+error-listed-twice = is listed more than once
+error-missing-field = missing field "{ $field }"
+
+## Unknown names
+
+error-kind-stop-condition = stop condition
+error-kind-formula = formula
+error-kind-choice = option
+error-kind-metric = metric
+error-kind-goal = goal
+error-kind-option = option
+
+## The options of a Markdown code block
+
+error-option-invalid = invalid value "{ $value }"; expected a value such as: { $examples }
+error-option-needs-value = needs a value, such as: { $examples }
+error-option-too-long = is longer than the limit of { $limit } characters
+error-option-unclosed-quote = the closing quotation mark is missing
+error-option-start-after-stop = must be earlier than "stop" or the scenario's "until"
+error-option-needs-stop = needs the option "stop" or the scenario's field "until"
+
+## Algorithms, settings and rules
+
+error-code-needs-cli = the npm package can't run custom code; use conclave-cli, or set the plugin's option "command" to "conclave-cli"
+
+## Nodes, links and messages
+
+error-no-choices = this scenario has no "choices"
+error-first-leader-in-experiment = an experiment tries many seeds, so it can't fix the first leader
+error-detection-timeout-range = this timeout is too short or too long for { $algorithm }
+error-detection-timeout-conflict = the settings or the preset of { $algorithm } already give it another timeout; remove one of the two
+error-log-matching = { $first } and { $second } both have an entry from term { $term } at index { $index }, but differ at index { $earlier } (terms { $first_term } and { $second_term }); this breaks Log Matching, so Raft can't produce these logs
+error-log-term-start = term { $term } starts at index { $first_index } in { $first }'s log but at index { $second_index } in { $second }'s; a term has only one leader, so Raft can't produce these logs
+
+## Scripts
+
+error-split-vote-count = expected a count, as in "split vote twice" or "split vote 3 times"
+
+## Experiments and exercises
+
+error-missing-base = missing field "base" (the scenario to run)
+error-base-has-interventions = must not contain "interventions"; move actions that apply to every run into "script"
+error-no-metrics = must list at least one metric
+error-too-many-cases = exceeds the limit of { $limit } cases
+error-points-and-vary = specify either "points" or "vary", not both
+error-expected-vary = must be an object such as {"{"} "nodes": [3, 5, 7] {"}"}
+error-vary-single-parameter = can vary only one parameter; use "points" to vary several at once
+error-since-without-script = must be "start" because the scenario has no script
+error-reference-missing = requires one of "points", "formula" or "measured"
+error-measurement-file-missing = requires "file", the name of a file that contains measured times
+
+## Field paths
+
+error-path-invalid = "{ $path }" is not a valid field path; use a path such as "settings.heartbeat" or "script[0].at"
+error-path-not-object = cannot set "{ $name }" in "{ $path }" because the parent field is { $found }, not an object
+error-path-index-range = the index in "{ $path }" is out of range for a list of length { $count }
+error-path-not-list = "{ $path }" indexes a value that is not a list
+error-path-unclosed = "{ $path }" is missing a closing ]
+error-path-index-invalid = the index "{ $index }" in "{ $path }" is not a number
+error-path-trailing = "{ $path }" has unexpected characters after ]
+
+## Shared links
+
+url-over-limit = The link would have { $length } characters, but the limit is { $limit }. Share a file instead.
+url-partition-too-large = In a link, a network partition is limited to { $limit } groups of { $limit } members each. Share a file instead.
+error-replay-too-far = the run doesn't reach the requested position within the replay limit of 1,000,000 simulation steps (fewer if the script is long); choose an earlier position
+error-replay-overloaded = the run exceeds the replay limit of 200,000 pending messages or timers; choose an earlier position
+picture-range-too-long = this time range has more than { $limit } { $items }, the limit for this export; choose a shorter range, such as { $from } to { $to }
+picture-range-too-dense = the first millisecond of this time range already has more than { $limit } { $items }, the limit for this export; choose a later start
+picture-limit-messages = messages
+picture-limit-events = events
+picture-limit-rows = rows
+picture-caption = Caption: { $caption }
+picture-repeats-omitted =
+    { $count ->
+        [one] 1 repeated routine message is not shown.
+       *[other] { $count } repeated routine writes and other messages are not shown.
+    }
+picture-range-empty = the end of the time range must be after its start
+url-web-app-only = This URL can be opened only in the web app.
+url-copy-blocked = The browser blocked clipboard access. Copy the link from the address bar instead.
+url-page-copied = Copied the link to this page.
+url-comparison-copied = Copied a link to both runs, including their faults.
+url-comparison-too-long = The link is { $length } characters long, and some chat apps truncate links longer than { $limit } characters. Send the link in a text file, which Conclave can also import.
+url-switched-run = Switched to { $run }.
+
+## Exercise and scene files
+
+grade-file-trivial-goal = warning: { $file }: the goal is met without any faults, so every answer will pass
+# Fills the gap in an "unknown ..." error.
+grade-file-fault-or-setting = fault or setting
+grade-file-missing-goal = needs a "goal", such as "two leaders"
+grade-file-quiet-goal = "quiet" can be used only in scripts; a goal must be an outcome, such as "two leaders"
+grade-file-mixed-operators = can't mix "and" with "or"; write a list of goals and use "or" within each goal
+grade-file-bad-comparison = must compare a summary field with a value, such as "lost_writes >= 1"
+grade-file-unknown-goal = { $error }; exercises also accept these goals: { $goals }
+grade-file-unknown-field = "{ $field }" is not a field in the run summary
+grade-file-until-too-long = can be at most one hour
+scenes-file-newer = was saved by a newer version of Conclave; reload the page or update the CLI, then try again
+scenes-file-missing-scenes = needs a "scenes" list
+scenes-file-missing-run = needs a "run" field with a link or a scenario
+scenes-file-too-many = has more than { $limit } scenes; split it into several files
+scenes-file-text-too-long = is longer than { $limit } characters
+grade-two-runs = This link compares two runs, but an answer must be a single run.
+scenes-two-runs = This link compares two runs, but a scene can show only one.
+
+## Importing the wrong kind of file
+
+files-not-utf8 = is not valid UTF-8; save the file with UTF-8 encoding
+files-invalid-utf16 = is truncated or corrupt: it contains an incomplete UTF-16 character
+
+## File formats, inserted as $format
+
+files-format-image = an image
+files-format-pdf = a PDF file
+files-format-compressed = a compressed file
+files-format-zip = a ZIP archive or an office document
+files-format-office = an office document
+files-format-executable = an executable
+files-format-media = an audio or video file
+files-format-database = a database
+files-format-binary = a binary file
+
+## Errors of an embed. Command and parameter names are not translated.
+
+embed-speed-in-trace = setSpeed is not available for traces, which fast-forward through idle periods automatically.
+embed-traces-only = this frame shows a trace, so it can load only traces.
+
+## Experiment results (CSV)
+
+error-results-empty = the file contains no rows
+error-results-binary = this is { $format }; save the rows as CSV
+error-results-columns = the row does not match this experiment; expected the columns { $header }
+error-results-order = expected the row for seed { $seed }, { $case }
+error-results-value = "{ $value }" is not a valid seed or measurement; expected a whole number without thousands separators
+error-results-incomplete = some rows for the last seed are missing

@@ -36,7 +36,7 @@ test("an untouched visit skips the lazy catalogs, and opening Learn fetches its 
   expect(fetched.filter((name) => ["learn", "lab", "logs", "paxos"].includes(name))).toEqual([]);
 
   await new PlayPage(page).navLink("Learn").click();
-  await expect(new LearnIndex(page).main).toContainText("Learn leader election in short lessons");
+  await expect(new LearnIndex(page).main).toContainText("Short lessons then take you further");
   expect(catalogNames(requests)).toContain("learn");
 });
 
