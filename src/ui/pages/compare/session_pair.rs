@@ -88,11 +88,11 @@ impl SessionPair {
         left.subscribe(move |sim, _| right.sync_to(sim.now()));
         right.subscribe(move |sim, _| left.sync_to(sim.now()));
         // A session throttles its updates only while playing, so mirror the playing state.
-        Effect::new(move |_| {
-            let is_playing = left.playing().get();
-            if right.playing().get_untracked() != is_playing {
-                right.set_playing(is_playing);
-            }
+        Effect::new(move |_| match (left.playing().get(), right.playing().get_untracked()) {
+            (true, false) => right.set_playing(true),
+            // Pausing also publishes the updates that were held back.
+            (false, true) => right.pause(),
+            _ => {}
         });
         Effect::new(move |_| right.set_speed(left.speed().get()));
         (pair, notices)
