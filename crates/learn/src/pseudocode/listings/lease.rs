@@ -211,8 +211,8 @@ const LINES: &[Line] = &[
     line("  send all other nodes a failsafe request")
         .wordings(&[(FAILSAFE_LIST, "send a failsafe request to the other nodes in members and failsafeList")])
         .requires(FAILSAFE).rules("L-13").when(&[Rule("L-13")]),
-    line("  if all answer within 2 s and none leads: deadline ← validity, counted from the request")
-        .wordings(&[(FAILSAFE_LIST, "if all answer within 2 s and none leads: deadline ← request time + max(loop_wait, retry_timeout)")])
+    line("  if all answer this request within 2 s and none leads: deadline ← validity, counted from the request")
+        .wordings(&[(FAILSAFE_LIST, "if all answer this request within 2 s and none leads: deadline ← request time + max(loop_wait, retry_timeout)")])
         .requires(FAILSAFE)
         .rules("L-13")
         .when(&[Rule("L-13")]),
