@@ -82,10 +82,13 @@ for (const [language, path, viewport] of [
       await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())));
       const [figure, nextHeading] = [page.locator("leader-election").first(), page.locator("h2").first()];
       await expect(figure.getByRole("img", { name: /\w/ })).toBeInViewport({ ratio: 0.5 });
-      const before = await nextHeading.boundingBox();
+      // A figure may give up spare height if the text below it isn't on the screen yet.
+      const { y, height } = await figure.boundingBox();
+      const landmark = y + height < page.viewportSize().height ? nextHeading : figure;
+      const before = (await landmark.boundingBox()).y;
       releaseScript();
       await expect(figure.getByRole("slider")).toBeAttached();
-      expect(await nextHeading.boundingBox()).toEqual(before);
+      expect((await landmark.boundingBox()).y).toBe(before);
     });
   });
 }
@@ -102,7 +105,7 @@ test.describe("without JavaScript", () => {
       const figure = figures.nth(index);
       await expect(figure.getByRole("img", { name: /\w/ })).toBeVisible();
       for (const { name = "", end } of runs) {
-        await expect(figure.getByRole("listitem").filter({ hasText: end })).toBeVisible();
+        await expect(figure.getByRole("listitem").filter({ hasText: end }).last()).toBeVisible();
         await expect(figure).toContainText(name);
       }
     }
