@@ -12,4 +12,6 @@ mod release_bab27fa;
 #[cfg(feature = "cli")]
 mod release_bab8b34;
 #[cfg(feature = "cli")]
+mod release_de7134c9;
+#[cfg(feature = "cli")]
 mod release_f00c62f;
