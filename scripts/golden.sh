@@ -7,7 +7,7 @@ set -euo pipefail
 changes=$(mktemp)
 trap 'rm -f "$changes"' EXIT
 
-# Any test may have a golden file, so this runs all but the model checks and long random runs.
+# Any test may have a golden file, so this runs all but the long tests.
 run_tests() { cargo test --locked --no-fail-fast --tests --quiet -- --skip long::; }
 
 status=0

@@ -23,6 +23,7 @@ use conclave_render::export::{
     ExportContext, Stylesheets, TimeSpan, export_animation, export_mermaid, export_sequence, export_snapshot,
     export_spacetime, export_transcript,
 };
+use conclave_test_support::sweep;
 use conclave_text::headline::headline;
 use conclave_text::why::{Question, explain, node_questions, run_question};
 use conclave_text::{Words, catalog, describe_event, inspector, localized_scenario};
@@ -188,13 +189,14 @@ fn scan_exports(detector: &mut Detector, context: &str, recording: &Recording, p
 }
 
 fn scenarios() -> Vec<(String, Scenario)> {
-    let builtins = BuiltinScenario::all().map(|builtin| (builtin.id.to_owned(), localized_scenario(builtin)));
+    let builtins =
+        sweep::sample(BuiltinScenario::all(), 40).map(|builtin| (builtin.id.to_owned(), localized_scenario(builtin)));
     let defaults = Algorithm::all().map(|algorithm| {
         let mut scenario = Scenario::default_view(algorithm);
         scenario.workload.job = Job::Scheduler;
         (algorithm.id().to_owned(), scenario)
     });
-    builtins.chain(defaults).collect()
+    builtins.chain(sweep::sample(defaults, 4)).collect()
 }
 
 /// The words in a scenario's client values and disabled rule IDs.
@@ -314,7 +316,9 @@ fn values_filled_into_lessons_come_from_catalogs() {
     // The values that clients write and read in the lessons, and the name that a scenario gives its service.
     let values = ["red", "blue", "green", "apple", "pear", "etcd"];
     let mut detector = Detector { allowed: values.map(String::from).to_vec(), ..Detector::default() };
-    for card in lesson::parse_index(&accented_content("assets/lessons/index.en.json")).expect("a list") {
+    for card in
+        sweep::sample(lesson::parse_index(&accented_content("assets/lessons/index.en.json")).expect("a list"), 5)
+    {
         let lesson =
             lesson::parse_lesson(&accented_content(&format!("assets/lessons/{}.en.json", card.id))).expect("a lesson");
         scan_walkthrough(&mut detector, &card.id, &lesson.walkthrough);
@@ -323,7 +327,9 @@ fn values_filled_into_lessons_come_from_catalogs() {
         let all = teacher.goals.iter().chain(&teacher.mistakes).chain(&teacher.omissions).chain(answers);
         all.chain([&card.title, &card.about, &teacher.free_play]).for_each(|text| detector.scan(&card.id, text));
     }
-    for card in real_systems::parse_index(&accented_content("assets/wild/index.en.json")).expect("a list") {
+    for card in
+        sweep::sample(real_systems::parse_index(&accented_content("assets/wild/index.en.json")).expect("a list"), 5)
+    {
         let system = real_systems::parse_system(&accented_content(&format!("assets/wild/{}.en.json", card.id)))
             .expect("a system");
         system
@@ -336,7 +342,7 @@ fn values_filled_into_lessons_come_from_catalogs() {
         system.simplifications.iter().for_each(|text| detector.scan(&card.id, text));
     }
     let index = interview::parse_index(&accented_content("assets/interview/index.en.json")).expect("a book");
-    for card in index.questions {
+    for card in sweep::sample(index.questions, 5) {
         let question =
             interview::parse_card(&accented_content(&format!("assets/interview/{}.en.json", card.id))).expect("a card");
         scan_walkthrough(&mut detector, &card.id, &question.walkthrough);
@@ -347,7 +353,7 @@ fn values_filled_into_lessons_come_from_catalogs() {
     }
     let situations =
         practice::parse_situations(&accented_content("assets/lessons/practice.en.json")).expect("situations");
-    for n in 0..40 {
+    for n in 0..sweep::size(4, 40) {
         let Ok(generated) = practice::generate(&situations, "", 0, n) else { continue };
         detector.scan("practice", &generated.intro);
         let question = generated.question;

@@ -5,7 +5,7 @@ import { findFirefox, findProgram } from "../find-program.mjs";
 import { projectFiles } from "../project-files.mjs";
 import { lintedScripts } from "./files.mjs";
 
-/** Selects the model checks and long random runs, which are in a module of this name in each test binary. */
+/** Tests that are too slow for `make test` are in a module of this name. */
 const LONG_TESTS = "long::";
 
 const TOOL_MANIFEST = ["--manifest-path", ".tools/Cargo.toml"];
@@ -15,7 +15,8 @@ const SCRIPT_TESTS = FILES.filter((file) => /^tests\/scripts\/.*\.test\.mjs$/.te
 const WORKFLOWS = FILES.filter((file) => file.startsWith(".github/workflows/"));
 const WEB = wasmTarget(WEB_TARGET);
 const WASI = wasmTarget("wasm32-wasip1");
-const CLIPPY_ENV = { ...WEB.env, ...separateDirectory("clippy") };
+/** The golden histories are short, so optimizing the engine would take longer than it saves. */
+const UNOPTIMIZED = ["--config", "profile.dev.package.conclave-engine.opt-level=0"];
 
 const clippy = (/** @type {string[]} */ ...args) => ["cargo", "clippy", "--locked", ...args, "--", "-Dwarnings"];
 const cargoTest = (/** @type {string[]} */ ...args) => ["cargo", "test", "--locked", "--no-fail-fast", ...args];
@@ -48,7 +49,7 @@ export const STAGES = [
   {
     name: "native",
     tier: "quick",
-    description: "Rust tests, except model checks and long random runs",
+    description: "Rust tests, with a sample of each sweep and without the long tests",
     needs: ["cli"],
     commands: [cargoTest("--", "--skip", LONG_TESTS)],
     runsTests: true,
@@ -70,19 +71,34 @@ export const STAGES = [
     // Much of this build uses one core. The browser stages wait for it, because their tests have timeouts.
     background: true,
   },
+  // Each Clippy run shares its directory and profile with a build, and so reuses that build's macros and build scripts.
   {
     name: "lints",
     tier: "full",
-    description: "rustfmt, and Clippy on the CLI, the tests, the web app and the build tool",
+    description: "rustfmt, and Clippy on the CLI, the tests and the library without features",
     commands: [
       ["cargo", "fmt", "--all", "--check"],
       ["cargo", "fmt", "--check", ...TOOL_MANIFEST],
       ["cargo", "fmt", "--check", ...RAFT_RS_MANIFEST],
-      clippy("--all-targets"),
-      clippy("-p", "conclave", "--no-default-features", "--features", "ui", ...WEB.args),
-      clippy(...TOOL_MANIFEST, "--all-features"),
+      clippy("--workspace", "--all-targets"),
+      clippy("-p", "conclave", "--no-default-features", "--all-targets"),
     ],
-    env: CLIPPY_ENV,
+  },
+  {
+    name: "web-lints",
+    tier: "full",
+    description: "Clippy on the web app",
+    commands: [
+      clippy("-p", "conclave", "--no-default-features", "--features", "ui", "--profile", "serve", ...WEB.args),
+    ],
+    env: WEB.env,
+  },
+  {
+    name: "tool-lints",
+    tier: "full",
+    description: "Clippy on the build tool",
+    commands: [clippy(...TOOL_MANIFEST, "--all-features")],
+    env: separateDirectory("module-tool"),
   },
   {
     name: "js-lints",
@@ -113,11 +129,9 @@ export const STAGES = [
   {
     name: "long",
     tier: "full",
-    description: "model checks and long random runs",
-    needs: ["cli"],
-    commands: [cargoTest("--tests", "--", LONG_TESTS)],
+    description: "optimized Rust tests, with whole sweeps, long tests and model checks",
+    commands: [["cargo", "test-full", "--locked", "--no-fail-fast", "--test", "*"]],
     runsTests: true,
-    background: true,
   },
   {
     name: "raft-rs",
@@ -131,26 +145,26 @@ export const STAGES = [
     name: "wasi",
     tier: "full",
     description: "golden histories in WebAssembly",
-    commands: [cargoTest("-p", "conclave-engine", ...WASI.args, "--test", "golden")],
-    env: { ...WASI.env, ...separateDirectory("wasi") },
+    commands: [cargoTest("-p", "conclave-engine", ...WASI.args, ...UNOPTIMIZED, "--test", "golden")],
+    env: WASI.env,
     runsTests: true,
   },
   {
-    name: "extra-lints",
+    name: "raft-rs-lints",
     tier: "full",
-    description: "Clippy on the library without features and on the raft-rs comparison",
-    commands: [
-      clippy("-p", "conclave", "--no-default-features", "--all-targets"),
-      clippy(...RAFT_RS_MANIFEST, "--all-targets"),
-    ],
-    env: CLIPPY_ENV,
+    description: "Clippy on the comparison with raft-rs",
+    commands: [clippy(...RAFT_RS_MANIFEST, "--all-targets")],
+    env: separateDirectory("raft-rs"),
   },
   {
     name: "chromium",
     tier: "full",
     description: "browser tests on the release build",
     needs: ["release-build", "cli"],
-    commands: [playwright("--project=app")],
+    // The other browser tests repeat each step of the journeys.
+    commands: [playwright("--project=app", "--grep-invert", "journeys.spec")],
+    // Chromium without its user interface takes a fifth less CPU time.
+    env: { CHROMIUM: process.env.CHROMIUM || findProgram("chromium-headless-shell") },
     runsTests: true,
   },
   {

@@ -1,6 +1,7 @@
 //! The CLI handles a closed output pipe, as in `conclave-cli run raft-split-vote --events | head`.
 #![allow(clippy::disallowed_methods, reason = "runs the CLI")]
 
+use conclave_test_support::sweep;
 use std::fs;
 use std::io::pipe;
 use std::process::{Command, Stdio};
@@ -41,7 +42,7 @@ fn commands_exit_quietly_when_stdout_or_stderr_is_closed() {
         drop(reader);
         writer
     };
-    for arguments in COMMANDS {
+    for arguments in sweep::sample(COMMANDS, 7) {
         let arguments = arguments.iter().map(|&argument| match argument {
             "ANSWERS" => &answers,
             "MISTAKES" => &invalid,

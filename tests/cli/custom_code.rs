@@ -3,6 +3,7 @@
 
 use crate::limits::{output, refusal};
 use crate::run_check_link::cli;
+use conclave_test_support::sweep;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
@@ -194,7 +195,7 @@ fn errors_and_exceeded_limits_are_violations() {
 
 #[test]
 fn names_from_a_script_stay_text() {
-    for name in [r#"<b>"&"#, "a;b", "end", "%%", "{ $at }"] {
+    for name in sweep::sample([r#"<b>"&"#, "a;b", "end", "%%", "{ $at }"], 5) {
         let code = CODE.replace("RequestVote:", "[NAME]:").replace("\"RequestVote\"", "NAME");
         let code = code.replace("\"heartbeat\"", "NAME").replace("`Elected", "`${NAME}\\x1b[2J\\n");
         let scenario = scenario_with(&format!("const NAME = {};\n{code}", json!(name)));
@@ -215,22 +216,26 @@ fn names_from_a_script_stay_text() {
     }
 }
 
-#[test]
-fn raster_exports_work() {
-    for (format, signature) in [("--gif", &b"GIF8"[..]), ("--png", b"\x89PNG")] {
-        let image = cli(&["export", SCENARIO, format, "--at", "300ms", "--width", "200"], "");
-        assert!(image.stdout.starts_with(signature), "{}", String::from_utf8_lossy(&image.stderr));
-    }
-}
+mod long {
+    use super::*;
 
-#[test]
-fn search_finds_a_bug_with_or_without_a_goal() {
-    for arguments in [&["search", SCRIPT][..], &["search", SCRIPT, "--for", "violation"]] {
-        let found = output(arguments, "");
-        assert_eq!(json_lines(&["run", "-"], &found)[0]["broken"][0]["promise"], "one_leader_per_term");
+    #[test]
+    fn raster_exports_work() {
+        for (format, signature) in [("--gif", &b"GIF8"[..]), ("--png", b"\x89PNG")] {
+            let image = cli(&["export", SCENARIO, format, "--at", "300ms", "--width", "200"], "");
+            assert!(image.stdout.starts_with(signature), "{}", String::from_utf8_lossy(&image.stderr));
+        }
     }
-    let correct = cli(&["search", "crates/custom/samples/raft.js", "--budget", "1ms"], "");
-    let message = String::from_utf8_lossy(&correct.stderr);
-    assert_eq!((correct.status.code(), correct.stdout.len()), (Some(1), 0));
-    assert!(message.starts_with("No violation found in ") && message.contains("time limit"), "{message}");
+
+    #[test]
+    fn search_finds_a_bug_with_or_without_a_goal() {
+        for arguments in [&["search", SCRIPT][..], &["search", SCRIPT, "--for", "violation"]] {
+            let found = output(arguments, "");
+            assert_eq!(json_lines(&["run", "-"], &found)[0]["broken"][0]["promise"], "one_leader_per_term");
+        }
+        let correct = cli(&["search", "crates/custom/samples/raft.js", "--budget", "1ms"], "");
+        let message = String::from_utf8_lossy(&correct.stderr);
+        assert_eq!((correct.status.code(), correct.stdout.len()), (Some(1), 0));
+        assert!(message.starts_with("No violation found in ") && message.contains("time limit"), "{message}");
+    }
 }

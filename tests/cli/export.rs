@@ -3,6 +3,7 @@
 
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_test_support::golden::assert_golden;
+use conclave_test_support::sweep;
 use std::fs;
 use std::process::{Command, Output};
 
@@ -156,7 +157,7 @@ fn other_algorithms_export_well_formed_svg() {
 
 #[test]
 fn every_built_in_scenario_exports_without_a_time_range() {
-    for builtin in BuiltinScenario::all() {
+    for builtin in sweep::sample(BuiltinScenario::all(), 40) {
         for flag in ["--mermaid", "--sequence", "--animated-svg", "--space-time", "--transcript"] {
             assert!(!export(&[builtin.id, flag]).is_empty(), "{} {flag}", builtin.id);
         }

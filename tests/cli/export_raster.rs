@@ -31,26 +31,6 @@ fn scratch_file(name: &str) -> PathBuf {
 }
 
 #[test]
-fn a_ten_second_failover_is_under_two_megabytes() {
-    let file = exported(&[FAILOVER, "--gif", "--from", "0s", "--to", "10s"]);
-    assert!(file.len() < 2_000_000, "{} bytes", file.len());
-    let decoder = gif::DecodeOptions::new().read_info(file.as_slice()).expect("a GIF");
-    assert_eq!((decoder.width(), decoder.height()), (800, 484));
-    assert!(decoder.into_iter().collect::<Result<Vec<_>, _>>().expect("valid frames").len() > 100);
-}
-
-#[test]
-fn a_png_is_twice_the_size_of_the_svg_unless_a_width_is_given() {
-    let size = |options: &[&str]| {
-        let file = exported(&[&[FAILOVER, "--png", "--at=3s"], options].concat());
-        [16, 20].map(|at| u32::from_be_bytes(file[at..at + 4].try_into().expect("four bytes")))
-    };
-    assert_eq!(size(&[]), [1872, 1132]);
-    assert_eq!(size(&["--width", "468"]), [468, 283]);
-    assert_eq!(size(&["--phone"]), [750, 1248]);
-}
-
-#[test]
 fn a_still_image_from_before_the_last_action_comes_with_a_note() {
     let output = export(&["raft-stale-leader", "--svg"]);
     assert!(output.status.success() && String::from_utf8_lossy(&output.stderr).contains("use --at"));
@@ -68,17 +48,11 @@ fn an_isolated_leader_counts_only_itself() {
 }
 
 #[test]
-fn a_links_start_and_stop_select_the_time_range() {
-    let from_link = exported(&["#/embed/raft?scene=raft-stale-leader&t=900&stop=950", "--gif", "--width=200"]);
-    assert_eq!(from_link, exported(&["raft-stale-leader", "--gif", "--width=200", "--from=900ms", "--to=950ms"]));
-}
-
-#[test]
 fn the_file_extension_selects_the_format() {
-    let range = ["--from=1s", "--to=1010ms"];
+    let range = ["--from=1s", "--to=1010ms", "--width=200"];
     for (name, options, start) in [
         ("inferred.GIF", &range[..], &b"GIF89a"[..]),
-        ("inferred.png", &["--at=3s"], b"\x89PNG"),
+        ("inferred.png", &["--at=3s", "--width=200"], b"\x89PNG"),
         ("inferred.svg", &["--at=3s"], b"<svg"),
     ] {
         let path = scratch_file(name);
@@ -120,5 +94,35 @@ fn binary_data_is_not_written_to_a_terminal() {
         let output = Command::new("script").args(["-qec", &command, "/dev/null"]).output().expect("script starts");
         let screen = String::from_utf8(output.stdout).expect("text");
         assert!(output.status.code() == Some(2) && screen.contains(&format!("add -o FILE.{format}")), "{screen}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_ten_second_failover_is_under_two_megabytes() {
+        let file = exported(&[FAILOVER, "--gif", "--from", "0s", "--to", "10s"]);
+        assert!(file.len() < 2_000_000, "{} bytes", file.len());
+        let decoder = gif::DecodeOptions::new().read_info(file.as_slice()).expect("a GIF");
+        assert_eq!((decoder.width(), decoder.height()), (800, 484));
+        assert!(decoder.into_iter().collect::<Result<Vec<_>, _>>().expect("valid frames").len() > 100);
+    }
+
+    #[test]
+    fn a_png_is_twice_the_size_of_the_svg_unless_a_width_is_given() {
+        let size = |options: &[&str]| {
+            let file = exported(&[&[FAILOVER, "--png", "--at=3s"], options].concat());
+            [16, 20].map(|at| u32::from_be_bytes(file[at..at + 4].try_into().expect("four bytes")))
+        };
+        assert_eq!(size(&[]), [1872, 1132]);
+        assert_eq!(size(&["--width", "468"]), [468, 283]);
+        assert_eq!(size(&["--phone"]), [750, 1248]);
+    }
+
+    #[test]
+    fn a_links_start_and_stop_select_the_time_range() {
+        let from_link = exported(&["#/embed/raft?scene=raft-stale-leader&t=900&stop=950", "--gif", "--width=200"]);
+        assert_eq!(from_link, exported(&["raft-stale-leader", "--gif", "--width=200", "--from=900ms", "--to=950ms"]));
     }
 }

@@ -29,15 +29,6 @@ fn folder_is_read_recursively_and_unused_files_are_named() {
     assert_eq!(String::from_utf8_lossy(&output.stderr), format!("Not used: {}. {reason}\n", notes.display()));
 }
 
-/// The input is large enough to move from memory to a temporary file.
-#[test]
-fn standard_input_is_read_to_its_end() {
-    let line = |second: u8, text: &str| format!("2026-12-18 10:00:{second:02}.000000 I | {text}\n");
-    let elected = |second, term: u8| line(second, &format!("raft: aaaaaaaa00000001 became leader at term {term}"));
-    let input = elected(0, 2) + &line(5, &format!("etcdserver: {}", "x".repeat(1_000))).repeat(2_000) + &elected(9, 3);
-    assert_eq!(summary(&["log", "-"], &input)["leaders"][1]["term"], 3);
-}
-
 #[test]
 fn group_option_selects_a_group() {
     let input = "1:X 12 Mar 2024 10:00:00.000 # +monitor master cache 192.0.2.11 6379 quorum 2\n\
@@ -56,4 +47,18 @@ fn details_add_the_timeline_to_the_short_report() {
     assert!(short.ends_with("Use --details for more.") && !short.contains("became leader"), "{short}");
     assert!(detailed.contains("n3 became leader in term 8") && detailed.contains("Next steps:"), "{detailed}");
     assert_eq!(cli(&["log", "assets/logs/example.log", "--details"], "").status.code(), Some(2));
+}
+
+mod long {
+    use super::*;
+
+    /// The input is large enough to move from memory to a temporary file.
+    #[test]
+    fn standard_input_is_read_to_its_end() {
+        let line = |second: u8, text: &str| format!("2026-12-18 10:00:{second:02}.000000 I | {text}\n");
+        let elected = |second, term: u8| line(second, &format!("raft: aaaaaaaa00000001 became leader at term {term}"));
+        let input =
+            elected(0, 2) + &line(5, &format!("etcdserver: {}", "x".repeat(1_000))).repeat(2_000) + &elected(9, 3);
+        assert_eq!(summary(&["log", "-"], &input)["leaders"][1]["term"], 3);
+    }
 }

@@ -2,7 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads asset and output files")]
 
 use crate::run_check_link::{cli, stdout_lines};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use std::fs;
 
 fn output(arguments: &[&str]) -> String {
@@ -33,7 +33,7 @@ fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
 
 #[test]
 fn run_text_stays_short_and_says_what_it_left_out() {
-    for name in listed("scenarios") {
+    for name in sweep::sample(listed("scenarios"), 15) {
         let text = output(&["run", &name, "--text"]);
         assert!(text.lines().count() < 70 && text.contains("Protocol safety:"), "{name}:\n{text}");
     }

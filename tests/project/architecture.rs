@@ -9,8 +9,19 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Each crate may depend only on the crates listed before it.
-const CRATES: &[&str] =
-    &["engine", "text", "render", "formats", "custom", "logs", "learn", "state", "raster", "test-support"];
+const CRATES: &[&str] = &[
+    "engine",
+    "text",
+    "render",
+    "formats",
+    "custom",
+    "logs",
+    "learn",
+    "state",
+    "raster",
+    "test-support",
+    "model-checks",
+];
 
 /// Each module of the engine may use only the modules listed before it.
 const ENGINE_LAYERS: &[&str] = &["sim", "protocols", "scenarios", "playback", "lab", "search"];

@@ -9,6 +9,7 @@ use proc_macro2::{TokenStream, TokenTree};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 type Names = BTreeSet<String>;
 
@@ -77,6 +78,8 @@ struct SourceIndex {
     words: Names,
 }
 
+static SOURCE: LazyLock<SourceIndex> = LazyLock::new(SourceIndex::load);
+
 impl SourceIndex {
     fn load() -> SourceIndex {
         let mut source = SourceIndex::default();
@@ -116,7 +119,8 @@ fn parse_call(arguments: TokenStream) -> Option<(String, Names)> {
 
 #[test]
 fn every_call_uses_a_known_message_with_matching_arguments() {
-    let (english, calls) = (load_english(), SourceIndex::load().calls);
+    let english = load_english();
+    let calls = &SOURCE.calls;
     assert!(calls.len() > 1_000, "only {} calls were found", calls.len());
     let problem = |(id, passed): &(String, Names)| match english.get(id) {
         None => Some(format!("{id} is in no catalog")),
@@ -129,11 +133,10 @@ fn every_call_uses_a_known_message_with_matching_arguments() {
 /// A computed id counts as used if each of its segments occurs in the source.
 #[test]
 fn every_message_is_used() {
-    let source = SourceIndex::load();
-    let called: Names = source.calls.into_iter().map(|(id, _)| id).collect();
+    let called: Names = SOURCE.calls.iter().map(|(id, _)| id.clone()).collect();
     let is_computed = |id: &str| {
         let rest = COMPUTED_PREFIXES.iter().find_map(|prefix| id.strip_prefix(prefix));
-        rest.is_some_and(|rest| rest.split('-').all(|segment| source.words.contains(segment)))
+        rest.is_some_and(|rest| rest.split('-').all(|segment| SOURCE.words.contains(segment)))
     };
     // The `protocol_docs` and `glossary` tests check these against the docs.
     let is_checked_elsewhere = |id: &str| id.starts_with("rule-") || id.starts_with("glossary-");

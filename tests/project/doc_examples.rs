@@ -1,6 +1,7 @@
 //! Checks the README and docs/: CLI examples run as written, the files they name exist, and relative links resolve.
 #![allow(clippy::disallowed_methods, reason = "reads the documentation and runs the CLI")]
 
+use conclave_test_support::sweep;
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
@@ -10,6 +11,9 @@ const CLI: &str = "conclave-cli";
 
 /// Guards against an extraction bug that silently skips examples.
 const MIN_EXAMPLES: usize = 48;
+
+/// Examples with these options take too long in an unoptimized build. No other example reads their output.
+const SLOW_OPTIONS: [&str; 3] = ["--gif", "--png", "--trials 1000"];
 
 /// The repository directories that examples can read from.
 const INPUT_DIRECTORIES: [&str; 4] = ["assets", "docs", "examples", "tests"];
@@ -131,6 +135,9 @@ fn cli_examples_run_as_written() {
         let directory = scratch_directory(&page);
         for line in page.commands.iter().filter(|line| runs_cli(line)) {
             count += 1;
+            if !sweep::is_full() && SLOW_OPTIONS.iter().any(|option| line.contains(option)) {
+                continue;
+            }
             let output = Command::new("sh")
                 .args(["-c", line])
                 .current_dir(&directory)

@@ -12,10 +12,9 @@ use conclave_engine::sim::{
 use conclave_formats::document::parse_scenario;
 use conclave_formats::link::base64_checksum::{decode_envelope, encode_envelope};
 use conclave_formats::link::{ShareLink, SharedRun};
+use conclave_test_support::sweep;
 use conclave_text::localized_scenario;
 use std::time::{Duration, Instant};
-
-const ITERATIONS: u64 = 300_000;
 
 /// Scenarios whose initial state has numbers near the limit, so that mutations push them over it.
 fn large_initial_states() -> [Recording; 7] {
@@ -106,7 +105,8 @@ fn mutated_links_never_panic_or_exhaust_resources() {
     let corpus = corpus();
     let mut rng = Pcg::new(2_026, 1);
     let (mut valid_count, mut slowest) = (0, Duration::ZERO);
-    for iteration in 0..ITERATIONS {
+    let iterations = sweep::size(3_000, 300_000);
+    for iteration in 0..iterations {
         let mut bytes = corpus[rng.between(0, corpus.len() as u64 - 1) as usize].clone();
         let text = if iteration % 4 == 0 {
             // Corruption in transit, which the checksum detects.
@@ -136,32 +136,9 @@ fn mutated_links_never_panic_or_exhaust_resources() {
             assert!(result.is_ok(), "{text}\n{link:?}");
         }
     }
-    assert!(valid_count > ITERATIONS / 20, "too few links parsed: {valid_count}");
+    assert!(valid_count > iterations / 20, "too few links parsed: {valid_count}");
     assert!(slowest < Duration::from_secs(2), "the slowest parse took {slowest:?}");
     assert!(peak_memory_megabytes() < 1_500, "{} MB", peak_memory_megabytes());
-}
-
-#[test]
-fn seeking_in_worst_case_links_aborts_in_time() {
-    let mut scenario = Scenario::new(Algorithm::by_id("raft").expect("raft"));
-    scenario.nodes = 25;
-    scenario.network.latency = (60 * SECOND, 60 * SECOND);
-    for field in scenario.algorithm.fields() {
-        if let conclave_engine::sim::FieldKind::Range { low, .. } = field.kind {
-            scenario.settings.push((field.key, Value::Range(low, low)));
-        }
-        if let conclave_engine::sim::FieldKind::Duration { low, .. } = field.kind {
-            scenario.settings.push((field.key, Value::Duration(low)));
-        }
-    }
-    assert_seek_aborts(Recording::new(scenario));
-    // Duplicate every in-flight message 60 times over.
-    let mut duplicated = Recording::new(Scenario::new(Algorithm::by_id("raft").expect("raft")));
-    duplicated.scenario.network.latency = (SECOND, SECOND);
-    let duplicate = Fault::Duplicate(MessageSelector::Matching { kind: None, from: None, to: None });
-    let actions = (0..60).map(|_| UserAction { at: 2 * SECOND, after_steps: 0, fault: duplicate.clone() });
-    duplicated.actions = actions.collect();
-    assert_seek_aborts(duplicated);
 }
 
 fn assert_seek_aborts(recording: Recording) {
@@ -180,4 +157,31 @@ fn assert_seek_aborts(recording: Recording) {
     }
     assert!(start.elapsed() < Duration::from_secs(120));
     assert!(peak_memory_megabytes() < 1_500, "{} MB", peak_memory_megabytes());
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn seeking_in_worst_case_links_aborts_in_time() {
+        let mut scenario = Scenario::new(Algorithm::by_id("raft").expect("raft"));
+        scenario.nodes = 25;
+        scenario.network.latency = (60 * SECOND, 60 * SECOND);
+        for field in scenario.algorithm.fields() {
+            if let conclave_engine::sim::FieldKind::Range { low, .. } = field.kind {
+                scenario.settings.push((field.key, Value::Range(low, low)));
+            }
+            if let conclave_engine::sim::FieldKind::Duration { low, .. } = field.kind {
+                scenario.settings.push((field.key, Value::Duration(low)));
+            }
+        }
+        assert_seek_aborts(Recording::new(scenario));
+        // Duplicate every in-flight message 60 times over.
+        let mut duplicated = Recording::new(Scenario::new(Algorithm::by_id("raft").expect("raft")));
+        duplicated.scenario.network.latency = (SECOND, SECOND);
+        let duplicate = Fault::Duplicate(MessageSelector::Matching { kind: None, from: None, to: None });
+        let actions = (0..60).map(|_| UserAction { at: 2 * SECOND, after_steps: 0, fault: duplicate.clone() });
+        duplicated.actions = actions.collect();
+        assert_seek_aborts(duplicated);
+    }
 }

@@ -10,5 +10,6 @@ pub mod recipe_cluster;
 pub mod repo;
 pub mod run_summary;
 pub mod scenario_run;
+pub mod sweep;
 pub mod toy;
 pub mod zab_ensemble;

@@ -8,6 +8,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::search::{Goal, time_to_goal};
 use conclave_engine::sim::{MINUTE, SECOND};
 use conclave_formats::document::{format_scenario_json, parse_scenario};
+use conclave_test_support::sweep;
 
 const COUNT_ONCE: &str = "if (node.memory.votes.includes(from)) return;";
 
@@ -42,7 +43,7 @@ fn assert_found(mistakes: impl Iterator<Item = (String, BugKind, String)>) {
 }
 
 fn assert_no_alarm(rounds: u64) {
-    for (name, code) in correct_rafts().into_iter().chain([("bully", BULLY.into())]) {
+    for (name, code) in sweep::sample(correct_rafts().into_iter().chain([("bully", BULLY.into())]), 6) {
         let SearchOutcome { runs, bug } = search(&code).run(rounds);
         assert!(bug.is_none() && runs > RUNS_PER_ROUND / 2, "{name}: {runs} runs, {bug:?}");
     }
@@ -51,7 +52,7 @@ fn assert_no_alarm(rounds: u64) {
 /// The styles rotate, because the stride is one more than their number.
 #[test]
 fn common_mistakes_are_found_with_few_faults() {
-    assert_found(mistakes().into_iter().step_by(6));
+    assert_found(sweep::sample(mistakes().into_iter().step_by(6), 8));
 }
 
 #[test]
@@ -72,19 +73,6 @@ fn correct_code_raises_no_alarm_in_a_full_search() {
 }
 
 #[test]
-fn a_lossy_round_finds_a_bug_that_needs_many_reordered_messages() {
-    let code = edit(
-        RAFT,
-        &[
-            ("message.term === node.disk.term && canVote", "canVote"),
-            ("term: node.disk.term, granted }", "term: message.term, granted }"),
-            ("150, 300", "120 + 40 * node.id"),
-        ],
-    );
-    assert_eq!(search(&code).round(2).bug.map(|bug| bug.kind), Some(BugKind::TwoLeaders));
-}
-
-#[test]
 fn a_fixed_timeout_needs_no_faults() {
     let SearchOutcome { runs, bug } = search(&edit(RAFT, &[("150, 300", "200")])).round(0);
     let bug = bug.expect("a bug");
@@ -101,19 +89,37 @@ fn a_script_that_never_takes_a_step_is_judged() {
     assert!(bug.description.ends_with("nothing will ever happen again."), "{}", bug.description);
 }
 
-#[test]
-fn a_round_does_not_depend_on_earlier_rounds() {
-    let search = search(&edit(RAFT, &[(COUNT_ONCE, "")]));
-    let first = search.round(3);
-    search.round(0);
-    assert_eq!(search.round(3), first);
-}
+mod long {
+    use super::*;
 
-#[test]
-fn a_counterexample_is_rerun_on_edited_code() {
-    let buggy = edit(RAFT, &[(COUNT_ONCE, "")]);
-    let bug = find(&buggy);
-    let reordered = edit(&buggy, &[("RequestVote: \"ask\", Vote: \"vote\"", "Vote: \"vote\", RequestVote: \"ask\"")]);
-    assert_eq!(search(&reordered).rerun(&bug.scenario).map(|again| again.at), Some(bug.at));
-    assert_eq!(search(RAFT).rerun(&bug.scenario), None);
+    #[test]
+    fn a_lossy_round_finds_a_bug_that_needs_many_reordered_messages() {
+        let code = edit(
+            RAFT,
+            &[
+                ("message.term === node.disk.term && canVote", "canVote"),
+                ("term: node.disk.term, granted }", "term: message.term, granted }"),
+                ("150, 300", "120 + 40 * node.id"),
+            ],
+        );
+        assert_eq!(search(&code).round(2).bug.map(|bug| bug.kind), Some(BugKind::TwoLeaders));
+    }
+
+    #[test]
+    fn a_round_does_not_depend_on_earlier_rounds() {
+        let search = search(&edit(RAFT, &[(COUNT_ONCE, "")]));
+        let first = search.round(3);
+        search.round(0);
+        assert_eq!(search.round(3), first);
+    }
+
+    #[test]
+    fn a_counterexample_is_rerun_on_edited_code() {
+        let buggy = edit(RAFT, &[(COUNT_ONCE, "")]);
+        let bug = find(&buggy);
+        let reordered =
+            edit(&buggy, &[("RequestVote: \"ask\", Vote: \"vote\"", "Vote: \"vote\", RequestVote: \"ask\"")]);
+        assert_eq!(search(&reordered).rerun(&bug.scenario).map(|again| again.at), Some(bug.at));
+        assert_eq!(search(RAFT).rerun(&bug.scenario), None);
+    }
 }

@@ -5,6 +5,7 @@ use crate::{load, script};
 use conclave_custom::bug_search::{BugKind, BugSearch};
 use conclave_custom::course::{Finding, Step, Task, check_part, part_count};
 use conclave_custom::samples::RAFT;
+use conclave_test_support::sweep;
 
 const STEPS: [Task; 4] = [
     Task::Write(Step::RequestVotes),
@@ -92,7 +93,9 @@ fn tasks_have_stable_ids_and_follow_each_other() {
 #[test]
 fn each_exercise_has_its_bug_and_the_sample_meets_its_requirements() {
     use BugKind::{NoLeader, TwoLeaders};
-    for (task, kind) in Task::ALL.into_iter().zip([NoLeader, NoLeader, TwoLeaders, TwoLeaders, TwoLeaders]) {
+    for (task, kind) in
+        sweep::sample(Task::ALL.into_iter().zip([NoLeader, NoLeader, TwoLeaders, TwoLeaders, TwoLeaders]), 5)
+    {
         let finding = check(task, task.starter()).expect("a finding");
         assert_eq!(finding.kind, Some(kind), "{task:?}");
         assert_eq!(finding.scenario.nodes, if task.number() == 4 { 5 } else { 3 }, "{task:?}");
@@ -107,13 +110,14 @@ fn each_solution_passes_its_step_and_fails_the_next() {
         ["didn't ask each of its peers", "No vote was granted", "none became leader", "lost their leadership"];
     for (index, (step, observation)) in STEPS.into_iter().zip(observations).enumerate() {
         assert_fails(step, &solution(index), observation);
-        assert_eq!(check(step, &solution(index + 1)), None, "{step:?}");
+        let check_solution = if sweep::is_full() { check } else { check_requirements };
+        assert_eq!(check_solution(step, &solution(index + 1)), None, "{step:?}");
     }
 }
 
 #[test]
 fn the_requirements_accept_other_styles() {
-    for (name, code) in correct_rafts() {
+    for (name, code) in sweep::sample(correct_rafts(), 5) {
         assert_eq!(check_requirements(STEPS[3], &code), None, "{name}");
     }
 }
@@ -141,7 +145,7 @@ fn each_step_says_what_is_missing() {
             "still acted as leader",
         ),
     ];
-    for (step, change, observation) in mistakes {
+    for (step, change, observation) in sweep::sample(mistakes, 4) {
         assert_fails(STEPS[step - 1], &edit(&solution(step), &[change]), observation);
     }
 }

@@ -91,7 +91,8 @@ impl ProtocolVtable {
 
 impl Registration {
     pub const fn new<P: Protocol>(id: &'static str, key: u8) -> Registration {
-        let is_linked = key == DEFAULT_KEY || cfg!(not(feature = "split"));
+        // The unit tests open no scenario, and would take five times as long to compile with the protocols.
+        let is_linked = !cfg!(test) && (key == DEFAULT_KEY || cfg!(not(feature = "split")));
         let init: Option<fn() -> ProtocolVtable> = if is_linked { Some(ProtocolVtable::new::<P>) } else { None };
         Registration { id, key, init, vtable: OnceLock::new(), code: None }
     }

@@ -256,10 +256,11 @@ mod long {
         run_random_faults(3, 6, settings.clone());
         run_random_faults(5, 7, KafkaSettings { min_insync: 3, ..settings });
     }
-}
 
-#[test]
-fn a_million_events_with_controlled_shutdowns() {
-    let settings = KafkaSettings { controlled_shutdown: true, skip_fenced_followers: true, ..KafkaSettings::quick() };
-    run_random_faults(3, 5, settings);
+    #[test]
+    fn a_million_events_with_controlled_shutdowns() {
+        let settings =
+            KafkaSettings { controlled_shutdown: true, skip_fenced_followers: true, ..KafkaSettings::quick() };
+        run_random_faults(3, 5, settings);
+    }
 }

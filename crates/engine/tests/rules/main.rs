@@ -1,5 +1,4 @@
-//! Shows why each protocol rule is needed, and model-checks every event order in small clusters. The model checks take
-//! over a minute; skip them with `-- --skip long::`.
+//! Shows why each protocol rule is needed.
 
 mod disabled {
     mod bully;
@@ -9,13 +8,6 @@ mod disabled {
     mod raft;
     mod raft_membership;
     mod ring;
-    mod zab;
-    mod zookeeper;
-}
-mod long {
-    mod checker;
-    mod paxos;
-    mod raft;
     mod zab;
     mod zookeeper;
 }

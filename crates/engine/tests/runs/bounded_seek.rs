@@ -58,15 +58,6 @@ fn can_seek_to_an_event_or_to_the_end() {
 }
 
 #[test]
-fn seek_fails_if_the_target_is_too_far_away() {
-    for target in [SeekTarget::At(END_OF_TIME), SeekTarget::Moment(Moment { at: u64::MAX, steps: u64::MAX })] {
-        let mut player = Player::new(recording()).unwrap();
-        assert!(!player.seek_bounded(target));
-        assert!(player.now() > SECOND);
-    }
-}
-
-#[test]
 fn seeking_to_a_moment_with_a_stale_step_count_skips_no_events() {
     // Simulates a moment recorded by an engine version that had taken fewer steps by this time.
     let mut player = Player::new(recording()).unwrap();
@@ -76,4 +67,17 @@ fn seeking_to_a_moment_with_a_stale_step_count_skips_no_events() {
         player.seek(5 * SECOND);
     }
     assert_eq!(player.sim().history().digest(), other.sim().history().digest());
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn seek_fails_if_the_target_is_too_far_away() {
+        for target in [SeekTarget::At(END_OF_TIME), SeekTarget::Moment(Moment { at: u64::MAX, steps: u64::MAX })] {
+            let mut player = Player::new(recording()).unwrap();
+            assert!(!player.seek_bounded(target));
+            assert!(player.now() > SECOND);
+        }
+    }
 }

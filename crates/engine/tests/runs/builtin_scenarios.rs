@@ -11,6 +11,7 @@ use conclave_engine::sim::{
 };
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario, with_setting};
+use conclave_test_support::sweep;
 use conclave_text::localized_scenario;
 
 #[test]
@@ -19,7 +20,7 @@ fn comparison_faults_hit_a_leader_and_cause_failover_in_every_protocol() {
     for (algorithm, schedule) in
         Algorithm::all().flat_map(|algorithm| schedules().map(move |schedule| (algorithm, schedule)))
     {
-        for seed in 1..=50 {
+        for seed in 1..=sweep::size(3, 50) {
             let mut scenario = comparison_scenario(algorithm, FencingMode::On, schedule);
             scenario.seed = seed;
             let mut run = ScenarioRun::new(&scenario);

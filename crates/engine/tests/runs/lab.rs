@@ -2,12 +2,12 @@
 #![allow(clippy::disallowed_methods, reason = "reads the built-in experiment files")]
 
 use conclave_engine::lab::{
-    Experiment, Metric, ReferencePoints, Samples, Summary, formulas, run_case, sorted_values, statistics,
+    Experiment, Metric, ReferencePoints, Samples, Summary, formulas, run_case, sorted_values, statistics, trade_off,
 };
 use conclave_engine::sim::SECOND;
 use conclave_formats::document::parse_experiment;
 use conclave_formats::report::{csv_header, parse_csv, write_csv_rows};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 
 fn load_experiment(name: &str) -> Experiment {
     let text = repo::read(&format!("assets/lab/{name}.json"));
@@ -46,7 +46,7 @@ fn run_batch(experiment: &Experiment, first_seed: u64, trials: u64) -> Samples {
 
 #[test]
 fn results_do_not_depend_on_how_trials_are_batched() {
-    for name in ["figure-16-range", "messages", "approaches"] {
+    for name in sweep::sample(["figure-16-range", "messages", "approaches"], 3) {
         let experiment = load_experiment(name);
         let whole = run_batch(&experiment, 3, 12);
         let mut merged = run_batch(&experiment, 3, 5);
@@ -188,21 +188,6 @@ fn split_vote_rate_matches_the_formula() {
 }
 
 #[test]
-fn longer_timeouts_slow_failover_and_reduce_false_positives() {
-    let experiment = load_experiment("trade-off");
-    let measure = |point: &str| {
-        let failover = summarize(&experiment, &format!("failover, {point}"), Metric::NewLeader, 200);
-        let no_faults = summarize(&experiment, &format!("no faults, {point}"), Metric::Terms, 200);
-        assert_eq!(failover.not_started, 0);
-        (failover.median().expect("a median") as f64, no_faults.mean.expect("a mean") as f64)
-    };
-    let points: Vec<(f64, f64)> = experiment.points.iter().map(|point| measure(&point.name)).collect();
-    assert!(points.is_sorted_by(|a, b| a.0 < b.0), "recovery takes longer: {points:?}");
-    assert!(points.is_sorted_by(|a, b| a.1 >= b.1), "false alarms get rarer: {points:?}");
-    assert!(points[0].1 > 5.0 * points[points.len() - 2].1);
-}
-
-#[test]
 fn mean_election_time_matches_the_formula() {
     // In units of the minimum timeout: timeouts are in [1, 2], the crash time is uniform in [0, 0.5], latency is 0.05
     // and disks are instant. s = 4 of n = 5 servers vote.
@@ -311,4 +296,36 @@ fn an_isolated_leader_is_unavailable_before_its_followers_notice() {
     let experiment = parse_experiment(text).expect("valid experiment");
     assert_eq!(metric_values(&experiment, "isolated", Metric::Unavailable, 5), [50_000; 5]);
     assert_eq!(metric_values(&experiment, "isolated", Metric::Leaderless, 5), [0; 5]);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn longer_timeouts_slow_failover_and_reduce_false_positives() {
+        let experiment = load_experiment("trade-off");
+        let measure = |point: &str| {
+            let failover = summarize(&experiment, &format!("failover, {point}"), Metric::NewLeader, 200);
+            let no_faults = summarize(&experiment, &format!("no faults, {point}"), Metric::Terms, 200);
+            assert_eq!(failover.not_started, 0);
+            (failover.median().expect("a median") as f64, no_faults.mean.expect("a mean") as f64)
+        };
+        let points: Vec<(f64, f64)> = experiment.points.iter().map(|point| measure(&point.name)).collect();
+        assert!(points.is_sorted_by(|a, b| a.0 < b.0), "recovery takes longer: {points:?}");
+        assert!(points.is_sorted_by(|a, b| a.1 >= b.1), "false alarms get rarer: {points:?}");
+        assert!(points[0].1 > 5.0 * points[points.len() - 2].1);
+    }
+
+    #[test]
+    fn the_recommended_timeout_is_the_shortest_within_the_limit_on_spurious_elections() {
+        let experiment = load_experiment("trade-off");
+        let columns = |case| {
+            let name = experiment.case_name(case);
+            experiment.metrics.iter().map(|&metric| metric_values(&experiment, &name, metric, 100)).collect()
+        };
+        let values: Vec<Vec<Vec<u64>>> = (0..experiment.cases.len()).map(columns).collect();
+        let points = trade_off::points(&experiment, |case, metric| &values[case][metric]);
+        let recommended = |limit| points[trade_off::fastest_within(&points, limit).expect("a timeout")].name.as_str();
+        assert_eq!([1.0, 5.0, 50.0].map(recommended), ["800 ms", "500 ms", "300 ms"]);
+    }
 }

@@ -5,6 +5,7 @@ use conclave_engine::search::{Goal, Search, time_to_goal};
 use conclave_engine::sim::{Micros, SECOND};
 use conclave_formats::document::parse_scenario;
 use conclave_test_support::run_summary::play;
+use conclave_test_support::sweep;
 
 const GOAL: Goal = Goal::LeaderlessFor(5 * SECOND);
 const RUN_MS: u64 = 20_000;
@@ -154,7 +155,7 @@ fn search_blames_only_an_algorithm_that_fails_to_elect() {
         let search = Search::new(scenario(fields), GOAL, Vec::new(), 1);
         (0..rounds).any(|round| search.round(round, &|| true).is_some())
     };
-    for algorithm in ["raft", "paxos", "bully", "appointed"] {
+    for algorithm in sweep::sample(["raft", "paxos", "bully", "appointed"], 4) {
         assert!(!is_found(&format!("algorithm: {algorithm}"), 2), "{algorithm}");
     }
     assert!(is_found("algorithm: bully, without: [no_starting_over]", 12));

@@ -38,7 +38,12 @@ fn writes_survive_a_resize_and_a_short_url() {
 
 #[test]
 fn other_runs_get_no_writes() {
-    assert!(open("#/play/paxos?n=5&seed=3&timing=lan").scenario.script.is_empty());
+    let linked = open("#/play/paxos?n=5&seed=3&timing=lan");
+    assert!(linked.scenario.script.is_empty());
+    let mut player = Player::new(linked.recording()).expect("a valid scenario");
+    player.advance(2 * SECOND);
+    let details = headline(&Words::for_algorithm("paxos"), player.sim()).details;
+    assert!(details.contains("(phase 1).") && !details.contains("phase 2"), "{details}");
     assert!(fresh("raft").scenario.script.is_empty());
     assert!(fresh("paxos").with_algorithm(Algorithm::first()).scenario.script.is_empty());
 }

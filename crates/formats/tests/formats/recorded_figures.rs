@@ -101,18 +101,6 @@ fn options_that_need_the_engine_keep_the_live_figure() {
 }
 
 #[test]
-fn a_figure_that_cannot_be_recorded_is_live_with_a_warning() {
-    let long = "algorithm: raft\nnodes: 15\nuntil: 600s\nscript: [{ at: 1s, caption: Calm }]\nfigure: {}";
-    let useless_button = "algorithm: raft\nfigure: { button: { label: Wake, resume: 1 } }";
-    for (text, expected) in [(long, "too long to record"), (useless_button, "the button has no effect at")] {
-        let (html, warnings) = render(text, "");
-        let is_expected = |warning: &String| warning.contains(expected);
-        assert!(!is_recorded(&html) && warnings.iter().any(is_expected), "{warnings:?}");
-        assert!(!render(text, "live").1.iter().any(is_expected));
-    }
-}
-
-#[test]
 fn a_right_to_left_caption_says_so() {
     let (html, _) = render("algorithm: raft\nscript: [{ at: 1s, caption: 'etcd בחר מנהיג חדש!' }]\nfigure: {}", "");
     assert!(html.contains("<li dir=\"rtl\">etcd"));
@@ -125,4 +113,20 @@ fn a_figure_of_steps_tells_each_one_and_stops_at_the_last() {
     assert!(is_recorded(&html) && warnings.is_empty(), "{warnings:?}");
     let captions = items(&html);
     assert_eq!((captions.len(), captions[2]), (5, "Step 3: N2 votes for N1."));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_figure_that_cannot_be_recorded_is_live_with_a_warning() {
+        let long = "algorithm: raft\nnodes: 15\nuntil: 600s\nscript: [{ at: 1s, caption: Calm }]\nfigure: {}";
+        let useless_button = "algorithm: raft\nfigure: { button: { label: Wake, resume: 1 } }";
+        for (text, expected) in [(long, "too long to record"), (useless_button, "the button has no effect at")] {
+            let (html, warnings) = render(text, "");
+            let is_expected = |warning: &String| warning.contains(expected);
+            assert!(!is_recorded(&html) && warnings.iter().any(is_expected), "{warnings:?}");
+            assert!(!render(text, "live").1.iter().any(is_expected));
+        }
+    }
 }

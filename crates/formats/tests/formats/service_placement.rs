@@ -9,6 +9,7 @@ use conclave_engine::sim::{ProcessId, SECOND, Simulation, Target};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::report::describe_run;
 use conclave_formats::{ClusterForm, FormInput, Setup};
+use conclave_test_support::sweep;
 use conclave_text::Words;
 use conclave_text::headline::headline;
 
@@ -44,7 +45,7 @@ fn row<'a>(report: &'a str, label: &str) -> &'a str {
 
 #[test]
 fn losing_the_site_with_the_majority_stops_failover() {
-    for algorithm in ["lease", "kafka", "zookeeper"] {
+    for algorithm in sweep::sample(["lease", "kafka", "zookeeper"], 3) {
         let system = format!("algorithm: {algorithm}, names: {{ service: etcd }}");
         let crash = "{ at: 20s, crash: north }";
         assert_eq!(leader(&system, MAJORITY_IN_NORTH, crash), None, "{algorithm}");

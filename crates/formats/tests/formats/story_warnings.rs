@@ -67,30 +67,6 @@ fn the_after_trap_gets_a_value_that_fixes_it() {
 }
 
 #[test]
-fn a_missing_punchline_is_explained() {
-    let [resume, rejected, corrupted] = [
-        "{ after: 6s, resume: leader }",
-        "{ when: write rejected, caption: x }",
-        "{ when: store corrupted, caption: x }",
-    ];
-    let (fenced, late) = (format!("{WORK}{FENCING}"), "{ at: 20s, caption: y }");
-    let unfenced = format!("{fenced}store: {{ fencing: off }}\n");
-    assert_eq!(warnings(&lease(&fenced, &[PAUSE, resume, rejected])), [""; 0]);
-    assert_eq!(warnings(&lease(WORK, &[PAUSE, resume, corrupted])), [""; 0]);
-    for (fields, entries, expected) in [
-        (WORK, &[PAUSE, resume, rejected][..], "add settings: { sequencer: true }"),
-        (&unfenced, &[PAUSE, resume, rejected], "set store: { fencing: on }"),
-        (&fenced, &[PAUSE, resume, corrupted], "set store: { fencing: off }"),
-        (&fenced, &[PAUSE, rejected], "b stays paused"),
-        (&fenced, &[rejected], "b is the only leader"),
-        (WORK, &["{ at: 1s, isolate: leader }", corrupted], "cut off from the store"),
-        (&fenced, &[PAUSE, resume, late, rejected], "already happened by 20s"),
-    ] {
-        assert_warns(&lease(fields, entries), &["this caption never appears", expected]);
-    }
-}
-
-#[test]
 fn a_caption_that_is_replaced_or_cut_off_is_reported() {
     let text = lease("", &["{ when: elected, caption: x }", "{ when: leader, caption: y }"]);
     assert_warns(&text, &["the caption \"y\" replaces it", "(line 4)"]);
@@ -153,4 +129,32 @@ fn the_text_report_lists_the_whole_story() {
     assert!(["middle", "last", "lines left out"].iter().all(|text| report.contains(text)), "{report}");
     let press = describe_controls(&source, recording);
     assert!(press.contains("pressed") && press.contains("crashed") && !press.contains("middle"), "{press}");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_missing_punchline_is_explained() {
+        let [resume, rejected, corrupted] = [
+            "{ after: 6s, resume: leader }",
+            "{ when: write rejected, caption: x }",
+            "{ when: store corrupted, caption: x }",
+        ];
+        let (fenced, late) = (format!("{WORK}{FENCING}"), "{ at: 20s, caption: y }");
+        let unfenced = format!("{fenced}store: {{ fencing: off }}\n");
+        assert_eq!(warnings(&lease(&fenced, &[PAUSE, resume, rejected])), [""; 0]);
+        assert_eq!(warnings(&lease(WORK, &[PAUSE, resume, corrupted])), [""; 0]);
+        for (fields, entries, expected) in [
+            (WORK, &[PAUSE, resume, rejected][..], "add settings: { sequencer: true }"),
+            (&unfenced, &[PAUSE, resume, rejected], "set store: { fencing: on }"),
+            (&fenced, &[PAUSE, resume, corrupted], "set store: { fencing: off }"),
+            (&fenced, &[PAUSE, rejected], "b stays paused"),
+            (&fenced, &[rejected], "b is the only leader"),
+            (WORK, &["{ at: 1s, isolate: leader }", corrupted], "cut off from the store"),
+            (&fenced, &[PAUSE, resume, late, rejected], "already happened by 20s"),
+        ] {
+            assert_warns(&lease(fields, entries), &["this caption never appears", expected]);
+        }
+    }
 }

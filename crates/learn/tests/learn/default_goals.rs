@@ -5,6 +5,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_formats::document::parse_scenario;
 use conclave_learn::exercise::{Exercise, parse_exercise};
+use conclave_test_support::sweep;
 
 /// A run of five nodes in which these actions are applied at 20 s, when every algorithm has a leader.
 fn run_with(algorithm: &str, actions: &[&str]) -> Recording {
@@ -32,8 +33,8 @@ fn assert_default_goal(algorithm: &str, authors: &[&str], irrelevant: &[&str]) -
 
 #[test]
 fn a_fault_on_the_leader_cannot_be_answered_with_a_fault_on_a_follower() {
-    for algorithm in Algorithm::all().map(Algorithm::id) {
-        for fault in ["crash", "wipe", "pause", "isolate"] {
+    for algorithm in sweep::sample(Algorithm::all().map(Algorithm::id), 8) {
+        for fault in sweep::sample(["crash", "wipe", "pause", "isolate"], 3) {
             assert_default_goal(algorithm, &[&format!("{fault}: leader")], &[&format!("{fault}: follower")]);
         }
     }
@@ -44,17 +45,6 @@ fn a_leader_crash_asks_for_a_failover() {
     for algorithm in Algorithm::all().map(Algorithm::id) {
         assert_eq!(handed_out(&run_with(algorithm, &["crash: leader"])).1, "1 failover", "{algorithm}");
     }
-}
-
-#[test]
-fn a_split_vote_by_chance_is_not_the_default() {
-    let crash = |seed: u64| {
-        let mut run = run_with("raft", &["crash: leader"]);
-        run.scenario.seed = seed;
-        Exercise::from_run(&run).suggested_goals()
-    };
-    let goals = (1..500).map(crash).find(|goals| goals.contains(&"split vote")).expect("a seed with a split vote");
-    assert_eq!(goals[0], "1 failover");
 }
 
 #[test]
@@ -98,7 +88,7 @@ fn a_failover_that_outlasts_the_settling_time_is_still_the_goal() {
 #[test]
 fn the_default_goal_of_a_builtin_scenario_needs_its_solution() {
     let mut with_goals = 0;
-    for scenario in BuiltinScenario::all() {
+    for scenario in sweep::sample(BuiltinScenario::all(), 8) {
         let draft = Exercise::from_run(&Recording::new(scenario.scenario()));
         let Some(&goal) = draft.suggested_goals().first() else { continue };
         let exercise = draft.with_goals(&[goal]);
@@ -106,5 +96,20 @@ fn the_default_goal_of_a_builtin_scenario_needs_its_solution() {
         assert_eq!(runs.map(|run| exercise.grade(&run).failure.is_none()), [true, false], "{}: {goal}", scenario.id);
         with_goals += 1;
     }
-    assert!(with_goals >= 10, "only {with_goals} scenarios have a goal");
+    assert!(with_goals >= sweep::size(1, 10), "only {with_goals} scenarios have a goal");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_split_vote_by_chance_is_not_the_default() {
+        let crash = |seed: u64| {
+            let mut run = run_with("raft", &["crash: leader"]);
+            run.scenario.seed = seed;
+            Exercise::from_run(&run).suggested_goals()
+        };
+        let goals = (1..500).map(crash).find(|goals| goals.contains(&"split vote")).expect("a seed with a split vote");
+        assert_eq!(goals[0], "1 failover");
+    }
 }

@@ -5,6 +5,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_formats::document::parse_scenario;
 use conclave_learn::exercise::{Exercise, parse_exercise};
+use conclave_test_support::sweep;
 
 /// An answer that adds these YAML entries to the exercise's script.
 fn answer(exercise: &Exercise, entries: &str) -> Recording {
@@ -50,7 +51,7 @@ fn no_exercise_is_solved_by_irrelevant_or_repeated_faults() {
     let repeats =
         [["crash"; 3], ["pause"; 3], ["isolate"; 3], ["pause", "isolate", "crash"], ["pause", "crash", "crash"]];
     let mut accepted = Vec::new();
-    for summary in load_index() {
+    for summary in sweep::sample(load_index(), 5) {
         let exercise = load_exercise(&summary.id);
         let mut answers = lazy_answers.to_vec();
         for (faults, node) in
@@ -80,27 +81,6 @@ fn no_exercise_is_solved_by_the_timing_of_a_last_moment_fault() {
                 assert!(!passes(&exercise, &entry) || passes(&longer, &entry), "{}: {entry}", summary.id);
             }
         }
-    }
-}
-
-#[test]
-fn every_action_is_followed_by_the_settling_time_however_it_is_timed() {
-    let (leaderless, failover) = (custom("leaderless at the end"), custom("1 failover"));
-    for entries in [
-        "{ at: 9.9s, crash: leader }",
-        "{ after: 9.9s, crash: leader }",
-        "{ after: 25s, crash: leader }",
-        "{ at: 5s, heal: true }, { after: 9.9s, heal: true }, { after: 9.9s, crash: leader }",
-        "{ when: elected, heal: true }, { after: 20s, heal: true }, { when: leader, crash: leader }",
-        "{ when: quiet for 9.6s, crash: leader }",
-        "{ at: 3599.9s, crash: leader }",
-    ] {
-        assert!(!passes(&leaderless, entries), "{entries}");
-        assert!(passes(&failover, entries), "{entries}");
-    }
-    for entries in ["{ at: 3601s, crash: leader }", "{ after: 2h, crash: leader }"] {
-        let failure = failover.grade(&answer(&failover, entries)).failure;
-        assert!(failure.is_some_and(|reason| reason.contains("too long")), "{entries}");
     }
 }
 
@@ -163,4 +143,29 @@ fn an_exercise_can_last_at_most_an_hour() {
         |until: &str| parse_exercise(&format!("{{ base: {{ algorithm: raft }}, goal: leader, until: {until} }}"));
     assert_eq!(parse("60min").map(|exercise| exercise.until), Ok(3_600 * SECOND));
     assert!(parse("61min").is_err_and(|errors| errors[0].to_string().contains("at most one hour")));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_action_is_followed_by_the_settling_time_however_it_is_timed() {
+        let (leaderless, failover) = (custom("leaderless at the end"), custom("1 failover"));
+        for entries in [
+            "{ at: 9.9s, crash: leader }",
+            "{ after: 9.9s, crash: leader }",
+            "{ after: 25s, crash: leader }",
+            "{ at: 5s, heal: true }, { after: 9.9s, heal: true }, { after: 9.9s, crash: leader }",
+            "{ when: elected, heal: true }, { after: 20s, heal: true }, { when: leader, crash: leader }",
+            "{ when: quiet for 9.6s, crash: leader }",
+            "{ at: 3599.9s, crash: leader }",
+        ] {
+            assert!(!passes(&leaderless, entries), "{entries}");
+            assert!(passes(&failover, entries), "{entries}");
+        }
+        for entries in ["{ at: 3601s, crash: leader }", "{ after: 2h, crash: leader }"] {
+            let failure = failover.grade(&answer(&failover, entries)).failure;
+            assert!(failure.is_some_and(|reason| reason.contains("too long")), "{entries}");
+        }
+    }
 }

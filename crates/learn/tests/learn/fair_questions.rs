@@ -8,28 +8,30 @@ use conclave_learn::prediction::practice::{
     regenerate,
 };
 use conclave_learn::prediction::{self, Choice, build_fair_question, build_question_reseeded};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-const SEEDS: u64 = 12;
+fn seed_count() -> usize {
+    sweep::size(1, 12)
+}
 
 fn situations() -> Vec<Situation> {
     parse_situations(&repo::read("assets/lessons/practice.en.json")).expect("situations")
 }
 
-/// Every practice question, each with `SEEDS` different seeds.
+/// Every practice question, each with several seeds.
 static QUESTIONS: LazyLock<Vec<PracticeQuestion>> = LazyLock::new(|| {
     let situations = situations();
     let (mut questions, mut missing) = (Vec::new(), Vec::new());
     for id in situations.iter().flat_map(Situation::question_ids) {
-        match (0..SEEDS).map(|n| regenerate(&situations, &id, n)).collect::<Option<Vec<_>>>() {
+        match (0..seed_count() as u64).map(|n| regenerate(&situations, &id, n)).collect::<Option<Vec<_>>>() {
             Some(generated) => questions.extend(generated),
             None => missing.push(id),
         }
     }
     if std::env::var("SHOW").is_ok() {
-        for same in questions.chunks(SEEDS as usize) {
+        for same in questions.chunks(seed_count()) {
             let answers: BTreeSet<&String> = same.iter().map(|each| &each.question.answer().label).collect();
             let question = &same[0].question;
             println!("{} {answers:?} {:?} {:?}", same[0].id, question.facts, question.answer());
@@ -42,19 +44,6 @@ static QUESTIONS: LazyLock<Vec<PracticeQuestion>> = LazyLock::new(|| {
 /// The first number in a choice's detail line, such as its timeout or its znode.
 fn printed_number(choice: &Choice) -> Option<u64> {
     choice.detail.split(|ch: char| !ch.is_ascii_digit()).find_map(|digits| digits.parse().ok())
-}
-
-#[test]
-fn no_question_only_asks_for_the_smallest_printed_number() {
-    let is_smallest = |each: &PracticeQuestion| {
-        let (choices, answer) = (&each.question.choices, each.question.answer());
-        let others = choices.iter().filter(|choice| *choice != answer && choice.label != "None");
-        let smallest_other = others.filter_map(printed_number).min();
-        printed_number(answer).zip(smallest_other).is_some_and(|(own, other)| own < other)
-    };
-    for same in QUESTIONS.chunks(SEEDS as usize) {
-        assert!(!same.iter().all(is_smallest), "{}", same[0].id);
-    }
 }
 
 #[test]
@@ -134,23 +123,6 @@ fn practice_gives_the_state_of_every_node_that_could_win() {
 }
 
 #[test]
-fn answers_hold_with_seeds_that_the_generator_never_tried() {
-    let (mut total, mut changed) = (0, Vec::new());
-    for each in QUESTIONS.iter() {
-        let (_, kind) = each.id.split_once('/').expect("a kind");
-        for seed in 7_000..7_005 {
-            let other = build_question_reseeded(&each.recording, each.moment, kind, seed).expect("a question");
-            total += 1;
-            if other.answer().label != each.question.answer().label {
-                changed.push((&each.id, each.recording.scenario.seed));
-            }
-        }
-    }
-    // The generator samples the future, so it can miss a rare outcome.
-    assert!(changed.len() * 200 < total, "{} of {total}: {changed:?}", changed.len());
-}
-
-#[test]
 fn choices_are_distinct_and_the_deciding_facts_are_shown() {
     let needs = [
         ("zab-start/winner", "Last zxid"),
@@ -214,4 +186,38 @@ fn a_situation_without_question_kinds_is_skipped() {
     assert_eq!(generate(&situations[..1], "", 0, 1), Err(PracticeError::NoMatchingSituation));
     assert_eq!(generate_unseen(&situations[..1], "", 0, 1, &[]), Err(PracticeError::NoMatchingSituation));
     assert!((0..8).all(|n| generate(&situations, "", 0, n).is_ok_and(|each| each.id.starts_with(&situations[1].id))));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn answers_hold_with_seeds_that_the_generator_never_tried() {
+        let (mut total, mut changed) = (0, Vec::new());
+        for each in QUESTIONS.iter() {
+            let (_, kind) = each.id.split_once('/').expect("a kind");
+            for seed in 7_000..7_005 {
+                let other = build_question_reseeded(&each.recording, each.moment, kind, seed).expect("a question");
+                total += 1;
+                if other.answer().label != each.question.answer().label {
+                    changed.push((&each.id, each.recording.scenario.seed));
+                }
+            }
+        }
+        // The generator samples the future, so it can miss a rare outcome.
+        assert!(changed.len() * 200 < total, "{} of {total}: {changed:?}", changed.len());
+    }
+
+    #[test]
+    fn no_question_only_asks_for_the_smallest_printed_number() {
+        let is_smallest = |each: &PracticeQuestion| {
+            let (choices, answer) = (&each.question.choices, each.question.answer());
+            let others = choices.iter().filter(|choice| *choice != answer && choice.label != "None");
+            let smallest_other = others.filter_map(printed_number).min();
+            printed_number(answer).zip(smallest_other).is_some_and(|(own, other)| own < other)
+        };
+        for same in QUESTIONS.chunks(seed_count()) {
+            assert!(!same.iter().all(is_smallest), "{}", same[0].id);
+        }
+    }
 }

@@ -10,6 +10,7 @@ use conclave_engine::sim::{
 use conclave_formats::{CLUSTER_SIZES, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_learn::suggestion::{Suggestion, adapt_for_store, suggest_next};
+use conclave_test_support::sweep;
 
 /// How often the web app polls for the next suggestion.
 const POLL_INTERVAL: Micros = 30 * MILLISECOND;
@@ -168,7 +169,8 @@ fn following_suggestions_shows_damage_and_then_rejection() {
 #[test]
 fn first_attempt_succeeds_whenever_the_user_clicks() {
     for algorithm in Algorithm::all() {
-        for (job, seed) in Job::ALL[1..].iter().flat_map(|&job| (1..=4).map(move |seed| (job, seed))) {
+        for (job, seed) in sweep::sample(Job::ALL[1..].iter().flat_map(|&job| (1..=4).map(move |seed| (job, seed))), 7)
+        {
             let setup = Setup::default_for(algorithm).with_job(job).with_seed(seed);
             // The delays cover every phase of the workload's cycle of 200 ms.
             for delay in (0..10).map(|step| (step * 23 + seed * 400) * MILLISECOND) {

@@ -16,6 +16,7 @@ use conclave_learn::suggestion::{Suggestion, replaced_leader, suggest_next};
 use conclave_render::picture::{Boxes, Mark, Picture, StageOptions, StageState, labels_in};
 use conclave_render::story::SPEEDS;
 use conclave_render::story::{ElectionPacer, Hold};
+use conclave_test_support::sweep;
 use conclave_text::Words;
 use conclave_text::headline::{Headline, headline};
 
@@ -145,7 +146,9 @@ fn every_workload() -> impl Iterator<Item = (Algorithm, Job)> {
 
 #[test]
 fn playback_stops_at_the_damage_and_the_replay_at_the_rejection() {
-    for ((algorithm, job), seed) in every_workload().flat_map(|case| (1..=4).map(move |seed| (case, seed))) {
+    for ((algorithm, job), seed) in
+        sweep::sample(every_workload().flat_map(|case| (1..=4).map(move |seed| (case, seed))), 13)
+    {
         let mut viewer = Viewer::with_workload(algorithm, job, seed);
         let context = viewer.context.clone();
         assert_eq!(viewer.follow_hints([0, 3, 10, 17][seed as usize - 1] * SECOND), Hold::Damage, "{context}");
@@ -235,7 +238,7 @@ fn a_counterexample_starts_before_its_cause_and_playback_stops_at_its_violation(
 #[test]
 fn the_replay_rejects_the_seat_that_was_sold_twice_and_shows_it_sold_once() {
     let preset = |id, preset| Setup::default_for(Algorithm::by_id(id).expect("an algorithm")).with_preset(preset);
-    for setup in Algorithm::all()
+    for setup in sweep::sample(Algorithm::all(), 8)
         .map(Setup::default_for)
         .chain([preset("bully", "standby").with_nodes(2), preset("lease", "patroni")])
     {

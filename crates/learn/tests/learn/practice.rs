@@ -9,7 +9,7 @@ use conclave_learn::TrainerProgress;
 use conclave_learn::course::GUIDE_KEY;
 use conclave_learn::prediction::practice::{Situation, generate, parse_situations, studied};
 use conclave_learn::prediction::{self, KINDS, Moment};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 
 fn load_situations() -> Vec<Situation> {
     parse_situations(&repo::read("assets/lessons/practice.en.json")).expect("situations")
@@ -22,7 +22,7 @@ fn every_situation_generates_each_of_its_question_kinds() {
             assert!(KINDS.contains(&kind.split(' ').next().unwrap_or("")), "{}: {kind}", situation.id);
             let mut single_kind = situation.clone();
             single_kind.kinds = vec![kind.clone()];
-            for seed in 0..5 {
+            for seed in 0..sweep::size(1, 5) {
                 let generated = generate(std::slice::from_ref(&single_kind), "", 0, seed)
                     .unwrap_or_else(|message| panic!("{} {kind}: {message}", situation.id));
                 assert!(
@@ -63,7 +63,7 @@ fn questions_cover_protocols_and_levels_and_answers_vary() {
 #[test]
 fn predicted_winner_matches_the_played_run() {
     let mut checked = 0;
-    for seed in 0..60 {
+    for seed in 0..sweep::size(20, 60) {
         let Ok(generated) = generate(&load_situations(), "", 0, seed) else { continue };
         if !generated.question.prompt.starts_with("Which node becomes") {
             continue;
@@ -79,7 +79,7 @@ fn predicted_winner_matches_the_played_run() {
         assert_eq!(tenure.unwrap_or("None".into()), *correct, "seed {seed}: {}", generated.intro);
         checked += 1;
     }
-    assert!(checked >= 5, "only {checked}");
+    assert!(checked >= sweep::size(1, 5), "only {checked}");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn inapplicable_question_returns_a_one_line_error() {
 #[test]
 fn situation_text_has_no_unresolved_node_names() {
     for situation in load_situations() {
-        for seed in 0..60 {
+        for seed in 0..sweep::size(1, 60) {
             let text = generate(std::slice::from_ref(&situation), "", 0, seed).expect("a question").intro;
             assert!(!text.contains("no node"), "{}, seed {seed}: {text}", situation.id);
         }

@@ -10,7 +10,7 @@ use conclave_learn::interview::{self, parse_card};
 use conclave_learn::lesson::{parse_index, parse_lesson};
 use conclave_learn::prediction::practice::{generate_unseen, parse_situations, regenerate};
 use conclave_learn::prediction::{self, Moment, Question};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use conclave_text::Words;
 use conclave_text::headline::headline;
 
@@ -62,7 +62,7 @@ fn practice_questions() -> Vec<PosedQuestion> {
     let mut questions = Vec::new();
     for situation in &situations {
         for kind in &situation.kinds {
-            for seed in 0..3 {
+            for seed in 0..sweep::size(1, 3) {
                 let name = format!("{}/{kind}", situation.id);
                 let generated = regenerate(&situations, &name, seed).unwrap_or_else(|| panic!("{name}: no question"));
                 let visible_text = vec![
@@ -99,7 +99,7 @@ fn matching_rollouts(posed: &PosedQuestion) -> u64 {
 #[test]
 fn answers_do_not_depend_on_randomness() {
     let mut unpredictable = Vec::new();
-    for posed in lesson_questions().into_iter().chain(practice_questions()) {
+    for posed in sweep::sample(lesson_questions().into_iter().chain(practice_questions()), 12) {
         let same = matching_rollouts(&posed);
         if std::env::var("SHOW").is_ok() {
             println!("{}: {same} of 12", posed.name);
@@ -169,7 +169,7 @@ fn unpredictable_and_spoiled_questions_are_detected() {
 fn practice_avoids_repeating_the_last_ten_questions() {
     let text = repo::read("assets/lessons/practice.en.json");
     let situations = parse_situations(&text).expect("situations");
-    for (protocol, level) in [("", 0), ("raft", 0), ("", 1), ("bully", 0), ("lease", 2)] {
+    for (protocol, level) in sweep::sample([("", 0), ("raft", 0), ("", 1), ("bully", 0), ("lease", 2)], 5) {
         let matching = situations.iter().filter(|situation| situation.matches(protocol, level));
         let count = matching.flat_map(|situation| situation.question_ids()).count();
         let mut recent: Vec<String> = Vec::new();

@@ -6,6 +6,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::ELECTION_SCENARIOS;
 use conclave_engine::sim::{EventKind, Fault, MINUTE, Pcg, ProcessId, SECOND, Simulation, Target};
 use conclave_learn::pseudocode::{Activity, NextExecution, Tracer};
+use conclave_test_support::sweep;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The rules that aren't about elections, and therefore need no line.
@@ -85,6 +86,10 @@ fn check_random_runs(id: &str) {
             }
         }
     });
+    assert!(problems.is_empty() && !reached.is_empty(), "{id}: {problems:#?}");
+    if !sweep::is_full() {
+        return;
+    }
     for rule in emitted.difference(&mapped).filter(|rule| is_election_rule(&rule.to_string())) {
         problems.insert(format!("no line for {rule} ran in a step that emitted it"), String::new());
     }
@@ -164,7 +169,7 @@ fn a_zab_server_shows_why_a_vote_is_better() {
 
 #[test]
 fn routine_work_leaves_the_decisions_of_a_failover_in_place() {
-    for algorithm in Algorithm::all() {
+    for algorithm in sweep::sample(Algorithm::all(), 3) {
         let (mut player, mut tracer) = open(Scenario::default_view(algorithm));
         player.advance(20 * SECOND);
         player.apply_action(Fault::Crash(Target::Leader));
@@ -182,10 +187,10 @@ fn routine_work_leaves_the_decisions_of_a_failover_in_place() {
 
 #[test]
 fn rewinding_undoing_and_branching_give_the_same_trace_as_playing_straight_through() {
-    for algorithm in Algorithm::all() {
+    for algorithm in sweep::sample(Algorithm::all(), 8) {
         let (mut player, mut tracer) = open(Scenario::default_view(algorithm));
         let mut rng = Pcg::new(1, 1);
-        for _ in 0..40 {
+        for _ in 0..sweep::size(8, 40) {
             match rng.between(0, 5) {
                 0 => drop(player.seek(rng.between(player.now() / 2, player.now()))),
                 1 => drop(player.undo()),

@@ -10,6 +10,7 @@ use conclave_engine::sim::{
     SettingScope, ShortText, Simulation, Status, Target, Value,
 };
 use conclave_learn::pseudocode::{Activity, Listing, NextExecution, Tracer};
+use conclave_test_support::sweep;
 
 const STEPS_PER_RUN: u64 = 4_000;
 const SEEDS_PER_PRESET: u64 = 12;
@@ -79,6 +80,7 @@ pub fn assert_in_order(listing: &str, texts: &[&str]) {
 }
 
 /// Calls `check` after every step of many runs: with each preset, with each rule disabled, and each built-in scenario.
+/// The sample is one run with the first preset.
 pub fn for_each_step(algorithm: Algorithm, mut check: impl FnMut(&dyn Simulation, &Tracer)) {
     let presets = algorithm.presets();
     let scenario = |preset, seed: u64| {
@@ -91,6 +93,9 @@ pub fn for_each_step(algorithm: Algorithm, mut check: impl FnMut(&dyn Simulation
         }
         scenario
     };
+    if !sweep::is_full() {
+        return run(scenario(presets[0], 1), true, &mut check);
+    }
     for (preset, seed) in presets.iter().flat_map(|preset| (0..SEEDS_PER_PRESET).map(move |seed| (*preset, seed))) {
         run(scenario(preset, seed), true, &mut check);
     }

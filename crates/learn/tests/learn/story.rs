@@ -7,6 +7,7 @@ use conclave_engine::sim::{Fault, Micros, ProcessId, SECOND, Target};
 use conclave_formats::Setup;
 use conclave_formats::document::parse_scenario;
 use conclave_learn::story::{next_change, previous_change};
+use conclave_test_support::sweep;
 use conclave_text::Words;
 use conclave_text::headline::{Headline, headline};
 
@@ -89,7 +90,7 @@ fn searching_leaves_the_run_unchanged() {
         let indexes = (player.milestones().to_vec(), player.digest_trail().len());
         (player.moment(), player.furthest_moment(), player.sim().history().digest(), indexes)
     };
-    for algorithm in Algorithm::all() {
+    for algorithm in sweep::sample(Algorithm::all(), 8) {
         let ((words, mut searched), (_, mut untouched)) = (crashed_leader(algorithm), crashed_leader(algorithm));
         let crash = searched.now();
         // The positions include the furthest one, an earlier one and a steady state.

@@ -51,15 +51,6 @@ fn every_citation_is_shown_with_two_lines_on_each_side() {
 const ELECTION: &str = "2024-03-12 10:00:01.230000 I | raft: a1a1a1a1a1a1a1a1 became leader at term 8";
 
 #[test]
-fn context_is_bounded_in_a_large_file() {
-    let filler = format!("2024-03-12 10:00:01.230000 I | mvcc: {}\n", "x".repeat(2 * MAX_QUOTE_BYTES)).repeat(500);
-    let run = annotated_run(&vec![("n1.log".into(), format!("{filler}{ELECTION}\n{filler}"))]);
-    assert_eq!(numbers_shown(&run, "became leader"), [[499, 500, 501, 502, 503]]);
-    let bytes: usize = run.context.iter().flatten().flat_map(|line| &line.text).map(String::len).sum();
-    assert!(bytes < 15 * MAX_QUOTE_BYTES, "{bytes}");
-}
-
-#[test]
 fn context_in_an_export_consists_of_whole_records() {
     let record = |message: &str| format!("2024-03-12T10:00:01.230Z,\"{message}\",\"two\nlines\"\n");
     let other = record("2024-03-12 10:00:01.230000 I | mvcc: finished scheduled compaction").repeat(3);
@@ -126,5 +117,18 @@ fn the_lead_of_a_diagnosis_ends_with_its_cause() {
     ] {
         let diagnosis = ObservedDiagnosis { text: format!("{lead}{details}"), ..ObservedDiagnosis::default() };
         assert_eq!(diagnosis.split_lead(), (lead, details));
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn context_is_bounded_in_a_large_file() {
+        let filler = format!("2024-03-12 10:00:01.230000 I | mvcc: {}\n", "x".repeat(2 * MAX_QUOTE_BYTES)).repeat(500);
+        let run = annotated_run(&vec![("n1.log".into(), format!("{filler}{ELECTION}\n{filler}"))]);
+        assert_eq!(numbers_shown(&run, "became leader"), [[499, 500, 501, 502, 503]]);
+        let bytes: usize = run.context.iter().flatten().flat_map(|line| &line.text).map(String::len).sum();
+        assert!(bytes < 15 * MAX_QUOTE_BYTES, "{bytes}");
     }
 }

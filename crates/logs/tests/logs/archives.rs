@@ -113,19 +113,6 @@ fn truncated_archive_yields_its_readable_part_and_a_warning() {
 }
 
 #[test]
-fn input_beyond_a_limit_is_refused() {
-    let bomb = gzip(&vec![b'x'; 3 << 20]);
-    let mut input = LogInput::new(Box::new(Cursor::new(Vec::new())), 2 << 20);
-    let error = input.add_bytes("bomb.gz", &bomb).expect_err("too large");
-    assert!(error.to_string().starts_with("Unpacking bomb.gz exceeds the limit of 2 MB"), "{error}");
-    let mut blank_lines = std::io::repeat(b'\n').take(MAX_LINES as u64 + 1);
-    assert_eq!(
-        LogInput::in_memory().add_stream("-", &mut blank_lines),
-        Err(InputError::TooManyLines { file: "-".into() })
-    );
-}
-
-#[test]
 fn long_lines_are_read_or_named() {
     let read = |padding: usize| {
         let text = [elected(0, 2, 0), elected(9, 3, padding), elected(20, 4, 0)].join("\n");
@@ -162,5 +149,22 @@ fn events_cite_the_line_as_the_user_has_it() {
         assert_eq!(log.file_name(lines[1]), "a");
         assert!(log.quote(lines[1]).is_some_and(|quote| quote.ends_with(&second)), "{:?}", log.quote(lines[1]));
         assert_eq!(log.line_at(log.members[0], log.last), Some(lines[1]));
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn input_beyond_a_limit_is_refused() {
+        let bomb = gzip(&vec![b'x'; 3 << 20]);
+        let mut input = LogInput::new(Box::new(Cursor::new(Vec::new())), 2 << 20);
+        let error = input.add_bytes("bomb.gz", &bomb).expect_err("too large");
+        assert!(error.to_string().starts_with("Unpacking bomb.gz exceeds the limit of 2 MB"), "{error}");
+        let mut blank_lines = std::io::repeat(b'\n').take(MAX_LINES as u64 + 1);
+        assert_eq!(
+            LogInput::in_memory().add_stream("-", &mut blank_lines),
+            Err(InputError::TooManyLines { file: "-".into() })
+        );
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::recorded::{Logs, NOW_US, RECORDED_CASES, leaders, load_fixture, parse_files, parse_logs, to_strings};
 use conclave_logs::split::strip_prefixes;
+use conclave_test_support::sweep;
 
 /// The logs in many encodings and wrappers, each with a label.
 fn format_variants(logs: &Logs) -> Vec<(&'static str, Vec<(String, Vec<u8>)>)> {
@@ -47,7 +48,7 @@ fn format_variants(logs: &Logs) -> Vec<(&'static str, Vec<(String, Vec<u8>)>)> {
 
 #[test]
 fn encodings_and_wrappers_do_not_change_the_result() {
-    for (directory, _, expected) in RECORDED_CASES {
+    for (directory, _, expected) in sweep::sample(RECORDED_CASES, 8) {
         for (variant, files) in format_variants(&load_fixture(directory)) {
             let files: Vec<(&str, &[u8])> =
                 files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect();

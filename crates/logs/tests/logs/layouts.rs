@@ -4,6 +4,7 @@ use crate::recorded::{NOW_US, parse_files};
 use conclave_logs::SystemId;
 use conclave_logs::samples::{SampleTable, Template, first_match, sample_tables};
 use conclave_logs::split::strip_prefixes;
+use conclave_test_support::sweep;
 use std::collections::BTreeSet;
 
 /// December 18, 2026, at 10:00:00.250.
@@ -148,9 +149,9 @@ fn each_sample_matches_its_own_pattern_in_every_layout_and_wrapper() {
                 failures.push(format!("another pattern or none matches the sample of {}", template.text));
                 continue;
             }
-            for (layout, (wrapper, writer)) in
-                LAYOUTS.iter().flat_map(|layout| WRAPPERS.iter().map(move |w| (layout, w)))
-            {
+            let formats = LAYOUTS.iter().flat_map(|layout| WRAPPERS.iter().map(move |wrapper| (layout, wrapper)));
+            // Each sample starts at another format, so that together they still use all of them.
+            for (layout, (wrapper, writer)) in sweep::sample(formats.skip(sweep::size(index % 41, 0)), 41) {
                 let text = wrapper.replace("LINE", &render(layout, template, 0));
                 let line = strip_prefixes(&text, NOW_US);
                 let message = line.message();
@@ -202,7 +203,7 @@ fn each_system_is_recognized_and_yields_the_same_events_in_every_layout() {
         assert!(events.len() > 3, "{system}: {events:?}");
         // Nearly all lease patterns match behind any header, so nothing reveals that the others need a search.
         let unknown = if system == "kubernetes-lease" { &[] } else { UNKNOWN_LAYOUTS };
-        for layout in LAYOUTS.iter().chain(unknown) {
+        for layout in sweep::sample(LAYOUTS.iter().chain(unknown), 9) {
             let (found, read) = read_samples(&table.templates, layout);
             if (found, &read) != (system, &events) {
                 let difference = events.iter().zip(&read).find(|(expected, read)| expected != read);

@@ -3,8 +3,7 @@
 
 use crate::recorded::{Logs, leaders, load_fixture, parse_logs};
 use conclave_logs::analyze::{ClusterLog, find_tenures};
-use conclave_test_support::repo;
-use std::fs;
+use conclave_test_support::{repo, sweep};
 
 /// The term and times of each leader. A concatenation lacks the file names, after which members may be named.
 fn tenures(log: &ClusterLog) -> Vec<(Option<u64>, Option<i64>, Option<i64>)> {
@@ -21,11 +20,11 @@ fn concatenate<'l>(logs: impl Iterator<Item = &'l (String, String)>) -> Logs {
 #[test]
 fn concatenated_logs_yield_the_leaders_of_the_separate_files() {
     let mut different = Vec::new();
-    let recordings = fs::read_dir(repo::path("tests/golden/recordings")).expect("a directory").flatten();
+    let recordings = repo::entries("tests/golden/recordings");
     let recordings = recordings.filter(|entry| entry.path().is_dir());
     let recordings = recordings.map(|entry| format!("../recordings/{}", entry.file_name().display()));
     // In these short excerpts, only the PID shows where a log ends.
-    for directory in recordings.chain(["nats-cut-off", "redis-cluster-cut-off"].map(String::from)) {
+    for directory in sweep::sample(recordings, 30).chain(["nats-cut-off", "redis-cluster-cut-off"].map(String::from)) {
         let logs = load_fixture(&directory);
         let separate = parse_logs(&logs);
         for joined in [concatenate(logs.iter()), concatenate(logs.iter().rev())] {

@@ -7,7 +7,7 @@ use conclave_logs::analyze::{ClusterLog, Tenure, find_tenures, leaderless_time};
 use conclave_logs::pipeline::{LogError, LogFile, render_trace};
 use conclave_logs::replay::ObservedRun;
 use conclave_logs::report::{build_report, trace_lines};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use std::fs;
 
 /// December 25, 2026, as Unix time.
@@ -349,10 +349,10 @@ fn corrupted_logs_never_panic() {
         (state >> 33) as usize % bound.max(1)
     };
     let mut pool: Vec<u8> = Vec::new();
-    for (directory, ..) in RECORDED_CASES {
+    for (directory, ..) in sweep::sample(RECORDED_CASES, 4) {
         for (_, text) in load_fixture(directory) {
             pool.extend(text.as_bytes());
-            for _ in 0..12 {
+            for _ in 0..sweep::size(1, 12) {
                 let mut bytes = text.clone().into_bytes();
                 for _ in 0..random(20) {
                     let (at, from) = (random(bytes.len()), random(pool.len()));

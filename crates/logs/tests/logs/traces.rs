@@ -6,6 +6,7 @@ use conclave_logs::analyze::find_tenures;
 use conclave_logs::pipeline::{self, LogFile, render_trace};
 use conclave_logs::replay::{Liveness, ObservedRun, find_violations};
 use conclave_test_support::run_summary::event_lines;
+use conclave_test_support::sweep;
 use conclave_text::why::Question;
 
 fn parse_trace(lines: &[&str]) -> ObservedRun {
@@ -48,8 +49,8 @@ fn trace_violations(document: &str) -> Vec<String> {
 
 #[test]
 fn simulated_traces_have_violations_only_with_a_rule_disabled() {
-    for algorithm in ["raft", "paxos", "zab", "bully", "ring", "lease", "zookeeper", "appointed"] {
-        for seed in 1..=4 {
+    for algorithm in sweep::sample(["raft", "paxos", "zab", "bully", "ring", "lease", "zookeeper", "appointed"], 8) {
+        for seed in 1..=sweep::size(1, 4) {
             let document = format!(
                 "{{ algorithm: {algorithm}, seed: {seed}, script: [
                     {{ at: 1s, requests: 3 }}, {{ at: 3s, crash: leader }}, {{ at: 5s, restart: leader }},

@@ -7,6 +7,7 @@ use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_raster::{GifEncoder, PixelSize, Rasterizer, still_image};
 use conclave_render::Theme;
 use conclave_render::export::{ExportContext, replay_until, theme_colors};
+use conclave_test_support::sweep;
 use std::collections::BTreeSet;
 
 fn decode(file: &[u8]) -> Vec<gif::Frame<'static>> {
@@ -29,11 +30,11 @@ fn paint(screen: &mut [[u8; 4]], screen_width: u16, frame: &gif::Frame) {
 fn a_decoded_gif_matches_the_drawn_frames_in_both_themes() {
     let run = recording(FENCED_WRITE);
     let clip = default_clip(&run);
-    for theme in [Theme::Light, Theme::Dark] {
+    for theme in sweep::sample([Theme::Light, Theme::Dark], 2) {
         let context = context(&run, theme);
-        let size = PixelSize::of_frames(&context, 800);
+        let size = PixelSize::of_frames(&context, sweep::size(200, 800));
         let (rasterizer, mut encoder) = (Rasterizer::default(), GifEncoder::new(&context, size));
-        let frames = clip.frames(&context).step_by(40);
+        let frames = clip.frames(&context).step_by(sweep::size(10, 40)).take(sweep::size(4, usize::MAX));
         let pictures: Vec<Vec<u8>> = frames.map(|frame| rasterizer.rgba(&frame.svg, size).expect("pixels")).collect();
         pictures.iter().for_each(|rgba| encoder.add_frame(rgba, SECOND));
         let decoded = decode(&encoder.finish());
@@ -86,21 +87,6 @@ fn the_bundled_font_has_a_bold_weight_and_reports_missing_characters() {
 }
 
 #[test]
-fn the_bundled_font_covers_the_built_in_scenarios() {
-    let mut symbols = BTreeSet::new();
-    for builtin in BuiltinScenario::all() {
-        let run = recording(builtin.id);
-        for frame in default_clip(&run).frames(&context(&run, Theme::Light)).step_by(4) {
-            symbols.extend(frame.svg.chars().filter(|ch| !ch.is_ascii()));
-        }
-    }
-    assert!(symbols.contains(&'·'), "the dot in a Paxos ballot");
-    let rasterizer = Rasterizer::default();
-    ink(&rasterizer, 400, &symbols.into_iter().collect::<String>());
-    assert_eq!(rasterizer.missing_characters(), "");
-}
-
-#[test]
 fn only_a_link_that_can_be_typed_is_printed() {
     let run = recording("algorithm: raft");
     let player = replay_until(&run, SeekTarget::START).expect("a valid run");
@@ -109,4 +95,23 @@ fn only_a_link_that_can_be_typed_is_printed() {
     };
     assert!(has_link("https://conclave.example/#/play/raft"));
     assert!(!has_link("#/play/raft") && !has_link(&format!("https://conclave.example/{}", "a".repeat(60))));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn the_bundled_font_covers_the_built_in_scenarios() {
+        let mut symbols = BTreeSet::new();
+        for builtin in BuiltinScenario::all() {
+            let run = recording(builtin.id);
+            for frame in default_clip(&run).frames(&context(&run, Theme::Light)).step_by(4) {
+                symbols.extend(frame.svg.chars().filter(|ch| !ch.is_ascii()));
+            }
+        }
+        assert!(symbols.contains(&'·'), "the dot in a Paxos ballot");
+        let rasterizer = Rasterizer::default();
+        ink(&rasterizer, 400, &symbols.into_iter().collect::<String>());
+        assert_eq!(rasterizer.missing_characters(), "");
+    }
 }

@@ -9,6 +9,7 @@ use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_raster::{ChosenSpan, Clip, ClipError, Frame, choose_span};
 use conclave_render::Theme;
 use conclave_render::export::TimeSpan;
+use conclave_test_support::sweep;
 
 /// Heavy message loss makes this cluster hold one election after another.
 const UNSTABLE: &str = "{algorithm: raft, nodes: 5, network: {loss: 60%}}";
@@ -28,7 +29,7 @@ fn title(frame: &Frame) -> &str {
 
 #[test]
 fn every_built_in_scenario_has_a_default_clip() {
-    for builtin in BuiltinScenario::all() {
+    for builtin in sweep::sample(BuiltinScenario::all(), 10) {
         let recording = recording(builtin.id);
         let seconds = default_clip(&recording).playing_time() / SECOND;
         // Captions need reading time, so a story with captions has a higher limit (docs/gif.md).
@@ -40,7 +41,7 @@ fn every_built_in_scenario_has_a_default_clip() {
 #[test]
 fn the_default_span_covers_a_failover_in_every_algorithm_and_preset() {
     for algorithm in Algorithm::all() {
-        for preset in algorithm.presets() {
+        for preset in sweep::sample(algorithm.presets(), 10) {
             let id = algorithm.id();
             let script = "[{at: 60s, crash: leader}]";
             let run = recording(&format!("{{algorithm: {id}, settings: {{preset: {preset}}}, script: {script}}}"));

@@ -286,3 +286,16 @@ fn a_tooltip_names_the_message_and_says_why_it_is_lost() {
         assert!(run.ever_holds(ms(1_200), is_described), "{expected}");
     }
 }
+
+#[test]
+fn screen_readers_get_the_record_of_each_service() {
+    let description = |algorithm: &str| {
+        let run = run(&format!("{{ algorithm: {algorithm}, settings: {{ preset: quick }} }}"), 3 * SECOND);
+        let text = picture(run.sim.as_ref(), &laptop()).describe_boxes();
+        (1..=5).fold(text, |text, number| text.replace(&format!("N{number}"), "NODE"))
+    };
+    let lease = description("lease");
+    assert!(lease.starts_with("Lease: held by NODE. History: acquired 1×, written "), "{lease}");
+    let queue = description("zookeeper");
+    assert!(queue.starts_with("Queue: NODE owns znode 0; NODE owns znode 1 and watches NODE's znode"), "{queue}");
+}

@@ -7,6 +7,7 @@ use conclave_engine::sim::{
 };
 use conclave_render::picture::{Mark, Picture, StageOptions, render_marks};
 use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario};
+use conclave_test_support::sweep;
 
 fn verdict(picture: &Picture) -> &str {
     texts(&picture.store).last().expect("a verdict")
@@ -60,7 +61,7 @@ fn a_rejection_appears_only_once_the_write_has_arrived() {
 #[test]
 fn a_woken_writer_looks_stale_until_its_write_lands_in_every_algorithm_and_workload() {
     let cases = Algorithm::all().flat_map(|one| ["database", "scheduler", "partition"].map(|job| (one.id(), job)));
-    for (algorithm, job) in cases {
+    for (algorithm, job) in sweep::sample(cases, 7) {
         let mut run = run(&format!("{{algorithm: {algorithm}, work: {{job: {job}}}}}"), 5 * SECOND);
         let old = run.leaders()[0];
         step_until(&mut run, |sim| sim.kernel().current_task(old).is_some());

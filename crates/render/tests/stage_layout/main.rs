@@ -24,7 +24,7 @@ use conclave_render::export::replay_until;
 use conclave_render::figure::{FIGURE_WIDTH_PX, FigureStage, NARROW_FIGURE_WIDTH_PX};
 use conclave_render::model::motion::collect_visible_messages;
 use conclave_render::picture::{Boxes, Layers, Picture, StageOptions, StageState};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use conclave_text::catalog;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -139,7 +139,7 @@ impl Sweep {
             clusters.push(Scenario { nodes, ..system(id, preset) });
         }
         for (layout, cluster) in
-            Layout::ALL.into_iter().flat_map(|layout| clusters.iter().map(move |one| (layout, one)))
+            sweep::sample(Layout::ALL.into_iter().flat_map(|layout| clusters.iter().map(move |one| (layout, one))), 11)
         {
             let (mut scenario, nodes) = (cluster.clone(), cluster.nodes);
             scenario.labels.nodes = names.into_iter().take(nodes.into()).map(String::from).collect();
@@ -268,7 +268,7 @@ fn walkthroughs() -> Vec<(String, Walkthrough)> {
 
 #[test]
 fn nothing_overlaps_in_any_run_size_or_language() {
-    let runs: u64 = std::env::var("RUNS").map_or(4, |runs| runs.parse().expect("RUNS is a number"));
+    let runs: u64 = std::env::var("RUNS").map_or(sweep::size(1, 4), |runs| runs.parse().expect("RUNS is a number"));
     let builtins = BuiltinScenario::all().map(|entry| (entry.id.to_owned(), Recording::new(entry.scenario())));
     let homework = ("homework".to_owned(), parse_scenario(&repo::read("docs/examples/homework.yaml")).expect("a run"));
     let recordings: Vec<(String, Recording)> = builtins.chain(lesson_recordings()).chain([homework]).collect();
@@ -283,14 +283,14 @@ fn nothing_overlaps_in_any_run_size_or_language() {
         for name in catalog::NAMES {
             catalog::install(language, repo::read(&format!("locales/{language}/{name}.ftl")));
         }
-        recordings.iter().for_each(|(name, recording)| sweep.check_recording(name, recording));
-        walkthroughs.iter().for_each(|(file, walkthrough)| sweep.check_steps(file, walkthrough));
-        for algorithm in Algorithm::all() {
+        sweep::sample(&recordings, 20).for_each(|(name, recording)| sweep.check_recording(name, recording));
+        sweep::sample(&walkthroughs, 10).for_each(|(file, walkthrough)| sweep.check_steps(file, walkthrough));
+        for algorithm in sweep::sample(Algorithm::all(), 3) {
             (1..=runs).for_each(|seed| sweep.check_random_run(algorithm, round * runs + seed));
         }
         sweep.check_regions();
     }
-    assert!(sweep.pictures > 5_000, "only {} pictures were checked", sweep.pictures);
+    assert!(sweep.pictures > sweep::size(200, 5_000), "only {} pictures were checked", sweep.pictures);
     let Sweep { pictures, problems } = sweep;
     let sample: Vec<&str> = problems.iter().step_by(problems.len() / 60 + 1).map(String::as_str).collect();
     assert!(

@@ -123,15 +123,6 @@ fn each_main_setting_is_one_of_its_experiment() {
 }
 
 #[test]
-fn the_failover_verdict_claims_no_more_than_the_chosen_timeout_shows() {
-    for (timeout, claim) in [("100ms", "don't give a fair comparison"), ("1100ms", "about as long as the timeout")] {
-        let headline =
-            verdict("failover", &source("failover").replace("\"3s\"", &format!("\"{timeout}\"")), 20, &[]).headline;
-        assert!(headline.contains(claim), "{timeout}: {headline}");
-    }
-}
-
-#[test]
 fn the_failover_verdict_names_the_slow_runs_that_a_median_hides() {
     let details = verdict("failover", &source("failover"), 100, &[]).details;
     assert!(details.contains("11% of Raft's runs") && details.contains("the slowest takes 2,233"), "{details}");
@@ -176,4 +167,18 @@ fn a_sale_that_outlasts_the_measurement_gets_a_warning_instead_of_a_ranking() {
     let answer = verdict("algorithms", &slow, 2, &[]);
     assert!(answer.headline.contains("don't give a fair comparison"), "{answer:?}");
     assert!(answer.details.starts_with("Each run is measured for 5,000 ms"), "{answer:?}");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn the_failover_verdict_claims_no_more_than_the_chosen_timeout_shows() {
+        for (timeout, claim) in [("100ms", "don't give a fair comparison"), ("1100ms", "about as long as the timeout")]
+        {
+            let headline =
+                verdict("failover", &source("failover").replace("\"3s\"", &format!("\"{timeout}\"")), 20, &[]).headline;
+            assert!(headline.contains(claim), "{timeout}: {headline}");
+        }
+    }
 }

@@ -61,16 +61,6 @@ fn preempted_proposer_soon_retries_with_higher_ballot() {
 }
 
 #[test]
-fn initial_slot_number_is_limited() {
-    let disk =
-        |slot: u64| format!(r#""nodes": 3, "initial": {{ "1": {{ "accepted": {{ "{slot}": [[3, 2], "v"] }} }} }}"#);
-    let run = run_paxos(&disk(10_000), 3_000);
-    assert_eq!(run.assert_no_violations().node_field(3, "commit"), "10000");
-    let errors = parse_scenario(&format!("{{ \"algorithm\": \"paxos\", {} }}", disk(10_001))).unwrap_err();
-    assert_eq!(errors[0].to_string(), "initial.1.accepted: slot numbers must be from 1 to 10000 (line 1)");
-}
-
-#[test]
 fn without_leases_leader_continues_until_quorum_rejects_it() {
     // Node 5 sends Prepare and crashes before the promises arrive. Only node 1 has a timeout short enough to expire.
     let leaders = |unreachable_nodes: &[u64]| {
@@ -95,4 +85,18 @@ fn rejected_proposer_retries_without_pending_request() {
         r#""1": { "accepted": { "1": [[1, 1], "v"] } }, "2": { "promised": [5, 3] }, "3": { "promised": [5, 3] }"#;
     let run = run_single_decree(promised, r#"{ "at": "1ms", "timeout_now": 1 }"#);
     assert!((1..=3).all(|node| run.node_field(node, "chosen") == "v"));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn initial_slot_number_is_limited() {
+        let disk =
+            |slot: u64| format!(r#""nodes": 3, "initial": {{ "1": {{ "accepted": {{ "{slot}": [[3, 2], "v"] }} }} }}"#);
+        let run = run_paxos(&disk(10_000), 3_000);
+        assert_eq!(run.assert_no_violations().node_field(3, "commit"), "10000");
+        let errors = parse_scenario(&format!("{{ \"algorithm\": \"paxos\", {} }}", disk(10_001))).unwrap_err();
+        assert_eq!(errors[0].to_string(), "initial.1.accepted: slot numbers must be from 1 to 10000 (line 1)");
+    }
 }

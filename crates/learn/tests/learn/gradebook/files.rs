@@ -3,7 +3,7 @@
 use super::{RIGHT, assert_verdicts, grade, read_sheets, sheet, verdicts, with_links};
 use conclave_learn::exercise::submission::parse_submission;
 use conclave_learn::gradebook::{MAX_FILE_BYTES, MAX_ROWS, Note, TableError, read_tables, sheets_with_answers};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use std::io::{Cursor, Write};
 
 const BOTH: &str = "Ann Lee: yes | Ben Ray: no";
@@ -26,7 +26,7 @@ fn a_link_in_a_sentence_is_found() {
 #[test]
 fn a_wrapped_link_is_reassembled_wherever_it_breaks() {
     for link in [with_links("@right"), format!("https://example.org/#/learn/exercises/two-leaders?answer={RIGHT}")] {
-        for at in 1..link.len() {
+        for at in sweep::sample(1..link.len(), 11) {
             let table = format!("name,link\nAnn,\"> {}\n> {}\nBest, Ann\"", &link[..at], &link[at..]);
             assert_verdicts(&[(&table, "Ann: yes")]);
         }
@@ -111,22 +111,27 @@ fn a_workbook_is_read_with_its_sheets_and_hyperlinks() {
     assert_eq!(read_tables(&bytes[..bytes.len() / 2]).err(), Some(TableError::UnreadableWorkbook));
 }
 
-#[test]
-fn files_past_a_limit_or_of_another_type_are_refused() {
-    let error = |bytes: &[u8]| read_tables(bytes).err();
-    assert_eq!(error("a,b\n".repeat(MAX_ROWS).as_bytes()), None);
-    assert_eq!(error("a,b\n".repeat(MAX_ROWS + 1).as_bytes()), Some(TableError::TooManyRows));
-    assert_eq!(error("a,".repeat(1_000).as_bytes()), Some(TableError::TooManyColumns));
-    assert_eq!(error(format!("a{}\n", ",".repeat(200)).repeat(5_000).as_bytes()), Some(TableError::TooManyCells));
-    assert_eq!(error(&vec![b'a'; MAX_FILE_BYTES + 1]), Some(TableError::TooLarge));
-    assert_eq!(error(b"\xd0\xcf\x11\xe0\xa1\xb1"), Some(TableError::OldOrEncryptedWorkbook));
-    for (bytes, kind) in [(&b"%PDF-1.7"[..], "PDF"), (b"<!DOCTYPE html><table>", "HTML"), (b"[[{\"name\":1}]]", "JSON")]
-    {
-        assert!(error(bytes).is_some_and(|error| error.to_string().contains(kind)), "{kind}");
+mod long {
+    use super::*;
+
+    #[test]
+    fn files_past_a_limit_or_of_another_type_are_refused() {
+        let error = |bytes: &[u8]| read_tables(bytes).err();
+        assert_eq!(error("a,b\n".repeat(MAX_ROWS).as_bytes()), None);
+        assert_eq!(error("a,b\n".repeat(MAX_ROWS + 1).as_bytes()), Some(TableError::TooManyRows));
+        assert_eq!(error("a,".repeat(1_000).as_bytes()), Some(TableError::TooManyColumns));
+        assert_eq!(error(format!("a{}\n", ",".repeat(200)).repeat(5_000).as_bytes()), Some(TableError::TooManyCells));
+        assert_eq!(error(&vec![b'a'; MAX_FILE_BYTES + 1]), Some(TableError::TooLarge));
+        assert_eq!(error(b"\xd0\xcf\x11\xe0\xa1\xb1"), Some(TableError::OldOrEncryptedWorkbook));
+        for (bytes, kind) in
+            [(&b"%PDF-1.7"[..], "PDF"), (b"<!DOCTYPE html><table>", "HTML"), (b"[[{\"name\":1}]]", "JSON")]
+        {
+            assert!(error(bytes).is_some_and(|error| error.to_string().contains(kind)), "{kind}");
+        }
+        let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
+        let options = zip::write::SimpleFileOptions::default().compression_level(Some(1));
+        archive.start_file("xl/sharedStrings.xml", options).expect("an entry");
+        archive.write_all(&vec![b' '; 51 << 20]).expect("its contents");
+        assert_eq!(error(archive.finish().expect("an archive").get_ref()), Some(TableError::UnpackedTooLarge));
     }
-    let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
-    let options = zip::write::SimpleFileOptions::default().compression_level(Some(1));
-    archive.start_file("xl/sharedStrings.xml", options).expect("an entry");
-    archive.write_all(&vec![b' '; 51 << 20]).expect("its contents");
-    assert_eq!(error(archive.finish().expect("an archive").get_ref()), Some(TableError::UnpackedTooLarge));
 }

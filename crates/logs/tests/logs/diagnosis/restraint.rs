@@ -2,7 +2,7 @@
 
 use super::{assert_says, cause, diagnose, etcd, excerpt, summarize_logs, zookeeper};
 use crate::recorded::Logs;
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use std::fs;
 
 const STEP_DOWN: &str = "10:00:00.0 raft: A1 stepped down to follower since quorum is not active";
@@ -133,13 +133,13 @@ fn without_evidence_the_cause_is_unknown_and_the_missing_log_is_named() {
 
 #[test]
 fn no_members_log_blames_the_network_or_a_disk_for_a_kill_or_a_pause() {
-    let recordings = fs::read_dir(repo::path("tests/golden/recordings")).expect("the recordings").flatten();
+    let recordings = repo::entries("tests/golden/recordings");
     let names =
         recordings.filter(|entry| entry.path().is_dir()).filter_map(|entry| entry.file_name().into_string().ok());
     let mut diagnosed = 0;
-    for (name, text) in names.flat_map(|name| load_recording(&name)) {
+    for (name, text) in sweep::sample(names, 15).flat_map(|name| load_recording(&name)) {
         let lines: Vec<&str> = text.lines().collect();
-        for quarter in 1..=4 {
+        for quarter in sweep::size(4, 1)..=4 {
             let start = lines[..lines.len() * quarter / 4].join("\n");
             if crate::recorded::parse_files(&[(&name, start.as_bytes())]).is_ok() {
                 let cause = cause(&start);
@@ -151,7 +151,7 @@ fn no_members_log_blames_the_network_or_a_disk_for_a_kill_or_a_pause() {
             }
         }
     }
-    assert!(diagnosed > 50, "{diagnosed}");
+    assert!(diagnosed > sweep::size(0, 50), "{diagnosed}");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use super::excerpt::{TimedLog, add_times, join_lines};
 use super::truth::{Recording, Truth};
-use super::{chosen_recordings, setting};
+use super::{chosen_recordings, is_sample, setting};
 use crate::recorded::{Logs, parse_files};
 use conclave_logs::analyze::find_tenures;
 use conclave_logs::report::build_report;
@@ -46,14 +46,15 @@ static OUTCOMES: LazyLock<Vec<(Outcomes, Recording)>> = LazyLock::new(|| {
 
 /// Analyzes every run of periods in each log, each pair of logs and all logs.
 fn analyze_parts(logs: &[TimedLog]) -> Outcomes {
-    let parts = setting("PARTS").unwrap_or(3);
+    let parts = setting("PARTS").unwrap_or(if is_sample() { 2 } else { 3 });
     let mut times: Vec<i64> = logs.iter().flat_map(|(_, lines)| lines).map(|line| line.0).collect();
     times.sort_unstable();
     times.dedup_by_key(|at| *at / 100_000);
     let bound = |part: usize| times.get(times.len() * part / parts).copied().unwrap_or(i64::MAX);
     let all = (1_usize << logs.len()) - 1;
+    let max_logs = if is_sample() { 1 } else { 2 };
     let mut outcomes = Outcomes::new();
-    for mask in (1..=all).filter(|&mask| mask.count_ones() <= 2 || mask == all) {
+    for mask in (1..=all).filter(|&mask| mask.count_ones() <= max_logs || mask == all) {
         for (from, until) in (0..parts).flat_map(|from| (from + 1..=parts).map(move |until| (from, until))) {
             let period = bound(from)..bound(until);
             let chosen = logs.iter().enumerate().filter(|(index, _)| mask >> index & 1 == 1);
@@ -108,7 +109,7 @@ fn more_input_never_removes_a_diagnosis_that_it_does_not_contradict() {
             }
         }
     }
-    assert!(checked > 5 * OUTCOMES.len(), "only {checked} inputs had a diagnosis");
+    assert!(checked > OUTCOMES.len() * if is_sample() { 1 } else { 5 }, "only {checked} inputs had a diagnosis");
     assert!(lost.is_empty(), "{} of {checked} diagnoses were lost:\n{}", lost.len(), lost.join("\n"));
 }
 
@@ -139,6 +140,6 @@ fn a_report_never_asks_for_a_log_that_it_has() {
             }
         }
     }
-    assert!(checked > OUTCOMES.len(), "only {checked} reports asked for a log");
+    assert!(checked > if is_sample() { 0 } else { OUTCOMES.len() }, "only {checked} reports asked for a log");
     assert!(needless.is_empty(), "{} of {checked} requests were needless:\n{}", needless.len(), needless.join("\n"));
 }

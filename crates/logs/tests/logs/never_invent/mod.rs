@@ -28,7 +28,7 @@ use conclave_formats::syntax::to_json_line;
 use conclave_logs::analyze::find_tenures;
 use conclave_logs::replay::ObservedRun;
 use conclave_logs::report::{LogSummary, build_report, format_trace, trace_lines};
-use conclave_test_support::repo;
+use conclave_test_support::{repo, sweep};
 use conclave_text::message_trace::trace_messages;
 use excerpt::{TimedLog, add_times};
 use selection::Selection;
@@ -72,8 +72,21 @@ fn setting(name: &str) -> Option<usize> {
     std::env::var(name).ok().map(|value| value.parse().expect("a number"))
 }
 
+/// Whether to check only the shortest recording of each system. Any setting that chooses excerpts turns this off.
+fn is_sample() -> bool {
+    let settings = ["SEEDS", "STRIDE", "PARTS", "RECORDINGS", "ONLY"];
+    !sweep::is_full() && settings.iter().all(|name| std::env::var_os(name).is_none())
+}
+
 fn chosen_recordings() -> Vec<Recording> {
-    load_recordings(&std::env::var_os("RECORDINGS").map_or_else(|| repo::path("tests/golden/recordings"), Into::into))
+    let directory = std::env::var_os("RECORDINGS").map_or_else(|| repo::path("tests/golden/recordings"), Into::into);
+    let mut recordings = load_recordings(&directory);
+    if is_sample() {
+        let size = |recording: &Recording| recording.logs.iter().map(|(_, text)| text.len()).sum::<usize>();
+        recordings.sort_by_key(|recording| (recording.truth.system.clone(), size(recording)));
+        recordings.dedup_by_key(|recording| recording.truth.system.clone());
+    }
+    recordings
 }
 
 /// Calls `check_recording` for each recording, and asserts that no report was wrong.
@@ -94,13 +107,14 @@ fn check_seeds(seeds: Range<u64>, max_lines: usize) -> Tally {
 
 #[test]
 fn excerpts_never_contradict_the_recorded_truth() {
-    check_seeds(0..12, usize::MAX).assert_rules_applied(rules::RULES.len() / 5);
+    let tally = check_seeds(0..sweep::size(4, 12), usize::MAX);
+    tally.assert_rules_applied(if is_sample() { rules::RULES.len() * 3 / 4 } else { rules::RULES.len() / 5 });
 }
 
 #[test]
 fn enumerated_excerpts_never_contradict_the_recorded_truth() {
     check_recordings(|tally, recording, logs| {
-        for selection in Selection::all(logs).iter().step_by(setting("STRIDE").unwrap_or(101)) {
+        for selection in Selection::all(logs).iter().step_by(setting("STRIDE").unwrap_or(sweep::size(503, 101))) {
             tally.check_selection(recording, logs, selection);
         }
     });
@@ -125,23 +139,8 @@ fn excerpts_that_once_misled_the_analysis_stay_correct() {
     });
 }
 
-/// Saying less is allowed only for excerpts.
-#[test]
-fn whole_zookeeper_recordings_yield_every_epoch() {
-    let recordings = load_recordings(&repo::path("tests/golden/recordings"));
-    // A follower that lost its leader can't tell from the notifications whether that leader has been elected again.
-    let recordings = recordings
-        .iter()
-        .filter(|recording| !["zk-follower-partitioned", "zk-follower-paused"].contains(&&*recording.name));
-    for recording in recordings.filter(|recording| recording.truth.system == "zookeeper") {
-        let epochs: Vec<_> = find_tenures(&parse_logs(&recording.logs)).iter().map(|tenure| tenure.term).collect();
-        let expected: Vec<_> = recording.truth.leaders.iter().map(|leader| leader.term).collect();
-        assert_eq!(epochs, expected, "{}", recording.name);
-    }
-}
-
 mod long {
-    use super::{check_seeds, setting};
+    use super::*;
 
     #[test]
     fn many_excerpts_never_contradict_the_recorded_truth() {
@@ -150,8 +149,23 @@ mod long {
         let seeds = from.parse().expect("a number")..until.parse().expect("a number");
         let max_lines = setting("MAX_LINES");
         let tally = check_seeds(seeds.clone(), max_lines.unwrap_or(usize::MAX));
-        if max_lines.is_none() && seeds.count() >= 100 {
+        if !is_sample() && max_lines.is_none() && seeds.count() >= 100 {
             tally.assert_rules_applied(0);
+        }
+    }
+
+    /// Saying less is allowed only for excerpts.
+    #[test]
+    fn whole_zookeeper_recordings_yield_every_epoch() {
+        let recordings = load_recordings(&repo::path("tests/golden/recordings"));
+        // A follower that lost its leader can't tell from the notifications whether that leader has been elected again.
+        let recordings = recordings
+            .iter()
+            .filter(|recording| !["zk-follower-partitioned", "zk-follower-paused"].contains(&&*recording.name));
+        for recording in recordings.filter(|recording| recording.truth.system == "zookeeper") {
+            let epochs: Vec<_> = find_tenures(&parse_logs(&recording.logs)).iter().map(|tenure| tenure.term).collect();
+            let expected: Vec<_> = recording.truth.leaders.iter().map(|leader| leader.term).collect();
+            assert_eq!(epochs, expected, "{}", recording.name);
         }
     }
 }

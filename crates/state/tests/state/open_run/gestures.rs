@@ -16,6 +16,7 @@ use conclave_render::picture::{
     connected_groups, labels_in,
 };
 use conclave_state::open_run::{GestureCheck, OpenRun};
+use conclave_test_support::sweep;
 
 type Size = (f64, f64);
 const DESKTOP: Size = (850.0, 600.0);
@@ -150,7 +151,7 @@ fn regrouping_keeps_other_faults() {
 
 #[test]
 fn every_cut_can_be_healed_on_the_stage_in_any_layout() {
-    for (mut run, size) in every_stage() {
+    for (mut run, size) in sweep::sample(every_stage(), 7) {
         let form = ClusterForm::new(run.setup());
         for layout in Layout::ALL {
             for groups in [&[&[1][..]][..], &[&[1, 2]], &[&[1, 2], &[5]], &[&[1], &[2], &[3], &[4]]] {

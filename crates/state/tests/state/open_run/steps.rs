@@ -13,6 +13,7 @@ use conclave_formats::link::ShareLink;
 use conclave_render::Theme;
 use conclave_render::export::{BUNDLED_STYLESHEETS, Blackboard, ExportContext, Room, export_steps};
 use conclave_state::open_run::OpenRun;
+use conclave_test_support::sweep;
 use conclave_text::steps::{StepStory, describe_standing};
 
 pub(super) fn stepping(mut run: OpenRun) -> OpenRun {
@@ -315,9 +316,11 @@ pub(super) fn random_step(run: &mut OpenRun, rng: &mut Pcg) -> Option<MessageId>
 
 #[test]
 fn random_steps_are_single_events_that_break_no_invariant_and_draw_no_overlap() {
-    for (algorithm, seed) in Algorithm::all().flat_map(|algorithm| (1..=3).map(move |seed| (algorithm.id(), seed))) {
+    for (algorithm, seed) in
+        Algorithm::all().flat_map(|algorithm| (1..=sweep::size(1, 3)).map(move |seed| (algorithm.id(), seed)))
+    {
         let (mut run, mut rng) = (stepping(paused_at(&format!("{algorithm}?n=3&seed={seed}"), 0)), Pcg::new(seed, 7));
-        for _ in 0..70 {
+        for _ in 0..sweep::size(20, 70) {
             let (now, first_event) = (run.now(), run.sim().event_count());
             if let Some(id) = random_step(&mut run, &mut rng) {
                 let events = run.sim().history().events().filter(|event| event.id >= first_event);

@@ -12,6 +12,7 @@ use conclave_engine::sim::{
     Event, EventId, EventKind, Fault, Job, MILLISECOND, MessageSelector, ProcessId, Response as Reply, Rule, SECOND,
     SettingScope, ShortText, Simulation, Status, Target, Value,
 };
+use conclave_test_support::sweep;
 use conclave_text::why::{Question, node_questions, run_question};
 use conclave_text::{Words, describe_event};
 
@@ -281,7 +282,7 @@ fn every_question_has_an_answer_in_every_protocol() {
         for fault in faults {
             player.advance(3 * SECOND);
             player.apply_action(fault);
-            for round in 0..6 {
+            for round in 0..sweep::size(2, 6) {
                 player.advance((1 + round) * 40 * MILLISECOND);
                 let sim = player.sim();
                 let mut questions = vec![run_question(sim), Question::NoLeader, Question::MultipleLeaders];

@@ -26,25 +26,6 @@ fn etcd_refuses_an_addition_that_would_cost_it_the_quorum() {
 }
 
 #[test]
-fn etcd_adds_a_member_only_if_enough_voters_have_been_connected_for_five_seconds() {
-    // server/etcdserver/util.go, isConnectedToQuorumAfterAddingNewMemberSince.
-    let restart = "{at: 6s, crash: 3}, {at: 10s, restart: 3}";
-    for (voters, script, expected) in [
-        (3, "{at: 5s, add: 6}".to_owned(), ("1 2 3 6", false)),
-        (3, "{at: 4s, add: 6}".to_owned(), ("1 2 3", true)),
-        (1, "{at: 1s, add: 6}".to_owned(), ("1 6", false)),
-        (3, "{at: 6s, crash: 3}, {at: 7s, add: 6, learner: true}".to_owned(), ("1 2 3", true)),
-        (3, format!("{restart}, {{at: 14s, add: 6}}"), ("1 2 3", true)),
-        (3, format!("{restart}, {{at: 16s, add: 6}}"), ("1 2 3 6", false)),
-        (5, "{at: 6s, crash: 3}, {at: 7s, add: 6}".to_owned(), ("1 2 3 4 5 6", false)),
-        (5, "{at: 6s, crash: 3}, {at: 6s, crash: 4}, {at: 7s, add: 6}".to_owned(), ("1 2 3 4 5", true)),
-    ] {
-        let (members, is_refused) = outcome(6, &format!("etcd, members: {voters}"), &script, "unhealthy_cluster");
-        assert_eq!((members.as_str(), is_refused), expected, "{script}");
-    }
-}
-
-#[test]
 fn new_etcd_leader_does_not_wait_another_five_seconds() {
     let script = "{at: 10s, transfer: 2}, {at: 10.5s, add: 4}";
     assert_eq!(outcome(4, "etcd, members: 3", script, "unhealthy_cluster"), ("1 2 3 4".into(), false));
@@ -115,5 +96,28 @@ fn tikv_keeps_more_responsive_voters_than_slow_ones() {
         let (members, is_refused) =
             outcome(3, "tikv", &format!("{{at: 5s, crash: 3}}, {{{action}}}"), "too_many_slow_voters");
         assert_eq!((members.as_str(), is_refused), expected, "{action}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn etcd_adds_a_member_only_if_enough_voters_have_been_connected_for_five_seconds() {
+        // server/etcdserver/util.go, isConnectedToQuorumAfterAddingNewMemberSince.
+        let restart = "{at: 6s, crash: 3}, {at: 10s, restart: 3}";
+        for (voters, script, expected) in [
+            (3, "{at: 5s, add: 6}".to_owned(), ("1 2 3 6", false)),
+            (3, "{at: 4s, add: 6}".to_owned(), ("1 2 3", true)),
+            (1, "{at: 1s, add: 6}".to_owned(), ("1 6", false)),
+            (3, "{at: 6s, crash: 3}, {at: 7s, add: 6, learner: true}".to_owned(), ("1 2 3", true)),
+            (3, format!("{restart}, {{at: 14s, add: 6}}"), ("1 2 3", true)),
+            (3, format!("{restart}, {{at: 16s, add: 6}}"), ("1 2 3 6", false)),
+            (5, "{at: 6s, crash: 3}, {at: 7s, add: 6}".to_owned(), ("1 2 3 4 5 6", false)),
+            (5, "{at: 6s, crash: 3}, {at: 6s, crash: 4}, {at: 7s, add: 6}".to_owned(), ("1 2 3 4 5", true)),
+        ] {
+            let (members, is_refused) = outcome(6, &format!("etcd, members: {voters}"), &script, "unhealthy_cluster");
+            assert_eq!((members.as_str(), is_refused), expected, "{script}");
+        }
     }
 }
