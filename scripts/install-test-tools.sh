@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs actionlint and, when run as root on Debian or Ubuntu, ShellCheck, Firefox and WebKit.
+# Installs actionlint and, when run as root on Debian or Ubuntu, ShellCheck, Firefox, WebKit and Chromium's headless shell.
 set -euo pipefail
 # shellcheck source=scripts/path.sh
 . "$(dirname "$0")/path.sh"
@@ -12,6 +12,10 @@ packages=()
 have shellcheck || packages+=(shellcheck)
 [ -n "${FIREFOX-}" ] || have firefox-esr || have firefox || packages+=(firefox-esr)
 { have WebKitWebDriver && have Xvfb; } || packages+=(webkit2gtk-driver xvfb)
+# Only Debian has this package, and the tests can use the whole browser instead.
+if [ "$(id -u)" = 0 ] && grep -qsx ID=debian /etc/os-release; then
+  have chromium-headless-shell || packages+=(chromium-headless-shell)
+fi
 [ ${#packages[@]} -gt 0 ] || exit 0
 
 if [ "$(id -u)" = 0 ] && have apt-get; then

@@ -66,7 +66,7 @@ test("a comparison without fencing offers to turn it on for both runs", async ({
   await play.expectPaused();
 });
 
-test("stepping, seeking and playing move both runs", async ({ page }) => {
+test("stepping, seeking and playing move both runs, and the URL chooses them", async ({ page }) => {
   const { compare, controls } = await openCompare(page, "raft+paxos/none?t=2000");
   await controls.stepButton.click();
   await expect.poll(() => controls.time()).toBeGreaterThan(2000);
@@ -78,6 +78,22 @@ test("stepping, seeking and playing move both runs", async ({ page }) => {
   for (const side of compare.sides) await expect(side.headline).toContainText("no leader yet");
   await controls.play("1");
   for (const side of compare.sides) await expect(side.headline).toHaveText(HAS_LEADER);
+
+  await test.step("one algorithm can be compared with fencing off and on", async () => {
+    await goToRoute(page, "#/compare/raft+raft/minority?fencing=off,on&t=5000");
+    await expect(compare.conclusion).toContainText("Only the store in Raft with fencing");
+    await compare.showResults();
+    await expect(compare.result("Seats sold twice")).toHaveText([/^[1-9]\d*$/, "0"]);
+    await compare.right.fencing.selectOption("off");
+    await expect(page).toHaveURL(/fencing=off,off/);
+  });
+
+  await goToRoute(page, "#/compare/zab+raft/crash?sync=1&t=8000");
+  await expect(compare.conclusion).toContainText("Zab didn't wait for its timeout");
+
+  await goToRoute(page, "#/compare/raft+paxso/crsh");
+  await expect(compare.problems).toContainText("algorithm=paxso is not valid; using bully instead.");
+  await expect(compare.problems).toContainText("faults=crsh is not valid; using minority instead.");
 });
 
 test("playback fast-forwards through idle time until both sides have a new leader", async ({ page }) => {
@@ -116,21 +132,6 @@ test("a fault targets each side's leader or the selected node, and a message onl
     await compare.crash.click();
     for (const side of compare.sides) await expect(side.stage.node(3)).toHaveAccessibleName(/crashed|down/);
   });
-});
-
-test("one algorithm can be compared with fencing off and on", async ({ page }) => {
-  const { compare } = await openCompare(page, "raft+raft/minority?fencing=off,on&t=5000");
-  await compare.showResults();
-  await expect(compare.result("Seats sold twice")).toHaveText([/^[1-9]\d*$/, "0"]);
-  await expect(compare.conclusion).toContainText("Only the store in Raft with fencing");
-  await compare.right.fencing.selectOption("off");
-  await expect(page).toHaveURL(/fencing=off,off/);
-});
-
-test("unknown names in the URL are reported", async ({ page }) => {
-  const { compare } = await openCompare(page, "raft+paxso/crsh");
-  await expect(compare.problems).toContainText("algorithm=paxso is not valid; using bully instead.");
-  await expect(compare.problems).toContainText("faults=crsh is not valid; using minority instead.");
 });
 
 test("the navigation leads to Compare, its pickers update the URL, and a dropped run opens in Play", async ({
@@ -198,9 +199,4 @@ test("the copied link restores both runs and their faults, however it is opened"
   await compare.undo();
   await expect(compare.left.headline).toHaveText(HAS_LEADER);
   await expectAccessible(page);
-});
-
-test("a side that skips its timeout says so", async ({ page }) => {
-  const { compare } = await openCompare(page, "zab+raft/crash?sync=1&t=8000");
-  await expect(compare.conclusion).toContainText("Zab didn't wait for its timeout");
 });

@@ -18,9 +18,7 @@ async function openCounterexample(page, algorithm, rule) {
   return { panel, play: new PlayPage(page) };
 }
 
-test("a counterexample shows the logs, where the rule would have applied, and the run with the rule", async ({
-  page,
-}) => {
+test("a counterexample shows the logs, and where the rule would have applied", async ({ page }) => {
   const { panel, play } = await openCounterexample(page, "raft", "no_log_check");
   await expect(play.headline).toContainText("Leader Completeness violated");
   await expect(panel.title).toHaveText("Loss of a committed entry");
@@ -31,29 +29,27 @@ test("a counterexample shows the logs, where the rule would have applied, and th
   await panel.cause.getByRole("button").click();
   await expect(play.headline).not.toContainText("violated");
   await expect(page).toHaveURL(/\?s=/);
-
-  await reload(page);
-  await panel.compare.click();
-  const { left, right } = new ComparePage(page);
-  await expect(left.headline).toContainText("Leader Completeness violated", { timeout: 60_000 });
-  await expect(left.ruleLabel).toHaveText("Rule disabled");
-  await expect(right.ruleLabel).toHaveText("Rule enabled");
-  await expect(right.headline).not.toContainText("violated");
 });
 
-test("a replay continues past an earlier violation and stops at the counterexample's own", async ({ page }) => {
+test("a replay continues past an earlier violation, and so does the comparison with the rule", async ({ page }) => {
   const { panel, play } = await openCounterexample(page, "paxos", "promises_forgotten");
+  await expect(play.headline).toContainText("Agreement violated");
+  await checkScreens(page, {
+    viewports: ["embed", "phone", "projector", "desktop"],
+    axe: false,
+    check: () => expect.poll(() => controlsCoveredBy(panel.root)).toEqual([]),
+  });
   await panel.replay.click();
   await expect(panel.reachedOutcome).toHaveCount(0);
   await expect(panel.reachedOutcome).toBeVisible({ timeout: 60_000 });
   await expect(play.headline).toContainText("Agreement violated");
-});
 
-test("the counterexample panel covers no controls", async ({ page }) => {
-  const { panel } = await openCounterexample(page, "raft", "plurality");
-  await checkScreens(page, {
-    viewports: ["desktop", "projector", "phone", "embed"],
-    axe: false,
-    check: () => expect.poll(() => controlsCoveredBy(panel.root)).toEqual([]),
-  });
+  await reload(page);
+  await panel.compare.click();
+  const { left, right, ruleEffect } = new ComparePage(page);
+  await expect(left.headline).toContainText("Agreement violated", { timeout: 60_000 });
+  await expect(ruleEffect).toHaveText(/diverge at 250 ms.*The violation doesn't happen/);
+  await expect(left.ruleLabel).toHaveText("Rule disabled");
+  await expect(right.ruleLabel).toHaveText("Rule enabled");
+  await expect(right.headline).not.toContainText("violated");
 });

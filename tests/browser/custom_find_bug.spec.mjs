@@ -37,6 +37,7 @@ test("the search shows a counterexample, and reruns it after each edit", async (
   await editor.replaceCode(RAFT);
   await editor.findBug.click();
   await expect(editor.result("searching")).toContainText("no longer fails", SEARCH);
+  await expect(editor.result("searching")).toContainText(/Runs so far: \d/, SEARCH);
   await editor.stopSearch.click();
   await expect(editor.result("stopped")).toBeVisible();
   await expect.poll(() => page.workers().length).toBe(0);
@@ -66,30 +67,37 @@ test("a task shows its text, unwrapped code and the votes, and no tour", async (
   await expect.poll(() => editor.visibleLineCount()).toBeGreaterThanOrEqual(20);
 });
 
+/** Makes each worker run one round of a search, and give the same reply to every later one. */
+function repeatFirstRound(page) {
+  return page.addInitScript(() => {
+    window.Worker = class extends Worker {
+      #reply;
+      constructor(...args) {
+        super(...args);
+        this.addEventListener("message", ({ data }) => (this.#reply ??= data.text && data));
+      }
+      postMessage(task) {
+        if (!this.#reply) return super.postMessage(task);
+        setTimeout(() => this.dispatchEvent(new MessageEvent("message", { data: this.#reply })));
+      }
+    };
+  });
+}
+
 test("a search that finds nothing counts its runs and can continue", async ({ page }) => {
+  await repeatFirstRound(page);
   const editor = await open(page);
   await editor.expectRunning();
   await editor.findBug.click();
   await expect(editor.result("nothing")).toHaveText(/^No violation found in 10,000 runs/, SEARCH);
   await editor.searchLonger.click();
-  await expect(editor.result("searching")).toHaveText(/Runs so far: 1\d,\d{3}/);
+  await expect(editor.result("nothing")).toHaveText(/^No violation found in [1-9]\d,000 runs/, SEARCH);
+  await expect(editor.result("nothing")).not.toContainText("10,000");
   await editor.field.press("Enter");
   await expect(editor.anyResult).toHaveCount(0);
 });
 
-test("the search reports errors at their line, as plain text", async ({ page }) => {
-  const editor = await open(page);
-  await editor.replaceCode(RAFT.replace(/node.send.*StaleTerm.*/, 'throw new Error("<i>old</i>");'));
-  await editor.findBug.click();
-  await expect(editor.result("runtime_error")).toContainText("<i>old</i>", SEARCH);
-  await expect(editor.failingLine).toContainText("throw new Error");
-  await editor.replaceCode("function (");
-  await editor.findBug.click();
-  await expect(editor.error).toContainText("Line 1");
-  await expect(editor.anyResult).toHaveCount(0);
-});
-
-test("the editor stays where the user is reading, until they step through the run", async ({ page }) => {
+test("the editor stays where the user is reading, and shows errors at their line as plain text", async ({ page }) => {
   const editor = await open(page, "#/play/custom?task=bug-1");
   const scrollTop = () => waitInPage(page, 100).then(() => editor.scroller.evaluate((it) => it.scrollTop));
   await editor.expectRunning();
@@ -103,12 +111,20 @@ test("the editor stays where the user is reading, until they step through the ru
   let release;
   const held = new Promise((resolve) => (release = resolve));
   await page.context().route("**/lab-worker.js", (route) => held.then(() => route.continue()));
-  await editor.replaceCode(RAFT.replace(/node.send.*StaleTerm.*/, 'throw new Error("old");'));
+  await editor.replaceCode(RAFT.replace(/node.send.*StaleTerm.*/, 'throw new Error("<i>old</i>");'));
   await editor.findBug.click();
   await editor.field.press("ControlOrMeta+Home");
   release();
-  await expect(editor.result("runtime_error")).toBeVisible(SEARCH);
+  await expect(editor.result("runtime_error")).toContainText("<i>old</i>", SEARCH);
   expect(await scrollTop(), "less than a line, after a late error").toBeLessThan(10);
+
+  await editor.scroller.evaluate((it) => it.scrollTo(0, it.scrollHeight / 2));
+  await expect(editor.failingLine).toContainText("throw new Error");
+
+  await editor.replaceCode("function (");
+  await editor.findBug.click();
+  await expect(editor.error).toContainText("Line 1");
+  await expect(editor.anyResult).toHaveCount(0);
 });
 
 test("an exercise leads from Learn to its explanation and back", async ({ page, requests }) => {

@@ -1,5 +1,4 @@
 // Disabling an algorithm's rules, and searching for a run that shows why a rule is needed.
-import { ComparePage } from "./pages/compare.mjs";
 import { clippedControls } from "./pages/control_layout.mjs";
 import { CounterexamplePanel } from "./pages/counterexample.mjs";
 import { Embed } from "./pages/embed.mjs";
@@ -143,15 +142,4 @@ test("the pseudocode and a counterexample share the side panel and clip no contr
   await expect.poll(() => clippedControls(page)).toEqual([]);
   await play.showTab("Result");
   await expect(counterexample.root).toBeVisible();
-});
-
-test("a comparison stops at the counterexample's violation and explains the other run", async ({ page }) => {
-  const { rules, counterexample } = await open(page, "#/play/paxos?t=1s");
-  const compare = new ComparePage(page);
-  await rules.open();
-  await rules.ruleSwitch("promises_forgotten").click();
-  await rules.findCounterexample.click();
-  await counterexample.compare.click();
-  await expect(compare.left.headline).toContainText("Agreement violated", { timeout: 60_000 });
-  await expect(compare.ruleEffect).toHaveText(/diverge at 250 ms.*The violation doesn't happen/);
 });

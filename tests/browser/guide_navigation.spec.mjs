@@ -28,10 +28,13 @@ for (const [language, path, viewport] of [
   ["en", "guide/", "phone"],
   ["de", "de/guide/", "desktop"],
 ]) {
-  test(`a link to each heading of ${path} lands on it (${viewport})`, async ({ page }) => {
-    test.slow();
+  test(`a link to a heading of ${path} lands on it (${viewport})`, async ({ page }) => {
     await page.setViewportSize(VIEWPORTS[viewport]);
-    for (const { id, title } of guideSections(language)) {
+    const sections = guideSections(language);
+    await page.goto(path);
+    for (const { id, title } of sections) await expect(page.locator(`.article > [id="${id}"]`)).toHaveText(title);
+    // The figures above a heading could push it away, so the later headings are the hard cases.
+    for (const { id, title } of [sections[1], sections[sections.length >> 1], sections.at(-1)]) {
       await page.goto("about:blank");
       await page.goto(`${path}#${id}`);
       await expectAtTop(page, title);

@@ -1,5 +1,4 @@
-// The main user journeys. They run on every kind of build (development, Trunk and release), so they must not depend on
-// code splitting.
+// The main user journeys. They run on the development build and on Trunk's, so they must not depend on code splitting.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ComparePage } from "./pages/compare.mjs";

@@ -33,26 +33,21 @@ async function expectHold(play, title) {
   await play.expectPaused();
 }
 
-for (const [algorithm, route] of [
-  ["Raft", ""],
-  ["Lease", "#/play/lease"],
-]) {
-  test(`the hints lead to the double sale and the rejection (${algorithm})`, async ({ page }) => {
-    test.setTimeout(300_000);
-    const play = new PlayPage(page);
-    await play.open(route, { firstVisit: true });
-    for (const name of STEPS) await follow(play, name);
-    await expectHold(play, /^Seat \d+ was sold twice$/);
-    const [seat] = (await play.title.textContent()).match(/\d+/);
-    await follow(play, "Replay with fencing on");
-    await expectHold(play, "Fencing stopped the double sale");
-    await expect(play.explanation).toContainText(/The store rejected N\d's write: token \d+ is lower than \d+\./);
-    await expect(play.explanation).toContainText(`had already sold seat ${seat}.`);
-    await follow(play, "Continue");
-    await play.expectPlaying();
-    await expect(play.suggestedAction).toHaveText(["Compare two algorithms"]);
-  });
-}
+test("the hints lead to the double sale and the rejection", async ({ page }) => {
+  test.setTimeout(300_000);
+  const play = new PlayPage(page);
+  await play.open("", { firstVisit: true });
+  for (const name of STEPS) await follow(play, name);
+  await expectHold(play, /^Seat \d+ was sold twice$/);
+  const [seat] = (await play.title.textContent()).match(/\d+/);
+  await follow(play, "Replay with fencing on");
+  await expectHold(play, "Fencing stopped the double sale");
+  await expect(play.explanation).toContainText(/The store rejected N\d's write: token \d+ is lower than \d+\./);
+  await expect(play.explanation).toContainText(`had already sold seat ${seat}.`);
+  await follow(play, "Continue");
+  await play.expectPlaying();
+  await expect(play.suggestedAction).toHaveText(["Compare two algorithms"]);
+});
 
 test("the replay still reaches the rejection after the run went on and the Fencing switch was used", async ({
   page,

@@ -33,18 +33,16 @@ test("an experiment runs on opening, can be rerun or stopped, and is plotted and
     await expect(lab.progress).toHaveText(/^Stopped after [\d,]+ of 500,000 runs\.$/);
     await expect(lab.readout).toContainText(/median \d/);
   });
-});
 
-test("leaving the Lab while it runs stops its workers", async ({ page }) => {
-  const lab = await openLab(page, "figure-16-range?seeds=1..2");
-  const play = new PlayPage(page);
-  await lab.expectFinished(10);
-  await lab.run(100_000);
-  await expect(lab.progress).toHaveText(/left$/);
-  expect(page.workers().length).toBeGreaterThan(0);
-  await play.navLink("Play").click();
-  await expect(play.clusterPicker).toBeVisible();
-  await expect.poll(() => page.workers().length).toBe(0);
+  await test.step("leaving the Lab while it runs stops its workers", async () => {
+    const play = new PlayPage(page);
+    await lab.run(100_000);
+    await expect(lab.progress).toHaveText(/left$/);
+    expect(page.workers().length).toBeGreaterThan(0);
+    await play.navLink("Play").click();
+    await expect(play.clusterPicker).toBeVisible();
+    await expect.poll(() => page.workers().length).toBe(0);
+  });
 });
 
 test("the exported CSV matches the CLI's, and the plot and the table are accessible", async ({ page }) => {

@@ -35,7 +35,7 @@ async function visit(page, route) {
   await expect(TOUR[route](page), route).toBeVisible();
 }
 
-test("100 page changes add at most 10% to the DOM nodes and listeners", async ({ page }) => {
+test("20 page changes add at most 2% to the DOM nodes and listeners", async ({ page }) => {
   test.slow();
   const routes = Object.keys(TOUR);
   const logs = new LogsPage(page);
@@ -45,10 +45,10 @@ test("100 page changes add at most 10% to the DOM nodes and listeners", async ({
   for (const route of routes) await visit(page, route);
   const before = await retainedObjects(page);
 
-  for (let change = 0; change < 100; change += 1) await visit(page, routes[change % routes.length]);
+  for (let change = 0; change < 20; change += 1) await visit(page, routes[change % routes.length]);
   const after = await retainedObjects(page);
   for (const kind of ["nodes", "listeners"]) {
-    expect.soft(after[kind], `${kind}, from ${before[kind]}`).toBeLessThanOrEqual(1.1 * before[kind]);
+    expect.soft(after[kind], `${kind}, from ${before[kind]}`).toBeLessThanOrEqual(1.02 * before[kind]);
   }
   await expectWorkers(page).toBe(0);
 });

@@ -112,16 +112,10 @@ test("a question leaves the stage its size, and its answer retires the caption",
     expect(await lesson.simulation.boundingBox()).toEqual(stage);
     await lesson.answerAndClick(lesson.skip);
     await expect(lesson.feedback).toBeInViewport();
+    await expect(page, "skipping the wait stays on the step").toHaveURL(/split-vote\/2$/);
     await expect(lesson.caption).toBeHidden();
     expect(await lesson.simulation.boundingBox()).toEqual(stage);
   }
-});
-
-test("skipping the wait for an answer shows the verdict and stays on the step", async ({ page }) => {
-  const lesson = await openLesson(page, "what-a-leader-is-for/4");
-  await lesson.answerAndClick(lesson.skip);
-  await expect(lesson.feedback).toBeVisible();
-  await expect(page).toHaveURL(/what-a-leader-is-for\/4$/);
 });
 
 test("Escape or a fault starts free play, and leaving it restores the step", async ({ page }) => {

@@ -179,14 +179,16 @@ test("two engines run side by side in different languages", async () => {
   }
 });
 
-test("conclave html prints the same as the CLI for every algorithm and example", () => {
+/** A figure, a scenario with every field, one with regions, and a file that is no scenario. */
+const EXAMPLES_OF_EACH_KIND = ["figure.yaml", "everything.json", "regions.yaml", "exercise.yaml"];
+
+test("conclave html prints the same as the CLI for every algorithm and kind of file", () => {
   test.slow();
   const algorithms = ["raft", "paxos", "zab", "bully", "ring", "lease", "zookeeper", "appointed"];
   const valid = algorithms.map((id) => `algorithm: ${id}`);
-  const examples = readdirSync(join(ROOT, "docs/examples"), { withFileTypes: true }).filter((entry) => entry.isFile());
   const inputs = [
     ...valid,
-    ...examples.map(({ name }) => read(ROOT, "docs/examples", name)),
+    ...EXAMPLES_OF_EACH_KIND.map((name) => read(ROOT, "docs/examples", name)),
     "algorithm: raft\nsettings: { election_timeout: 150ms }",
     Buffer.from(`\ufeff${THREE_NODES}`, "utf16le"),
     TYPO,

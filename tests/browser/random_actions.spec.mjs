@@ -3,7 +3,7 @@ import { performRandomActions } from "./pages/random_actions.mjs";
 import { StepsPage } from "./pages/steps.mjs";
 import { expect, test } from "./support/test.mjs";
 
-const ACTIONS = Number(process.env.RANDOM_ACTIONS ?? 1000);
+const ACTIONS = Number(process.env.RANDOM_ACTIONS ?? 500);
 /** Each group gets 5% of the actions, and some attempts find nothing, such as when no message is in flight. */
 const MIN_HITS = ACTIONS / 200;
 

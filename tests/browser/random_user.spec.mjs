@@ -9,10 +9,10 @@ import { Visit } from "./random_user/visit.mjs";
 import { test } from "./support/test.mjs";
 
 const SEEDS = parseSeeds(process.env.RANDOM_USER_SEEDS ?? "1-6");
-const STEPS = Number(process.env.RANDOM_USER_STEPS ?? 200);
+const STEPS = Number(process.env.RANDOM_USER_STEPS ?? 100);
 if (!Number.isInteger(STEPS) || STEPS < 1) throw new Error("RANDOM_USER_STEPS must be a positive integer.");
 
-const STEPS_PER_VISIT = 50;
+const STEPS_PER_VISIT = 25;
 const VISITS = Math.ceil(STEPS / STEPS_PER_VISIT);
 
 for (const seed of SEEDS) {

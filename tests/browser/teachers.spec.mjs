@@ -86,6 +86,7 @@ test("copying the lecture keeps the teacher's own scenes, even unreadable ones",
   await openApp(page, "#/learn/teachers/lecture");
   const [lecture, scenes] = [new TeachersPage(page), new ScenesPage(page)];
   await expect(lecture.present).toBeVisible();
+  await expect(lecture.saveOffline).toBeVisible();
   await checkScreens(page, { viewports, check: () => lecture.expectTextFits() });
   const saveScenes = (text) => page.evaluate((text) => localStorage.setItem("conclave.scenes", text), text);
   await saveScenes('{ "version": 99 }');
@@ -99,16 +100,6 @@ test("copying the lecture keeps the teacher's own scenes, even unreadable ones",
   await expect(scenes.rows.nth(10)).toBeVisible();
   await expect(scenes.titleField).toHaveValue("Monday");
   await expect(scenes.captionFields.first()).toHaveValue("Mine");
-});
-
-test("the overview and the lecture plan offer the offline file", async ({ page }) => {
-  await openApp(page, "#/learn/teachers/lecture");
-  const teachers = new TeachersPage(page);
-  await expect(teachers.copyLecture).toBeVisible();
-  await expect(teachers.saveOffline).toBeVisible();
-  await goToRoute(page, "#/learn/teachers");
-  await expect(teachers.allLessons).toBeVisible();
-  await expect(teachers.saveOffline).toBeVisible();
 });
 
 test("the teachers' offline file opens the cheat sheet's runs and hides links that need a server", async ({ page }) => {

@@ -3,9 +3,11 @@ import { existsSync } from "node:fs";
 import { delimiter, dirname } from "node:path";
 import { debugCli } from "../../../scripts/cargo.mjs";
 
+let cli;
+
 /** The environment for a child process, with the native tests' build of conclave-cli on its PATH. */
 export function envWithCli() {
-  const cli = debugCli();
+  cli ??= debugCli();
   if (!existsSync(cli)) throw new Error("Build the CLI first: cargo test --no-run");
   return { ...process.env, PATH: dirname(cli) + delimiter + process.env.PATH };
 }
