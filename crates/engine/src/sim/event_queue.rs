@@ -72,6 +72,7 @@ impl EventQueue {
         self.sequence
     }
 
+    #[inline]
     pub fn push(&mut self, at: Micros, item: QueueItem) {
         let sequence = self.next_sequence();
         self.push_with_sequence(at, sequence, item);
@@ -79,6 +80,7 @@ impl EventQueue {
 
     /// Inserts an entry with a previously reserved sequence number, which breaks ties between entries due at the same
     /// time. Deferring the insertion therefore doesn't change the order.
+    #[inline]
     pub(crate) fn push_with_sequence(&mut self, at: Micros, sequence: u64, item: QueueItem) {
         let entry = QueueEntry { at, sequence, item };
         if !self.far.is_empty() && entry < self.near[0] {
@@ -103,6 +105,7 @@ impl EventQueue {
         self.near.last()
     }
 
+    #[inline]
     pub(crate) fn pop(&mut self) -> Option<QueueEntry> {
         let next = self.near.pop();
         if self.near.is_empty() && !self.far.is_empty() {

@@ -274,6 +274,7 @@ impl Kernel {
     }
 
     /// Starts a timer. `duration` is measured on the process's local clock.
+    #[inline]
     pub(crate) fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {
         // Don't round down to zero, or a process could keep setting the same timer without time advancing.
         let duration = self.runtimes[slot].clock.simulated_duration(duration).max(duration.min(1));
@@ -282,6 +283,7 @@ impl Kernel {
     }
 
     /// Starts a step (the handling of one message, timer or other scheduled item) and records its first event.
+    #[inline]
     pub(crate) fn begin_step(&mut self, process: ProcessId, kind: EventKind, cause: Option<EventId>) {
         self.disruption = Disruption::default();
         self.rule = None;
@@ -322,6 +324,7 @@ impl Kernel {
         self.event_count += 1;
     }
 
+    #[inline]
     pub(crate) fn because(&mut self, rule: Rule) {
         self.rule = Some(rule);
         if self.history.is_enabled() {

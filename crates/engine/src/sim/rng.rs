@@ -56,6 +56,7 @@ impl Pcg {
     }
 
     /// Samples uniformly from `low..=high`. Equal bounds don't advance the generator.
+    #[inline]
     pub fn between(&mut self, low: Micros, high: Micros) -> Micros {
         if high <= low {
             return low;

@@ -48,6 +48,7 @@ impl Timers {
         (state.due != NEVER).then_some(state)
     }
 
+    #[inline]
     pub fn set(&mut self, slot: usize, timer: u8, now: Micros, due: Micros, set_by: EventId, queue: &mut EventQueue) {
         let state = &mut self.states[slot][usize::from(timer)];
         state.due = due;

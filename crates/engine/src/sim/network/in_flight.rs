@@ -234,6 +234,7 @@ impl Kernel {
     }
 
     /// Marks an entry of `flights` as reusable. The caller must remove the message's payload.
+    #[inline]
     pub(crate) fn free_flight(&mut self, index: u32) {
         self.flights[index as usize].state = FlightState::Free;
         self.free_flights.push(index);
