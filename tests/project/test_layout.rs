@@ -1,7 +1,7 @@
 //! Every test is in a place where `cargo test` compiles it.
 #![allow(clippy::disallowed_methods, reason = "reads the manifests")]
 
-use crate::sources::{code_lines, rust_files};
+use crate::sources::{code_lines, product_files, rust_files};
 use conclave_test_support::repo;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,14 @@ fn files_with_tests(dir: impl AsRef<Path>) -> Vec<PathBuf> {
 #[test]
 fn the_web_app_has_no_unit_tests() {
     assert_eq!(files_with_tests("src/ui"), Vec::<PathBuf>::new(), "these never run, so move the logic to a crate");
+}
+
+/// `make test` skips or samples these, and the `long` stage runs only integration tests.
+#[test]
+fn no_unit_test_is_long_or_a_sweep() {
+    let is_slow = |line: &String| line.contains("mod long") || line.contains("sweep::");
+    let files = product_files().into_iter().filter(|path| code_lines(path).iter().any(is_slow));
+    assert_eq!(files.collect::<Vec<_>>(), Vec::<PathBuf>::new(), "move these tests to the crate's tests folder");
 }
 
 /// Each test target costs a compile, even if it is empty.
