@@ -2,7 +2,7 @@
 # make test           Run the script tests, the quick native tests and the main user journeys in Chromium.
 # make test FULL=1    Also run the lints, the slow native tests, the release build, all browser tests, raft-rs and WASI, as CI does.
 # make test-packaging Test cargo install, Trunk, the real site generators, and make serve and make test as a new user.
-# make test-release   Run everything that a plain `make test` leaves out.
+# make test-release   Run every stage that a plain `make test` leaves out.
 # make check          Run the lints and the native tests. `scripts/test.sh --help` lists all stages.
 # make show           Run one browser test in a visible window: make show TEST="part of its name"
 # make golden         Regenerate the golden files after an intended change, and list the ones that changed.
