@@ -1,9 +1,10 @@
 // Compiles the development build's WebAssembly module, and binds it for the browser.
 import { existsSync, readFileSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { programName } from "../build/digest.mjs";
 import { compileWebApp } from "../build/web-app.mjs";
 import { run } from "../command.mjs";
+import { linkFiles } from "./replace-site.mjs";
 
 /**
  * @typedef {object} Program
@@ -22,10 +23,25 @@ export async function buildProgram(parent, compiledTool) {
   const name = programName({ module: readFileSync(app.executable), tool: readFileSync(tool) });
   const folder = join(parent, name);
   if (!existsSync(folder)) {
-    await run("Binding the web app", [tool, "bind", app.executable, `${folder}.new`, name]);
+    rmSync(`${folder}.new`, { recursive: true, force: true });
+    const bound = findInOtherSite(folder);
+    if (bound) linkFiles(bound, `${folder}.new`);
+    else await run("Binding the web app", [tool, "bind", app.executable, `${folder}.new`, name]);
     renameSync(`${folder}.new`, folder);
   }
   return { name, folder, engineVersion: engineVersion(app.libraries) };
+}
+
+/**
+ * Binding is slow, and `make test` usually needs the same program as `make serve`. A program's name is a hash of its inputs.
+ *
+ * @param {string} folder Where one site keeps the program.
+ * @returns {string | undefined} The same program's folder in a neighboring site.
+ */
+export function findInOtherSite(folder) {
+  const root = dirname(dirname(folder));
+  const neighbors = existsSync(root) ? readdirSync(root) : [];
+  return neighbors.map((neighbor) => join(root, neighbor, basename(folder))).find(existsSync);
 }
 
 /**

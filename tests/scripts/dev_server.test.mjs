@@ -8,6 +8,7 @@ import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
+import { findInOtherSite } from "../../scripts/dev/program.mjs";
 import { listFiles, replaceSite } from "../../scripts/dev/replace-site.mjs";
 import { Task } from "../../scripts/dev/task.mjs";
 import { affectedSteps, watchSources } from "../../scripts/dev/watcher.mjs";
@@ -131,3 +132,11 @@ test(
     assert.deepEqual([response.url, await response.text()], [`${url}de/guide/?x=1`, "guide"]);
   },
 );
+
+test("a site reuses another site's program only if it is the same one, and complete", (t) => {
+  const root = temporaryFolder(t, { "served.programs/a/a.js": "", "served.programs/b.new/b.js": "", built: "" });
+  const find = (folder) => findInOtherSite(join(root, folder));
+  assert.equal(find("tested.programs/a"), join(root, "served.programs/a"));
+  assert.equal(find("tested.programs/b"), undefined);
+  assert.equal(find("missing/tested.programs/a"), undefined);
+});
