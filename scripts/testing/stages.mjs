@@ -34,17 +34,19 @@ export const STAGES = [
     background: true,
   },
   {
+    name: "cli",
+    tier: "quick",
+    description: "build of the CLI and the native tests",
+    commands: [cargoTest("--no-run")],
+    // The script tests use only one core.
+    background: true,
+  },
+  {
     name: "scripts",
     tier: "quick",
     description: "tests of the scripts and the package layout",
     commands: [nodeTest(...SCRIPT_TESTS)],
     runsTests: true,
-  },
-  {
-    name: "cli",
-    tier: "quick",
-    description: "build of the CLI and the native tests",
-    commands: [cargoTest("--no-run")],
   },
   {
     name: "native",

@@ -13,7 +13,6 @@ import { ROOT, projectFiles, visibleNames } from "../../scripts/project-files.mj
 const FAST_BUILD = {
   ...separateDirectory("install"),
   CARGO_PROFILE_RELEASE_OPT_LEVEL: "0",
-  CARGO_PROFILE_RELEASE_LTO: "off",
   CARGO_PROFILE_RELEASE_CODEGEN_UNITS: "16",
 };
 

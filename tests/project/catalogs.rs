@@ -90,22 +90,28 @@ impl SourceIndex {
     }
 
     fn scan(&mut self, tokens: TokenStream) {
-        let tokens: Vec<TokenTree> = tokens.into_iter().collect();
-        for (index, token) in tokens.iter().enumerate() {
-            let TokenTree::Group(group) = token else {
-                let text = token.to_string();
-                self.words.extend(text.split(|ch: char| !ch.is_alphanumeric() && ch != '_').map(String::from));
-                continue;
-            };
-            if let [.., name, bang] = &tokens[..index]
-                && (name.to_string(), bang.to_string()) == ("t".into(), "!".into())
-            {
-                self.calls.extend(parse_call(group.stream()));
+        let mut previous = [None, None];
+        for token in tokens {
+            match &token {
+                // Doc comments are tokenized as `#[doc = "..."]`.
+                TokenTree::Ident(name) if previous[1].is_none() && name == "doc" => return,
+                TokenTree::Ident(name) => self.words.extend([name.to_string()]),
+                TokenTree::Literal(literal) => {
+                    let text = literal.to_string();
+                    self.words.extend(text.split(|ch: char| !ch.is_alphanumeric() && ch != '_').map(String::from));
+                }
+                TokenTree::Group(group) => {
+                    if let [Some(TokenTree::Ident(name)), Some(TokenTree::Punct(bang))] = &previous
+                        && name == "t"
+                        && bang.as_char() == '!'
+                    {
+                        self.calls.extend(parse_call(group.stream()));
+                    }
+                    self.scan(group.stream());
+                }
+                TokenTree::Punct(_) => {}
             }
-            // Doc comments are tokenized as `#[doc = "..."]`.
-            if group.stream().into_iter().next().is_none_or(|first| first.to_string() != "doc") {
-                self.scan(group.stream());
-            }
+            previous = [previous[1].take(), Some(token)];
         }
     }
 }

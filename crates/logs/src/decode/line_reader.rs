@@ -52,7 +52,8 @@ impl<'a> LineReader<'a> {
         if !(self.block_start..self.block_start + self.block.len() as u64).contains(&self.offset) {
             self.block_start = self.offset - self.offset % BLOCK_BYTES;
             self.reader.seek(SeekFrom::Start(self.block_start))?;
-            self.block.resize(BLOCK_BYTES as usize, 0);
+            // Without optimization, `resize` would write one byte at a time.
+            self.block = vec![0; BLOCK_BYTES as usize];
             let mut filled = 0;
             while let count @ 1.. = self.reader.read(&mut self.block[filled..])? {
                 filled += count;
