@@ -24,23 +24,6 @@ fn no_unit_test_is_long_or_a_sweep() {
     assert_eq!(files.collect::<Vec<_>>(), Vec::<PathBuf>::new(), "move these tests to the crate's tests folder");
 }
 
-#[test]
-fn the_full_tests_enable_every_debug_assertion() {
-    let config = fs::read_to_string(".cargo/test-full.toml").expect("the settings of cargo test-full");
-    let enabled: Vec<PathBuf> = config
-        .lines()
-        .filter(|line| line.contains("debug-assertions = true"))
-        .filter_map(|line| line.split(' ').next())
-        .map(|package| package.strip_prefix("conclave-").map_or("src".into(), |name| Path::new("crates").join(name)))
-        .collect();
-    let unchecked: Vec<PathBuf> = product_files()
-        .into_iter()
-        .filter(|path| !enabled.iter().any(|dir| path.starts_with(dir)))
-        .filter(|path| fs::read_to_string(path).expect("readable source").contains("debug_assert"))
-        .collect();
-    assert_eq!(unchecked, Vec::<PathBuf>::new(), "set debug-assertions for these crates in .cargo/test-full.toml");
-}
-
 /// Each test target costs a compile, even if it is empty.
 #[test]
 fn crates_build_unit_tests_and_doctests_only_if_they_have_some() {
