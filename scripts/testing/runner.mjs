@@ -12,6 +12,7 @@ import { stripVTControlCharacters } from "node:util";
  * @property {boolean} [runsTests] Count the tests that the commands report. Otherwise each command counts as one check.
  * @property {string[]} [needs] Earlier stages that must pass first.
  * @property {boolean} [background] Run alongside the following stages, until one of them needs this one.
+ * @property {boolean} [startsAlone] Wait for all background stages, whether or not they pass.
  * @property {() => string | undefined} [missingTool] Names a tool that the stage needs and this machine lacks.
  * @property {boolean} [optional] A missing tool skips this stage even with `requireTools`.
  */
@@ -140,6 +141,7 @@ export async function runStages(stages, options) {
   /** @type {Map<string, Promise<Result>>} */
   const started = new Map();
   for (const stage of stages) {
+    if (stage.startsAlone) await Promise.all(started.values());
     const needed = await Promise.all((stage.needs ?? []).flatMap((name) => started.get(name) ?? []));
     const result = runTimed(stage, needed, options);
     started.set(stage.name, result);

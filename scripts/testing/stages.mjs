@@ -7,6 +7,7 @@ import { lintedScripts } from "./files.mjs";
 
 /** Tests that are too slow for `make test` are in a module of this name. */
 const LONG_TESTS = "long::";
+const TEST_FULL = ["cargo", "test-full", "--locked", "--no-fail-fast", "--test", "*"];
 
 const TOOL_MANIFEST = ["--manifest-path", ".tools/Cargo.toml"];
 const RAFT_RS_MANIFEST = ["--manifest-path", "tests/raft-rs/Cargo.toml"];
@@ -70,7 +71,23 @@ export const STAGES = [
     tier: "full",
     description: "release build of the web app",
     commands: [["node", "scripts/build/release.mjs"]],
-    // Much of this build uses one core. The browser stages wait for it, because their tests have timeouts.
+    // Much of this build uses one core.
+    background: true,
+  },
+  {
+    name: "long-build",
+    tier: "full",
+    description: "optimized build of the native tests",
+    commands: [[...TEST_FULL, "--no-run"]],
+  },
+  {
+    name: "long",
+    tier: "full",
+    description: "optimized Rust tests, with whole sweeps, long tests and model checks",
+    needs: ["long-build"],
+    commands: [TEST_FULL],
+    runsTests: true,
+    // Each test binary ends with its slowest test on one core.
     background: true,
   },
   // Each Clippy run shares its directory and profile with a build, and so reuses that build's macros and build scripts.
@@ -129,13 +146,6 @@ export const STAGES = [
     optional: true,
   },
   {
-    name: "long",
-    tier: "full",
-    description: "optimized Rust tests, with whole sweeps, long tests and model checks",
-    commands: [["cargo", "test-full", "--locked", "--no-fail-fast", "--test", "*"]],
-    runsTests: true,
-  },
-  {
     name: "raft-rs",
     tier: "full",
     description: "differential test of the raft_rs preset against raft-rs",
@@ -163,6 +173,8 @@ export const STAGES = [
     tier: "full",
     description: "browser tests on the release build",
     needs: ["release-build", "cli"],
+    // Browser tests have timeouts.
+    startsAlone: true,
     // The other browser tests repeat each step of the journeys.
     commands: [playwright("--project=app", "--grep-invert", "journeys.spec")],
     // Chromium without its user interface takes a fifth less CPU time.

@@ -92,6 +92,14 @@ test("runs a background stage alongside the next one, and waits for it where it 
   assert.equal(await totals(build, stage("next", shell("touch next")), dependent), "3 passed, 0 failed, 0 skipped");
 });
 
+test("a stage that starts alone waits for a background stage, and runs even if that one fails", async (t) => {
+  const directory = temporaryFolder(t);
+  const shell = (script) => [["sh", "-c", `cd "$0" && ${script}`, directory]];
+  const slow = stage("slow", shell("sleep 0.3; touch ended; false"), { background: true });
+  const alone = stage("alone", shell("test -e ended"), { startsAlone: true });
+  assert.equal(await totals(slow, alone), "1 passed, 1 failed, 0 skipped");
+});
+
 test("reports the failure of a background stage that no other stage needs", async () => {
   assert.equal(await totals(stage("a", [["false"]], { background: true })), "0 passed, 1 failed, 0 skipped");
 });
