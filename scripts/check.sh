@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The fast round while writing: form, lints, and the quick native tests.
+# Runs the format checks, the lints and the quick native tests.
 set -eu
 . "$(dirname "$0")/path.sh"
 scripts/test.sh lints web-lints tool-lints js-lints shellcheck native
