@@ -63,6 +63,11 @@ impl Elections {
         self.all().rfind(|election| election.winner.is_some())
     }
 
+    /// Whether an election is open, or a win has yet to be recorded.
+    pub(super) fn is_active(&self, kernel: &Kernel) -> bool {
+        self.open.is_some() || self.tenure_count < kernel.metrics.tenures.len()
+    }
+
     pub(super) fn update(
         &mut self,
         sim: &dyn Simulation,
@@ -73,9 +78,8 @@ impl Elections {
         let (kernel, is_outage) = (sim.kernel(), outages.is_ongoing());
         let sent = self.route_messages(sim, step, candidacies);
         let candidate = candidacies.recent().last().filter(|one| one.step == kernel.step_event()).map(|one| one.node);
-        let has_new_tenure = self.tenure_count < kernel.metrics.tenures.len();
         let has_message = sent.iter().any(|&message| is_election_message(sim, message));
-        if self.open.is_none() && candidate.is_none() && !has_new_tenure && !has_message || !sim.elects_leader() {
+        if !self.is_active(kernel) && candidate.is_none() && !has_message || !sim.elects_leader() {
             return;
         }
         if has_message && self.open.as_ref().is_some_and(|open| open.winner.is_some()) && starts_over(sim, step) {

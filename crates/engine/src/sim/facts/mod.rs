@@ -22,7 +22,8 @@ pub use step_downs::{StepDown, StepDownCause};
 pub use writes::{Fate, UncommittedEntry, Write, Writes};
 
 use super::cluster::term_and_role::{Role, RoleState};
-use super::{Event, InvariantStatus, Simulation, Status};
+use super::network::message::MessageKind;
+use super::{Event, InvariantStatus, Kernel, Simulation, Status};
 use step::Step;
 
 #[derive(Clone, Debug, Default)]
@@ -45,6 +46,18 @@ impl Facts {
     pub fn step_down_in(&self, event: &Event) -> Option<&StepDown> {
         let latest = self.step_downs.iter().rfind(|one| one.node == event.process && one.step <= event.id);
         latest.filter(|one| Some(one.step) == event.cause)
+    }
+
+    /// Whether `update` has anything to record about the step that has just finished. Most steps are routine, such as
+    /// a heartbeat between elections.
+    #[inline]
+    pub(super) fn needs_update(&self, kernel: &Kernel, kinds: &[MessageKind]) -> bool {
+        kernel.changes.role_states
+            || kernel.changes.verdicts
+            || self.step.is_action()
+            || self.step.acknowledged.is_some()
+            || self.elections.is_active(kernel)
+            || self.step.has_election_traffic(kinds)
     }
 
     /// Accounts for the step or action that `sim` has just finished.

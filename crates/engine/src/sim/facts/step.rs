@@ -1,6 +1,6 @@
 //! Collects what the facts need to know about the current step, whatever the history's capacity.
 
-use crate::sim::network::message::Purpose;
+use crate::sim::network::message::{MessageKind, Purpose, Shape};
 use crate::sim::{
     EventKind, Fault, Flight, MembershipChange, NodeSet, Note, ProcessId, Reason, RequestId, Response, Simulation,
 };
@@ -55,6 +55,17 @@ impl Step {
 
     pub fn timer(&self) -> Option<u8> {
         if let Some(EventKind::TimerFired { timer }) = self.trigger { Some(timer) } else { None }
+    }
+
+    /// Whether the process handled or sent a message that may belong to an election or a candidacy.
+    #[inline]
+    pub fn has_election_traffic(&self, kinds: &[MessageKind]) -> bool {
+        let is_electoral = |purpose: &Purpose| {
+            matches!(purpose, Purpose::Election | Purpose::Candidacy | Purpose::DurableVote | Purpose::Rejection)
+        };
+        let counts = |kind: u8| kinds.get(usize::from(kind)).is_some_and(|kind| kind.purposes.iter().any(is_electoral));
+        self.delivery.as_ref().is_some_and(|flight| flight.shape == Shape::Grant || counts(flight.message.kind))
+            || self.sent.iter().any(|&(kind, ..)| counts(kind))
     }
 
     pub fn asks_for_votes(&self, sim: &dyn Simulation) -> bool {

@@ -19,7 +19,7 @@ use super::rule::Rule;
 use super::time::Micros;
 use super::{
     ClusterLabels, DISABLED_RULES_KEY, DiskConfig, FencingMode, FlightState, InvariantChecker, Job, NetworkConfig,
-    PauseConfig, ProcessId, Settings, Status, Store, StoreConfig, Topology, Value, Verdicts, WorkloadConfig, WorldView,
+    PauseConfig, ProcessId, Settings, Simulation, Status, Store, StoreConfig, Topology, Value, Verdicts, WorkloadConfig, WorldView,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -342,7 +342,7 @@ impl<P: Protocol> World<P> {
 
     #[inline]
     fn update_facts(&mut self) {
-        if self.kernel.history.is_enabled() {
+        if self.kernel.history.is_enabled() && self.kernel.facts.needs_update(&self.kernel, self.message_kinds()) {
             let mut facts = std::mem::take(&mut self.kernel.facts);
             facts.update(self);
             self.kernel.facts = facts;
