@@ -97,8 +97,13 @@ impl EventQueue {
         }
         *gap = entry;
         if self.near.len() > MAX_NEAR_ENTRIES {
-            self.far.extend(self.near.drain(..MAX_NEAR_ENTRIES / 2));
+            self.spill_to_far();
         }
+    }
+
+    #[cold]
+    fn spill_to_far(&mut self) {
+        self.far.extend(self.near.drain(..MAX_NEAR_ENTRIES / 2));
     }
 
     pub(crate) fn peek(&self) -> Option<&QueueEntry> {
@@ -109,10 +114,15 @@ impl EventQueue {
     pub(crate) fn pop(&mut self) -> Option<QueueEntry> {
         let next = self.near.pop();
         if self.near.is_empty() && !self.far.is_empty() {
-            self.near.extend(std::iter::from_fn(|| self.far.pop()).take(MAX_NEAR_ENTRIES / 2));
-            self.near.reverse();
+            self.refill_near();
         }
         next
+    }
+
+    #[cold]
+    fn refill_near(&mut self) {
+        self.near.extend(std::iter::from_fn(|| self.far.pop()).take(MAX_NEAR_ENTRIES / 2));
+        self.near.reverse();
     }
 
     /// The entries, in no particular order.

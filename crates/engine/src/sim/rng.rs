@@ -35,6 +35,7 @@ impl Pcg {
     }
 
     /// Samples from `0..bound` without bias (Lemire 2019). Returns 0 if `bound` is 0.
+    #[inline]
     fn below(&mut self, bound: u64) -> u64 {
         if let Ok(bound) = u32::try_from(bound) {
             let mut wide = u64::from(self.next_u32()) * u64::from(bound);
@@ -46,6 +47,12 @@ impl Pcg {
             }
             return wide >> 32;
         }
+        self.below_wide(bound)
+    }
+
+    /// Samples from `0..bound` for a bound that needs more than 32 bits.
+    #[cold]
+    fn below_wide(&mut self, bound: u64) -> u64 {
         let largest = u64::MAX - u64::MAX % bound;
         loop {
             let draw = self.next_u64();

@@ -75,6 +75,7 @@ impl Timers {
 
     /// Whether the queue entry at time `at` should fire the timer. If the timer was extended, requeues it for its new
     /// deadline.
+    #[inline]
     pub(crate) fn is_due(&mut self, slot: usize, timer: u8, at: Micros, queue: &mut EventQueue) -> bool {
         let state = &mut self.states[slot][usize::from(timer)];
         if state.queued_for != at {
