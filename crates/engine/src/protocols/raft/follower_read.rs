@@ -103,6 +103,7 @@ impl Raft {
     }
 
     /// Rejects reads that still lack a read index, because a new leader never saw the requests. Clients may retry.
+    #[inline]
     pub(super) fn fail_reads_on_leader_change(&mut self, leader: ProcessId, fx: &mut Fx<'_>) {
         if self.reads_without_index().next().is_none() || self.leader() == Some(leader) {
             return;

@@ -122,6 +122,7 @@ impl Log {
     }
 
     /// The latest configuration entry at or before `index`, with its index.
+    #[inline]
     pub(crate) fn config_up_to(&self, index: u64) -> Option<(u64, Members)> {
         if self.config_index() == 0 {
             return None;

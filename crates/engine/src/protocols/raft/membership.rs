@@ -54,11 +54,13 @@ impl Raft {
     }
 
     /// The cluster membership: an operator's override, else the log's latest (even uncommitted), else the initial.
+    #[inline]
     pub(super) fn configuration(&self) -> Members {
         self.membership.forced.unwrap_or_else(|| self.configuration_up_to(u64::MAX))
     }
 
     /// The membership that this server, as leader, maintains: the applied configuration (R-26b), or else the latest.
+    #[inline]
     pub(super) fn cluster_members(&self) -> Members {
         if self.membership.applies_on_commit { self.members() } else { self.configuration() }
     }
@@ -68,6 +70,7 @@ impl Raft {
         self.membership.was_forced
     }
 
+    #[inline]
     pub(super) fn configuration_up_to(&self, index: u64) -> Members {
         self.log.config_up_to(index).map_or(self.membership.initial, |(_, members)| members)
     }
@@ -86,10 +89,14 @@ impl Raft {
 
     /// Whether this server may start an election. Learners and non-members may not, but a voter that is being removed
     /// may be needed until its removal is committed (thesis 4.2.2).
+    #[inline]
     pub(super) fn can_campaign(&self) -> bool {
-        if self.members().may_vote(self.me) {
-            return true;
-        }
+        self.members().may_vote(self.me) || self.was_voter_before_pending_change()
+    }
+
+    /// Whether this server was a voter before a configuration that is not committed yet.
+    #[cold]
+    fn was_voter_before_pending_change(&self) -> bool {
         let config_index = self.log.config_index();
         config_index > self.commit_index && self.configuration_up_to(config_index - 1).may_vote(self.me)
     }

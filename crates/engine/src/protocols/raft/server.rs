@@ -203,6 +203,7 @@ impl Protocol for Raft {
         self.change_members(step, nodes, fx);
     }
 
+    #[inline]
     fn members(&self) -> Option<Members> {
         Some(self.cluster_members())
     }
@@ -211,6 +212,7 @@ impl Protocol for Raft {
         self.log.digest(index)
     }
 
+    #[inline]
     fn role_state(&self) -> RoleState {
         let (role, label_id) = match self.role {
             Role::Follower { .. } if !self.can_campaign() => (term_and_role::Role::Follower, self.non_voter_label_id()),
