@@ -75,6 +75,7 @@ impl History {
         self.digest
     }
 
+    #[inline(always)]
     pub(super) fn push(&mut self, event: Event) {
         if self.events.is_empty() {
             self.first = event.id;
@@ -88,6 +89,7 @@ impl History {
         self.events.push_back(event);
     }
 
+    #[inline]
     pub(super) fn set_rule(&mut self, id: EventId, rule: Rule) {
         if let Some(event) = self.event_mut(id) {
             event.rule = Some(rule);
@@ -100,6 +102,7 @@ impl History {
         }
     }
 
+    #[inline]
     fn event_mut(&mut self, id: EventId) -> Option<&mut Event> {
         let index = id.checked_sub(self.first)?;
         self.events.get_mut(usize::try_from(index).ok()?)
@@ -116,6 +119,7 @@ impl History {
 }
 
 /// A number for the event's kind and a hash of its content, which are folded into the hash of the whole history.
+#[inline(always)]
 fn digest_parts(kind: &EventKind) -> (u64, u64) {
     match kind {
         EventKind::Started { incarnation } => (1, u64::from(*incarnation)),
@@ -131,7 +135,7 @@ fn digest_parts(kind: &EventKind) -> (u64, u64) {
         EventKind::Persisted { write_id } => (11, u64::from(*write_id)),
         EventKind::LinkChanged { peer, up } => (12, u64::from(peer.code()) << 1 | u64::from(*up)),
         EventKind::RoleChanged(state) => (13, (state.role as u64) << 48 ^ state.term.map_or(0, |term| term.number)),
-        EventKind::Note(note) => {
+        &EventKind::Note(note) => {
             let [first, second, _] = note.numbers();
             (14, first ^ second << 24)
         }

@@ -283,14 +283,17 @@ impl Kernel {
     }
 
     /// Starts a step (the handling of one message, timer or other scheduled item) and records its first event.
-    #[inline]
     pub(crate) fn begin_step(&mut self, process: ProcessId, kind: EventKind, cause: Option<EventId>) {
+        self.reset_step(cause);
+        self.push_event(process, kind, true);
+    }
+
+    /// Forgets the previous step. `cause` is the event that triggers the next one.
+    pub(super) fn reset_step(&mut self, cause: Option<EventId>) {
         self.disruption = Disruption::default();
         self.rule = None;
         self.cause = cause;
         self.step_event = self.event_count;
-        self.push(process, kind, true);
-        self.cause = Some(self.step_event);
     }
 
     /// Records the first event of an injected action, such as a crash. An action doesn't count as a simulation step.
@@ -301,17 +304,18 @@ impl Kernel {
 
     /// Records an event at `process` as part of the step being handled, and returns the event's ID.
     pub(crate) fn record(&mut self, process: ProcessId, kind: EventKind) -> EventId {
-        let id = self.event_count;
-        self.push(process, kind, false);
-        id
+        self.push_event(process, kind, false)
     }
 
-    #[inline]
-    fn push(&mut self, process: ProcessId, kind: EventKind, starts_step: bool) {
+    /// Numbers an event and passes it to the facts and the history. Use `begin_step` or `record`, except for sends and
+    /// deliveries. Those are most of a run's events, and inlining builds them in place without matching on their kind.
+    #[inline(always)]
+    pub(super) fn push_event(&mut self, process: ProcessId, kind: EventKind, starts_step: bool) -> EventId {
+        let id = self.event_count;
         if self.history.is_enabled() {
             self.facts.step.observe(process, &kind, starts_step);
             self.history.push(Event {
-                id: self.event_count,
+                id,
                 at: self.now,
                 process,
                 kind,
@@ -321,7 +325,11 @@ impl Kernel {
                 reason: None,
             });
         }
+        if starts_step {
+            self.cause = Some(id);
+        }
         self.event_count += 1;
+        id
     }
 
     #[inline]

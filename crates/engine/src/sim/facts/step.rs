@@ -23,6 +23,7 @@ pub(in crate::sim) struct Step {
 }
 
 impl Step {
+    #[inline(always)]
     pub fn observe(&mut self, process: ProcessId, kind: &EventKind, starts_step: bool) {
         if starts_step {
             (self.process, self.trigger, self.started) = (Some(process), Some(*kind), NodeSet::default());

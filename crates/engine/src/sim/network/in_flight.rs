@@ -100,15 +100,18 @@ impl Kernel {
         values: FieldValues,
         transport: Transport,
     ) -> [Option<u32>; 2] {
-        let extra_delay = match self.delay_filters.is_empty() {
-            true => 0,
-            false => self.injected_delay(&MessageRef { from, to, nth: 0, kind, values }),
+        let extra_delay = if self.delay_filters.is_empty() {
+            0
+        } else {
+            self.injected_delay(&MessageRef { from, to, nth: 0, kind, values })
         };
         let (delivery, nth) = self.network.plan_delivery(from, to, transport, self.now.saturating_add(extra_delay));
-        let message = MessageRef { from, to, nth, kind, values };
         // A stalled message keeps being retransmitted, so it can't be dropped.
-        let is_dropped = delivery != Delivery::Stalled && self.should_drop(&message);
+        let is_dropped = delivery != Delivery::Stalled
+            && !self.drop_filters.is_empty()
+            && self.should_drop(&MessageRef { from, to, nth, kind, values });
         let delivery = if is_dropped { Delivery::Lost(LossReason::Dropped) } else { delivery };
+        let message = MessageRef { from, to, nth, kind, values };
         self.message_counts_mut(kind).sent += 1;
         self.changes.network = true;
         let (arrives_at, loss) = match delivery {
@@ -123,7 +126,7 @@ impl Kernel {
             Some(at) => self.note_latency(&message, at - self.now),
             None => self.note_loss(&message),
         }
-        let sent_event = self.record(from, EventKind::Sent { message, arrives_at, loss });
+        let sent_event = self.push_event(from, EventKind::Sent { message, arrives_at, loss }, false);
         let flight = Flight {
             message,
             shape,
@@ -132,26 +135,58 @@ impl Kernel {
             arrives_at: arrives_at.unwrap_or(END_OF_TIME),
             sent_event,
             lost_at: self.now,
-            state: FlightState::InFlight,
+            state: if delivery == Delivery::Stalled { FlightState::Stalled } else { FlightState::InFlight },
             transport,
         };
-        match delivery {
-            Delivery::Arrives(_) => [Some(self.schedule_flight(flight)), None],
-            Delivery::Duplicated(_, arrives_at) => {
-                [flight, Flight { arrives_at, ..flight }].map(|copy| Some(self.schedule_flight(copy)))
-            }
-            Delivery::Stalled => [Some(self.allocate_flight(Flight { state: FlightState::Stalled, ..flight })), None],
-            Delivery::Lost(reason) => {
-                self.message_counts_mut(kind).lost += 1;
-                let latency = self.network.link(from, to).overrides.latency.unwrap_or(self.network.config.latency);
-                let would_arrive = self.now + latency.0.midpoint(latency.1);
-                self.record_lost(Flight { arrives_at: would_arrive, ..flight }, reason);
-                [None, None]
-            }
+        if let Some(reason) = loss {
+            self.message_counts_mut(kind).lost += 1;
+            let (low, high) = self.network.latency(from, to);
+            self.record_lost(Flight { arrives_at: self.now + low.midpoint(high), ..flight }, reason);
+            return [None, None];
         }
+        let index = self.allocate_flight(flight);
+        if let Some(at) = arrives_at {
+            self.queue.push(at, QueueItem::Arrival { flight: index });
+        }
+        let Delivery::Duplicated(_, arrives_at) = delivery else { return [Some(index), None] };
+        let duplicate = self.schedule_flight(Flight { arrives_at, ..self.flights[index as usize] });
+        [Some(index), Some(duplicate)]
+    }
+
+    /// Whether the message at `index` in `flights` is still due at `at`. A fault may have dropped or delayed it.
+    #[inline]
+    pub(crate) fn is_arrival_live(&self, index: u32, at: Micros) -> bool {
+        let flight = &self.flights[index as usize];
+        flight.state == FlightState::InFlight && flight.arrives_at == at
+    }
+
+    #[inline]
+    pub(crate) fn is_live_arrival_next(&self) -> bool {
+        let Some(next) = self.queue.peek() else { return false };
+        matches!(next.item, QueueItem::Arrival { flight } if self.is_arrival_live(flight, next.at))
+    }
+
+    /// Starts the step in which the receiver handles the message at `index` in `flights`.
+    pub(crate) fn begin_delivery(&mut self, index: u32) {
+        let Flight { message, sent_event, sent_at, .. } = self.flights[index as usize];
+        self.reset_step(Some(sent_event));
+        self.push_event(message.to, EventKind::Delivered { message }, true);
+        // An action may have delayed the message long ago, but the delay only affects the receiver now.
+        self.note_latency(&message, self.now - sent_at);
+        self.message_counts_mut(message.kind).delivered += 1;
+    }
+
+    /// Keeps the message at `index` in `flights` for the paused process at `slot`, as a step of its own.
+    pub(crate) fn queue_in_inbox(&mut self, slot: usize, index: u32) {
+        let Flight { message, sent_event, .. } = self.flights[index as usize];
+        self.begin_step(message.to, EventKind::Queued { message }, Some(sent_event));
+        self.flights[index as usize].state = FlightState::InInbox;
+        self.runtimes[slot].inbox.push_back(index);
+        self.changes.network = true;
     }
 
     /// Tracks the highest latency between nodes in the current step, in `Disruption::max_latency`.
+    #[inline]
     pub(crate) fn note_latency(&mut self, message: &MessageRef, latency: Micros) {
         if message.from.is_node() && message.to.is_node() {
             self.disruption.max_latency = self.disruption.max_latency.max(latency);
@@ -171,9 +206,6 @@ impl Kernel {
     }
 
     fn should_drop(&mut self, message: &MessageRef) -> bool {
-        if self.drop_filters.is_empty() {
-            return false;
-        }
         let hit =
             self.drop_filters.iter().position(|filter| self.matches(message, filter.kind, filter.from, filter.to));
         let Some(index) = hit else { return false };

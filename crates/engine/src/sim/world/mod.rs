@@ -18,8 +18,8 @@ use super::protocol::{Disk, Protocol, ProtocolSettings, WriteId};
 use super::rule::Rule;
 use super::time::Micros;
 use super::{
-    ClusterLabels, DISABLED_RULES_KEY, DiskConfig, FencingMode, FlightState, InvariantChecker, Job, NetworkConfig,
-    PauseConfig, ProcessId, Settings, Simulation, Status, Store, StoreConfig, Topology, Value, Verdicts, WorkloadConfig, WorldView,
+    ClusterLabels, DISABLED_RULES_KEY, DiskConfig, FencingMode, InvariantChecker, Job, NetworkConfig, PauseConfig,
+    ProcessId, Settings, Simulation, Status, Store, StoreConfig, Topology, Value, Verdicts, WorkloadConfig, WorldView,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -46,6 +46,11 @@ struct PendingIo<P: Protocol> {
 impl<P: Protocol> PendingIo<P> {
     fn new() -> PendingIo<P> {
         PendingIo { writes: VecDeque::new(), held: Vec::new(), completed_while_paused: VecDeque::new() }
+    }
+
+    fn is_pending(&self, write_id: WriteId) -> bool {
+        self.writes.back().is_some_and(|(newest, ..)| *newest >= write_id)
+            && self.writes.iter().any(|(pending, ..)| *pending == write_id)
     }
 
     fn clear(&mut self) {
@@ -297,10 +302,7 @@ impl<P: Protocol> World<P> {
 
     fn is_live(&mut self, at: Micros, item: QueueItem) -> bool {
         match item {
-            QueueItem::Arrival { flight } => {
-                let flight = &self.kernel.flights[flight as usize];
-                flight.state == FlightState::InFlight && flight.arrives_at == at
-            }
+            QueueItem::Arrival { flight } => self.kernel.is_arrival_live(flight, at),
             QueueItem::Timer { slot, timer } => {
                 let slot = usize::from(slot);
                 if !self.kernel.timers.is_due(slot, timer, at, &mut self.kernel.queue) {
@@ -343,15 +345,24 @@ impl<P: Protocol> World<P> {
     #[inline]
     fn update_facts(&mut self) {
         if self.kernel.history.is_enabled() && self.kernel.facts.needs_update(&self.kernel, self.message_kinds()) {
-            let mut facts = std::mem::take(&mut self.kernel.facts);
-            facts.update(self);
-            self.kernel.facts = facts;
+            self.record_facts();
         }
     }
 
+    #[inline(never)]
+    fn record_facts(&mut self) {
+        let mut facts = std::mem::take(&mut self.kernel.facts);
+        facts.update(self);
+        self.kernel.facts = facts;
+    }
+
+    #[inline]
     fn finish_step(&mut self) -> Changes {
         self.update_facts();
-        self.drop_stale_entries();
+        // Most steps are followed by an arrival, which is much cheaper to check than an entry of any kind.
+        if !self.kernel.is_live_arrival_next() {
+            self.drop_stale_entries();
+        }
         let mut changes = std::mem::take(&mut self.kernel.changes);
         changes.steps = 1;
         changes

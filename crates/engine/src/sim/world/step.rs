@@ -6,7 +6,7 @@ use crate::sim::event_queue::QueueItem;
 use crate::sim::network::message::Message;
 use crate::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use crate::sim::{
-    AdminCommand, Effect, EventKind, FlightState, InvariantChecker, LossReason, ProcessId, Status, StoreMessage,
+    AdminCommand, Effect, EventKind, Flight, InvariantChecker, LossReason, MessageRef, ProcessId, Status, StoreMessage,
 };
 
 impl<P: Protocol> World<P> {
@@ -32,42 +32,42 @@ impl<P: Protocol> World<P> {
     }
 
     fn handle_arrival(&mut self, index: u32) {
-        let flight = self.kernel.flights[index as usize];
-        let (process, message) = (flight.message.to, flight.message);
-        let cause = Some(flight.sent_event);
-        let slot = self.kernel.topology.slot(process);
+        let MessageRef { from, to, .. } = self.kernel.flights[index as usize].message;
+        let slot = self.kernel.topology.slot(to);
         match self.kernel.statuses[slot] {
-            Status::Down => {
-                self.kernel.begin_step(process, EventKind::Lost { message, reason: LossReason::ReceiverDown }, cause);
-                self.drop_flight(index, LossReason::ReceiverDown);
-                if flight.transport == Transport::Connection {
-                    self.notify_peer(slot, self.kernel.topology.slot(message.from), LinkChange::Down);
-                }
+            Status::Down => self.lose_on_arrival(slot, index),
+            Status::Paused if from != ProcessId::Store || !self.kernel.is_working(slot) => {
+                self.kernel.queue_in_inbox(slot, index);
             }
-            Status::Paused if message.from != ProcessId::Store || !self.kernel.is_working(slot) => {
-                self.kernel.begin_step(process, EventKind::Queued { message }, cause);
-                self.kernel.flights[index as usize].state = FlightState::InInbox;
-                self.kernel.runtimes[slot].inbox.push_back(index);
-                self.kernel.changes.network = true;
-            }
-            Status::Up | Status::Paused => {
-                self.kernel.begin_step(process, EventKind::Delivered { message }, cause);
-                // An action may have delayed the message long ago, but the delay only affects the receiver now.
-                self.kernel.note_latency(&message, self.kernel.now - flight.sent_at);
-                self.kernel.message_counts_mut(message.kind).delivered += 1;
-                self.kernel.free_flight(index);
-                if let Some(store_message) = self.kernel.take_store_payload(index) {
-                    self.deliver_store_message(slot, message.from, store_message);
-                    return;
-                }
-                if let Some(payload) = self.payloads[index as usize].take() {
-                    if self.kernel.history.is_enabled() {
-                        self.kernel.facts.step.delivery = Some(flight);
-                    }
-                    self.dispatch(slot, |instance, fx| instance.on_message(message.from, payload, fx));
-                }
-                self.after_event(slot);
-            }
+            Status::Up | Status::Paused => self.deliver(slot, from, index),
+        }
+    }
+
+    fn deliver(&mut self, slot: usize, from: ProcessId, index: u32) {
+        self.kernel.begin_delivery(index);
+        if let Some(store_message) = self.kernel.take_store_payload(index) {
+            self.kernel.free_flight(index);
+            self.deliver_store_message(slot, from, store_message);
+            return;
+        }
+        if self.kernel.history.is_enabled() {
+            self.kernel.facts.step.delivery = Some(self.kernel.flights[index as usize]);
+        }
+        self.kernel.free_flight(index);
+        if let Some(payload) = self.payloads[index as usize].take() {
+            self.dispatch(slot, |instance, fx| instance.on_message(from, payload, fx));
+        }
+        self.after_event(slot);
+    }
+
+    /// Drops a message that has reached a crashed process.
+    fn lose_on_arrival(&mut self, slot: usize, index: u32) {
+        let Flight { message, sent_event, transport, .. } = self.kernel.flights[index as usize];
+        let reason = LossReason::ReceiverDown;
+        self.kernel.begin_step(message.to, EventKind::Lost { message, reason }, Some(sent_event));
+        self.drop_flight(index, reason);
+        if transport == Transport::Connection {
+            self.notify_peer(slot, self.kernel.topology.slot(message.from), LinkChange::Down);
         }
     }
 
@@ -153,6 +153,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    #[inline]
     pub(super) fn put_payload(&mut self, flight: u32, message: P::Message) {
         let index = flight as usize;
         if self.payloads.len() <= index {
@@ -163,8 +164,16 @@ impl<P: Protocol> World<P> {
 
     /// Applies the effects that a protocol handler requested, such as sends and disk writes, in order. Then reports the
     /// disk writes that completed instantly.
+    #[inline]
     pub(super) fn apply_effects(&mut self, slot: usize) {
         self.drain_effects(slot);
+        if !self.instant_writes.is_empty() {
+            self.report_instant_writes(slot);
+        }
+    }
+
+    #[inline(never)]
+    fn report_instant_writes(&mut self, slot: usize) {
         // Loop instead of recursing, because there may be thousands of writes.
         while let Some(write_id) = self.instant_writes.pop_front() {
             self.call_handler(slot, |instance, fx| instance.on_persisted(write_id, fx));
@@ -179,10 +188,13 @@ impl<P: Protocol> World<P> {
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
             match effect {
-                Effect::Send { to, message, after: None } => self.send(slot, to, message),
-                Effect::Send { to, message, after: Some(write_id) } => {
-                    self.send_once_durable(slot, write_id, to, message)
-                }
+                Effect::Send { to, message, after } => match after {
+                    Some(write_id) if self.pending_io[slot].is_pending(write_id) => {
+                        let rule = self.kernel.rule();
+                        self.pending_io[slot].held.push(HeldMessage { write_id, to, message, rule });
+                    }
+                    _ => self.send(slot, to, message),
+                },
                 Effect::SetTimer { timer, duration } => self.kernel.set_timer(slot, timer, duration),
                 Effect::CancelTimer { timer } => self.kernel.timers.cancel(slot, timer),
                 Effect::Persist { record, write_id } => self.start_disk_write(slot, write_id, record),
@@ -205,17 +217,7 @@ impl<P: Protocol> World<P> {
         self.effects = effects;
     }
 
-    fn send_once_durable(&mut self, slot: usize, write_id: WriteId, to: ProcessId, message: P::Message) {
-        let is_pending = self.pending_io[slot].writes.back().is_some_and(|(newest, ..)| *newest >= write_id)
-            && self.pending_io[slot].writes.iter().any(|(pending, ..)| *pending == write_id);
-        if is_pending {
-            let rule = self.kernel.rule();
-            self.pending_io[slot].held.push(HeldMessage { write_id, to, message, rule });
-        } else {
-            self.send(slot, to, message);
-        }
-    }
-
+    #[inline(never)]
     fn start_disk_write(&mut self, slot: usize, write_id: WriteId, record: <P::Disk as Disk>::Record) {
         let default_latency = self.kernel.network.config.disk_latency;
         let runtime = &mut self.kernel.runtimes[slot];
@@ -252,11 +254,21 @@ impl<P: Protocol> World<P> {
     }
 
     /// Refreshes a process's cached role state and records any change.
+    #[inline]
     pub(super) fn update_role_state(&mut self, slot: usize) {
-        let role_state = self.processes[slot].as_ref().map_or_else(RoleState::default, P::role_state);
-        if self.kernel.role_states[slot] == role_state {
-            return;
+        if self.kernel.role_states[slot] != self.current_role_state(slot) {
+            self.record_role_change(slot);
         }
+    }
+
+    #[inline]
+    fn current_role_state(&self, slot: usize) -> RoleState {
+        self.processes[slot].as_ref().map_or_else(RoleState::default, P::role_state)
+    }
+
+    #[inline(never)]
+    fn record_role_change(&mut self, slot: usize) {
+        let role_state = self.current_role_state(slot);
         let previous = std::mem::replace(&mut self.kernel.role_states[slot], role_state);
         self.kernel.runtimes[slot].suspends_work = self.processes[slot].as_ref().is_some_and(P::suspends_work);
         self.kernel.sync_worker(slot);
