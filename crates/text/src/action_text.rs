@@ -1,8 +1,8 @@
 //! Describes actions taken by the user or a scenario script, and formats setting values.
 
-use crate::event_text::message_kind;
 use crate::formatting::{format_duration, format_nodes, format_percent};
 use crate::lookup::Words;
+use crate::message_kinds::message_kind;
 use crate::names::with_names;
 use crate::t;
 use conclave_engine::sim::faults::descriptions::FieldRef;

@@ -4,6 +4,7 @@ use crate::action_text::describe_action;
 use crate::client_reads::read_value;
 use crate::formatting::format_number;
 use crate::lookup::{Words, fallback_name, sentence_case};
+use crate::message_kinds::{message_kind, with_article};
 use crate::names::with_names;
 use crate::step_down::step_down_line;
 use crate::t;
@@ -11,8 +12,8 @@ use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::{
-    Event, EventId, EventKind, FIRST_STORE_KIND, Fault, LossReason, MessageRef, Micros, ProcessId, Response,
-    STORE_KINDS, ShortText, Simulation, WorkerStage,
+    Event, EventId, EventKind, Fault, LossReason, MessageRef, Micros, ProcessId, Response, ShortText, Simulation,
+    WorkerStage,
 };
 
 /// The category of an event, used to filter the event log.
@@ -212,14 +213,6 @@ fn stage_id(stage: WorkerStage) -> &'static str {
     }
 }
 
-/// Looks up a message kind by number, among the protocol's kinds and the store's.
-pub fn message_kind(sim: &dyn Simulation, kind: u8) -> Option<&'static MessageKind> {
-    match kind.checked_sub(FIRST_STORE_KIND) {
-        Some(index) => STORE_KINDS.get(usize::from(index)),
-        None => sim.message_kinds().get(usize::from(kind)),
-    }
-}
-
 /// The display name of a node's role: the protocol's own name, or else follower, candidate or leader.
 pub fn role_title(words: &Words, role_state: &RoleState) -> String {
     let common = match role_state.role {
@@ -309,15 +302,6 @@ fn format_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, ver
         Some(template) => template.format(value),
         None => sentence_case(&words.sentence("event", verb, value)),
     }
-}
-
-/// Adds the indefinite article: `a RequestVote`, `an AppendEntries`. A name that already has an article is left alone.
-pub(crate) fn with_article(name: &str) -> String {
-    if ["a ", "an ", "the "].iter().any(|article| name.starts_with(article)) {
-        return name.into();
-    }
-    let vowel = name.starts_with(|ch: char| "aeiou".contains(ch.to_ascii_lowercase()));
-    t!("event-line-message", name, vowel)
 }
 
 fn format_field(kind: &MessageKind, values: &[u64], key: &str) -> Option<String> {

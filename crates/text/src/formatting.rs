@@ -1,4 +1,4 @@
-//! Formats numbers, durations, percentages and lists of nodes in the current language.
+//! Formats numbers, durations, percentages and lists of nodes in the current language, and joins sentences.
 
 use crate::{catalog, t};
 use conclave_engine::sim::{MILLISECOND, Micros, NodeSet, ProcessId, SECOND};
@@ -112,6 +112,14 @@ pub fn format_list(names: &[String]) -> String {
 /// Spells out a small count for the start of a sentence. Larger counts stay digits.
 pub fn spell_count(count: usize) -> String {
     catalog::find(&format!("number-word-{count}")).map_or_else(|| count.to_string(), |word| word.text().into())
+}
+
+/// Adds a sentence to a text, with a space between them. Either may be empty.
+pub(crate) fn append_sentence(text: &mut String, sentence: &str) {
+    if !text.is_empty() && !sentence.is_empty() {
+        text.push(' ');
+    }
+    text.push_str(sentence);
 }
 
 #[cfg(test)]

@@ -9,12 +9,15 @@ mod builtin_scenarios;
 pub mod catalog;
 mod client_reads;
 pub mod comparison;
+mod connectivity;
 mod event_text;
 mod formatting;
 mod glossary;
 pub mod headline;
+mod headline_text;
 pub mod inspector;
 mod lookup;
+mod message_kinds;
 pub mod message_trace;
 pub mod messages;
 mod names;
@@ -34,13 +37,14 @@ pub use action_text::{
 };
 pub use builtin_scenarios::{builtin_caption, localized_scenario, title_and_summary};
 pub use client_reads::{describe_stale_read, read_value};
-pub use event_text::{EventLine, Topic, describe_event, format_field_value, loss_id, message_kind, role_title};
+pub use event_text::{EventLine, Topic, describe_event, format_field_value, loss_id, role_title};
 pub use formatting::{
     format_bytes, format_duration, format_exact_range, format_instant, format_list, format_node_set, format_nodes,
     format_number, format_percent, printed_span,
 };
 pub use glossary::{Entry, Glossary};
 pub use lookup::{Words, fallback_name, fill_template, sentence_case};
+pub use message_kinds::message_kind;
 pub use names::{Names, with_names};
 pub use rule_text::RuleText;
 pub use screen_reader::{merge_announcements, to_speech};

@@ -4,9 +4,8 @@
 //! Fluent message `raft-message-vote_request-sent`, or else `common-message-vote_request-sent`.
 
 use crate::catalog::{self, Message};
-use crate::narrators::{self, Narrator};
 use crate::rule_text::RuleText;
-use crate::{messages, t};
+use crate::t;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::custom_code::CUSTOM_ID;
 use conclave_engine::scenarios::{Scenario, Trigger};
@@ -16,7 +15,7 @@ use conclave_engine::sim::{ELECTION_ONLY_REASONS, Fault, Micros, ProcessId, Rule
 /// Looks up display text in one algorithm's own terminology, falling back to the text shared by all algorithms.
 #[derive(Clone, Copy, Debug)]
 pub struct Words {
-    algorithm: Option<&'static str>,
+    pub(crate) algorithm: Option<&'static str>,
     /// Whether the `paxos-single-` messages take precedence.
     is_single_decree: bool,
     /// The time of the last timeout that the script forces. Until then, the nodes' timers predict nothing.
@@ -41,11 +40,6 @@ impl Words {
             last_scripted_timeout: timeouts.max().unwrap_or(0),
             ..Words::for_algorithm(scenario.algorithm.id())
         }
-    }
-
-    /// The parts of the headline that are specific to this algorithm. `None` until its code is loaded.
-    pub(crate) fn narrator(&self) -> Option<Narrator> {
-        narrators::find(self.algorithm?)
     }
 
     pub fn message(&self, id: &str) -> Option<Message> {
@@ -94,8 +88,11 @@ impl Words {
 
     /// A suffix that names a term: ` in term 8` or ` with token 8`. Empty for `None`.
     pub fn in_term(&self, term: Option<Term>) -> String {
-        let preposition = self.find("term.held");
-        term.map_or_else(String::new, |term| messages::in_term(preposition, &self.term(term)))
+        let Some(term) = term else { return String::new() };
+        match self.find("term.held") {
+            Some(preposition) => t!("tenure-with-token", preposition, token = self.term(term)),
+            None => t!("tenure-in-term", term = self.term(term)),
+        }
     }
 
     /// Names the leader and its term: `N1 leads term 8` or `N1 leads with token 8`.

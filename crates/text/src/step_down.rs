@@ -1,8 +1,8 @@
 //! Says why a running leader stepped down, and why its challenger started an election.
 
-use crate::event_text::{message_kind, with_article};
-use crate::headline::append_sentence;
+use crate::formatting::append_sentence;
 use crate::lookup::Words;
+use crate::message_kinds::{message_kind, with_article};
 use crate::t;
 use conclave_engine::sim::Simulation;
 use conclave_engine::sim::facts::{Motive, StepDown, StepDownCause};

@@ -1,8 +1,10 @@
 //! Headlines for an election in progress: vote counts and split votes.
 
-use super::{ClusterView, Headline, append_sentence, is_isolated_candidate, normal_headline, notes};
-use crate::formatting::format_nodes;
+use super::{ClusterView, Headline, is_isolated_candidate, notes};
+use crate::formatting::{append_sentence, format_nodes};
+use crate::headline_text::normal_headline;
 use crate::inspector::granted_votes;
+use crate::narrators::Narrator;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::Shape;
@@ -114,7 +116,7 @@ impl ClusterView<'_> {
         };
         let how_it_works = self.words.find("headline.during").unwrap_or_default();
         let Some(tally) = &inspection.quorum else {
-            let described = self.words.narrator().and_then(|narrator| (narrator.candidates)(self.sim, contenders));
+            let described = Narrator::of(self.words).and_then(|narrator| (narrator.candidates)(self.sim, contenders));
             let mut details = described.unwrap_or_else(|| {
                 t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len())
             });

@@ -1,7 +1,7 @@
 //! The headline's sentences about faults: cut links, restarts, step-downs and the duration of a failover.
 
-use super::{ClusterView, append_sentence};
-use crate::formatting::{format_duration, format_list, format_nodes, printed_span};
+use super::ClusterView;
+use crate::formatting::{append_sentence, format_duration, format_list, format_nodes, printed_span};
 use crate::step_down::describe_step_down;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;

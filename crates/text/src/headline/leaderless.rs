@@ -1,8 +1,10 @@
 //! Headlines for a cluster with neither a leader nor an election, and what it is waiting for.
 
-use super::{ClusterView, Headline, normal_headline, reachable_voters};
+use super::{ClusterView, Headline, reachable_voters};
 use crate::formatting::{format_duration, format_nodes, spell_count};
+use crate::headline_text::normal_headline;
 use crate::lookup::Words;
+use crate::narrators::Narrator;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Micros, ProcessId, Simulation, Status, Target};
@@ -54,7 +56,7 @@ impl ClusterView<'_> {
 
     /// Describes the current step of a handover through a service, if one is in progress.
     pub(super) fn handover(&self) -> Option<String> {
-        (self.words.narrator()?.handover)(self.sim)
+        (Narrator::of(self.words)?.handover)(self.sim)
     }
 
     /// Describes the next timeout among the running nodes, or why no timeout can help. Empty if no timer is pending.

@@ -1,9 +1,10 @@
 //! Headlines for one leader and its followers, or for several leaders.
 
-use super::connectivity::{count_connected, has_quorum, is_isolated_candidate};
-use super::{ClusterView, Headline, Severity, append_sentence, normal_headline};
-use crate::formatting::{format_nodes, spell_count};
-use crate::narrators::win_reason;
+use super::{ClusterView, Headline, Severity};
+use crate::connectivity::{count_connected, has_quorum, is_isolated_candidate};
+use crate::formatting::{append_sentence, format_nodes, spell_count};
+use crate::headline_text::normal_headline;
+use crate::narrators::{Narrator, win_reason};
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::{ProcessId, QuorumKind, Status, Target};
@@ -16,7 +17,7 @@ impl ClusterView<'_> {
         }
         let title =
             t!("headline-multiple-leaders", count = spell_count(leaders.len()), leaders = format_nodes(&leaders));
-        let cause = self.words.narrator().and_then(|narrator| (narrator.split_brain)(self.sim, &leaders));
+        let cause = Narrator::of(self.words).and_then(|narrator| (narrator.split_brain)(self.sim, &leaders));
         let mut details = cause.unwrap_or_else(|| self.describe_quorums(&leaders));
         append_sentence(&mut details, &self.describe_store_risk(&leaders));
         Some(Headline { severity: Severity::SplitBrain, title, details })
@@ -131,7 +132,7 @@ impl ClusterView<'_> {
         if !has_service && !self.sim.requires_majority() && !pending.is_empty() {
             return t!("headline-not-following", nodes = format_nodes(&pending));
         }
-        let queue = self.words.narrator().and_then(|narrator| (narrator.queue)(self.sim, leader));
+        let queue = Narrator::of(self.words).and_then(|narrator| (narrator.queue)(self.sim, leader));
         let followers = queue.unwrap_or(following);
         if followers.is_empty() {
             // A new leader has no followers until its first messages arrive, which is not worth reporting.

@@ -1,6 +1,5 @@
 //! Summarizes the current state of a run as a title and a short explanation, using only facts that the run shows.
 
-mod connectivity;
 mod elections;
 mod faults;
 mod leaderless;
@@ -11,36 +10,20 @@ mod regions;
 mod store;
 mod violations;
 
-pub use connectivity::{is_isolated_candidate, reachable_voters};
+pub use crate::connectivity::{is_isolated_candidate, reachable_voters};
+pub use crate::headline_text::{Headline, Severity};
 pub(crate) use leaderless::describe_next_timeout;
 pub use regions::describe_region_failures;
 pub use violations::describe_violation;
 
+use crate::connectivity::has_quorum;
+use crate::formatting::append_sentence;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
+use crate::narrators::Narrator;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::{Inspection, ProcessId, Simulation, Status};
-use connectivity::has_quorum;
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub enum Severity {
-    #[default]
-    Normal,
-    /// Two or more nodes act as leader.
-    SplitBrain,
-    /// A leader overwrote another leader's data in the store.
-    Corruption,
-    /// An invariant was violated.
-    Violation,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Headline {
-    pub severity: Severity,
-    pub title: String,
-    pub details: String,
-}
 
 /// The headline shown above a run. If several apply, the most severe one wins.
 pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
@@ -48,7 +31,7 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     let key_moment =
         cluster.invariant_violation().or_else(|| cluster.corrupted_store()).or_else(|| cluster.fenced_write());
     let is_key_moment = key_moment.is_some();
-    if !is_key_moment && let Some(mut result) = words.narrator().and_then(|narrator| (narrator.leaderless)(sim)) {
+    if !is_key_moment && let Some(mut result) = Narrator::of(words).and_then(|narrator| (narrator.leaderless)(sim)) {
         append_sentence(&mut result.details, &with_names(sim, cluster.fault_notes()));
         append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
         return result;
@@ -99,16 +82,8 @@ pub fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
 
 /// Whether the headline is about an election among the nodes, even if an old leader has yet to step down.
 pub(crate) fn reports_election(words: &Words, sim: &dyn Simulation) -> bool {
-    let has_own_headline = || words.narrator().is_some_and(|narrator| (narrator.election)(sim).is_some());
+    let has_own_headline = || Narrator::of(words).is_some_and(|narrator| (narrator.election)(sim).is_some());
     sim.has_node_quorums() && (has_own_headline() || ClusterView::new(words, sim).election().is_some())
-}
-
-/// Adds a sentence to a text, with a space between them. Either may be empty.
-pub(crate) fn append_sentence(text: &mut String, sentence: &str) {
-    if !text.is_empty() && !sentence.is_empty() {
-        text.push(' ');
-    }
-    text.push_str(sentence);
 }
 
 struct ClusterView<'a> {
@@ -182,7 +157,7 @@ impl<'a> ClusterView<'a> {
         let headline = self
             .all_nodes_down()
             .or_else(|| self.multiple_leaders())
-            .or_else(|| (self.words.narrator()?.election)(self.sim))
+            .or_else(|| (Narrator::of(self.words)?.election)(self.sim))
             .or_else(|| self.election())
             .or_else(|| self.single_leader())
             .or_else(|| self.no_quorum().inspect(|_| reports_no_quorum = true))
@@ -190,8 +165,4 @@ impl<'a> ClusterView<'a> {
             .unwrap_or_else(|| self.no_leader());
         (headline, reports_no_quorum)
     }
-}
-
-pub(crate) fn normal_headline(title: &str, details: &str) -> Headline {
-    Headline { severity: Severity::Normal, title: title.into(), details: details.into() }
 }

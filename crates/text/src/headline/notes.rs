@@ -1,8 +1,7 @@
 //! Notes appended to a headline: disabled rules, membership, joint consensus, snapshot installation and read results.
 
-use super::append_sentence;
 use crate::client_reads::{describe_stale_read, read_value};
-use crate::formatting::{format_node_set, format_nodes};
+use crate::formatting::{append_sentence, format_node_set, format_nodes};
 use crate::lookup::Words;
 use crate::t;
 use conclave_engine::sim::{

@@ -1,6 +1,8 @@
 //! Headlines for refused votes and lost elections. Next change stops wherever these texts change.
 
-use super::{ClusterView, Headline, append_sentence, normal_headline};
+use super::{ClusterView, Headline};
+use crate::formatting::append_sentence;
+use crate::headline_text::normal_headline;
 use crate::{format_node_set, t};
 use conclave_engine::sim::facts::Candidacy;
 use conclave_engine::sim::{ProcessId, Reason, Status, VoterStatus};

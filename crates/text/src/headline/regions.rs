@@ -1,7 +1,7 @@
 //! Says which regions have failed, whether a quorum remains, and how long a write takes without them.
 
-use super::{append_sentence, has_quorum};
-use crate::formatting::format_list;
+use super::has_quorum;
+use crate::formatting::{append_sentence, format_list};
 use crate::{format_range, t};
 use conclave_engine::lab::commit_round_trip;
 use conclave_engine::sim::{NodeSet, Simulation, Target};

@@ -1,7 +1,8 @@
 //! Headlines about the store: corruption, rejected writes and concurrent writers.
 
-use super::{ClusterView, Headline, Severity, append_sentence, has_quorum};
-use crate::event_text::message_kind;
+use super::{ClusterView, Headline, Severity, has_quorum};
+use crate::formatting::append_sentence;
+use crate::message_kinds::message_kind;
 use crate::messages::store_writes::{compare_tokens, describe_corruption, describe_fencing};
 use crate::{display_number, format_number, store_writes, t};
 use conclave_engine::sim::{

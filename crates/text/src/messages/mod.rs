@@ -12,7 +12,6 @@ pub mod import_export;
 pub mod incidents;
 mod lab_metrics;
 pub mod lab_page;
-mod leadership;
 pub mod learn;
 pub mod links;
 pub mod log_page;
@@ -35,5 +34,4 @@ pub use lab_metrics::{
     CITATION_URLS, distance_sentence, empty_plot_hint, format_mean, format_metric, format_share, metric_hint,
     metric_name, slider_name, summary_sentence,
 };
-pub(crate) use leadership::in_term;
 pub use validation_errors::{describe_scenario_error, describe_validation_error};

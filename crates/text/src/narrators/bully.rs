@@ -1,7 +1,8 @@
 //! Says which Bully candidates can still win, and why a node became coordinator.
 
 use super::{Narrator, Win};
-use crate::headline::{append_sentence, reachable_voters};
+use crate::connectivity::reachable_voters;
+use crate::formatting::append_sentence;
 use crate::{format_nodes, t};
 use conclave_engine::sim::{ProcessId, Simulation, Value, field_by_id};
 

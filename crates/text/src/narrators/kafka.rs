@@ -2,8 +2,7 @@
 
 use super::state::{SERVICE, has_yet_to_lead, status};
 use super::{Narrator, Win};
-use crate::formatting::{format_list, format_node_set};
-use crate::headline::append_sentence;
+use crate::formatting::{append_sentence, format_list, format_node_set};
 use crate::t;
 use conclave_engine::sim::{
     CoordinationState, Event, EventKind, NodeSet, Note, Simulation, Status, Value, field_by_id,

@@ -2,7 +2,8 @@
 
 use super::state::{SERVICE, has_yet_to_lead, status};
 use super::{Narrator, Win, patroni};
-use crate::headline::{Headline, append_sentence, normal_headline};
+use crate::formatting::append_sentence;
+use crate::headline_text::{Headline, normal_headline};
 use crate::{format_duration, t};
 use conclave_engine::sim::{
     CoordinationState, EventKind, FlightState, Note, ProcessId, Reason, Simulation, Status, Target, Value, field_by_id,

@@ -18,7 +18,8 @@ mod win;
 pub mod zab;
 pub mod zookeeper;
 
-use crate::headline::{Headline, append_sentence};
+use crate::formatting::append_sentence;
+use crate::headline_text::Headline;
 use crate::lookup::Words;
 use conclave_engine::sim::{ProcessId, Simulation};
 use std::sync::OnceLock;
@@ -46,6 +47,11 @@ pub struct Narrator {
 }
 
 impl Narrator {
+    /// The narrator of the algorithm that `words` describes. `None` until its code is loaded.
+    pub(crate) fn of(words: &Words) -> Option<Narrator> {
+        find(words.algorithm?)
+    }
+
     fn new(win_reason: fn(&Win<'_>) -> Option<String>) -> Narrator {
         Narrator {
             win_reason,
@@ -67,7 +73,7 @@ macro_rules! define_lookup {
 
         /// The functions that describe the elections of the algorithm with this id. `None` until its chunk has
         /// registered them.
-        pub(crate) fn find(algorithm: &str) -> Option<Narrator> {
+        fn find(algorithm: &str) -> Option<Narrator> {
             match algorithm {
                 stringify!($first) => Some($first_module::narrator()),
                 $(#[cfg(not(feature = "split"))] stringify!($id) => Some($module::narrator()),)*
@@ -95,7 +101,7 @@ pub fn register(algorithm: &str, narrator: Narrator) {
 /// `None` if a fault or command has been injected since, if the election is no longer in the retained history, or if a
 /// rule has been disabled, because the usual reason may then be false.
 pub fn win_reason(words: &Words, sim: &dyn Simulation, leader: ProcessId) -> Option<String> {
-    let (narrator, win) = (words.narrator()?, Win::latest(sim).filter(|win| win.node == leader)?);
+    let (narrator, win) = (Narrator::of(words)?, Win::latest(sim).filter(|win| win.node == leader)?);
     let mut text = (narrator.win_reason)(&win)?;
     append_sentence(&mut text, &(narrator.aftermath)(&win).unwrap_or_default());
     Some(text)
@@ -103,5 +109,5 @@ pub fn win_reason(words: &Words, sim: &dyn Simulation, leader: ProcessId) -> Opt
 
 /// The part of `win_reason` that later events can't outdate.
 pub fn lasting_win_reason(words: &Words, sim: &dyn Simulation, leader: ProcessId) -> Option<String> {
-    (words.narrator()?.win_reason)(&Win::latest(sim).filter(|win| win.node == leader)?)
+    (Narrator::of(words)?.win_reason)(&Win::latest(sim).filter(|win| win.node == leader)?)
 }

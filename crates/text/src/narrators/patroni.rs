@@ -2,8 +2,8 @@
 
 use super::Win;
 use super::state::{SERVICE, has_yet_to_lead, status};
-use crate::formatting::{format_bytes, format_duration, format_nodes};
-use crate::headline::{Headline, append_sentence, normal_headline};
+use crate::formatting::{append_sentence, format_bytes, format_duration, format_nodes};
+use crate::headline_text::{Headline, normal_headline};
 use crate::t;
 use conclave_engine::sim::{
     CoordinationState, DatabaseReplica, Exclusion, ProcessId, Promotion, Replication, Simulation, Status, Target,

@@ -3,8 +3,9 @@
 //! Values are the user's text and may look like node names, so names are applied to each node and never to a sentence.
 
 use super::state::status;
-use crate::formatting::format_nodes;
-use crate::headline::{Headline, append_sentence, normal_headline, reachable_voters};
+use crate::connectivity::reachable_voters;
+use crate::formatting::{append_sentence, format_nodes};
+use crate::headline_text::{Headline, normal_headline};
 use crate::inspector::granted_votes;
 use crate::names::Names;
 use crate::t;

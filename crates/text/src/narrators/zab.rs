@@ -1,7 +1,9 @@
 //! Describes a Zab election: its phase, and the comparison of (epoch, zxid, server ID) that decides it.
 
 use super::{Narrator, Win};
-use crate::headline::{Headline, append_sentence, normal_headline, reachable_voters};
+use crate::connectivity::reachable_voters;
+use crate::formatting::append_sentence;
+use crate::headline_text::{Headline, normal_headline};
 use crate::inspector::granted_votes;
 use crate::{format_node_set, t};
 use conclave_engine::sim::cluster::term_and_role::Role;

@@ -2,7 +2,7 @@
 
 use super::state::{recent_events, status};
 use super::{Narrator, Win};
-use crate::headline::append_sentence;
+use crate::formatting::append_sentence;
 use crate::t;
 use conclave_engine::sim::{CoordinationState, Inspection, Note, ProcessId, Simulation, Status};
 

@@ -1,7 +1,8 @@
 //! Names a message, with the contents that tell it from its rivals.
 
-use crate::event_text::{format_field_value, message_kind};
+use crate::event_text::format_field_value;
 use crate::lookup::{Words, sentence_case};
+use crate::message_kinds::message_kind;
 use crate::names::with_names;
 use crate::narrators::step_messages::SpecialMessage;
 use crate::t;

@@ -2,8 +2,9 @@
 
 use super::message_label::message_term;
 use super::reaction::Reaction;
-use crate::event_text::{describe_event, format_field_value, message_kind, role_title};
+use crate::event_text::{describe_event, format_field_value, role_title};
 use crate::lookup::Words;
+use crate::message_kinds::message_kind;
 use crate::names::with_names;
 use crate::narrators::step_messages::SpecialMessage;
 use crate::t;

@@ -1,9 +1,9 @@
 //! Where the cluster stands between two steps.
 
-use crate::event_text::message_kind;
 use crate::formatting::format_nodes;
 use crate::headline::{Severity, headline};
 use crate::lookup::Words;
+use crate::message_kinds::message_kind;
 use crate::names::with_names;
 use crate::t;
 use conclave_engine::sim::facts::Candidacy;

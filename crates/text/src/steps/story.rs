@@ -3,9 +3,10 @@
 use super::message_label::MessageLabel;
 use super::outcome::{Title, Weight, outcomes};
 use super::reaction::{Reaction, reactions};
-use crate::event_text::{describe_event, message_kind, with_article};
+use crate::event_text::describe_event;
 use crate::formatting::{format_duration, format_nodes};
 use crate::lookup::{Words, sentence_case};
+use crate::message_kinds::{message_kind, with_article};
 use crate::names::{Names, with_names};
 use crate::t;
 use conclave_engine::playback::Step;

@@ -1,8 +1,9 @@
 //! Builds an explanation step by step, and provides the history queries that all explanations share.
 
 use super::state_rules::RuleTopic;
-use crate::event_text::{describe_event, message_kind};
+use crate::event_text::describe_event;
 use crate::lookup::{Words, sentence_case};
+use crate::message_kinds::message_kind;
 use crate::rule_text::RuleText;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};

@@ -5,7 +5,7 @@ use super::question::Question;
 use super::summary::{MAX_SENTENCES, sentences, summarize_steps};
 use crate::formatting::{format_duration, format_number};
 use crate::messages::store_writes::{compare_tokens, describe_corruption};
-use crate::narrators::win_reason;
+use crate::narrators::{Narrator, win_reason};
 use crate::{display_number, t};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
@@ -146,7 +146,7 @@ impl<'a> Explainer<'a> {
             return reason;
         }
         let is_variant = ["standby", "zen_discovery"].iter().any(|id| self.bool_setting(node, id) == Some(true));
-        if is_variant || kernel.disabled_rules != 0 || self.words.narrator().is_none() {
+        if is_variant || kernel.disabled_rules != 0 || Narrator::of(self.words).is_none() {
             t!("why-summary-took-over", node, in_term)
         } else if kernel.topology.servers > 0 {
             t!("why-summary-won-at-service", node, in_term)

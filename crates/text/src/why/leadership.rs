@@ -3,9 +3,11 @@
 use super::causes::is_outage;
 use super::explainer::{Explainer, message_of};
 use super::state_rules::RuleTopic;
+use crate::connectivity::reachable_voters;
 use crate::formatting::{format_duration, format_nodes, spell_count};
-use crate::headline::{describe_next_timeout, headline, is_isolated_candidate, reachable_voters};
+use crate::headline::{describe_next_timeout, headline, is_isolated_candidate};
 use crate::inspector::granted_votes;
+use crate::narrators::Narrator;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Event, EventId, EventKind, FlightState, ProcessId, QuorumCount, Status, VoterStatus};
@@ -81,7 +83,7 @@ impl<'a> Explainer<'a> {
         let Some(candidacy) = self.candidacy_start(node, EventId::MAX) else { return self.note_truncated_history() };
         // The vote requests were sent in the same step, before the role change was recorded.
         let since = self.trigger_of(candidacy).map_or(candidacy.id, |trigger| trigger.id);
-        if let Some(election) = self.words.narrator().and_then(|narrator| (narrator.election)(self.sim)) {
+        if let Some(election) = Narrator::of(self.words).and_then(|narrator| (narrator.election)(self.sim)) {
             self.add_note_citing(
                 RuleTopic::Ranking,
                 t!("why-phase", phase = election.title, details = election.details),

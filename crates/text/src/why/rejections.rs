@@ -1,9 +1,10 @@
 //! Explains why a node or the store rejected a request: the request, the rule, and the event that made it apply.
 
 use super::explainer::{Explainer, message_of};
-use crate::event_text::{format_field_value, message_kind};
+use crate::event_text::format_field_value;
 use crate::formatting::format_number;
 use crate::lookup::sentence_case;
+use crate::message_kinds::message_kind;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Purpose;

@@ -8,12 +8,12 @@ pub fn reachable_voters(sim: &dyn Simulation, node: ProcessId) -> usize {
 }
 
 /// Whether `node` is running and connected to a quorum, by its own membership.
-pub(super) fn has_quorum(sim: &dyn Simulation, node: ProcessId) -> bool {
+pub(crate) fn has_quorum(sim: &dyn Simulation, node: ProcessId) -> bool {
     sim.is_quorum(node, sim.kernel().connected_nodes(node))
 }
 
 /// The number of running `voters`, including `node`, that it can send to (`outbound`), receive from (`inbound`) or both.
-pub(super) fn count_connected(
+pub(crate) fn count_connected(
     sim: &dyn Simulation,
     node: ProcessId,
     voters: NodeSet,
