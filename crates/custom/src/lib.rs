@@ -11,7 +11,9 @@
 //! | `sandbox`, `native` | Pass requests to QuickJS and enforce its limits |
 //! | `script` | Loads a script and describes its messages and timers |
 //! | `call`, `outcome`, `failure` | Call a handler, and parse and cache what it did |
+//! | `timeout` | Works out the script's election timeout |
 //! | `protocol` | Applies those outcomes in the simulator and checks the invariants |
+//! | `loader` | Registers the script with the engine |
 //! | `debugger` | Finds the lines that acted and the first error, for the editor |
 //! | `bug_search` | Finds and minimizes a run in which the script misbehaves |
 //! | `course` | The tasks of the guided path, and their checks |
@@ -21,6 +23,7 @@ mod call;
 pub mod course;
 mod debugger;
 mod failure;
+mod loader;
 #[cfg(feature = "native")]
 pub mod native;
 mod outcome;
@@ -29,8 +32,10 @@ pub mod samples;
 mod sandbox;
 mod script;
 mod shared_text;
+mod timeout;
 
 pub use debugger::{CallTrace, RuntimeFailure, calls_handler, first_failure, last_call};
+pub use loader::load;
 pub use protocol::{CODE_DOES_NOT_FAIL, ONE_LEADER_PER_TERM};
 pub use sandbox::{Abort, Sandbox, install};
-pub use script::{election_timeout, load};
+pub use timeout::election_timeout;

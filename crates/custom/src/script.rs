@@ -1,16 +1,12 @@
 //! Loads a script: evaluates its top level, and records the message types and timers that it declares.
 
-use crate::call::{Call, Trigger};
 use crate::failure::{ErrorReport, Failure};
-use crate::outcome::Effect;
-use crate::protocol::CustomNode;
 use crate::sandbox::{self, Abort, Sandbox};
-use crate::shared_text::{SharedText, hash_text};
-use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use crate::shared_text::hash_text;
 use conclave_engine::scenarios::custom_code::{CodeError, MAX_CODE_BYTES};
+use conclave_engine::sim::Micros;
 use conclave_engine::sim::network::message::{MessageKind, Purpose, Shape};
 use conclave_engine::sim::protocol::ScriptNames;
-use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_text::t;
 use serde::Deserialize;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -18,8 +14,6 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// The timer that the stage draws as a ring and that `timeout_now` fires.
 pub const ELECTION_TIMER: &str = "election";
-/// The election timeout that is assumed for a script whose `onStart` sets no timer.
-const DEFAULT_TIMEOUT: (Micros, Micros) = (150 * MILLISECOND, 300 * MILLISECOND);
 /// The prelude's reply to a call of a script that it doesn't have, because the engine is new or has evicted it.
 const UNKNOWN_SCRIPT: &str = "?";
 
@@ -34,7 +28,8 @@ pub struct Script {
     pub shapes: Vec<Shape>,
     pub election_timer: Option<u8>,
     sandbox: Sandbox,
-    election_timeout: OnceLock<(Micros, Micros)>,
+    /// Caches the result of `timeout_range`.
+    pub election_timeout: OnceLock<(Micros, Micros)>,
     /// Set once the watchdog has stopped a call. Later calls then fail at once, instead of blocking for a second each.
     is_too_slow: AtomicBool,
 }
@@ -69,12 +64,8 @@ impl Symbol {
     }
 }
 
-/// Evaluates the top level of `algorithm`'s script and makes the algorithm runnable. Does nothing if it already is.
-///
-/// # Errors
-/// Fails if the script has a mistake, or if no sandbox is installed.
-pub fn load(algorithm: Algorithm) -> Result<(), CodeError> {
-    let Some(code) = algorithm.code().filter(|_| !algorithm.is_loaded()) else { return Ok(()) };
+/// Evaluates the top level of `code`, keeps the script for `Script::find`, and returns the names that it declares.
+pub fn evaluate(code: &'static str) -> Result<ScriptNames, CodeError> {
     if code.len() > MAX_CODE_BYTES {
         return Err(Failure::limit(t!("custom-error-code_size")).into());
     }
@@ -102,13 +93,7 @@ pub fn load(algorithm: Algorithm) -> Result<(), CodeError> {
     let (election_timeout, is_too_slow) = (OnceLock::new(), AtomicBool::new(false));
     let script = Script { code, hash, names, shapes, election_timer, sandbox, election_timeout, is_too_slow };
     SCRIPTS.lock().unwrap_or_else(PoisonError::into_inner).push(Box::leak(Box::new(script)));
-    algorithm.register_script::<CustomNode>(names.message_kinds);
-    Ok(())
-}
-
-/// The shortest and the longest election timeout of a loaded script, judging by the timers that `onStart` sets.
-pub fn election_timeout(algorithm: Algorithm) -> (Micros, Micros) {
-    algorithm.code().and_then(Script::find).map_or(DEFAULT_TIMEOUT, Script::election_timeout)
+    Ok(names)
 }
 
 fn load_request(hash: u64, code: &str) -> String {
@@ -133,23 +118,5 @@ impl Script {
         }
         self.is_too_slow.fetch_or(reply == Err(Abort::TooSlow), Ordering::Relaxed);
         reply
-    }
-
-    /// See `election_timeout`. Without a timer named `election`, each node's longest timer stands in for it.
-    pub fn election_timeout(&'static self) -> (Micros, Micros) {
-        const SIZE: u8 = 5;
-        let timeout_of = |node: u8| {
-            let (disk, memory) = (SharedText::empty_object(), SharedText::empty_object());
-            let outcome = Call { node, size: SIZE, disk, memory, trigger: Trigger::Start }.run(self);
-            let timers = outcome.as_ref().as_ref().ok()?.effects.iter().filter_map(|effect| match *effect {
-                Effect::SetTimer(timer, low, high) => Some((Some(timer) == self.election_timer, (low, high))),
-                _ => None,
-            });
-            timers.max().map(|(_, range)| range)
-        };
-        let widest = |one: (Micros, Micros), other: (Micros, Micros)| (one.0.min(other.0), one.1.max(other.1));
-        *self
-            .election_timeout
-            .get_or_init(|| (1..=SIZE).filter_map(timeout_of).reduce(widest).unwrap_or(DEFAULT_TIMEOUT))
     }
 }

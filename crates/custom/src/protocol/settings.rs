@@ -2,6 +2,7 @@
 
 use crate::script::Script;
 use crate::shared_text::{TextTable, printable};
+use crate::timeout::timeout_range;
 use conclave_engine::sim::protocol::{ElectionRequirements, ProtocolSettings, ScriptNames};
 use conclave_engine::sim::{END_OF_TIME, Field, Settings, Value};
 
@@ -34,7 +35,7 @@ impl ProtocolSettings for CustomSettings {
     /// Nothing is known about how a script copes with a slow or unreachable peer, so it is expected to elect a leader
     /// only while all running nodes reach each other within half of its election timeout.
     fn election_requirements(&self) -> ElectionRequirements {
-        ElectionRequirements::new(self.script.map_or(END_OF_TIME, |script| script.election_timeout().0 / 2))
+        ElectionRequirements::new(self.script.map_or(END_OF_TIME, |script| timeout_range(script).0 / 2))
     }
 
     fn use_code(&mut self, code: Option<&'static str>) {
