@@ -1,8 +1,8 @@
 //! `conclave-cli check`: validates files and reports each problem with its location.
 
 use crate::code_file::parse_with_code_file;
-use crate::input::{format_errors, format_warning, report_errors};
-use crate::output::{print_stderr, print_text, sanitize};
+use crate::input::{format_errors, format_warning};
+use crate::output::{print_stderr, print_text, report_errors, sanitize};
 use crate::source::{is_reference, parse_source, read_file_or_reference};
 use conclave_formats::RunSource;
 use conclave_formats::document::{DocumentError, authoring_warnings};

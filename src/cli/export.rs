@@ -2,8 +2,7 @@
 
 use crate::export_format::{Format, FormatFlags};
 use crate::export_raster::{render_gif, render_png};
-use crate::input::report_errors;
-use crate::output::{Output, print_stderr};
+use crate::output::{Output, print_stderr, report_errors};
 use crate::source::{last_action_time, link_or_warn, load_source};
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;

@@ -1,8 +1,8 @@
 //! `conclave-cli grade`: grades the answers to an exercise and prints one CSV row per answer.
 
 use crate::builtin::{self, not_found};
-use crate::input::{FileError, read_text, read_up_to, report_errors};
-use crate::output::{Output, print_stderr};
+use crate::input::{FileError, read_text, read_up_to};
+use crate::output::{Output, print_stderr, report_errors};
 use conclave_learn::exercise::parse_exercise;
 use conclave_learn::gradebook::{
     Assignment, Counting, ExerciseLink, Fit, GradedAnswer, Library, MAX_FILE_BYTES, NameColumns, Sheet, SheetReader,

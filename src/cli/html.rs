@@ -1,7 +1,7 @@
 //! `conclave-cli html`: prints HTML that embeds a scenario, with a fallback for readers without JavaScript.
 
-use crate::input::{format_errors, format_warning, report_errors};
-use crate::output::{Output, print_stderr};
+use crate::input::{format_errors, format_warning};
+use crate::output::{Output, print_stderr, report_errors};
 use crate::source::read_file_or_reference;
 use conclave_formats::embed::Block;
 use std::process::ExitCode;

@@ -1,6 +1,5 @@
-//! Reads input files and reports their problems.
+//! Reads input files and describes their problems.
 
-use crate::output::print_stderr;
 use conclave_formats::document::{DocumentError, MAX_ERRORS};
 use conclave_formats::syntax::encoding_and_file_type;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
@@ -9,10 +8,6 @@ use std::fmt::Display;
 use std::fs::File;
 use std::io;
 use std::io::Read;
-use std::process::ExitCode;
-
-/// Exit code for an invalid file or invalid arguments.
-pub const EXIT_BAD_INPUT: u8 = 2;
 
 /// Reads at most `limit` bytes from a file, or from standard input for `-`.
 pub fn read_up_to(file: &str, limit: u64) -> io::Result<Vec<u8>> {
@@ -103,10 +98,4 @@ pub fn format_errors(file: &str, line_offset: u32, errors: &[DocumentError]) -> 
 pub fn format_warning(file: &str, line_offset: u32, problem: &DocumentError) -> String {
     let message = format!("warning: {}", problem.message);
     format_problem(file, line_offset, &DocumentError { message, ..problem.clone() })
-}
-
-/// Prints each problem to standard error and returns `EXIT_BAD_INPUT`.
-pub fn report_errors(problems: &[impl Display]) -> ExitCode {
-    problems.iter().for_each(print_stderr);
-    ExitCode::from(EXIT_BAD_INPUT)
 }

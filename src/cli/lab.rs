@@ -1,9 +1,9 @@
 //! `conclave-cli lab`: runs an experiment on all cores and prints the measurements or their statistics.
 
 use crate::builtin::{EXPERIMENTS, not_found};
-use crate::input::{FileError, format_errors, read_bytes, read_text, report_errors};
+use crate::input::{FileError, format_errors, read_bytes, read_text};
 use crate::lab_text::format_results;
-use crate::output::Output;
+use crate::output::{Output, report_errors};
 use crate::progress::progress_bar;
 use conclave_engine::lab::{Experiment, MAX_TRIALS, Samples, TrialRunner, run_seeds};
 use conclave_formats::document::parse_experiment;

@@ -1,8 +1,8 @@
 //! `conclave-cli link`: prints a URL that opens a scenario, an exercise, an experiment or scenes in the web app.
 
 use crate::builtin::{EXPERIMENTS, exercise_ids, not_found};
-use crate::input::{FileError, read_text, report_errors};
-use crate::output::{Output, print_stderr};
+use crate::input::{FileError, read_text};
+use crate::output::{Output, print_stderr, report_errors};
 use crate::source::parse_source;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_formats::document::{DocumentKind, experiment_from_json, parse_document_with};

@@ -1,8 +1,7 @@
 //! `conclave-cli log`: analyzes a real cluster's logs and reports each leader change and its cause.
 
-use crate::input::report_errors;
 use crate::log_input::open_logs;
-use crate::output::{Output, print_stderr, sanitize};
+use crate::output::{Output, print_stderr, report_errors, sanitize};
 use conclave_formats::syntax::to_json_line;
 use conclave_logs::analyze::{ClusterLog, find_tenures};
 use conclave_logs::pipeline::{LogError, parse_input};

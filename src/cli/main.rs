@@ -26,6 +26,7 @@ mod run;
 mod schema;
 mod search;
 mod search_code;
+mod search_report;
 mod source;
 mod table;
 

@@ -2,9 +2,9 @@
 //! JSON and reads the result back.
 
 use crate::code_fences::{CodeBlock, find_code_blocks, mdbook_extensions};
-use crate::input::{format_problem, format_warning, report_errors};
+use crate::input::{format_problem, format_warning};
 use crate::mdbook_includes::SourceText;
-use crate::output::{print_stderr, print_text};
+use crate::output::{print_stderr, print_text, report_errors};
 use conclave_formats::document::DocumentError;
 use conclave_formats::embed::{Block, OPTIONS_LINE};
 use pulldown_cmark::Options;

@@ -1,13 +1,15 @@
 //! Output helpers. A closed pipe, as with `| head`, ends the command quietly and successfully. `print!` would panic
 //! instead, so Clippy forbids it in the CLI.
 
-use crate::input::report_errors;
 use std::fmt::Display;
 use std::fs::File;
 use std::io;
 use std::io::{BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+
+/// Exit code for an invalid file or invalid arguments.
+pub const EXIT_BAD_INPUT: u8 = 2;
 
 /// The `-o` option: where a command writes its result.
 #[derive(clap::Args)]
@@ -67,4 +69,10 @@ fn exit_code(result: io::Result<()>) -> ExitCode {
 pub fn print_stderr(message: impl Display) {
     let lines: Vec<String> = message.to_string().split('\n').map(sanitize).collect();
     let _ = writeln!(io::stderr(), "{}", lines.join("\n"));
+}
+
+/// Prints each problem to standard error and returns `EXIT_BAD_INPUT`.
+pub fn report_errors(problems: &[impl Display]) -> ExitCode {
+    problems.iter().for_each(print_stderr);
+    ExitCode::from(EXIT_BAD_INPUT)
 }

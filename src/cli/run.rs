@@ -1,7 +1,7 @@
 //! `conclave-cli run`: runs a scenario and prints its events and summary.
 
-use crate::input::{format_problem, format_warning, report_errors};
-use crate::output::{Output, print_stderr};
+use crate::input::{format_problem, format_warning};
+use crate::output::{Output, print_stderr, report_errors};
 use crate::source::{SourceError, last_action_time, load_source};
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;

@@ -1,14 +1,15 @@
 //! `conclave-cli search`: finds a counterexample and minimizes it.
 
-use crate::input::{FileError, read_text, report_errors};
-use crate::output::{Output, print_stderr, sanitize};
+use crate::input::{FileError, read_text};
+use crate::output::{Output, print_stderr, report_errors};
 use crate::progress::progress_bar;
 use crate::search_code::{has_only_code, search_code, search_code_for_violation};
+use crate::search_report::{print_steps, report_not_found};
 use crate::source::{SourceError, load_source, load_source_and_faults};
 use conclave_custom::bug_search::BugSearch;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::Scenario;
-use conclave_engine::search::turning_point::{Likelihood, estimate_likelihoods, turning_point};
+use conclave_engine::search::turning_point::{Likelihood, estimate_likelihoods};
 use conclave_engine::search::{Goal, MAX_RUN_TIME, Search, time_to_goal};
 use conclave_engine::sim::Micros;
 use conclave_formats::counterexample::{Counterexample, ExampleError, builtin_example, preferred_goal};
@@ -17,15 +18,12 @@ use conclave_formats::document::{
 };
 use conclave_formats::report::CounterexampleReport;
 use conclave_text::messages::{describe_scenario_error, search};
-use conclave_text::{Words, format_instant, t};
+use conclave_text::{Words, t};
 use rayon::prelude::*;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-/// The most steps of a counterexample to print. A longer one is cut to its last steps and the step at which the
-/// disabled rule would have applied.
-const MAX_STEPS_SHOWN: usize = 40;
 /// Wall-clock time between progress messages, which replace the progress bar if standard error is not a terminal.
 const PROGRESS_INTERVAL: Micros = 2_000_000;
 
@@ -150,12 +148,6 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     print_found(minimized, goal, at, &target.text, &args.output)
 }
 
-/// Explains why there is no counterexample, and returns exit code 1.
-pub fn report_not_found(reason: String) -> ExitCode {
-    print_stderr(reason);
-    ExitCode::from(1)
-}
-
 /// Prints a run that reaches `goal` at time `at`. `goal_text` is the goal as the user wrote it.
 fn print_found(scenario: Scenario, goal: Goal, at: Micros, goal_text: &str, output: &Output) -> ExitCode {
     let likelihoods = estimate_likelihoods(&scenario, goal, at);
@@ -247,32 +239,4 @@ fn shortest_of_files(
         print_stderr(search::shortest_of_searches(candidates.len(), files.len()));
     }
     Ok(candidates.into_iter().min_by_key(|(found, at)| (found.script.len(), *at)))
-}
-
-/// Prints the counterexample's title, steps and outcome. With `likelihoods`, also prints the last time at which the
-/// outcome was still avoidable.
-pub fn print_steps(found: &CounterexampleReport, likelihoods: &[Likelihood]) {
-    print_stderr(&found.title);
-    if let Some(property) = &found.property {
-        print_stderr(t!("counterexample-property", property));
-    }
-    let first_recent = found.steps.len().saturating_sub(MAX_STEPS_SHOWN);
-    let mut omitted = 0;
-    for (index, line) in found.steps.iter().enumerate() {
-        let notes = found.rule_notes(line);
-        if index < first_recent && notes.is_empty() {
-            omitted += 1;
-            continue;
-        }
-        if omitted > 0 {
-            print_stderr(search::lines_omitted(std::mem::take(&mut omitted)));
-        }
-        print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), sanitize(&line.text)));
-        notes.iter().for_each(|note| print_stderr(format_args!("{:>13} {note}", ">>")));
-    }
-    print_stderr(format_args!("{:>9} ms  {}", format_instant(found.end), sanitize(&found.conclusion())));
-    found.verdict().into_iter().for_each(print_stderr);
-    if !likelihoods.is_empty() {
-        print_stderr(search::avoidable_until(turning_point(likelihoods)));
-    }
 }

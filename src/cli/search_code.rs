@@ -1,10 +1,9 @@
 //! The part of `conclave-cli search` that checks custom code for runtime errors, two leaders in one term and failure to
 //! elect.
 
-use crate::input::report_errors;
-use crate::output::{Output, print_stderr};
+use crate::output::{Output, print_stderr, report_errors};
 use crate::progress::progress_bar;
-use crate::search::{print_steps, report_not_found};
+use crate::search_report::{print_steps, report_not_found};
 use conclave_custom::bug_search::{Bug, BugSearch, DEFAULT_ROUNDS, SearchOutcome};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::Goal;
