@@ -10,8 +10,7 @@ use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::{Fault, Job, MILLISECOND, SECOND, Simulation, disabled_rule_ids};
 use conclave_formats::document::parse_scenario;
 use conclave_learn::lesson::walkthrough::Walkthrough;
-use conclave_learn::prediction::practice;
-use conclave_learn::{interview, lesson, real_systems};
+use conclave_learn::{interview, lesson, practice, real_systems};
 #[cfg(feature = "logs")]
 use conclave_logs::analyze::find_tenures;
 #[cfg(feature = "logs")]

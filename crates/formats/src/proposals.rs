@@ -1,12 +1,11 @@
 //! Sets up single-decree Paxos, and duels between two proposers with the user's own values.
 
 use crate::Setup;
+use crate::setup::SINGLE_DECREE_PRESET;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Entry, Scenario};
 use conclave_engine::sim::{ClusterLabels, Fault, MILLISECOND, Micros, ProcessId, ShortText, Target};
 use conclave_text::{printable_char, t};
-
-pub const SINGLE_DECREE_PRESET: &str = "single_decree";
 
 /// Three acceptors keep a duel readable.
 const ACCEPTORS: u8 = 3;

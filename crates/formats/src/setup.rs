@@ -2,7 +2,6 @@
 
 use crate::id_rules::takes_ids;
 use crate::name_rules::check_labels;
-use crate::proposals::SINGLE_DECREE_PRESET;
 use conclave_engine::playback::headless::run;
 use conclave_engine::playback::{Recording, Scheduler};
 use conclave_engine::protocols::{PATRONI_PRESET, PATRONI_SERVICE};
@@ -15,6 +14,8 @@ use conclave_engine::sim::{
 use conclave_render::story::default_speed;
 use conclave_text::messages::run_status;
 use conclave_text::{Words, localized_scenario, t};
+
+pub const SINGLE_DECREE_PRESET: &str = "single_decree";
 
 /// Single-decree Paxos elects no leader, so its speed suits a short duel instead.
 const DUEL_DURATION: Micros = 150 * MILLISECOND;

@@ -2,8 +2,9 @@
 
 use crate::content::{ContentError, parse_content};
 use crate::facts::{Claim, claims};
-use crate::lesson::walkthrough::{Step, WalkthroughError, When, resolve_stops};
+use crate::lesson::walkthrough::{Step, WalkthroughError, resolve_stops};
 use crate::scenes::{Scene, Scenes};
+use crate::step_trigger::When;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_formats::document::deserialize_recording;

@@ -3,6 +3,7 @@
 //! The material is backed by simulation. Captions take their names and numbers from a run, and the answers to questions
 //! and exercises are found by running it. The web app fetches the content files on demand.
 
+mod caption;
 pub mod content;
 pub mod course;
 pub mod exercise;
@@ -17,12 +18,15 @@ pub mod lecture;
 pub mod lesson;
 pub mod log_question;
 pub mod mock_attempt;
+pub mod practice;
 pub mod prediction;
 pub mod pseudocode;
 pub mod real_systems;
 mod run_setup;
+pub mod scene_import;
 pub mod scenes;
 pub mod stale_write;
+mod step_trigger;
 pub mod story;
 pub mod study_plan;
 pub mod suggestion;
@@ -35,4 +39,4 @@ pub use facts::Claim;
 pub use figure::Figure;
 pub use incidents::{Incident, IncidentSource, Remedy, parse_incident_source, parse_incidents};
 pub use text_links::{link_citations, split_links};
-pub use trainer_progress::{CodeProgress, TrainerProgress};
+pub use trainer_progress::{CodeProgress, RETIRED_QUESTIONS, TrainerProgress};

@@ -1,22 +1,11 @@
 //! A candidate's way through one mock interview. It is saved after every change, so that it survives a reload.
 
+pub use crate::trainer_progress::MockAttempt;
+
 use crate::TrainerProgress;
 use crate::interview::{MockInterview, Prompt};
 use crate::study_plan::{card_key, mock_key};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-
-/// The saved state of a mock interview. The default is an interview that hasn't started.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct MockAttempt {
-    /// 0 before the start, then the one-based number of the open prompt, and one past the last prompt at the end.
-    part: usize,
-    /// For each answered prompt, the indexes of the rubric points that the candidate checked.
-    covered: Vec<BTreeSet<usize>>,
-    /// The wall-clock time, in seconds, at which the countdown for the first unanswered prompt started.
-    started_s: u64,
-    pub(crate) updated_s: u64,
-}
 
 /// What a mock interview currently shows. Prompts are identified by their zero-based index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,11 +1,9 @@
 //! A learner's progress in all of Learn, with spaced repetition of missed items. Times are in seconds from any epoch.
 
 use crate::content::{ContentError, parse_content};
-use crate::mock_attempt::MockAttempt;
-use crate::prediction::practice::RETIRED_QUESTIONS;
 use conclave_formats::syntax::to_json_line;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const MINUTE_S: u64 = 60;
 const DAY_S: u64 = 86_400;
@@ -17,6 +15,29 @@ const FILE_KIND: &str = "conclave-trainer";
 /// The ID of a placeholder progress item that holds the answer counts imported from the separate practice score of
 /// earlier releases.
 const LEGACY_SCORE_ID: &str = "practice/earlier-score";
+
+/// Questions that Practice no longer asks. Saved progress may still list them.
+pub const RETIRED_QUESTIONS: [&str; 7] = [
+    "raft-start/first",
+    "raft-start/winner",
+    "raft-crash/winner",
+    "raft-votes/next",
+    "raft-tie/first",
+    "paxos-crash/winner",
+    "recipe-crash/winner",
+];
+
+/// The saved state of a mock interview. The default is an interview that hasn't started.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct MockAttempt {
+    /// 0 before the start, then the one-based number of the open prompt, and one past the last prompt at the end.
+    pub(crate) part: usize,
+    /// For each answered prompt, the indexes of the rubric points that the candidate checked.
+    pub(crate) covered: Vec<BTreeSet<usize>>,
+    /// The wall-clock time, in seconds, at which the countdown for the first unanswered prompt started.
+    pub(crate) started_s: u64,
+    updated_s: u64,
+}
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ItemProgress {

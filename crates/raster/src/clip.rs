@@ -59,7 +59,7 @@ impl Clip {
 
     /// Draws the frames in order, one per call to `next`.
     pub fn frames<'a>(&'a self, context: &ExportContext<'a>) -> impl Iterator<Item = Frame> + use<'a> {
-        let context = raster_context(&self.story.narrate(context));
+        let context = raster_context(&context.with_step_captions(&self.story));
         let mut player = player_at(&self.recording, self.span.from).expect("planning replayed the same run");
         let (mut played, total) = (0, self.playing_time());
         self.story.frames().iter().map(move |&PlannedFrame { at, duration, pace }| {

@@ -1,7 +1,7 @@
 //! The size and layers of a figure, which is the stage alone. Its height follows its content and not its width.
 
-use crate::picture::{Layers, StageLayer, StageOptions, StageState};
-use conclave_engine::scenarios::{FigureLayer, Scenario};
+use crate::picture::{Layers, StageOptions, StageState};
+use conclave_engine::scenarios::{Scenario, StageLayer};
 
 /// The greatest width of a figure's stage.
 pub const FIGURE_WIDTH_PX: f64 = 560.0;
@@ -16,7 +16,7 @@ pub struct FigureStage {
 
 impl FigureStage {
     pub fn new(scenario: &Scenario) -> FigureStage {
-        let show = |layers: Layers, layer: &FigureLayer| layers.with(StageLayer::ALL[*layer as usize].0, true);
+        let show = |layers: Layers, layer: &StageLayer| layers.with(*layer, true);
         let layers = scenario.figure_layers().iter().fold(Layers::NONE, show);
         let state = scenario.open().map(|sim| StageState::from_sim(sim.as_ref())).unwrap_or_default();
         FigureStage { layers, height: state.figure_height(layers, scenario.changes_members()) }

@@ -20,9 +20,9 @@ impl Caption {
     }
 }
 
-/// A part of the stage that a figure can show.
+/// A part of the stage that can be shown or hidden.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FigureLayer {
+pub enum StageLayer {
     Roles,
     Terms,
     Timers,
@@ -34,22 +34,22 @@ pub enum FigureLayer {
     Service,
 }
 
-impl FigureLayer {
+impl StageLayer {
     /// Every layer, with its name in scenario files. Links store a layer as its index, so only append to this list.
-    pub const ALL: [(FigureLayer, &str); 9] = [
-        (FigureLayer::Roles, "roles"),
-        (FigureLayer::Terms, "terms"),
-        (FigureLayer::Timers, "timers"),
-        (FigureLayer::Votes, "votes"),
-        (FigureLayer::Messages, "messages"),
-        (FigureLayer::Store, "store"),
-        (FigureLayer::Tokens, "tokens"),
-        (FigureLayer::Log, "log"),
-        (FigureLayer::Service, "service"),
+    pub const ALL: [(StageLayer, &str); 9] = [
+        (StageLayer::Roles, "roles"),
+        (StageLayer::Terms, "terms"),
+        (StageLayer::Timers, "timers"),
+        (StageLayer::Votes, "votes"),
+        (StageLayer::Messages, "messages"),
+        (StageLayer::Store, "store"),
+        (StageLayer::Tokens, "tokens"),
+        (StageLayer::Log, "log"),
+        (StageLayer::Service, "service"),
     ];
 
     pub fn name(self) -> &'static str {
-        FigureLayer::ALL[self as usize].1
+        StageLayer::ALL[self as usize].1
     }
 }
 
@@ -57,7 +57,7 @@ impl FigureLayer {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Figure {
     /// The layers to show, or `None` for those that suit the scenario.
-    pub show: Option<Vec<FigureLayer>>,
+    pub show: Option<Vec<StageLayer>>,
     pub button: Option<FigureButton>,
     pub choices: Option<FigureChoices>,
 }
@@ -152,15 +152,15 @@ impl Scenario {
     }
 
     /// The layers that the figure lists. By default, the store, the log and the service appear only if the run uses them.
-    pub fn figure_layers(&self) -> Vec<FigureLayer> {
-        let is_used = |layer: &FigureLayer| match layer {
-            FigureLayer::Store | FigureLayer::Tokens => self.workload.job != Job::None,
-            FigureLayer::Log => self.involves_logs() || self.button_actions().iter().any(Fault::is_write),
-            FigureLayer::Service => self.topology().servers > 0,
+    pub fn figure_layers(&self) -> Vec<StageLayer> {
+        let is_used = |layer: &StageLayer| match layer {
+            StageLayer::Store | StageLayer::Tokens => self.workload.job != Job::None,
+            StageLayer::Log => self.involves_logs() || self.button_actions().iter().any(Fault::is_write),
+            StageLayer::Service => self.topology().servers > 0,
             _ => true,
         };
         let listed = self.figure.as_ref().and_then(|figure| figure.show.clone());
-        listed.unwrap_or_else(|| FigureLayer::ALL.iter().map(|&(layer, _)| layer).filter(is_used).collect())
+        listed.unwrap_or_else(|| StageLayer::ALL.iter().map(|&(layer, _)| layer).filter(is_used).collect())
     }
 
     /// Removes the captions and the figure, for a run that is no longer the one that they describe.

@@ -22,7 +22,7 @@ pub use comparison::{
     FAULT_SCHEDULES, FaultSchedule, NO_FAULTS, comparison_scenario, synchronize_faults, with_faults_at,
 };
 pub use condition::{Condition, NAMED_CONDITIONS};
-pub use figure::{Caption, Figure, FigureButton, FigureChoices, FigureLayer, FigureOption, ScriptLine};
+pub use figure::{Caption, Figure, FigureButton, FigureChoices, FigureOption, ScriptLine, StageLayer};
 pub use legacy_presets::may_differ_from_revision;
 pub use scenario::{InitialState, Scenario, ScenarioError};
 pub use script::{Entry, Trigger};

@@ -1,6 +1,7 @@
 //! Errors in a document, each with its line and field path.
 
 use super::aliases;
+use crate::syntax::encoding_and_file_type::DecodeError;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use std::fmt;
@@ -59,6 +60,12 @@ impl fmt::Display for DocumentError {
             write!(f, "{}: ", self.path)?;
         }
         write!(f, "{} (line {})", self.message, self.line)
+    }
+}
+
+impl From<DecodeError> for DocumentError {
+    fn from(error: DecodeError) -> DocumentError {
+        DocumentError::at_line(error.line(), error.message())
     }
 }
 

@@ -5,7 +5,6 @@
 pub mod aliases;
 mod deserializer;
 mod did_you_mean;
-mod embedded_run;
 mod error;
 mod experiment;
 pub mod field_path;
@@ -24,7 +23,6 @@ mod value_error;
 mod warnings;
 
 pub use did_you_mean::{closest_name, unknown_name_message};
-pub use embedded_run::parse_embedded_run;
 pub use error::{CodeProblem, DocumentError, ErrorList, Located, MAX_ERRORS, first_message};
 pub use experiment::custom::{AlgorithmPreset, BoundError, CustomExperiment, series_name};
 pub use experiment::{experiment_from_json, parse_experiment};
@@ -41,6 +39,7 @@ pub use scenario::script::{ConditionError, condition_to_string, parse_condition,
 pub use scenario::tune_action::setting_scopes;
 pub use scenario::writer::{format_scenario_json, format_scenario_json_until, format_scenario_yaml, scenario_to_json};
 pub use scenario::{deserialize_recording, named_algorithm, parse_scenario, scenario_from_json};
+pub(crate) use scenario::{parse_recording, report_scenario_error};
 pub use schema::{ExerciseDocument, is_default};
 pub use search_goal::{SearchGoalError, parse_search_faults, parse_search_goal, why_unreachable};
 pub use setting_values::setting_to_json;

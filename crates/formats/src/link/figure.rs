@@ -8,7 +8,7 @@ use super::scenario::{MAX_ENTRIES, read_algorithm, read_scenario, read_trigger, 
 use super::values::{read_duration, write_duration};
 use crate::figure_rules::MAX_OPTIONS;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::{Caption, Figure, FigureButton, FigureChoices, FigureLayer, FigureOption};
+use conclave_engine::scenarios::{Caption, Figure, FigureButton, FigureChoices, FigureOption, StageLayer};
 
 pub fn write_captions(captions: &[Caption], encoder: &mut Encoder) {
     encoder.write_list(captions, |caption, encoder| {
@@ -43,7 +43,7 @@ pub fn read_figure(decoder: &mut Decoder<'_>) -> Figure {
     let show = decoder.read_bool().then(|| {
         // A later release may add layers. The figure is drawn without those.
         let indexes = decoder.read_bytes(u8::MAX.into());
-        indexes.iter().filter_map(|&index| Some(FigureLayer::ALL.get(usize::from(index))?.0)).collect()
+        indexes.iter().filter_map(|&index| Some(StageLayer::ALL.get(usize::from(index))?.0)).collect()
     });
     let button = decoder.read_bool().then(|| FigureButton {
         label: decoder.read_str(MAX_LINK_CHARS).into(),

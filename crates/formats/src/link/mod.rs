@@ -16,7 +16,7 @@ mod values;
 
 use crate::figure_rules::check_figure;
 use crate::name_rules::check_labels;
-use crate::url::Url;
+use crate::syntax::url_tokenizer::Url;
 use base64_checksum::{MAX_LINK_CHARS, VERSION};
 use codec::{Decoder, Encoder};
 use conclave_engine::playback::player::{Moment, Player};

@@ -1,7 +1,6 @@
 //! The text decoder for all inputs (UTF-8, UTF-16 and Windows-1252). Also identifies unsupported file types for error
 //! messages.
 
-use crate::document::DocumentError;
 use conclave_text::t;
 use std::borrow::Cow;
 
@@ -32,19 +31,23 @@ fn is_binary(bytes: &[u8]) -> bool {
 
 /// A file isn't text in a supported encoding.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{}", DocumentError::from(*self))]
+#[error("{} (line {})", self.message(), self.line())]
 pub enum DecodeError {
     Binary { format: &'static str },
     NotUtf8 { line: u32 },
     InvalidUtf16,
 }
 
-impl From<DecodeError> for DocumentError {
-    fn from(error: DecodeError) -> DocumentError {
-        match error {
-            DecodeError::Binary { format } => DocumentError::at_line(1, t!("files-not-a-scenario", format)),
-            DecodeError::NotUtf8 { line } => DocumentError::at_line(line, t!("files-not-utf8")),
-            DecodeError::InvalidUtf16 => DocumentError::at_line(1, t!("files-invalid-utf16")),
+impl DecodeError {
+    pub(crate) fn line(self) -> u32 {
+        if let DecodeError::NotUtf8 { line } = self { line } else { 1 }
+    }
+
+    pub(crate) fn message(self) -> String {
+        match self {
+            DecodeError::Binary { format } => t!("files-not-a-scenario", format),
+            DecodeError::NotUtf8 { .. } => t!("files-not-utf8").into(),
+            DecodeError::InvalidUtf16 => t!("files-invalid-utf16").into(),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Text decoding, and JSON and YAML parsing and writing. Both formats parse into the same tree, with line numbers.
+//! Text decoding, URL tokenizing, and JSON and YAML parsing and writing. JSON and YAML parse into the same tree, with
+//! line numbers.
 
 pub mod encoding_and_file_type;
 mod error_recovery;
@@ -8,6 +9,7 @@ mod json_parser;
 pub mod json_pretty;
 pub mod parser;
 mod pasted_text;
+pub(crate) mod url_tokenizer;
 mod yaml_parser;
 mod yaml_scalar;
 mod yaml_writer;

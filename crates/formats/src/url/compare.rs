@@ -2,9 +2,9 @@
 
 use super::error::RouteError;
 use super::find_algorithm;
-use super::tokenizer::Url;
 use crate::link::ShareLink;
 use crate::setup::Setup;
+use crate::syntax::url_tokenizer::Url;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::DEFAULT_COMPARISON;
 use conclave_engine::scenarios::{

@@ -1,10 +1,10 @@
 //! The route of the Lab page: an experiment, its overrides and a range of seeds. The same URL gives the same results.
 
 use super::error::{RouteError, truncate_value};
-use super::tokenizer::{Url, percent_encode};
 use crate::document::{CustomExperiment, aliases};
 use crate::syntax::parser::{Json, Member, Value};
 use crate::syntax::to_json_line;
+use crate::syntax::url_tokenizer::{Url, percent_encode};
 
 /// The id of the custom lab experiment, which the user configures in a form instead of an experiment file.
 pub const CUSTOM_EXPERIMENT_ID: &str = "own";

@@ -1,6 +1,6 @@
 //! The routes under `#/learn`.
 
-use super::tokenizer::{Parameter, Url};
+use crate::syntax::url_tokenizer::{Parameter, Url};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LearnPage {

@@ -7,16 +7,14 @@ mod lab;
 mod learn;
 pub mod playback_parameters;
 mod run_parameters;
-mod tokenizer;
 mod view_options;
 
+pub use crate::syntax::url_tokenizer::{Url, is_invisible, percent_encode};
 pub use compare::Comparison;
 pub use error::RouteError;
 pub use lab::{CUSTOM_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
 pub use learn::LearnPage;
 pub use run_parameters::{RunSpec, fits_short_url, short_url};
-pub(crate) use tokenizer::percent_encode;
-pub use tokenizer::{Url, is_invisible};
 pub use view_options::{Controls, ViewOptions};
 
 use crate::link::{ShareLink, SharedRun, link_payload};

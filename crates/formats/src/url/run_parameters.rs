@@ -3,9 +3,9 @@
 use super::error::RouteError;
 use super::find_algorithm;
 use super::lab::{LabRoute, TrialId};
-use super::tokenizer::Url;
 use crate::link::ShareLink;
 use crate::setup::Setup;
+use crate::syntax::url_tokenizer::Url;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::scenarios::custom_code::CUSTOM_ID;

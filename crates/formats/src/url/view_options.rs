@@ -3,7 +3,7 @@
 use super::PageKind;
 use super::error::RouteError;
 use super::playback_parameters::{format_position, format_url_time, parse_position, parse_speed, parse_time};
-use super::tokenizer::Url;
+use crate::syntax::url_tokenizer::Url;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::Micros;
 use conclave_render::Theme;

@@ -3,7 +3,7 @@
 use crate::names::{assert_only_error, assert_round_trips, moment, parse};
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording};
-use conclave_engine::scenarios::{Caption, FigureLayer};
+use conclave_engine::scenarios::{Caption, StageLayer};
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_formats::document::validate_scenario;
 use conclave_formats::link::ShareLink;
@@ -116,12 +116,12 @@ fn an_added_caption_leaves_the_others_in_place() {
 fn default_layers_follow_the_scenario() {
     let has =
         |fields: &str, layer| parse(&format!("{{ {fields}, figure: {{}} }}")).scenario.figure_layers().contains(&layer);
-    assert!([FigureLayer::Store, FigureLayer::Log, FigureLayer::Service].iter().all(|&it| !has("algorithm: raft", it)));
+    assert!([StageLayer::Store, StageLayer::Log, StageLayer::Service].iter().all(|&it| !has("algorithm: raft", it)));
     assert!(
-        has("algorithm: lease", FigureLayer::Service)
-            && has("algorithm: raft, work: { job: database }", FigureLayer::Store)
+        has("algorithm: lease", StageLayer::Service)
+            && has("algorithm: raft, work: { job: database }", StageLayer::Store)
     );
-    assert!(has("algorithm: raft, script: [{ at: 1s, request: x }]", FigureLayer::Log));
+    assert!(has("algorithm: raft, script: [{ at: 1s, request: x }]", StageLayer::Log));
 }
 
 #[test]

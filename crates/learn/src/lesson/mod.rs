@@ -1,6 +1,5 @@
 //! Guided lessons. A lesson is a walkthrough of a recorded run, with captions and notes for teachers.
 
-pub(crate) mod caption;
 mod step_numbers;
 mod thumbnail;
 pub mod walkthrough;

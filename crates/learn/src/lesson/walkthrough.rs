@@ -1,14 +1,16 @@
 //! Walkthroughs: recordings that pause at a series of steps, each with a caption and claims that must hold.
 
+pub use crate::step_trigger::When;
+
 use super::StepNumbers;
-use super::caption::{capture_previous, render_caption};
+use crate::caption::{capture_previous, render_caption};
 use crate::facts::{Claim, Fact, claims, resolve_name};
 use crate::prediction::{self, AuthoredQuestion, Moment, PredictionError, Question};
 use conclave_engine::playback::{Recording, Scheduler, headless};
-use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::scenarios::{ScenarioError, StageLayer};
 use conclave_engine::sim::{DEFAULT_CAPACITY, MINUTE, Micros, ProcessId, Simulation};
 use conclave_formats::document::{DurationValue, deserialize_recording};
-use conclave_render::picture::{BoardTopic, Layers, StageLayer};
+use conclave_render::picture::{BoardTopic, Layers};
 use conclave_text::Words;
 use conclave_text::messages::describe_scenario_error;
 use serde::de::Error;
@@ -30,8 +32,6 @@ pub struct Walkthrough {
 pub enum WalkthroughError {
     #[error("{}", describe_scenario_error(.0))]
     InvalidScenario(ScenarioError),
-    #[error("needs \"at\", \"after\", \"once\" or \"next\"")]
-    MissingTrigger,
     #[error("step {step} is earlier than the previous step")]
     OutOfOrder { step: usize },
     #[error("the condition for step {step} is never met: {}", mismatches.join("; "))]
@@ -75,20 +75,6 @@ impl Walkthrough {
             None => prediction::build_question(self.recording_at(index), moment, kind),
         })
     }
-}
-
-/// The point in the run at which a step of a lesson's walkthrough pauses playback.
-#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-#[serde(try_from = "WhenDocument")]
-pub enum When {
-    /// The walkthrough step pauses playback at this absolute simulated time.
-    At(Micros),
-    /// The walkthrough step pauses playback this much simulated time after the previous step.
-    After(Micros),
-    /// The step pauses playback as soon as all these assertions about the run hold, even if they already do.
-    Once(Vec<Claim>),
-    /// Show this step once all of these assertions hold, but only after the run moves past the previous step.
-    Next(Vec<Claim>),
 }
 
 /// One step of a walkthrough, as written in a content file.
@@ -159,31 +145,6 @@ fn board_topic<'de, D: Deserializer<'de>>(deserializer: D) -> Result<BoardTopic,
         "voters" => Ok(BoardTopic::Voters),
         "majorities" => Ok(BoardTopic::Majorities),
         name => Err(D::Error::unknown_variant(name, &["voters", "majorities"])),
-    }
-}
-
-#[derive(Deserialize)]
-struct WhenDocument {
-    at: Option<DurationValue>,
-    after: Option<DurationValue>,
-    next: Option<Claims>,
-    once: Option<Claims>,
-}
-
-#[derive(Deserialize)]
-struct Claims(#[serde(deserialize_with = "claims")] Vec<Claim>);
-
-impl TryFrom<WhenDocument> for When {
-    type Error = WalkthroughError;
-
-    fn try_from(document: WhenDocument) -> Result<When, WalkthroughError> {
-        match document {
-            WhenDocument { at: Some(DurationValue(at)), .. } => Ok(When::At(at)),
-            WhenDocument { after: Some(DurationValue(after)), .. } => Ok(When::After(after)),
-            WhenDocument { next: Some(Claims(next)), .. } => Ok(When::Next(next)),
-            WhenDocument { once: Some(Claims(once)), .. } => Ok(When::Once(once)),
-            _ => Err(WalkthroughError::MissingTrigger),
-        }
     }
 }
 

@@ -4,9 +4,9 @@ use super::error::PredictionError;
 use super::fork::Fork;
 use super::questions::choice;
 use super::{HORIZON, Moment, Question};
+use crate::caption::render_caption;
 use crate::facts::{Claim, claims};
-use crate::lesson::caption::render_caption;
-use crate::lesson::walkthrough::When;
+use crate::step_trigger::When;
 use conclave_engine::playback::Recording;
 use serde::Deserialize;
 

@@ -1,6 +1,6 @@
 //! The reasons why a prediction question can't be asked.
 
-use crate::lesson::caption::MissingValueError;
+use crate::caption::MissingValueError;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_formats::document::ValueError;
 use conclave_text::messages::describe_scenario_error;

@@ -7,7 +7,6 @@ mod fork;
 mod givens;
 mod node_choices;
 mod node_table;
-pub mod practice;
 mod predictability;
 mod questions;
 mod read_question;
@@ -15,7 +14,8 @@ mod timeouts;
 
 pub use authored::AuthoredQuestion;
 pub(crate) use error::PredictionError;
-pub(crate) use givens::run_facts;
+pub(crate) use fork::Fork;
+pub(crate) use givens::{run_facts, unlisted_nodes};
 pub use node_table::NodeTable;
 pub(crate) use timeouts::is_timeout_race;
 
@@ -90,8 +90,8 @@ impl Question {
 /// if a learner could only guess the answer.
 pub fn build_fair_question(recording: &Recording, moment: Moment, kind: &str) -> Option<Question> {
     let question = build_question(recording, moment, kind).ok()?;
-    let before = fork::Fork::at(recording, moment).ok()?.sim;
-    let mut after = fork::Fork::at(recording, moment).ok()?;
+    let before = Fork::at(recording, moment).ok()?.sim;
+    let mut after = Fork::at(recording, moment).ok()?;
     after.run_until(question.resolved_at - moment.at, |_| false);
     let is_fair = predictability::has_clear_answer(before.as_ref(), &after, kind, &question)
         && !predictability::depends_on_randomness(recording, moment, kind, &question);
@@ -104,7 +104,7 @@ pub fn build_fair_question(recording: &Recording, moment: Moment, kind: &str) ->
 /// # Errors
 /// The kind is unknown or does not apply at this moment.
 pub fn build_question(recording: &Recording, moment: Moment, kind: &str) -> Result<Question, PredictionError> {
-    question_for(fork::Fork::at(recording, moment)?, kind)
+    question_for(Fork::at(recording, moment)?, kind)
 }
 
 /// Builds a question about what happens after `moment` with the RNG reseeded there, to test whether the answer is
@@ -118,12 +118,12 @@ pub fn build_question_reseeded(
     kind: &str,
     seed: u64,
 ) -> Result<Question, PredictionError> {
-    let mut fork = fork::Fork::at(recording, moment)?;
+    let mut fork = Fork::at(recording, moment)?;
     fork.sim.reseed(seed);
     question_for(fork, kind)
 }
 
-fn question_for(fork: fork::Fork, kind: &str) -> Result<Question, PredictionError> {
+fn question_for(fork: Fork, kind: &str) -> Result<Question, PredictionError> {
     let (kind, argument) = kind.split_once(' ').unwrap_or((kind, ""));
     let question = match kind {
         "winner" => questions::winner(fork),

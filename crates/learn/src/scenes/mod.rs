@@ -1,7 +1,6 @@
 //! Scenes are slides for a class: a sequence of paused runs, each with a caption and a question. `docs/teaching.md`
 //! describes the file format.
 
-pub mod import;
 mod merge;
 mod parse;
 mod pictures;

@@ -6,9 +6,9 @@ use super::serialize::FORMAT_VERSION;
 use conclave_engine::sim::Micros;
 use conclave_formats::document::{
     DocumentError, DurationValue, ErrorList, Located, expect_integer, expect_list, parse_document_with,
-    parse_embedded_run,
 };
 use conclave_formats::link::ShareLink;
+use conclave_formats::parse_embedded_run;
 use conclave_formats::syntax::parser::{Json, Value};
 use conclave_text::t;
 use serde::{Deserialize, Serialize};

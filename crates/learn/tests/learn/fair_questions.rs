@@ -1,13 +1,12 @@
 //! Practice questions explain their answers, and none is decided by something that the student can't see.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "prints the questions when SHOW is set")]
 
-use conclave_learn::TrainerProgress;
 use conclave_learn::lesson::{parse_index, parse_lesson};
-use conclave_learn::prediction::practice::{
-    PracticeError, PracticeQuestion, RETIRED_QUESTIONS, Situation, generate, generate_unseen, parse_situations,
-    regenerate,
+use conclave_learn::practice::{
+    PracticeError, PracticeQuestion, Situation, generate, generate_unseen, parse_situations, regenerate,
 };
 use conclave_learn::prediction::{self, Choice, build_fair_question, build_question_reseeded};
+use conclave_learn::{RETIRED_QUESTIONS, TrainerProgress};
 use conclave_test_support::{repo, sweep};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;

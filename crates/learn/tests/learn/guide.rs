@@ -3,7 +3,7 @@
 use crate::caption_claims::{check, parse, press_button};
 use crate::guide_claims::FIGURES;
 use conclave_engine::playback::Recording;
-use conclave_engine::scenarios::FigureLayer;
+use conclave_engine::scenarios::StageLayer;
 use conclave_formats::RunSource;
 use conclave_test_support::repo;
 
@@ -89,18 +89,18 @@ fn the_text_has_at_most_2000_words() {
 #[test]
 fn no_figure_shows_a_layer_before_the_text_explains_it() {
     let explanations = [
-        (FigureLayer::Store, "database"),
-        (FigureLayer::Timers, "timer"),
-        (FigureLayer::Votes, "**quorum**"),
-        (FigureLayer::Terms, "**term**"),
-        (FigureLayer::Tokens, "**fencing token**"),
-        (FigureLayer::Service, "**ZooKeeper**"),
-        (FigureLayer::Log, "**log**"),
+        (StageLayer::Store, "database"),
+        (StageLayer::Timers, "timer"),
+        (StageLayer::Votes, "**quorum**"),
+        (StageLayer::Terms, "**term**"),
+        (StageLayer::Tokens, "**fencing token**"),
+        (StageLayer::Service, "**ZooKeeper**"),
+        (StageLayer::Log, "**log**"),
     ];
     let mut text = String::new();
     for figure in figures("en") {
         text += &figure.prose;
-        let layers: Vec<FigureLayer> = figure.runs().iter().flat_map(|(_, run)| run.scenario.figure_layers()).collect();
+        let layers: Vec<StageLayer> = figure.runs().iter().flat_map(|(_, run)| run.scenario.figure_layers()).collect();
         for (layer, words) in explanations {
             let is_explained = !layers.contains(&layer) || text.contains(words);
             assert!(is_explained, "{layer:?} is not explained before\n{}", figure.block);

@@ -7,7 +7,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::MILLISECOND;
 use conclave_learn::TrainerProgress;
 use conclave_learn::course::GUIDE_KEY;
-use conclave_learn::prediction::practice::{Situation, generate, parse_situations, studied};
+use conclave_learn::practice::{Situation, generate, parse_situations, studied};
 use conclave_learn::prediction::{self, KINDS, Moment};
 use conclave_test_support::{repo, sweep};
 

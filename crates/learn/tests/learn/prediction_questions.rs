@@ -8,7 +8,7 @@
 use conclave_engine::playback::{Recording, Scheduler, headless, player};
 use conclave_learn::interview::{self, parse_card};
 use conclave_learn::lesson::{parse_index, parse_lesson};
-use conclave_learn::prediction::practice::{generate_unseen, parse_situations, regenerate};
+use conclave_learn::practice::{generate_unseen, parse_situations, regenerate};
 use conclave_learn::prediction::{self, Moment, Question};
 use conclave_test_support::{repo, sweep};
 use conclave_text::Words;

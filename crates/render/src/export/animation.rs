@@ -2,16 +2,15 @@
 //!
 //! The animation consists of CSS keyframes. With reduced motion, or in print, the image shows the final frame.
 
-use super::error::ExportError;
 use super::image_size::ImageSize;
 use super::keyframes::{AnimationClock, AnimationWriter, Layer};
 use super::side_column::render_side_column;
-use super::span::TimeSpan;
 use super::stage_area::{StageArea, visible_messages};
 use super::svg_document::ExportContext;
 use crate::model::motion::VisibleMessage;
 use crate::model::{Point, fmt_num, format_ms, render_text, ring_remaining};
 use crate::picture::{Legend, PartKey, Picture, Sprite, StageState, render_marks, render_timer, timer_dashes};
+use crate::span::{ExportError, TimeSpan};
 use crate::story::{MAX_PLANNED_TIME, Pace, Story};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, Simulation, TimerProgress};
@@ -41,7 +40,7 @@ fn play_duration_ms(span: TimeSpan) -> u64 {
 pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     let clock = choose_clock(recording, span)?;
     check_limits(recording, &clock)?;
-    let context = &clock.story.as_ref().map_or_else(|| context.clone(), |story| story.narrate(context));
+    let context = &clock.story.as_ref().map_or_else(|| context.clone(), |story| context.with_step_captions(story));
     let (mut animation, area) = (Animation::default(), StageArea::new(context));
     let cues: Vec<Micros> = context.captions.cues().iter().map(|cue| cue.at).collect();
     let end = replay(recording, &clock, &cues, &mut |sim, now| {

@@ -3,11 +3,11 @@
 use super::foreign_text::{fit_labels, render_caption_line};
 use super::image_size::ImageSize;
 use super::stage_area::visible_messages;
-use super::stylesheet::build_stylesheet;
 use super::svg_document::ExportContext;
 use crate::figure::{FIGURE_WIDTH_PX, FigureStage, NARROW_FIGURE_WIDTH_PX};
 use crate::model::{escape_xml, fmt_num};
 use crate::picture::{Boxes, Font, Picture, StageOptions, StageState};
+use crate::stylesheet::build_stylesheet;
 use conclave_engine::sim::Simulation;
 use conclave_text::headline::headline;
 

@@ -1,8 +1,8 @@
 //! Keeps text in its place when it is drawn in a font other than the one it was measured in, or from right to left.
 
-use super::svg_tree::{SvgElement, SvgNode, parse_svg, unescape_xml};
 use crate::model::{escape_xml, fmt_num};
 use crate::picture::Font;
+use crate::svg_tree::{SvgElement, SvgNode, parse_svg, unescape_xml};
 
 /// A shorter label has room to spare in any font.
 const MIN_FITTED_CHARS: usize = 6;

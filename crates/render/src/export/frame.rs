@@ -1,9 +1,9 @@
 //! Draws one frame of a video-like export, such as a GIF: a still image with a clock and a progress bar.
 
-use super::span::TimeSpan;
 use super::stage_area::StageArea;
 use super::svg_document::ExportContext;
 use crate::model::{fmt_num, format_ms, render_text};
+use crate::span::TimeSpan;
 use conclave_engine::sim::{Micros, Simulation};
 use conclave_text::messages::captions::time_range;
 

@@ -1,11 +1,10 @@
 //! Exports a time span as a Mermaid sequence diagram, which GitHub and many wikis render.
 
-use super::error::ExportError;
 use super::sequence::{RowKind, SequenceDiagram};
-use super::span::TimeSpan;
 use super::svg_document::ExportContext;
 use crate::model::format_ms;
 use crate::picture::Font;
+use crate::span::{ExportError, TimeSpan};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::Micros;
 use conclave_text::messages::captions::{disabled_rules_note, participant, time_range};

@@ -5,7 +5,6 @@
 mod animation;
 mod arrows;
 mod blackboard;
-mod error;
 mod figure;
 mod foreign_text;
 mod frame;
@@ -19,17 +18,16 @@ mod sequence_svg;
 mod side_column;
 mod snapshot;
 mod spacetime_diagram;
-mod span;
 mod stage_area;
-pub(crate) mod stylesheet;
 mod svg_document;
-mod svg_tree;
 mod transcript;
 
+pub use crate::span::{ExportError, ReplayError, TimeSpan, default_time, replay_until};
+pub use crate::stylesheet::{BUNDLED_STYLESHEETS, Stylesheets, theme_colors};
+pub use crate::svg_tree::{SvgElement, SvgNode, parse_svg, unescape_xml};
 pub use animation::export_animation;
 pub use arrows::TermColors;
 pub use blackboard::{Blackboard, Room, export_steps};
-pub use error::{ExportError, ReplayError};
 pub use figure::export_figure_still;
 pub(crate) use foreign_text::fit_labels;
 pub use foreign_text::{is_right_to_left, label_width};
@@ -42,14 +40,9 @@ pub use sequence::{Arrow, RowKind, SequenceDiagram, SequenceRow, export_sequence
 pub use sequence_svg::{SequenceOptions, render_sequence};
 pub use snapshot::{HEADER_HEIGHT_PX, export_snapshot, export_snapshot_without_headline, render_desktop_headline};
 pub use spacetime_diagram::{REM_PX, export_spacetime, write_shapes};
-pub(crate) use span::try_replay_span;
-pub use span::{TimeSpan, default_time, replay_until};
 pub use stage_area::STAGE_WIDTH_PX;
 pub(crate) use stage_area::visible_messages;
-pub use stylesheet::{BUNDLED_STYLESHEETS, Stylesheets, theme_colors};
 pub use svg_document::{
     DocumentInfo, ExportContext, FOOTER_HEIGHT_PX, MAX_LINK_CHARS, render_document_with, safe_link,
 };
-pub(crate) use svg_tree::write_svg;
-pub use svg_tree::{SvgElement, SvgNode, parse_svg, unescape_xml};
 pub use transcript::export_transcript;

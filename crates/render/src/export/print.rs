@@ -3,11 +3,12 @@
 use super::foreign_text::fit_labels;
 use super::image_size::ImageSize;
 use super::stage_area::StageArea;
-use super::stylesheet::{Stylesheets, build_stylesheet};
 use super::svg_document::ExportContext;
 use crate::model::fmt_num;
-use crate::picture::{StageLayer, StageState};
+use crate::picture::StageState;
+use crate::stylesheet::{Stylesheets, build_stylesheet};
 use crate::theme::Theme;
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::Simulation;
 
 /// The most in-flight messages that a printed image shows. If there are more, none is drawn, because they would hide

@@ -1,11 +1,10 @@
 //! Builds a sequence diagram of the messages and notable events in a time span.
 
-use super::error::ExportError;
 use super::routine_messages::RoutineMessages;
 use super::sequence_svg::{SequenceOptions, add_title, render_sequence};
-use super::span::{TimeSpan, replay_span};
 use super::svg_document::{ExportContext, render_document};
 use crate::picture::Font;
+use crate::span::{ExportError, TimeSpan, replay_span};
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};

@@ -1,12 +1,11 @@
 //! Exports a time span as an SVG space-time diagram, with one lane per process and time from left to right.
 
-use super::error::ExportError;
 use super::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
-use super::span::{TimeSpan, replay_until};
 use super::stage_area::STAGE_WIDTH_PX;
 use super::svg_document::{ExportContext, FOOTER_HEIGHT_PX, render_document};
 use crate::model::{escape_xml, fmt_num, format_ms, render_text};
 use crate::picture::Font;
+use crate::span::{ExportError, TimeSpan, replay_until};
 use crate::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
 use crate::timeline::{Anchor, Color, DisplayList, Paint, Path, Shape, Text, TimelineScene, draw_timeline};
 use conclave_engine::playback::{Recording, SeekTarget};

@@ -7,7 +7,8 @@ use super::snapshot::{render_caption, render_headline};
 use super::svg_document::{ExportContext, render_document};
 use crate::model::motion::{VisibleMessage, collect_visible_messages, rest_messages};
 use crate::model::{Rect, fmt_num};
-use crate::picture::{Boxes, LEGEND_HEIGHT_PX, Layers, Legend, Picture, StageLayer, StageOptions, StageState};
+use crate::picture::{Boxes, LEGEND_HEIGHT_PX, Layers, Legend, Picture, StageOptions, StageState};
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{Fault, Micros, Simulation};
 use conclave_text::headline::headline;
 

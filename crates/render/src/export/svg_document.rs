@@ -1,10 +1,11 @@
 //! Wraps exported markup in a standalone SVG document with a style sheet, a background and an attribution footer.
 
 use super::image_size::ImageSize;
-use super::stylesheet::{Stylesheets, build_stylesheet};
 use crate::figure::FigureStage;
 use crate::model::{escape_xml, fmt_num, render_text, wrap_text};
 use crate::picture::Prospects;
+use crate::story::Story;
+use crate::stylesheet::{Stylesheets, build_stylesheet};
 use crate::theme::Theme;
 use conclave_engine::playback::{CaptionTrack, Recording, UserAction};
 use conclave_engine::sim::Simulation;
@@ -82,6 +83,11 @@ impl<'a> ExportContext<'a> {
     pub fn alt_text(&self, summary: &Headline) -> String {
         let algorithm = self.words.preset_algorithm_name(self.protocol, self.preset);
         captions::alt_text(&algorithm, self.nodes, &summary.title, &summary.details)
+    }
+
+    /// This context with the captions of the story's steps, if it has any.
+    pub fn with_step_captions(&self, story: &Story) -> Self {
+        ExportContext { captions: story.slides().add_captions(&self.captions), ..self.clone() }
     }
 }
 

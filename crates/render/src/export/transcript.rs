@@ -1,8 +1,7 @@
 //! Exports a time span as a plain text transcript.
 
-use super::error::ExportError;
-use super::span::{TimeSpan, replay_span};
 use super::svg_document::ExportContext;
+use crate::span::{ExportError, TimeSpan, replay_span};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::Micros;
 use conclave_text::headline::headline;

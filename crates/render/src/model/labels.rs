@@ -2,7 +2,8 @@
 
 use super::geometry::fmt_num;
 use super::members::{Membership, NodeModel};
-use crate::picture::{Layers, StageLayer};
+use crate::layers::Layers;
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::MessageKind;
 use conclave_engine::sim::{

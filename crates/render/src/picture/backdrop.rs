@@ -1,12 +1,13 @@
 //! Draws the titled areas of a partition's sides or of regions, and Zab's ranking.
 
+use super::Context;
 use super::layout::TITLE_PX;
 use super::mark::Mark;
 use super::text::Font;
-use super::{Context, StageLayer};
 use crate::anchor::Anchor;
 use crate::model::Rect;
 use crate::model::{Point, fmt_num};
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::ServerRank;
 use conclave_text::narrators::zab::{DecidingField, format_zxid};
 use conclave_text::t;

@@ -2,7 +2,8 @@
 
 use super::board::figure_board_height;
 use super::layout::{FIGURE_STORE_PX, RANKING_PX, SITE_FOOTER_PX, TITLE_PX, caption_gap};
-use super::{Layers, StageLayer, StageState};
+use super::{Layers, StageState};
+use conclave_engine::scenarios::StageLayer;
 
 /// One row of nodes with their labels above them.
 const ROW_PX: f64 = 129.0;

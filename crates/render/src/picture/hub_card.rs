@@ -1,13 +1,14 @@
 //! Draws a coordination service: ZooKeeper's queue, the lease or the in-sync replicas, and the leader's countdown.
 
+use super::Context;
 use super::mark::{Mark, arrowhead_path};
 use super::node_view::pause_icon;
 use super::state::{ServiceKind, StageState};
 use super::store_card::split_line;
 use super::text::{Font, MIN_FONT_PX};
-use super::{Context, StageLayer};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::{Micros, ProcessId, ServiceQuorum, Status};
 use conclave_text::messages::captions::countdown;

@@ -1,11 +1,12 @@
 //! The legend, which depends only on the algorithm and the layers. Its symbols take the color of the leader's term.
 
+use super::Picture;
 use super::glyphs::{Glyph, tag_name};
 use super::mark::{Mark, arc_path, render_marks};
 use super::text::Font;
-use super::{Picture, StageLayer};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect, fmt_num, stage_label};
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::legend::{LegendItem, LegendSymbol};

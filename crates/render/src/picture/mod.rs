@@ -42,6 +42,7 @@ mod timing_labels;
 mod touch;
 mod vote_boxes;
 
+pub use crate::layers::Layers;
 pub use boxes::Boxes;
 pub use drawing::{Part, PartKey, render_timer, timer_dashes};
 pub use glyphs::render_symbol;
@@ -52,7 +53,7 @@ pub use legend::{LEGEND_HEIGHT_PX, Legend, LegendEntry};
 pub use links::LinkView;
 pub use mark::{Mark, labels_in, render_marks};
 pub use node_view::NodeView;
-pub use options::{BoardTopic, Layers, Prospects, StageLayer, StageOptions};
+pub use options::{BoardTopic, Prospects, StageOptions};
 pub use route::Route;
 pub use sides::connected_groups;
 pub use sprite::Sprite;
@@ -63,6 +64,7 @@ pub use text::Label;
 pub use timing::{CustomTiming, Delay, timeout_field};
 pub use touch::{Gesture, Hit, LineKind, LineTarget, MessageTarget, Pointer, StoreReach};
 
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use state::ServiceKind;

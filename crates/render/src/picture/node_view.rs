@@ -1,5 +1,6 @@
 //! Draws a node: its shape, the text inside it and its votes.
 
+use super::Context;
 use super::layout::Place;
 use super::mark::Mark;
 use super::node_label::label_marks;
@@ -7,12 +8,12 @@ use super::notes::{Note, is_late_writer, is_powerless, is_stale, notes, shown_ta
 use super::state::ServiceKind;
 use super::text::{Font, MIN_FONT_PX, capitalize};
 use super::timing::add_timeout_note;
-use super::{Context, StageLayer};
 use crate::anchor::Anchor;
 use crate::model::{
     Membership, NodeModel, Point, Tally, fmt_num, format_term, label_with_value, node_subtitle, role_label, seal_path,
     stage_message, truncate_start,
 };
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{DisplayValue, ProcessId, Status, SubtitleKind, TimerProgress};
 use conclave_text::t;

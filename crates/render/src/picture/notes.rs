@@ -1,10 +1,11 @@
 //! Decides what each node's label says: what the node is doing, or what happened to it.
 
+use super::Context;
 use super::state::{NodeFacts, ServiceKind};
-use super::{Context, StageLayer};
 use crate::model::{
     Majority, Membership, NodeModel, Tally, format_term, format_value, label_with_value, replica_labels, stage_label,
 };
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{ProcessId, Status, SubtitleKind};
 use conclave_text::{format_percent, t};

@@ -1,67 +1,12 @@
 //! What a caller chooses about the picture: its size, its layers and the selection.
 
 use super::Boxes;
+use crate::layers::Layers;
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::ProcessId;
 
 /// The width of the whole screen in presentation mode, in the units of the picture.
 const PRESENTED_SCREEN_WIDTH_PX: f64 = 816.0;
-
-/// A part of the picture that can be hidden.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum StageLayer {
-    Roles,
-    Terms,
-    Timers,
-    Votes,
-    Messages,
-    Store,
-    Tokens,
-    Log,
-    Service,
-}
-
-impl StageLayer {
-    /// Every layer, with its name in scenario files.
-    pub const ALL: [(StageLayer, &str); 9] = [
-        (StageLayer::Roles, "roles"),
-        (StageLayer::Terms, "terms"),
-        (StageLayer::Timers, "timers"),
-        (StageLayer::Votes, "votes"),
-        (StageLayer::Messages, "messages"),
-        (StageLayer::Store, "store"),
-        (StageLayer::Tokens, "tokens"),
-        (StageLayer::Log, "log"),
-        (StageLayer::Service, "service"),
-    ];
-}
-
-/// The set of visible layers. The default is every layer except the log.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Layers(u16);
-
-impl Layers {
-    pub const NONE: Layers = Layers(0);
-    pub const ALL: Layers = Layers((1 << StageLayer::ALL.len()) - 1);
-
-    pub fn shows(self, layer: StageLayer) -> bool {
-        self.0 & 1 << layer as u16 != 0
-    }
-
-    /// Whether no layer is hidden, apart from the log and the store, which the full stage also draws only on demand.
-    pub(crate) fn is_full(self) -> bool {
-        self.with(StageLayer::Log, true).with(StageLayer::Store, true) == Layers::ALL
-    }
-
-    pub fn with(self, layer: StageLayer, is_shown: bool) -> Layers {
-        Layers(self.0 & !(1 << layer as u16) | u16::from(is_shown) << layer as u16)
-    }
-}
-
-impl Default for Layers {
-    fn default() -> Layers {
-        Layers::ALL.with(StageLayer::Log, false)
-    }
-}
 
 /// What the board says about which nodes' logs could win an election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -1,14 +1,15 @@
 //! Captures everything that the picture needs from a simulation. The state has no geometry, and it changes only when an
 //! event occurs.
 
+use super::Layers;
 use super::board::BoardFacts;
 use super::sides::{Side, find_sides};
 use super::sites::Site;
 use super::store_state::StoreState;
 use super::timing::CustomTiming;
-use super::{Layers, StageLayer};
 use crate::model::scene::{Scene, all_processes};
 use crate::model::{LinkModel, NodeModel, Tally, build_tally};
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::legend::LegendItem;
 use conclave_engine::sim::network::message::MessageKind;

@@ -1,14 +1,15 @@
 //! Draws the external store: its title and highest token, the work in it, and the latest verdict.
 
+use super::Context;
 use super::layout::StoreSize;
 use super::mark::{Mark, cross_path};
 use super::store_items::item_row;
 use super::store_state::StoreState;
 use super::store_verdict::{Tone, verdict};
 use super::text::Font;
-use super::{Context, StageLayer};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect, format_term};
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{ProcessId, Status};
 use conclave_text::messages::store_writes::panel_title;
 use conclave_text::t;

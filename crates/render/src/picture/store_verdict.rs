@@ -1,8 +1,9 @@
 //! Words the store's one line about the write that matters most.
 
+use super::Context;
 use super::store_state::StoreState;
-use super::{Context, StageLayer};
 use crate::model::format_term;
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{Job, LedgerEntry, WriteOutcome};
 use conclave_text::messages::store_writes::customer_name;
 use conclave_text::{display_number, t};

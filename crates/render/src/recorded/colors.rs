@@ -1,6 +1,7 @@
 //! Relates the colors of `style/tokens.css` to those of a host page.
 
-use crate::export::{BUNDLED_STYLESHEETS, theme_colors};
+use crate::export::theme_colors;
+use crate::stylesheet::BUNDLED_STYLESHEETS;
 use crate::theme::Theme;
 use std::collections::BTreeMap;
 

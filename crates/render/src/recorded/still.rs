@@ -5,9 +5,10 @@
 
 use super::colors::{INK_PERCENT, WASH_PERCENT, gray_shares};
 use super::style::declarations;
-use crate::export::stylesheet::{SVG_PROPERTIES, parse_rules, theme_properties};
-use crate::export::{BUNDLED_STYLESHEETS, SvgElement, SvgNode, fit_labels, parse_svg, visible_messages, write_svg};
+use crate::export::{fit_labels, visible_messages};
 use crate::picture::{Picture, StageOptions, StageState};
+use crate::stylesheet::{BUNDLED_STYLESHEETS, SVG_PROPERTIES, parse_rules, theme_properties};
+use crate::svg_tree::{SvgElement, SvgNode, parse_svg, write_svg};
 use conclave_engine::sim::Simulation;
 use std::collections::BTreeMap;
 

@@ -9,8 +9,7 @@
 //! | `term-N` | `--page-term-N` is the page's color for that term, and `--page-term-N-text` is legible on it |
 
 use super::colors::{INK_PERCENT, WASH_PERCENT, gray_shares};
-use crate::export::BUNDLED_STYLESHEETS;
-use crate::export::stylesheet::{parse_blocks, theme_properties};
+use crate::stylesheet::{BUNDLED_STYLESHEETS, parse_blocks, theme_properties};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The classes that the player adds to those of the markup.

@@ -2,7 +2,7 @@
 
 use super::schedule::PlannedFrame;
 use super::{Slides, Story, player_at};
-use crate::export::{ExportError, ReplayError, TimeSpan};
+use crate::span::{ExportError, ReplayError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_text::{Words, t};

@@ -3,7 +3,7 @@
 use super::scan::{KeyEvent, KeyEventKind, event_limit, player_at, scan};
 use super::tempo::Tempo;
 use super::{last_step_time, whole_ms};
-use crate::export::{ReplayError, TimeSpan, default_time};
+use crate::span::{ReplayError, TimeSpan, default_time};
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording, is_overloaded, step_budget};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};

@@ -26,9 +26,9 @@ pub use schedule::{Pace, PlannedFrame};
 pub use slides::{Slides, after_steps};
 pub use speed::{SPEEDS, default_speed, menu_speeds};
 
-use crate::export::{ExportContext, ReplayError, TimeSpan};
+use crate::span::{ReplayError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording, last_action_time};
-use conclave_engine::scenarios::FigureLayer;
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{END_OF_TIME, MILLISECOND, Micros, SECOND};
 use schedule::{FRAME_TIME, Schedule};
 use tempo::Tempo;
@@ -103,7 +103,7 @@ impl Story {
         let default_end = |schedule: &Schedule| whole_ms(schedule.default_end()).max(from + MILLISECOND).min(latest);
         let mut schedule = Schedule::new(&scan, &captions, from, to);
         let scenario = &recording.scenario;
-        let waits_for_logs = ending.is_none() || scenario.figure_layers().contains(&FigureLayer::Log);
+        let waits_for_logs = ending.is_none() || scenario.figure_layers().contains(&StageLayer::Log);
         if to.is_none() && scenario.figure.is_some() && waits_for_logs {
             let limit = player.now().min(latest);
             player.seek(default_end(&schedule).min(limit));
@@ -148,11 +148,6 @@ impl Story {
             story.cut = story.cut.or((story.duration() > limit).then_some(Cut::PlayingTime));
         }
         Ok(story)
-    }
-
-    /// `context` with the captions of the steps, if there are any.
-    pub fn narrate<'a>(&self, context: &ExportContext<'a>) -> ExportContext<'a> {
-        ExportContext { captions: self.slides.add_captions(&context.captions), ..context.clone() }
     }
 
     pub fn has_only_steps(&self) -> bool {

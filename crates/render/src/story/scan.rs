@@ -1,10 +1,10 @@
 //! Plays through a run to find its traffic, and the events that a story must not rush past.
 
 use super::tempo::Traffic;
-use crate::export::ReplayError;
+use crate::span::ReplayError;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Milestone, MilestoneKind, Recording, SeekTarget, step_budget};
-use conclave_engine::scenarios::FigureLayer;
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{EventId, EventKind, FIRST_STORE_KIND, FlightState, Micros, SECOND, Simulation};
 use conclave_text::headline::reachable_voters;
 
@@ -71,7 +71,7 @@ pub fn scan(player: &mut Player, to: Option<Micros>, captions: &CaptionTrack) ->
     let settling_steps = SETTLING_STEPS_PER_NODE * u64::from(scenario.nodes.max(5));
     let action_count = scenario.script.len() + recording.actions.len();
     let last_cue = captions.cues().last().map_or(0, |cue| cue.at);
-    let hides_store = scenario.figure.is_some() && !scenario.figure_layers().contains(&FigureLayer::Store);
+    let hides_store = scenario.figure.is_some() && !scenario.figure_layers().contains(&StageLayer::Store);
     let mut scan = Scan { first_hidden_kind: if hides_store { FIRST_STORE_KIND } else { u8::MAX }, ..Scan::default() };
     scan.record_start(player);
     let mut eventful = start;

@@ -6,7 +6,7 @@
 use super::reading_time::caption_reading_time;
 use super::schedule::{FRAME_TIME, Pace, PlannedFrame};
 use super::{player_at, whole_ms};
-use crate::export::{ExportError, ReplayError, TimeSpan, try_replay_span};
+use crate::span::{ExportError, ReplayError, TimeSpan, try_replay_span};
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Cue, Recording};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND, Simulation};
@@ -97,7 +97,7 @@ impl Slides {
     }
 
     /// The author's `captions`, and those of the steps.
-    pub(super) fn add_captions(&self, captions: &CaptionTrack) -> CaptionTrack {
+    pub(crate) fn add_captions(&self, captions: &CaptionTrack) -> CaptionTrack {
         let cue = |at, text: Option<&str>| Cue { at, text: text.unwrap_or_default().to_owned(), has_condition: false };
         let kept = captions.cues().iter().filter(|cue| !self.replaces(cue.at)).cloned();
         let own = self.slides.iter().map(|slide| cue(slide.at, slide.caption.as_deref().or(captions.at(slide.at))));

@@ -1,12 +1,11 @@
 //! The stage says what is happening, and its places stay put.
 
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND, Simulation};
 use conclave_formats::document::parse_scenario;
 use conclave_render::model::motion::{VisibleMessage, collect_visible_messages};
-use conclave_render::picture::{
-    Boxes, Layers, Mark, Picture, StageLayer, StageOptions, StageState, labels_in, render_marks,
-};
+use conclave_render::picture::{Boxes, Layers, Mark, Picture, StageOptions, StageState, labels_in, render_marks};
 use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario, ms, n};
 
 pub fn laptop() -> StageOptions {

@@ -11,7 +11,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::scenarios::{Figure, FigureLayer};
+use conclave_engine::scenarios::{Figure, StageLayer};
 use conclave_engine::scenarios::{Layout, Scenario};
 use conclave_engine::sim::{
     Fault, Initiator, Job, LinkConfig, MILLISECOND, ResumeOrder, SECOND, Simulation, Target, field_by_id,
@@ -115,7 +115,7 @@ impl Sweep {
             ..StageOptions::default()
         };
         let run = format!("{} with {nodes} nodes, seed {seed}", algorithm.id());
-        let show = FigureLayer::ALL.iter().map(|&(layer, _)| layer).filter(|_| random.below(4) > 0).collect();
+        let show = StageLayer::ALL.iter().map(|&(layer, _)| layer).filter(|_| random.below(4) > 0).collect();
         setup.scenario.figure = Some(Figure { show: Some(show), ..Figure::default() });
         let figure = FigureStage::new(&setup.scenario);
         let figure_sizes = [FIGURE_WIDTH_PX, NARROW_FIGURE_WIDTH_PX].map(|width| (width, figure.height()));

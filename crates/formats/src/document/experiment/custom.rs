@@ -6,7 +6,7 @@ use crate::document::schema::{ExperimentDocument, VariantDocument};
 use crate::document::{BoundedInt, ValueError, duration_to_string, parse_duration, parse_probability, setting_to_json};
 use crate::syntax::parser::{Json, Member};
 use crate::syntax::to_json_line;
-use crate::url::percent_encode;
+use crate::syntax::url_tokenizer::percent_encode;
 use conclave_engine::lab::Metric;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{

@@ -6,11 +6,11 @@ use crate::document::from_json::field_names;
 use crate::document::scenario::choices::SHARED_FIELDS;
 use crate::document::schema::ScenarioDocument;
 use crate::figure_rules::{MAX_LABEL_CHARS, MAX_OPTIONS, MIN_OPTIONS};
-use conclave_engine::scenarios::FigureLayer;
+use conclave_engine::scenarios::StageLayer;
 use serde_json::{Value, json};
 
 pub fn figure_field() -> Value {
-    let layers = json!({ "type": "array", "items": names(FigureLayer::ALL.map(|(_, name)| name), []) });
+    let layers = json!({ "type": "array", "items": names(StageLayer::ALL.map(|(_, name)| name), []) });
     let show = described("The layers to draw. The default is those that the run uses.", nullable(layers));
     let mut object = Object::default();
     object.add("show", show.clone());

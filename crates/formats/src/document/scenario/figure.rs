@@ -10,7 +10,7 @@ use crate::document::schema::ScenarioDocument;
 use crate::document::{ErrorList, Located, aliases, expect_list, expect_str};
 use crate::figure_rules::{FigureError, MAX_CAPTIONS, check_button_label, check_caption};
 use crate::syntax::parser::{Json, Member, Value};
-use conclave_engine::scenarios::{Caption, Figure, FigureButton, FigureLayer, Scenario, Trigger, normalize_name};
+use conclave_engine::scenarios::{Caption, Figure, FigureButton, Scenario, StageLayer, Trigger, normalize_name};
 use conclave_text::t;
 
 pub const CAPTION_FIELD: &str = "caption";
@@ -66,12 +66,12 @@ pub fn parse_figure(input: &Located<'_>, context: ActionContext, errors: &mut Er
     Some(Figure { show, button, choices: None })
 }
 
-fn parse_layers(input: &Located<'_>, errors: &mut ErrorList) -> Vec<FigureLayer> {
-    let known = || FigureLayer::ALL.iter().map(|&(_, name)| name);
+fn parse_layers(input: &Located<'_>, errors: &mut ErrorList) -> Vec<StageLayer> {
+    let known = || StageLayer::ALL.iter().map(|&(_, name)| name);
     let mut layers = Vec::new();
     for item in expect_list(input, errors).unwrap_or_default() {
         let Some(name) = expect_str(&item, errors) else { continue };
-        match FigureLayer::ALL.iter().find(|(_, known)| *known == normalize_name(name)) {
+        match StageLayer::ALL.iter().find(|(_, known)| *known == normalize_name(name)) {
             Some((layer, _)) if layers.contains(layer) => {}
             Some(&(layer, _)) => layers.push(layer),
             None => {

@@ -13,10 +13,8 @@ pub struct Stylesheets<'a> {
 }
 
 /// The style sheets compiled into the binary, for use outside the browser.
-pub const BUNDLED_STYLESHEETS: Stylesheets<'static> = Stylesheets {
-    tokens: include_str!("../../../../style/tokens.css"),
-    stage: include_str!("../../../../style/stage.css"),
-};
+pub const BUNDLED_STYLESHEETS: Stylesheets<'static> =
+    Stylesheets { tokens: include_str!("../../../style/tokens.css"), stage: include_str!("../../../style/stage.css") };
 
 /// Rules for elements that appear only in exports.
 const EXPORT_CSS: &str = ".stage text{fill:var(--ink)}

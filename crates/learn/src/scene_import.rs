@@ -1,8 +1,7 @@
 //! Imports scenes from a scenes file or a link. A scenario file or a link to a run becomes a single scene.
 
-use super::parse::parse_scenes;
-use super::scene::{Scene, Scenes};
 use crate::exercise::submission::{SubmissionError, check_app_url, parse_first_candidate};
+use crate::scenes::{Scene, Scenes, parse_scenes};
 use crate::validate::{Document, validate};
 use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::link::{LinkError, ShareLink};

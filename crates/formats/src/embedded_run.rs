@@ -1,7 +1,6 @@
 //! Parses a run inside another document, given as an inline scenario or a link.
 
-use super::error::{ErrorList, Located};
-use super::scenario::{parse_recording, report_scenario_error};
+use crate::document::{ErrorList, Located, parse_recording, report_scenario_error};
 use crate::run_source::RunSource;
 use crate::syntax::parser::Value;
 use conclave_text::t;

@@ -1,12 +1,11 @@
 //! Generates practice questions by running template situations with new seeds.
 
-use super::fork::Fork;
-use super::givens::unlisted_nodes;
-use super::{Moment, Question};
 use crate::content::{ContentError, parse_list};
 use crate::course::GUIDE_KEY;
 use crate::facts::{Claim, Fact, claims};
-use crate::lesson::walkthrough::{self, Step, When};
+use crate::lesson::walkthrough::{self, Step};
+use crate::prediction::{Fork, Moment, Question, unlisted_nodes};
+use crate::step_trigger::When;
 use crate::{TrainerProgress, prediction};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::Pcg;
@@ -18,17 +17,6 @@ use std::collections::BTreeMap;
 
 /// Maximum number of seeds to try when looking for a run in which a practice question can be asked.
 const MAX_ATTEMPTS: u64 = 300;
-
-/// Questions that Practice no longer asks. Saved progress may still list them.
-pub const RETIRED_QUESTIONS: [&str; 7] = [
-    "raft-start/first",
-    "raft-start/winner",
-    "raft-crash/winner",
-    "raft-votes/next",
-    "raft-tie/first",
-    "paxos-crash/winner",
-    "recipe-crash/winner",
-];
 
 /// A question template: a scenario to run with a new seed, the condition to stop at, and the question kinds to ask.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
