@@ -1,8 +1,10 @@
 //! Enforces the dependency rules and source conventions by scanning every source file.
 #![allow(clippy::disallowed_methods, reason = "reads the source files")]
 
+use crate::crate_imports::read_crate_imports;
+use crate::imports::reaches;
 use crate::sources::{code_lines, product_files, rust_files};
-use crate::ui_imports::{Imports, Module, reaches, read_imports};
+use crate::ui_imports::{Imports, Module, read_imports};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -72,6 +74,20 @@ fn crates_depend_only_on_earlier_crates() {
             assert!(rank(dependency) < rank(package), "{} depends on {}", package["name"], dependency["name"]);
         }
     }
+}
+
+#[test]
+fn top_level_modules_form_no_cycle() {
+    let crates = fs::read_dir("crates").expect("the directory").flatten().map(|entry| entry.path().join("src"));
+    let mut violations = Vec::new();
+    for dir in crates.filter(|dir| dir.is_dir()).chain([PathBuf::from("src/cli")]) {
+        let imports = read_crate_imports(&dir);
+        for (from, imported) in &imports {
+            let cyclic = imported.iter().filter(|&to| reaches(&imports, to, from));
+            violations.extend(cyclic.map(|to| format!("{}: {from} imports {to}", dir.display())));
+        }
+    }
+    assert_none(&violations, "part of a cycle");
 }
 
 #[test]

@@ -3,8 +3,10 @@
 mod architecture;
 mod catalogs;
 mod citations;
+mod crate_imports;
 #[cfg(all(feature = "cli", unix))]
 mod doc_examples;
+mod imports;
 mod no_hardcoded_text;
 mod protocol_docs;
 mod protocol_text;
