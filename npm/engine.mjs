@@ -1,4 +1,4 @@
-// Validates and draws scenarios in Node.js, with the web app's WebAssembly module (crates/formats/src/embed/site_job.rs).
+// Validates and draws scenarios in Node.js, with the web app's WebAssembly module (crates/output/src/embed/site_job.rs).
 import { once } from "node:events";
 import { MessageChannel, Worker } from "node:worker_threads";
 

@@ -5,9 +5,10 @@ use crate::input::{format_errors, format_warning};
 use crate::output::{print_stderr, print_text, report_errors, sanitize};
 use crate::source::{is_reference, parse_source, read_file_or_reference};
 use conclave_formats::RunSource;
-use conclave_formats::document::{DocumentError, authoring_warnings};
-use conclave_formats::report::describe_captions;
+use conclave_formats::document::DocumentError;
 use conclave_learn::validate::{Document, validate_json};
+use conclave_output::authoring_warnings;
+use conclave_output::report::describe_captions;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

@@ -7,13 +7,15 @@ use crate::source::{last_action_time, link_or_warn, load_source};
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::Micros;
+use conclave_formats::RunSource;
 use conclave_formats::document::parse_duration;
-use conclave_formats::{RunSource, SpanKind, SpanRequest};
+use conclave_formats::replay::ReplayError;
+use conclave_output::{SpanKind, SpanRequest};
 use conclave_raster::DEFAULT_GIF_WIDTH;
 use conclave_render::Theme;
 use conclave_render::export::{
-    BUNDLED_STYLESHEETS, ExportContext, ImageSize, ReplayError, export_animation, export_mermaid, export_sequence,
-    export_snapshot, export_spacetime, export_steps, export_transcript,
+    BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_animation, export_mermaid, export_sequence, export_snapshot,
+    export_spacetime, export_steps, export_transcript,
 };
 use conclave_text::{format_instant, title_and_summary};
 use std::error::Error;
@@ -137,7 +139,7 @@ fn render(args: &ExportArgs) -> Result<Vec<u8>, Box<dyn Error>> {
 /// A player at the moment that a still image shows. Prints a note if that is the key moment and the script isn't over.
 fn still_player(args: &ExportArgs, source: &RunSource) -> Result<Player, ReplayError> {
     let recording = &source.recordings[0];
-    let player = source.still_player(recording, args.at)?;
+    let player = conclave_output::still_player(source, recording, args.at)?;
     let is_default = args.at.is_none() && !source.has_position();
     // An entry that waits for a condition has no fixed time, so also count the actions that have run.
     let has_later_actions = last_action_time(recording).is_some_and(|last| last > player.now())

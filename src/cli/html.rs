@@ -3,7 +3,7 @@
 use crate::input::{format_errors, format_warning};
 use crate::output::{Output, print_stderr, report_errors};
 use crate::source::read_file_or_reference;
-use conclave_formats::embed::Block;
+use conclave_output::embed::Block;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

@@ -6,7 +6,7 @@ use crate::input::{format_problem, format_warning};
 use crate::mdbook_includes::SourceText;
 use crate::output::{print_stderr, print_text, report_errors};
 use conclave_formats::document::DocumentError;
-use conclave_formats::embed::{Block, OPTIONS_LINE};
+use conclave_output::embed::{Block, OPTIONS_LINE};
 use pulldown_cmark::Options;
 use serde_json::Value;
 use std::io;

@@ -8,14 +8,14 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::{Micros, Simulation};
 use conclave_formats::document::{duration_to_string, format_scenario_json_until, parse_duration};
-use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::report::{
+use conclave_formats::replay::ReplayError;
+use conclave_formats::syntax::append_json_line;
+use conclave_formats::{RunSource, RunSourceError};
+use conclave_output::report::run_summary::RunSummary;
+use conclave_output::report::{
     DisabledRulesLine, EventLine, MAX_SHIVIZ_EVENTS, ShivizWriter, describe_controls, describe_run, replay_events,
     replay_to, story_end,
 };
-use conclave_formats::syntax::append_json_line;
-use conclave_formats::{RunSource, RunSourceError};
-use conclave_render::export::ReplayError;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::{format_duration, format_number, t, title_and_summary};
 use serde::Serialize;

@@ -16,7 +16,7 @@ use conclave_formats::counterexample::{Counterexample, ExampleError, builtin_exa
 use conclave_formats::document::{
     SearchGoalError, find_rule_mask, parse_duration, parse_search_goal, unknown_rule_message, why_unreachable,
 };
-use conclave_formats::report::CounterexampleReport;
+use conclave_output::report::CounterexampleReport;
 use conclave_text::messages::{describe_scenario_error, search};
 use conclave_text::{Words, t};
 use rayon::prelude::*;

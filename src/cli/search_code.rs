@@ -8,7 +8,7 @@ use conclave_custom::bug_search::{Bug, BugSearch, DEFAULT_ROUNDS, SearchOutcome}
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::Goal;
 use conclave_formats::counterexample::Counterexample;
-use conclave_formats::report::CounterexampleReport;
+use conclave_output::report::CounterexampleReport;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::{format_number, t};
 use rayon::prelude::*;

@@ -2,7 +2,7 @@
 
 use crate::output::{print_stderr, sanitize};
 use conclave_engine::search::turning_point::{Likelihood, turning_point};
-use conclave_formats::report::CounterexampleReport;
+use conclave_output::report::CounterexampleReport;
 use conclave_text::messages::search;
 use conclave_text::{format_instant, t};
 use std::process::ExitCode;

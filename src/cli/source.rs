@@ -10,6 +10,7 @@ use conclave_engine::scenarios::{Condition, Trigger};
 use conclave_engine::sim::Micros;
 use conclave_formats::document::{DocumentError, parse_search_faults};
 use conclave_formats::{RunSource, RunSourceError};
+use conclave_output::with_authoring_warnings;
 use std::path::Path;
 
 #[derive(Debug, thiserror::Error)]
@@ -35,7 +36,7 @@ pub fn parse_source(argument: &str, text: &str) -> Result<RunSource, RunSourceEr
         return RunSource::parse(text);
     }
     let source = parse_with_code_file(argument, text, RunSource::from_json).map_err(RunSourceError::Document)?;
-    Ok(source.with_authoring_warnings(text))
+    Ok(with_authoring_warnings(source, text))
 }
 
 /// Whether the `text` that `argument` stands for is a link or the name of a built-in scenario.

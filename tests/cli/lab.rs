@@ -56,8 +56,8 @@ fn cli_and_web_app_compute_the_same_samples() {
             batch.chunks(experiment.metrics.len()).for_each(|row| samples.push(case, row));
         }
     }
-    let mut rows = conclave_formats::report::csv_header(&experiment) + "\n";
-    (1..=10).for_each(|seed| conclave_formats::report::write_csv_rows(&experiment, &samples, seed, &mut rows));
+    let mut rows = conclave_output::report::csv_header(&experiment) + "\n";
+    (1..=10).for_each(|seed| conclave_output::report::write_csv_rows(&experiment, &samples, seed, &mut rows));
     assert_eq!(stdout(&cli(&["lab", MESSAGES_EXPERIMENT, "--seeds", "1..10", "--csv"], "")), rows);
 }
 

@@ -8,7 +8,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, MILLISECOND, Target};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::{export_json_lines, export_shiviz};
+use conclave_output::report::{export_json_lines, export_shiviz};
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 

@@ -3,7 +3,7 @@
 use crate::limits::{output, refusal};
 use crate::run_check_link::cli;
 use conclave_formats::document::parse_experiment;
-use conclave_formats::report::{decode_csv, parse_csv};
+use conclave_output::report::{decode_csv, parse_csv};
 
 const SCENARIO: &str = r#"
 algorithm: raft

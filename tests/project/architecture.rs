@@ -14,8 +14,9 @@ use std::process::Command;
 const CRATES: &[&str] = &[
     "engine",
     "text",
-    "render",
     "formats",
+    "render",
+    "output",
     "custom",
     "logs",
     "learn",

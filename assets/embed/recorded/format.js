@@ -1,4 +1,4 @@
-// Reads the `recording` attribute, which crates/formats/src/embed/recorded writes. Pages keep their recordings for years,
+// Reads the `recording` attribute, which crates/output/src/embed/recorded writes. Pages keep their recordings for years,
 // so a change that this file couldn't ignore needs a new version, and the old versions must stay readable.
 //
 // Times are simulated microseconds, except for the `real` column of the clock.

@@ -2,12 +2,13 @@
 
 use crate::counterexample::preferred_goal;
 use crate::document::{
-    DocumentError, ScenarioFile, authoring_warnings, parse_document_with, scenario_file_from_json, unknown_name_message,
+    DocumentError, ScenarioFile, parse_document_with, scenario_file_from_json, unknown_name_message,
 };
 use crate::link::{LinkLimitError, ShareLink};
 use crate::name_rules::is_same_text;
+use crate::replay::{ReplayError, default_time, replay_until};
 use crate::syntax::parser::Json;
-use crate::url::{AppRoute, LearnPage, Page, RouteError, RunSpec, Url, ViewOptions};
+use crate::url::{AppRoute, LearnPage, Page, RouteError, RunSpec, Url, ViewOptions, safe_link};
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::Question;
@@ -16,12 +17,10 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::search::{Goal, MAX_RUN_TIME, time_to_goal};
 use conclave_engine::sim::{Micros, SECOND};
-use conclave_render::export::{ReplayError, default_time, replay_until, safe_link};
-use conclave_render::story::key_moment;
 use conclave_text::t;
 
 /// How long to simulate if neither the caller nor the input says when to stop.
-pub(crate) const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
+pub const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
 /// How long after its last scripted fault a counterexample may take to violate a property.
 const VIOLATION_WAIT: Micros = 20 * SECOND;
 
@@ -121,13 +120,6 @@ impl RunSource {
         let ScenarioFile { recording, until, warnings } = scenario_file_from_json(json)?;
         let url = share_url(&recording, until.unwrap_or(0));
         Ok(RunSource { url, until, warnings, ..RunSource::new(vec![recording]) })
-    }
-
-    /// Adds the warnings that only `check` and site builds give. `text` is what the run was parsed from.
-    #[must_use]
-    pub fn with_authoring_warnings(mut self, text: &str) -> RunSource {
-        self.warnings.extend(authoring_warnings(&self.recordings[0], text));
-        self
     }
 
     /// The figure's choices, if it has any. This run is their default option.
@@ -282,20 +274,6 @@ impl RunSource {
         // A link that was generated from a scenario file without `until` has no meaningful position.
         let is_positioned = |link: &ShareLink| link.moment.at > 0 || !link.replay_checks.is_empty();
         self.view.start.is_some() || self.until.is_some() || self.link.as_ref().is_some_and(is_positioned)
-    }
-
-    /// A player at the moment that a still image shows: `requested`, the one that the input names, or the key moment.
-    ///
-    /// # Errors
-    /// Fails if the position takes too long to reach.
-    pub fn still_player(&self, recording: &Recording, requested: Option<Micros>) -> Result<Player, ReplayError> {
-        match requested {
-            // The key moment of a very long script may be out of reach.
-            None if !self.has_position() => {
-                self.player_at(recording, Some(key_moment(recording)?)).or_else(|_| self.player_at(recording, None))
-            }
-            _ => self.player_at(recording, requested),
-        }
     }
 
     /// Where the input ends its story: at the URL's `stop` parameter or the file's `until` time. A link that was

@@ -11,7 +11,6 @@ use conclave_engine::scenarios::{Condition, Entry, InitialState, Scenario, Trigg
 use conclave_engine::sim::{
     ClusterLabels, Fault, Job, MILLISECOND, Micros, ProcessId, SECOND, ShortText, Simulation, Target,
 };
-use conclave_render::story::default_speed;
 use conclave_text::messages::run_status;
 use conclave_text::{Words, localized_scenario, t};
 
@@ -94,13 +93,13 @@ impl Setup {
         if sim.kernel().metrics.tenures.is_empty() { ELECTION_WAIT_LIMIT } else { sim.now() }
     }
 
-    /// The index in `SPEEDS` at which this run plays unless the user picks another.
-    pub fn default_speed(&self) -> usize {
+    /// The simulated time that the default playback speed must suit, which is usually that of the first election.
+    pub fn time_scale(&self) -> Micros {
         if self.scenario.is_single_decree() {
-            return default_speed(DUEL_DURATION);
+            return DUEL_DURATION;
         }
         // Patroni elects its first primary at once, but everything after that takes seconds.
-        default_speed(if self.is_patroni() { ELECTION_WAIT_LIMIT } else { self.first_election_time() })
+        if self.is_patroni() { ELECTION_WAIT_LIMIT } else { self.first_election_time() }
     }
 
     /// The time to show in a paused preview: shortly after the first election, or just before the script's first action

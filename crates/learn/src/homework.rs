@@ -10,8 +10,9 @@ use conclave_engine::sim::facts::Winner;
 use conclave_engine::sim::{
     DEFAULT_CAPACITY, Event, EventId, EventKind, MINUTE, Micros, ProcessId, Simulation, VoterStatus,
 };
+use conclave_formats::replay::{ReplayError, replay_until};
 use conclave_render::Theme;
-use conclave_render::export::{ExportContext, ReplayError, Stylesheets, export_for_large_print, replay_until};
+use conclave_render::export::{ExportContext, Stylesheets, export_for_large_print};
 use conclave_text::{Names, Words, describe_event, describe_fault, format_exact_range, format_list, t};
 
 /// How long to wait for the first leader, in simulated time and in steps.

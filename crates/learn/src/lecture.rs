@@ -9,7 +9,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_formats::document::deserialize_recording;
 use conclave_formats::link::ShareLink;
-use conclave_render::export::{ReplayError, replay_until};
+use conclave_formats::replay::{ReplayError, replay_until};
 use conclave_render::picture::BoardTopic;
 use serde::Deserialize;
 

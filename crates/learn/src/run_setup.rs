@@ -5,8 +5,9 @@ use crate::prediction::NodeTable;
 use conclave_engine::sim::{
     DISABLED_RULES_KEY, Field, NetworkConfig, ProcessId, Settings, Simulation, Value, field_by_id,
 };
+use conclave_formats::timeout_field;
 use conclave_render::model::scene::all_processes;
-use conclave_render::picture::{CustomTiming, Delay, timeout_field};
+use conclave_render::picture::{CustomTiming, Delay};
 use conclave_text::{Names, Words, format_exact_range, format_list, format_setting, t};
 
 /// The switches that change who can win an election, and are stated if they are on.

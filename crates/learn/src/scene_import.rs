@@ -5,9 +5,9 @@ use crate::scenes::{Scene, Scenes, parse_scenes};
 use crate::validate::{Document, validate};
 use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::link::{LinkError, ShareLink};
+use conclave_formats::replay::ReplayError;
 use conclave_formats::url::{AppRoute, LearnPage, Page, Url};
 use conclave_formats::{RunSource, RunSourceError};
-use conclave_render::export::ReplayError;
 use conclave_text::t;
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

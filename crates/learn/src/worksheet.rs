@@ -12,7 +12,8 @@ use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_formats::link::ShareLink;
-use conclave_render::export::{ReplayError, Stylesheets, replay_until};
+use conclave_formats::replay::{ReplayError, replay_until};
+use conclave_render::export::Stylesheets;
 use conclave_text::t;
 use serde::Deserialize;
 

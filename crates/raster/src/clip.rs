@@ -4,8 +4,9 @@ use crate::error::ClipError;
 use crate::svg_source::{raster_context, replace_missing_glyphs};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{END_OF_TIME, Micros, SECOND};
+use conclave_formats::replay::player_at;
 use conclave_render::export::{ExportContext, FrameOptions, TimeSpan, export_frame};
-use conclave_render::story::{Cut, Pace, PlannedFrame, Story, event_limit, player_at};
+use conclave_render::story::{Cut, Pace, PlannedFrame, Story, event_limit};
 use conclave_text::t;
 
 /// The longest that an animation may play, in real time.

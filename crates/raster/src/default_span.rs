@@ -4,8 +4,9 @@ use crate::clip::{Clip, MAX_PLAYING_TIME};
 use crate::error::ClipError;
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_formats::replay::player_at;
 use conclave_render::export::TimeSpan;
-use conclave_render::story::{DEFAULT_PLAYING_TIME, Story, default_start, player_at, shortly_before, whole_ms};
+use conclave_render::story::{DEFAULT_PLAYING_TIME, Story, default_start, shortly_before, whole_ms};
 
 /// An animation with captions and no given end is cut after this much real time, which leaves room for the last one.
 const CAPTIONED_PLAYING_TIME: Micros = MAX_PLAYING_TIME - 20 * SECOND;

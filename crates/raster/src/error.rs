@@ -1,7 +1,7 @@
 //! The reasons why a time span can't be exported as a GIF.
 
 use conclave_engine::sim::{Micros, SECOND};
-use conclave_render::export::ReplayError;
+use conclave_formats::replay::ReplayError;
 use conclave_text::{format_number, t};
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

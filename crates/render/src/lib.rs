@@ -15,7 +15,6 @@ mod span;
 pub mod story;
 mod stylesheet;
 mod svg_tree;
-mod theme;
 pub mod timeline;
 
-pub use theme::Theme;
+pub use conclave_formats::Theme;

@@ -1,10 +1,8 @@
 //! Selects and replays the time span that an export covers.
 
-use conclave_engine::playback::player::Player;
-use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless, is_overloaded, step_budget};
-use conclave_engine::scenarios::ScenarioError;
+use conclave_engine::playback::{Recording, Scheduler, headless, is_overloaded, step_budget};
 use conclave_engine::sim::{DEFAULT_CAPACITY, MILLISECOND, Micros, SECOND, Simulation};
-use conclave_text::messages::describe_scenario_error;
+use conclave_formats::replay::{ReplayError, limit_error};
 use conclave_text::{format_number, t};
 
 /// The most events in an exported time span. All of them must fit in the simulation's history.
@@ -12,10 +10,6 @@ const MAX_EVENTS: usize = 32_000;
 const _: () = assert!(MAX_EVENTS < DEFAULT_CAPACITY);
 /// A replay without a `Player` is faster, so it may take this many times as many steps.
 const HEADLESS_BUDGET_FACTOR: u64 = 2;
-/// By default, an export shows the run this long after the first leader is elected.
-const DELAY_AFTER_FIRST_LEADER: Micros = 400 * MILLISECOND;
-/// How long to simulate while waiting for a first leader. If none is elected, an export shows this time by default.
-const LEADER_SEARCH_LIMIT: Micros = 10 * SECOND;
 /// The length of an exported time span if the user omits its start or end.
 const DEFAULT_LENGTH: Micros = SECOND;
 
@@ -40,35 +34,6 @@ impl TimeSpan {
         let to = at.saturating_sub(1) / MILLISECOND * MILLISECOND;
         ExportError::SpanTooLong { items, limit, fits: (to > self.from).then_some(TimeSpan { to, ..self }) }
     }
-}
-
-/// The time to show if the user specifies none: shortly after the first leader is elected.
-///
-/// # Errors
-/// Fails if the scenario is invalid.
-pub fn default_time(recording: &Recording) -> Result<Micros, ReplayError> {
-    let mut at = None;
-    let mut sim = recording.scenario.open().map_err(ReplayError::InvalidScenario)?;
-    let mut scheduler = Scheduler::new(recording);
-    headless::run(sim.as_mut(), &mut scheduler, &recording.actions, LEADER_SEARCH_LIMIT, |sim| {
-        at = sim.kernel().metrics.tenures.first().map(|tenure| tenure.from);
-        at.is_none()
-    });
-    Ok(at.map_or(LEADER_SEARCH_LIMIT, |at| at + DELAY_AFTER_FIRST_LEADER))
-}
-
-/// Replays a run up to `position` the way the web app does, so that both show the same state.
-///
-/// # Errors
-/// Fails if the scenario is invalid or the position takes too long to reach.
-pub fn replay_until(recording: &Recording, position: SeekTarget) -> Result<Player, ReplayError> {
-    let mut player = Player::new(recording.clone()).map_err(ReplayError::InvalidScenario)?;
-    if player.seek_bounded(position) { Ok(player) } else { Err(limit_error(player.sim())) }
-}
-
-/// Names the limit that stopped a replay in the state `sim`.
-fn limit_error(sim: &dyn Simulation) -> ReplayError {
-    if is_overloaded(sim.kernel()) { ReplayError::Overloaded } else { ReplayError::TooFar }
 }
 
 /// Replays `span` and returns the final state. Calls `observe` at the start, after every step and at the end.
@@ -128,19 +93,6 @@ pub(crate) fn try_replay_span(
         check(sim.as_ref())?;
     }
     Ok(sim)
-}
-
-/// A run can't be replayed up to the requested position.
-#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-pub enum ReplayError {
-    #[error("{}", describe_scenario_error(.0))]
-    InvalidScenario(ScenarioError),
-    /// The position is too many simulation steps into the run, or the run never gets there.
-    #[error("{}", t!("error-replay-too-far"))]
-    TooFar,
-    /// The run has too many pending messages or timers to continue.
-    #[error("{}", t!("error-replay-overloaded"))]
-    Overloaded,
 }
 
 /// Why a time span of a run can't be exported as an animation or a diagram.

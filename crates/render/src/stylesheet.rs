@@ -1,7 +1,7 @@
 //! Builds the style sheet of an exported SVG from the web app's CSS. It keeps only the rules that the image uses and
 //! inlines custom properties, which many SVG tools do not support.
 
-use crate::theme::Theme;
+use conclave_formats::Theme;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 

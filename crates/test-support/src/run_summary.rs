@@ -4,9 +4,9 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Scheduler, headless};
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::document::parse_scenario;
-use conclave_formats::report::{export_json_lines, run_summary};
 use conclave_formats::syntax::parser::{self, Json, Value};
 use conclave_formats::syntax::to_json_line;
+use conclave_output::report::{export_json_lines, run_summary};
 
 /// The JSON summary of a run.
 pub struct SummaryJson(Json);

@@ -6,7 +6,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Fault, MILLISECOND, Micros, SECOND, Target};
 use conclave_formats::Setup;
-use conclave_render::story::SPEEDS;
+use conclave_render::story::{SPEEDS, default_speed};
 
 /// Duration of one animation frame.
 const FRAME: Micros = 16 * MILLISECOND;
@@ -47,7 +47,7 @@ fn a_role_changes_within_five_seconds_of_any_leader_fault() {
         let sizes = [3, 5, 9].map(|nodes| Setup::default_for(algorithm).with_nodes(nodes));
         let presets = algorithm.presets().into_iter().map(|preset| Setup::default_for(algorithm).with_preset(preset));
         for setup in sizes.into_iter().chain(presets) {
-            let speed = SPEEDS[setup.default_speed()];
+            let speed = SPEEDS[default_speed(&setup)];
             for make_fault in [Fault::Crash, Fault::Pause, Fault::Isolate, partition_off] {
                 let mut player = Player::new(setup.recording()).expect("valid scenario");
                 player.advance(setup.first_election_time() + 300 * MILLISECOND);
@@ -67,7 +67,7 @@ fn a_role_changes_within_five_seconds_of_any_leader_fault() {
 fn no_wait_exceeds_five_seconds_until_a_new_leader_is_elected() {
     for algorithm in Algorithm::all() {
         let setup = Setup::default_for(algorithm);
-        let speed = SPEEDS[setup.default_speed()];
+        let speed = SPEEDS[default_speed(&setup)];
         for make_fault in [Fault::Crash, Fault::Isolate, partition_off] {
             let mut player = Player::new(setup.recording()).expect("valid scenario");
             player.advance(setup.first_election_time() + 300 * MILLISECOND);

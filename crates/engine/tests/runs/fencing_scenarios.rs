@@ -7,8 +7,8 @@ use conclave_engine::sim::{
     Event, FencingMode, LedgerEntry, MILLISECOND, Micros, ProcessId, SECOND, Simulation, Tenure, Verdict, WriteOutcome,
     WriteStats,
 };
-use conclave_formats::report::EventLine;
 use conclave_formats::syntax::to_json_line;
+use conclave_output::report::EventLine;
 use conclave_test_support::scenario_run::{ScenarioRun, builtin_scenario};
 use conclave_text::{Words, describe_event};
 

@@ -6,7 +6,7 @@ use conclave_engine::lab::{
 };
 use conclave_engine::sim::SECOND;
 use conclave_formats::document::parse_experiment;
-use conclave_formats::report::{csv_header, parse_csv, write_csv_rows};
+use conclave_output::report::{csv_header, parse_csv, write_csv_rows};
 use conclave_test_support::{repo, sweep};
 
 fn load_experiment(name: &str) -> Experiment {

@@ -7,7 +7,7 @@ use conclave_engine::search::{Goal, Search, time_to_goal};
 use conclave_engine::sim::{MINUTE, SECOND};
 use conclave_formats::counterexample::Counterexample;
 use conclave_formats::document::{format_scenario_json, parse_scenario, parse_search_faults, parse_search_goal};
-use conclave_formats::report::CounterexampleReport;
+use conclave_output::report::CounterexampleReport;
 
 fn scenario_from(document: &str) -> Scenario {
     parse_scenario(document).expect("a scenario").scenario

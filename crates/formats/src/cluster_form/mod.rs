@@ -9,12 +9,12 @@ mod logs;
 mod patroni;
 mod service;
 
+use crate::timeout_setting::timeout_field;
 use crate::{Setup, parse_setting_input};
 use conclave_engine::scenarios::{Layout, Scenario};
 use conclave_engine::sim::{
     Field, Job, MILLISECOND, Micros, NetworkConfig, NodeSet, ProcessId, Settings, Topology, Value, field_by_id,
 };
-use conclave_render::picture::timeout_field;
 use conclave_text::{Words, t};
 use std::collections::BTreeMap;
 

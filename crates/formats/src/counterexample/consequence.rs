@@ -119,7 +119,7 @@ impl Damage {
     }
 
     /// Whether the nodes' logs show this damage better than their roles do.
-    pub(crate) fn is_about_data(self) -> bool {
+    pub fn is_about_data(self) -> bool {
         self <= Damage::DivergedReplicas
     }
 }

@@ -96,7 +96,7 @@ impl Symptom {
     }
 
     /// A title for a run with this symptom, and the name of the property that such a run lacks.
-    pub(crate) fn title_and_property(self) -> (&'static str, &'static str) {
+    pub fn title_and_property(self) -> (&'static str, &'static str) {
         match self {
             Symptom::NoLeader => (t!("symptom-no-leader"), t!("symptom-no-leader-property")),
             Symptom::TwoLeaders => (t!("symptom-two-leaders"), t!("symptom-two-leaders-property")),

@@ -9,7 +9,7 @@ use super::scenario::choices::{ChoiceDocuments, expand_choices, find_choices};
 use super::scenario::initial_state::path_as_written;
 use super::scenario::targets::{find_target, processes_of};
 use super::scenario::{line_at_path, scenario_from_json, until_field};
-use super::story_warnings::{button_warnings, label_warnings, outcome_warnings, script_warnings};
+use super::story_warnings::{StoryPlanner, button_warnings, label_warnings, outcome_warnings, script_warnings};
 use super::units::duration_to_string;
 use crate::id_rules::{ids_suggested_by_names, join_numbers};
 use crate::initial_logs::log_matching_warnings;
@@ -68,13 +68,13 @@ fn option_documents(json: &Json) -> Option<ChoiceDocuments> {
 
 /// The warnings for a scenario that was parsed from `json`, in all of its options.
 pub fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
-    in_every_option(recording, json, warnings_for_run)
+    in_every_option(recording, json, &warnings_for_run)
 }
 
 fn in_every_option(
     recording: &Recording,
     json: &Json,
-    check: fn(&Recording, &Json) -> Vec<DocumentError>,
+    check: &dyn Fn(&Recording, &Json) -> Vec<DocumentError>,
 ) -> Vec<DocumentError> {
     let Some(choices) = option_documents(json) else { return check(recording, json) };
     let others = recording.scenario.other_options().iter();
@@ -85,11 +85,11 @@ fn in_every_option(
 }
 
 /// Further warnings for `check` and site builds about the scenario file `text`, from which `recording` was parsed. They
-/// need the text itself or the figure's schedule.
-pub fn authoring_warnings(recording: &Recording, text: &str) -> Vec<DocumentError> {
+/// need the text itself or the figure's schedule, which `plan` supplies.
+pub fn authoring_warnings_with(recording: &Recording, text: &str, plan: StoryPlanner) -> Vec<DocumentError> {
     let check = |json: &Json| {
-        Ok([in_every_option(recording, json, outcome_warnings), button_warnings(recording, json), label_warnings(json)]
-            .concat())
+        let outcomes = in_every_option(recording, json, &|run, json| outcome_warnings(run, json, plan));
+        Ok([outcomes, button_warnings(recording, json, plan), label_warnings(json)].concat())
     };
     let mut warnings = parse_document_with(text, check).unwrap_or_default();
     for (line, number) in text.lines().zip(1..) {

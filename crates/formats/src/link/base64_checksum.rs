@@ -19,7 +19,7 @@ pub fn encode_envelope(bytes: &[u8]) -> String {
 }
 
 /// Encodes `bytes` as base64url, without padding.
-pub(crate) fn encode_base64(bytes: &[u8]) -> String {
+pub fn encode_base64(bytes: &[u8]) -> String {
     let mut text = String::new();
     for group in bytes.chunks(3) {
         let bits = group.iter().fold(0u32, |bits, &byte| bits << 8 | u32::from(byte)) << (8 * (3 - group.len()));

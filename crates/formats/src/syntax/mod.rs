@@ -14,7 +14,7 @@ mod yaml_parser;
 mod yaml_scalar;
 mod yaml_writer;
 
-pub(crate) use json_compact::OrderedMap;
+pub use json_compact::OrderedMap;
 pub use json_compact::{RawNumber, append_json_line, to_json_line};
 pub(crate) use pasted_text::extract_fenced_block;
 pub(crate) use yaml_writer::to_yaml;

@@ -7,6 +7,7 @@ mod lab;
 mod learn;
 pub mod playback_parameters;
 mod run_parameters;
+mod safe_link;
 mod view_options;
 
 pub use crate::syntax::url_tokenizer::{Url, is_invisible, percent_encode};
@@ -15,6 +16,7 @@ pub use error::RouteError;
 pub use lab::{CUSTOM_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
 pub use learn::LearnPage;
 pub use run_parameters::{RunSpec, fits_short_url, short_url};
+pub use safe_link::safe_link;
 pub use view_options::{Controls, ViewOptions};
 
 use crate::link::{ShareLink, SharedRun, link_payload};

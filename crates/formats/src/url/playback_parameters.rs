@@ -40,7 +40,7 @@ pub(crate) fn format_position(at: SeekTarget) -> String {
 }
 
 /// Parses a playback speed such as `0.05`, `1/20`, `1:20` or `2` into a nonzero (numerator, denominator).
-pub(crate) fn parse_speed(text: &str) -> Option<(u64, u64)> {
+pub fn parse_speed(text: &str) -> Option<(u64, u64)> {
     let integer = |text: &str| text.parse::<u32>().ok().map(u64::from);
     let (numerator, denominator) = match (text.split_once(['/', ':']), text.split_once('.')) {
         (Some((numerator, denominator)), _) => (integer(numerator)?, integer(denominator)?),

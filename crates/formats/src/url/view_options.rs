@@ -4,9 +4,9 @@ use super::PageKind;
 use super::error::RouteError;
 use super::playback_parameters::{format_position, format_url_time, parse_position, parse_speed, parse_time};
 use crate::syntax::url_tokenizer::Url;
+use crate::theme::Theme;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::Micros;
-use conclave_render::Theme;
 use conclave_text::t;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -2,7 +2,7 @@
 
 use crate::story_warnings::{assert_warns, source, warnings};
 use conclave_engine::playback::CaptionTrack;
-use conclave_formats::report::describe_captions;
+use conclave_output::report::describe_captions;
 
 /// db-1 leads first. If it crashes at 1 s, db-10 wins term 2.
 fn raft(entries: &[&str]) -> String {

@@ -1,8 +1,8 @@
 //! Markdown code blocks: their options, and the HTML that replaces them.
 
 use conclave_engine::sim::{MILLISECOND, SECOND};
-use conclave_formats::embed::{Block, Embed, OPTIONS_LINE};
 use conclave_formats::url::playback_parameters::parse_time;
+use conclave_output::embed::{Block, Embed, OPTIONS_LINE};
 
 const CRASH: &str = "algorithm: raft\nnodes: 3\nscript: [{ at: 2s, crash: leader }]\n";
 

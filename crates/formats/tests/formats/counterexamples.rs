@@ -10,7 +10,7 @@ use conclave_formats::counterexample::{
     Counterexample, Damage, ExampleError, Harm, HarmView, RuleStep, builtin_example, preferred_goal, starter_rules,
 };
 use conclave_formats::document::{find_rule_mask, format_scenario_json, parse_scenario};
-use conclave_formats::report::{CounterexampleReport, replay_to};
+use conclave_output::report::{CounterexampleReport, replay_to};
 use conclave_test_support::sweep;
 use conclave_text::Words;
 

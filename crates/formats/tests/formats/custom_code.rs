@@ -5,9 +5,9 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::RunSource;
 use conclave_formats::document::{format_scenario_json, format_scenario_yaml};
-use conclave_formats::embed::Block;
 use conclave_formats::link::{LinkError, ShareLink};
 use conclave_formats::url::AppRoute;
+use conclave_output::embed::Block;
 
 const CODE: &str = "// Greets: “hello”, twice.\n\nfunction onStart(node) {\n\tnode.log('a # b');\n}\n";
 

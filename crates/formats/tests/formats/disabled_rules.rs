@@ -6,9 +6,9 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::{DISABLED_RULES_KEY, Fault, SECOND, SettingScope, Value};
 use conclave_formats::document::{format_scenario_json, parse_scenario};
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::report::{export_json_lines, export_shiviz, replay_to};
 use conclave_formats::syntax::to_json_line;
+use conclave_output::report::run_summary::RunSummary;
+use conclave_output::report::{export_json_lines, export_shiviz, replay_to};
 use conclave_render::Theme;
 use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext};
 

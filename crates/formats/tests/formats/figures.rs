@@ -7,8 +7,9 @@ use conclave_engine::scenarios::{Caption, StageLayer};
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_formats::document::validate_scenario;
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::export_json_lines;
 use conclave_formats::{RunSource, Setup};
+use conclave_output::report::export_json_lines;
+use conclave_output::still_player;
 
 const FENCED: &str = include_str!("../../../../docs/examples/figure.yaml");
 const WITH_BUTTON: &str = "
@@ -176,7 +177,7 @@ fn until_reaches_a_figure_through_its_link() {
     let file = RunSource::parse(&format!("{FENCED}until: 4s")).expect("a file");
     let link = RunSource::parse(&file.url).expect("a link");
     assert_eq!([file.figure_end(), link.figure_end()], [Some(4 * SECOND); 2]);
-    assert_eq!(link.still_player(&link.recordings[0], None).expect("a moment").now(), 4 * SECOND);
+    assert_eq!(still_player(&link, &link.recordings[0], None).expect("a moment").now(), 4 * SECOND);
 }
 
 #[test]

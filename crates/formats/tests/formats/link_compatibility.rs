@@ -8,8 +8,8 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{SECOND, Value};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::export_json_lines;
 use conclave_formats::url::{AppRoute, Page};
+use conclave_output::report::export_json_lines;
 use conclave_test_support::sweep;
 
 /// The golden links come from earlier releases. Never change one; add a line when the format gains a feature.

@@ -1,5 +1,5 @@
-//! Tests for scenario files, share links, URLs and reports. The link fuzzer is a separate binary because it measures
-//! the memory use of its process.
+//! Tests for scenario files, share links, URLs and `conclave-output`. The link fuzzer is a separate binary because it
+//! measures the memory use of its process.
 
 mod caption_checks;
 mod choices;

@@ -10,7 +10,7 @@ use conclave_formats::Setup;
 use conclave_formats::document::{format_scenario_json, format_scenario_yaml, parse_scenario};
 use conclave_formats::link::base64_checksum::decode_envelope;
 use conclave_formats::link::{ShareLink, SharedRun};
-use conclave_formats::report::{export_json_lines, replay_to};
+use conclave_output::report::{export_json_lines, replay_to};
 use conclave_render::picture::{Boxes, Picture, StageOptions, StageState};
 use conclave_text::headline::headline;
 use conclave_text::why::{Question, explain, node_questions};

@@ -1,7 +1,7 @@
 //! Recorded figures: their size, their content, and when a figure stays live. The browser tests cover the player.
 #![allow(clippy::disallowed_methods, reason = "the test reads the gallery")]
 
-use conclave_formats::embed::Block;
+use conclave_output::embed::Block;
 use miniz_oxide::deflate::compress_to_vec;
 use std::fs;
 

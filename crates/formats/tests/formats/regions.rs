@@ -10,7 +10,7 @@ use conclave_engine::sim::{EventKind, Fault, MILLISECOND, NodeSet, Simulation, S
 use conclave_formats::check_labels;
 use conclave_formats::document::{format_scenario_yaml, validate_scenario};
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::export_json_lines;
+use conclave_output::report::export_json_lines;
 use conclave_render::picture::{Boxes, Picture, StageOptions, StageState, labels_in};
 use conclave_text::Words;
 use conclave_text::headline::headline;

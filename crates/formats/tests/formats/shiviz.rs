@@ -5,7 +5,7 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{EventKind, SECOND};
-use conclave_formats::report::export_shiviz;
+use conclave_output::report::export_shiviz;
 use std::collections::BTreeMap;
 
 type VectorClock = BTreeMap<String, u32>;

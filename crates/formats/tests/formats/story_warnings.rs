@@ -2,7 +2,8 @@
 //! names the cause.
 
 use conclave_formats::RunSource;
-use conclave_formats::report::{describe_controls, describe_run, story_end};
+use conclave_output::report::{describe_controls, describe_run, story_end};
+use conclave_output::with_authoring_warnings;
 
 const LEASE: &str = "algorithm: lease\nnodes: [a, b]\n";
 const WORK: &str = "work: { job: scheduler }\n";
@@ -10,7 +11,7 @@ const FENCING: &str = "settings: { sequencer: true }\n";
 const PAUSE: &str = "{ when: at work after 2 writes, pause: leader }";
 
 pub fn source(text: &str) -> RunSource {
-    RunSource::parse(text).unwrap_or_else(|error| panic!("{text}: {error}")).with_authoring_warnings(text)
+    with_authoring_warnings(RunSource::parse(text).unwrap_or_else(|error| panic!("{text}: {error}")), text)
 }
 
 pub fn warnings(text: &str) -> Vec<String> {

@@ -5,7 +5,7 @@ use super::library::Library;
 use super::sheet::{Sheet, SheetRow, column_letter};
 use super::submissions::list_students;
 use super::table::single_line;
-use conclave_formats::report::escape_formula;
+use conclave_output::report::escape_formula;
 use conclave_text::messages::exercise_goals::row_label;
 
 const GRADE_FIELDS: [&str; 5] = ["name", "solved", "faults", "problem", "same_as"];

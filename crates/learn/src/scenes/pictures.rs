@@ -4,10 +4,9 @@ use super::scene::Scene;
 use crate::figure::Figure;
 use crate::prediction::run_facts;
 use conclave_engine::playback::SeekTarget;
+use conclave_formats::replay::{ReplayError, replay_until};
 use conclave_render::Theme;
-use conclave_render::export::{
-    ExportContext, ReplayError, Stylesheets, export_snapshot_without_headline, replay_until,
-};
+use conclave_render::export::{ExportContext, Stylesheets, export_snapshot_without_headline};
 use conclave_render::picture::CustomTiming;
 use conclave_text::Words;
 use conclave_text::headline::headline;

@@ -5,6 +5,7 @@ use crate::guide_claims::FIGURES;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::StageLayer;
 use conclave_formats::RunSource;
+use conclave_output::with_authoring_warnings;
 use conclave_test_support::repo;
 
 struct Figure {
@@ -23,7 +24,7 @@ impl Figure {
     /// figure waits for it, which is at the scenario's `until`.
     fn runs(&self) -> Vec<(String, Recording)> {
         let source =
-            RunSource::parse(self.scenario()).expect("a valid scenario").with_authoring_warnings(self.scenario());
+            with_authoring_warnings(RunSource::parse(self.scenario()).expect("a valid scenario"), self.scenario());
         assert!(source.warnings.is_empty(), "{:#?}\nin\n{}", source.warnings, self.scenario());
         let recording = &source.recordings[0];
         if let Some(choices) = source.choices() {

@@ -7,8 +7,8 @@
 
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::Moment;
+use conclave_formats::replay::replay_until;
 use conclave_learn::interview::{InterviewCard, InterviewIndex, parse_card, parse_index};
-use conclave_render::export::replay_until;
 use conclave_test_support::repo;
 use conclave_text::Words;
 use conclave_text::headline::headline;

@@ -9,13 +9,12 @@ use conclave_engine::sim::{
 };
 use conclave_formats::Setup;
 use conclave_formats::counterexample::builtin_example;
-use conclave_formats::report::CounterexampleReport;
 use conclave_learn::fencing_replay::{FencingChange, FencingReplay};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_learn::suggestion::{Suggestion, replaced_leader, suggest_next};
+use conclave_output::report::CounterexampleReport;
 use conclave_render::picture::{Boxes, Mark, Picture, StageOptions, StageState, labels_in};
-use conclave_render::story::SPEEDS;
-use conclave_render::story::{ElectionPacer, Hold};
+use conclave_render::story::{ElectionPacer, Hold, SPEEDS, default_speed};
 use conclave_test_support::sweep;
 use conclave_text::Words;
 use conclave_text::headline::{Headline, headline};
@@ -35,7 +34,7 @@ impl Viewer {
     fn new(setup: &Setup, context: String) -> Viewer {
         let player = Player::without_timeline(setup.recording()).expect("a valid scenario");
         let (pacer, words) = (ElectionPacer::new(&setup.scenario), Words::for_algorithm(setup.algorithm().id()));
-        Viewer { player, pacer, speed: SPEEDS[setup.default_speed()], words, context }
+        Viewer { player, pacer, speed: SPEEDS[default_speed(&setup)], words, context }
     }
 
     fn with_workload(algorithm: Algorithm, job: Job, seed: u64) -> Viewer {

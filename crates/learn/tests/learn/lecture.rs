@@ -4,10 +4,11 @@ use crate::worksheets::assert_printable;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::Status;
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_formats::replay::replay_until;
 use conclave_learn::lecture::{LectureError, parse_lecture};
 use conclave_learn::scene_import::parse_url_payload;
 use conclave_learn::scenes::{MAX_SCENES, MergeError, Scene, Scenes, merge_scenes, parse_scenes};
-use conclave_render::export::{BUNDLED_STYLESHEETS, replay_until};
+use conclave_render::export::BUNDLED_STYLESHEETS;
 use conclave_render::picture::{Boxes, Picture, StageOptions, StageState};
 use conclave_test_support::repo;
 

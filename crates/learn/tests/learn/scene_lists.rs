@@ -39,7 +39,7 @@ fn error_text(text: &str) -> String {
 fn scene_list_round_trips_through_files_and_links() {
     let lesson = lesson();
     assert_eq!(parse_scenes(&lesson.to_json()), Ok(lesson.clone()));
-    assert_eq!(import::parse_url_payload(&lesson.to_url_payload()), Ok(lesson.clone()));
+    assert_eq!(scene_import::parse_url_payload(&lesson.to_url_payload()), Ok(lesson.clone()));
     assert_eq!(parse_scenes(&Scenes::default().to_json()), Ok(Scenes::default()));
 }
 
@@ -115,21 +115,21 @@ fn link_holds_twelve_scenes_and_oversized_lists_are_rejected() {
     let Page::Learn { page: LearnPage::Scenes(Some(payload)), step: 1 } = AppRoute::parse(&url).page else {
         panic!("{url}")
     };
-    assert_eq!(import::parse_url_payload(&payload), Ok(with_count(12)));
+    assert_eq!(scene_import::parse_url_payload(&payload), Ok(with_count(12)));
     assert!(with_count(MAX_SCENES).to_url("").expect_err("too long for a link") > MAX_URL_BYTES);
     assert_eq!(
-        import::parse_url_payload(&with_count(MAX_SCENES).to_url_payload()),
+        scene_import::parse_url_payload(&with_count(MAX_SCENES).to_url_payload()),
         Ok(with_count(MAX_SCENES)),
         "the encoding has no such limit"
     );
-    assert!(import::parse_url_payload(&payload[..payload.len() - 9]).is_err());
+    assert!(scene_import::parse_url_payload(&payload[..payload.len() - 9]).is_err());
 }
 
 #[test]
 fn import_accepts_scene_lists_links_and_scenarios() {
     let lesson = lesson();
     let run = lesson.scenes[0].link.encode();
-    let count = |text: &str| import::import_scenes(text).map(|scenes| scenes.scenes.len());
+    let count = |text: &str| scene_import::import_scenes(text).map(|scenes| scenes.scenes.len());
     for (text, scenes) in [
         (lesson.to_json(), 2),
         (format!("> {}", lesson.to_json().trim_end().replace('\n', "\n> ")), 2),

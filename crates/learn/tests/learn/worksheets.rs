@@ -3,10 +3,11 @@
 
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_formats::replay::replay_until;
 use conclave_learn::lesson::{parse_index, parse_lesson};
 use conclave_learn::practice::parse_situations;
 use conclave_learn::worksheet::{PredictionTask, Worksheet, WorksheetError, parse_plans};
-use conclave_render::export::{BUNDLED_STYLESHEETS, replay_until};
+use conclave_render::export::BUNDLED_STYLESHEETS;
 use conclave_test_support::repo;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;

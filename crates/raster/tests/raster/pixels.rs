@@ -4,9 +4,10 @@ use crate::{FENCED_WRITE, context, default_clip, recording};
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::{MILLISECOND, SECOND};
+use conclave_formats::replay::replay_until;
 use conclave_raster::{GifEncoder, PixelSize, Rasterizer, still_image};
 use conclave_render::Theme;
-use conclave_render::export::{ExportContext, replay_until, theme_colors};
+use conclave_render::export::{ExportContext, theme_colors};
 use conclave_test_support::sweep;
 use std::collections::BTreeSet;
 

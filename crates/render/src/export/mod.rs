@@ -22,7 +22,7 @@ mod stage_area;
 mod svg_document;
 mod transcript;
 
-pub use crate::span::{ExportError, ReplayError, TimeSpan, default_time, replay_until};
+pub use crate::span::{ExportError, TimeSpan};
 pub use crate::stylesheet::{BUNDLED_STYLESHEETS, Stylesheets, theme_colors};
 pub use crate::svg_tree::{SvgElement, SvgNode, parse_svg, unescape_xml};
 pub use animation::export_animation;
@@ -42,7 +42,5 @@ pub use snapshot::{HEADER_HEIGHT_PX, export_snapshot, export_snapshot_without_he
 pub use spacetime_diagram::{REM_PX, export_spacetime, write_shapes};
 pub use stage_area::STAGE_WIDTH_PX;
 pub(crate) use stage_area::visible_messages;
-pub use svg_document::{
-    DocumentInfo, ExportContext, FOOTER_HEIGHT_PX, MAX_LINK_CHARS, render_document_with, safe_link,
-};
+pub use svg_document::{DocumentInfo, ExportContext, FOOTER_HEIGHT_PX, MAX_LINK_CHARS, render_document_with};
 pub use transcript::export_transcript;

@@ -7,9 +7,9 @@ use super::svg_document::ExportContext;
 use crate::model::fmt_num;
 use crate::picture::StageState;
 use crate::stylesheet::{Stylesheets, build_stylesheet};
-use crate::theme::Theme;
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::Simulation;
+use conclave_formats::Theme;
 
 /// The most in-flight messages that a printed image shows. If there are more, none is drawn, because they would hide
 /// the nodes.

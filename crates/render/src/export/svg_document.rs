@@ -6,9 +6,10 @@ use crate::model::{escape_xml, fmt_num, render_text, wrap_text};
 use crate::picture::Prospects;
 use crate::story::Story;
 use crate::stylesheet::{Stylesheets, build_stylesheet};
-use crate::theme::Theme;
 use conclave_engine::playback::{CaptionTrack, Recording, UserAction};
 use conclave_engine::sim::Simulation;
+use conclave_formats::Theme;
+use conclave_formats::url::safe_link;
 use conclave_text::headline::{Headline, headline};
 use conclave_text::messages::captions;
 use conclave_text::{Words, t};
@@ -89,14 +90,6 @@ impl<'a> ExportContext<'a> {
     pub fn with_step_captions(&self, story: &Story) -> Self {
         ExportContext { captions: story.slides().add_captions(&self.captions), ..self.clone() }
     }
-}
-
-/// Accepts only HTTP(S) URLs and in-app routes that have no characters that could break out of an attribute.
-pub fn safe_link(link: &str) -> Option<&str> {
-    let link = link.trim();
-    let has_allowed_prefix = ["https://", "http://", "#/"].iter().any(|start| link.starts_with(start));
-    let has_safe_chars = link.chars().all(|ch| ch.is_ascii_graphic() && !matches!(ch, '"' | '<' | '>' | '\'' | '`'));
-    (has_allowed_prefix && has_safe_chars).then_some(link)
 }
 
 pub const FOOTER_HEIGHT_PX: f64 = 34.0;
@@ -181,17 +174,4 @@ fn render_footer(info: &DocumentInfo, width: f64, height: f64, title: &str) -> S
         let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(info.link));
     }
     svg
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn safe_link_accepts_only_web_urls_and_routes() {
-        let good = ["https://a.example/#/play/raft?n=3", "#/play/raft", " http://localhost:1/ "];
-        assert!(good.iter().all(|link| safe_link(link).is_some()));
-        let bad = ["javascript:alert(1)", "data:text/html,x", "https://a\"onload=", "#/<b>", "//a.example", ""];
-        assert!(bad.iter().all(|link| safe_link(link).is_none()));
-    }
 }

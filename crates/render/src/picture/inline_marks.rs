@@ -11,10 +11,10 @@ use super::store_items::{ItemState, item};
 use crate::model::{Membership, Point, Rect};
 use crate::stylesheet::{BUNDLED_STYLESHEETS, build_stylesheet, parse_rules};
 use crate::svg_tree::{SvgNode, parse_svg, write_svg};
-use crate::theme::Theme;
 use conclave_engine::sim::Job;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::Shape;
+use conclave_formats::Theme;
 
 const ORIGIN: Point = Point::new(0.0, 0.0);
 /// The width and height of an image, which suit text of 16 to 20 pixels.

@@ -61,7 +61,7 @@ pub use state::StageState;
 pub use targets::Target;
 pub(crate) use text::Font;
 pub use text::Label;
-pub use timing::{CustomTiming, Delay, timeout_field};
+pub use timing::{CustomTiming, Delay};
 pub use touch::{Gesture, Hit, LineKind, LineTarget, MessageTarget, Pointer, StoreReach};
 
 use conclave_engine::scenarios::StageLayer;

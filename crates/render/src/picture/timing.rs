@@ -3,20 +3,12 @@
 use super::Context;
 use super::notes::Note;
 use crate::model::scene::all_processes;
-use conclave_engine::sim::{Field, Micros, ProcessId, Simulation, Value, field_by_id};
+use conclave_engine::sim::{Micros, ProcessId, Simulation, Value};
+use conclave_formats::timeout_field;
 use conclave_text::{format_exact_range, t};
-
-/// The settings that say how long a node waits for a silent leader. An algorithm's timeout is the first that it has.
-const TIMEOUT_SETTINGS: [&str; 7] =
-    ["election_timeout", "window", "silence", "patience", "session_timeout", "lease_duration", "sync_limit"];
 
 /// The bounds of a one-way delay.
 pub type Delay = (Micros, Micros);
-
-/// Which of an algorithm's `fields` is its timeout.
-pub fn timeout_field(fields: &'static [Field]) -> Option<&'static Field> {
-    TIMEOUT_SETTINGS.iter().find_map(|id| field_by_id(fields, id))
-}
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct CustomTiming {

@@ -1,8 +1,9 @@
 //! Decides which nodes and links of a figure press its button, or pick one of its choices.
 
 use crate::picture::FaultSubject;
-use crate::story::{FigureStory, RecordError, player_at};
+use crate::story::{FigureStory, RecordError};
 use conclave_engine::sim::{Fault, Initiator, Target};
+use conclave_formats::replay::player_at;
 use std::collections::BTreeMap;
 
 /// The index of the run that a click on each subject plays.

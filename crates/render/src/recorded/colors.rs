@@ -2,7 +2,7 @@
 
 use crate::export::theme_colors;
 use crate::stylesheet::BUNDLED_STYLESHEETS;
-use crate::theme::Theme;
+use conclave_formats::Theme;
 use std::collections::BTreeMap;
 
 /// The channels of a gray differ by less than this.

@@ -1,10 +1,11 @@
 //! The complete story of a recorded figure: its script, and then the press of its button.
 
 use super::schedule::PlannedFrame;
-use super::{Slides, Story, player_at};
-use crate::span::{ExportError, ReplayError, TimeSpan};
+use super::{Slides, Story};
+use crate::span::{ExportError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_formats::replay::{ReplayError, player_at};
 use conclave_text::{Words, t};
 
 /// The most real time that is recorded before the press, and after it.

@@ -1,12 +1,13 @@
 //! Chooses where a story starts, and the moment that a still image of it shows.
 
-use super::scan::{KeyEvent, KeyEventKind, event_limit, player_at, scan};
+use super::scan::{KeyEvent, KeyEventKind, event_limit, scan};
 use super::tempo::Tempo;
 use super::{last_step_time, whole_ms};
-use crate::span::{ReplayError, TimeSpan, default_time};
+use crate::span::TimeSpan;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording, is_overloaded, step_budget};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_formats::replay::{ReplayError, default_time, player_at};
 
 /// A story starts this much real time before its first action, but at most `MAX_INTRO` of simulated time.
 const INTRO: Micros = 1_500 * MILLISECOND;

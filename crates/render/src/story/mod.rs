@@ -21,15 +21,16 @@ pub use election_pacer::{ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_WITHOUT_QUO
 pub use figure_story::{FigureStory, RecordError};
 pub use holds::Hold;
 pub use key_moment::{default_start, key_moment, key_span, shortly_before};
-pub use scan::{event_limit, player_at};
+pub use scan::event_limit;
 pub use schedule::{Pace, PlannedFrame};
 pub use slides::{Slides, after_steps};
 pub use speed::{SPEEDS, default_speed, menu_speeds};
 
-use crate::span::{ReplayError, TimeSpan};
+use crate::span::TimeSpan;
 use conclave_engine::playback::{CaptionTrack, Recording, last_action_time};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{END_OF_TIME, MILLISECOND, Micros, SECOND};
+use conclave_formats::replay::{ReplayError, player_at};
 use schedule::{FRAME_TIME, Schedule};
 use tempo::Tempo;
 use time_map::TimeMap;

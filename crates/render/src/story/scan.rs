@@ -1,9 +1,8 @@
 //! Plays through a run to find its traffic, and the events that a story must not rush past.
 
 use super::tempo::Traffic;
-use crate::span::ReplayError;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::{CaptionTrack, Milestone, MilestoneKind, Recording, SeekTarget, step_budget};
+use conclave_engine::playback::{CaptionTrack, Milestone, MilestoneKind, Recording, step_budget};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{EventId, EventKind, FIRST_STORE_KIND, FlightState, Micros, SECOND, Simulation};
 use conclave_text::headline::reachable_voters;
@@ -52,15 +51,6 @@ pub struct Scan {
 /// The most simulation steps in one story of `recording`.
 pub fn event_limit(recording: &Recording) -> u64 {
     MAX_EVENTS.min(step_budget(recording))
-}
-
-/// Replays `recording` up to the time `at`.
-///
-/// # Errors
-/// Fails if the scenario is invalid or the time takes too long to reach.
-pub fn player_at(recording: &Recording, at: Micros) -> Result<Player, ReplayError> {
-    let mut player = Player::without_timeline(recording.clone()).map_err(ReplayError::InvalidScenario)?;
-    if player.seek_bounded(SeekTarget::At(at)) { Ok(player) } else { Err(ReplayError::TooFar) }
 }
 
 /// Plays from the `player`'s position up to the time `to`, or else until the run has settled after its last caption.

@@ -5,11 +5,12 @@
 
 use super::reading_time::caption_reading_time;
 use super::schedule::{FRAME_TIME, Pace, PlannedFrame};
-use super::{player_at, whole_ms};
-use crate::span::{ExportError, ReplayError, TimeSpan, try_replay_span};
+use super::whole_ms;
+use crate::span::{ExportError, TimeSpan, try_replay_span};
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Cue, Recording};
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND, Simulation};
+use conclave_formats::replay::{ReplayError, player_at};
 use conclave_text::steps::{StepStory, describe_standing};
 use conclave_text::{Words, t};
 use std::ops::Range;

@@ -1,6 +1,7 @@
 //! The playback speeds, and which one a run starts at.
 
 use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_formats::Setup;
 
 /// The playback speeds: ratios of simulated time to real time, as fractions.
 pub const SPEEDS: [(u32, u32); 14] = [
@@ -22,10 +23,12 @@ pub const SPEEDS: [(u32, u32); 14] = [
 /// At the default speed, the first leader should be elected within this much real time.
 const TARGET_ELECTION_WALL_TIME: Micros = 3_200 * MILLISECOND;
 
-/// The index in `SPEEDS` of the slowest speed that reaches `first_election` within `TARGET_ELECTION_WALL_TIME`.
-pub fn default_speed(first_election: Micros) -> usize {
+/// The index in `SPEEDS` at which a run plays unless the user picks another: the slowest speed that covers
+/// `Setup::time_scale` within `TARGET_ELECTION_WALL_TIME`.
+pub fn default_speed(setup: &Setup) -> usize {
+    let time_scale = setup.time_scale();
     let is_fast_enough = |&(numerator, denominator): &(u32, u32)| {
-        first_election * u64::from(denominator) / u64::from(numerator) <= TARGET_ELECTION_WALL_TIME
+        time_scale * u64::from(denominator) / u64::from(numerator) <= TARGET_ELECTION_WALL_TIME
     };
     SPEEDS.iter().position(is_fast_enough).unwrap_or(10).clamp(4, 10)
 }

@@ -5,8 +5,7 @@ use conclave_engine::playback::to_sim_time;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, Job, MILLISECOND, Micros, ProcessId, SECOND, Target};
 use conclave_formats::Setup;
-use conclave_render::story::SPEEDS;
-use conclave_render::story::{ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_WITHOUT_QUORUM};
+use conclave_render::story::{ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_WITHOUT_QUORUM, SPEEDS, default_speed};
 
 const FRAME: Micros = 20 * MILLISECOND;
 
@@ -20,7 +19,7 @@ struct Viewer {
 impl Viewer {
     fn new(setup: &Setup) -> Viewer {
         let player = Player::new(setup.recording()).expect("valid setup");
-        Viewer { player, pacer: ElectionPacer::new(&setup.scenario), speed: SPEEDS[setup.default_speed()] }
+        Viewer { player, pacer: ElectionPacer::new(&setup.scenario), speed: SPEEDS[default_speed(&setup)] }
     }
 
     fn with_leader(setup: &Setup) -> Viewer {

@@ -3,13 +3,14 @@
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::MILLISECOND;
 use conclave_formats::document::parse_scenario;
+use conclave_formats::replay::{player_at, replay_until};
 use conclave_render::Theme;
 use conclave_render::export::{
-    BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_figure_still, export_snapshot, frame_size, replay_until,
+    BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_figure_still, export_snapshot, frame_size,
 };
 use conclave_render::figure::FigureStage;
 use conclave_render::model::truncate_start;
-use conclave_render::story::{Story, player_at};
+use conclave_render::story::Story;
 
 fn parse(fields: &str) -> Recording {
     parse_scenario(&format!("{{ {fields} }}")).expect("a valid scenario")

@@ -4,9 +4,10 @@ use crate::picture::{laptop, picture};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::SECOND;
 use conclave_formats::document::parse_scenario;
+use conclave_formats::replay::player_at;
 use conclave_render::picture::FaultSubject::{Cuts, Link, Process};
 use conclave_render::recorded::{ClickTargets, click_targets};
-use conclave_render::story::{FigureStory, player_at};
+use conclave_render::story::FigureStory;
 use conclave_test_support::scenario_run::n;
 
 /// A Bully cluster, whose first leader is N3.

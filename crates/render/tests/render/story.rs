@@ -4,7 +4,8 @@ use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{FlightState, MILLISECOND, Micros, SECOND};
 use conclave_formats::RunSource;
-use conclave_render::story::{Pace, Story, key_moment, player_at};
+use conclave_formats::replay::player_at;
+use conclave_render::story::{Pace, Story, key_moment};
 
 const FIGURE: &str = include_str!("../../../../docs/examples/figure.yaml");
 const PAUSE_AND_FENCE: &str = "{ algorithm: lease, nodes: 2, settings: { sequencer: true }, work: { job: scheduler }, \

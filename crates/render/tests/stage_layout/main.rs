@@ -18,9 +18,9 @@ use conclave_engine::sim::{
 };
 use conclave_formats::Setup;
 use conclave_formats::document::{deserialize_content, parse_scenario};
+use conclave_formats::replay::replay_until;
 use conclave_learn::content::parse_json;
 use conclave_learn::lesson::walkthrough::Walkthrough;
-use conclave_render::export::replay_until;
 use conclave_render::figure::{FIGURE_WIDTH_PX, FigureStage, NARROW_FIGURE_WIDTH_PX};
 use conclave_render::model::motion::collect_visible_messages;
 use conclave_render::picture::{Boxes, Layers, Picture, StageOptions, StageState};

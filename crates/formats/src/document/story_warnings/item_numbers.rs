@@ -2,9 +2,9 @@
 
 use super::Checker;
 use super::wording::numbered;
+use crate::replay::player_at;
 use conclave_engine::scenarios::ScriptLine;
 use conclave_engine::sim::{Fault, Job, MILLISECOND, Micros, ProcessId, WriteOutcome};
-use conclave_render::story::player_at;
 use conclave_text::{display_number, t};
 
 /// A caption with one of the `VERDICT_WORDS` is taken to describe a write that is at most this old.

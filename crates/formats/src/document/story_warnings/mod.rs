@@ -6,10 +6,12 @@ mod isr;
 mod item_numbers;
 mod outcomes;
 mod placeholders;
+mod schedule;
 mod unmet_conditions;
 mod wording;
 
 pub use placeholders::label_warnings;
+pub use schedule::{ShownCaption, StoryPlanner, StorySchedule};
 
 use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS};
 use super::fields::expect_list;
@@ -23,7 +25,6 @@ use crate::syntax::parser::Json;
 use conclave_engine::playback::{LineOutcome, NoEffect, Recording, ScriptTrace, step_budget};
 use conclave_engine::scenarios::{Scenario, ScriptLine, Trigger};
 use conclave_engine::sim::{Fault, MILLISECOND, Micros, Target};
-use conclave_render::story::Story;
 use conclave_text::{Words, t};
 
 /// The most simulation steps for checking a script without captions, and one of a custom algorithm.
@@ -68,10 +69,10 @@ pub fn script_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError>
 }
 
 /// The warnings about what the script's captions say will happen. Unlike the others, they need the story's schedule.
-pub fn outcome_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
+pub fn outcome_warnings(recording: &Recording, json: &Json, plan: StoryPlanner) -> Vec<DocumentError> {
     let check = || {
         recording.scenario.captions.first()?;
-        let story = Story::plan(recording, None, until_field(json)).ok()?;
+        let story = plan(recording, None, until_field(json))?;
         Some(script_checker(recording, json)?.outcome_warnings(&story))
     };
     check().unwrap_or_default()
@@ -90,10 +91,10 @@ fn script_checker<'a>(recording: &'a Recording, json: &Json) -> Option<Checker<'
 }
 
 /// The warnings about the figure's button, if the reader presses it where the figure waits.
-pub fn button_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
+pub fn button_warnings(recording: &Recording, json: &Json, plan: StoryPlanner) -> Vec<DocumentError> {
     let check = || {
         let (button, input) = (recording.scenario.button()?, Located::root(json).child("figure")?.child("button")?);
-        let at = Story::plan(recording, None, until_field(json)).ok()?.span().to;
+        let at = plan(recording, None, until_field(json))?.to;
         let (trace, press) = ScriptTrace::of_button(recording, at, max_steps(recording))?;
         if let Some(message) = no_effect_message(button.actions.last()?, press, &recording.scenario) {
             return Some(vec![Place::of(&input).warn(message)]);
@@ -104,7 +105,7 @@ pub fn button_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError>
         let lines = button.captions.iter().map(ScriptLine::Caption).collect();
         let pressed = recording.with_press_at(at);
         let checker = Checker { recording: &pressed, lines, places, trace, until: None, reruns_left: 0 };
-        let outcomes = Story::plan(&pressed, Some(at), None).map(|story| checker.outcome_warnings(&story));
+        let outcomes = plan(&pressed, Some(at), None).map(|story| checker.outcome_warnings(&story));
         Some([checker.warnings(), outcomes.unwrap_or_default()].concat())
     };
     check().unwrap_or_default()

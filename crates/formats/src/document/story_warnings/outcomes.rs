@@ -3,8 +3,9 @@
 use super::claims::{LEADS, WINS};
 use super::isr::current_isr;
 use super::wording::{clauses, find_claim, has_phrase, mentions};
-use super::{Checker, format_time};
+use super::{Checker, ShownCaption, StorySchedule, format_time};
 use crate::document::DocumentError;
+use crate::replay::player_at;
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::ScriptLine;
 use conclave_engine::sim::cluster::term_and_role::Role;
@@ -12,8 +13,6 @@ use conclave_engine::sim::facts::{Fate, Write, Writes};
 use conclave_engine::sim::{
     MILLISECOND, Micros, NodeSet, ProcessId, RequestOutcome, Simulation, Status, Target, Tenure,
 };
-use conclave_render::export::TimeSpan;
-use conclave_render::story::{Story, player_at};
 use conclave_text::t;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -55,19 +54,19 @@ struct Stretch<'a> {
 
 impl Checker<'_> {
     /// The warnings for the captions of `story` that have no other warning.
-    pub(super) fn outcome_warnings(&self, story: &Story) -> Vec<DocumentError> {
-        let Ok(mut player) = player_at(self.recording, story.span().from) else { return Vec::new() };
-        let check = |(span, text): (TimeSpan, &str)| {
-            let index = (0..self.lines.len()).rfind(|&it| !self.is_action(it) && self.time(it) == Some(span.from))?;
+    pub(super) fn outcome_warnings(&self, story: &StorySchedule) -> Vec<DocumentError> {
+        let Ok(mut player) = player_at(self.recording, story.from) else { return Vec::new() };
+        let check = |shown: &ShownCaption| {
+            let index = (0..self.lines.len()).rfind(|&it| !self.is_action(it) && self.time(it) == Some(shown.from))?;
             let ScriptLine::Caption(caption) = self.lines[index] else { return None };
-            let stretch = Stretch::play(&mut player, span.from, span.to);
-            let claim = self.false_outcome(text, &stretch)?;
+            let stretch = Stretch::play(&mut player, shown.from, shown.to);
+            let claim = self.false_outcome(&shown.text, &stretch)?;
             let (claim, [from, to]) =
-                (claim.trim_end_matches(['.', ',', ';', ':', '!']), [span.from, span.to].map(format_time));
-            let is_new = self.false_claim(index, &caption.text, span.from).is_none();
+                (claim.trim_end_matches(['.', ',', ';', ':', '!']), [shown.from, shown.to].map(format_time));
+            let is_new = self.false_claim(index, &caption.text, shown.from).is_none();
             is_new.then(|| self.places[index].warn(t!("error-caption-not-shown", claim, from, to)))
         };
-        story.caption_spans().into_iter().filter_map(check).collect()
+        story.captions.iter().filter_map(check).collect()
     }
 
     /// The words of `text` that `stretch` contradicts.

@@ -1,8 +1,8 @@
 //! The content of a figure's element: one still, the captions in order and a link. Feeds, print, search indexes and
 //! readers without JavaScript get this, so it has no hidden text and needs no styles.
 
-use super::snippets::escape_html;
 use conclave_engine::sim::Simulation;
+use conclave_formats::embed::escape_html;
 use conclave_render::export::is_right_to_left;
 use conclave_render::figure::{FigureStage, NARROW_FIGURE_WIDTH_PX};
 use conclave_render::picture::{Boxes, StageOptions};

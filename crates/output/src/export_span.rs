@@ -1,10 +1,12 @@
-//! Chooses the time span of an animation, a diagram or a transcript, for the CLI and the npm package.
+//! Chooses the time span of an animation, a diagram or a transcript, and the moment of a still image.
 
-use crate::RunSource;
 use conclave_engine::playback::Recording;
+use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{MILLISECOND, Micros};
-use conclave_render::export::{ExportContext, ExportError, ReplayError, TimeSpan};
-use conclave_render::story::{Story, after_steps, key_span};
+use conclave_formats::RunSource;
+use conclave_formats::replay::ReplayError;
+use conclave_render::export::{ExportContext, ExportError, TimeSpan};
+use conclave_render::story::{Story, after_steps, key_moment, key_span};
 use std::error::Error;
 
 /// How a format shows time.
@@ -43,7 +45,7 @@ impl SpanRequest {
         }
         let now = match (self.to, self.at) {
             (Some(to), None) => to,
-            _ => source.still_player(recording, self.at)?.now(),
+            _ => still_player(source, recording, self.at)?.now(),
         };
         let (span, has_default_start) = match (self.from, self.to, source.view.stop) {
             // The range that an embed with this URL plays.
@@ -98,4 +100,22 @@ fn shorter_spans(span: TimeSpan) -> impl Iterator<Item = TimeSpan> {
     lengths
         .map(move |length| TimeSpan { from: span.to.saturating_sub(length * MILLISECOND), ..span })
         .filter(move |shorter| shorter.from > span.from)
+}
+
+/// A player at the moment that a still image shows: `requested`, the one that the input names, or the key moment.
+///
+/// # Errors
+/// Fails if the position takes too long to reach.
+pub fn still_player(
+    source: &RunSource,
+    recording: &Recording,
+    requested: Option<Micros>,
+) -> Result<Player, ReplayError> {
+    match requested {
+        // The key moment of a very long script may be out of reach.
+        None if !source.has_position() => {
+            source.player_at(recording, Some(key_moment(recording)?)).or_else(|_| source.player_at(recording, None))
+        }
+        _ => source.player_at(recording, requested),
+    }
 }

@@ -2,17 +2,16 @@
 
 use super::block_options::{BlockOptions, option_problem};
 use super::figure::PageFigure;
-use crate::document::DocumentError;
-use crate::run_source::RunSource;
-use crate::setup::Setup;
-use crate::url::playback_parameters::format_url_time;
+use crate::export_span::still_player;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording, SeekTarget};
 use conclave_engine::sim::{Micros, Simulation};
+use conclave_formats::document::DocumentError;
+use conclave_formats::replay::{ReplayError, replay_until};
+use conclave_formats::url::playback_parameters::format_url_time;
+use conclave_formats::{RunSource, Setup};
 use conclave_render::Theme;
-use conclave_render::export::{
-    BUNDLED_STYLESHEETS, ExportContext, ImageSize, ReplayError, export_figure_still, export_snapshot, replay_until,
-};
+use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_figure_still, export_snapshot};
 use conclave_render::story::default_start;
 use conclave_text::headline::headline;
 use conclave_text::{printable, t};
@@ -207,7 +206,7 @@ fn check_range(options: &BlockOptions, source: &RunSource) -> Result<(), Documen
 /// The run at its default moment, or at the nearer end of the range that the player covers if that moment is outside it.
 fn key_moment_in_range(source: &RunSource, options: &BlockOptions) -> Result<Player, ReplayError> {
     let (recording, range) = (&source.recordings[0], options.range());
-    let player = source.still_player(recording, None)?;
+    let player = still_player(source, recording, None)?;
     let limit = match (range.start, range.stop) {
         (_, Some(stop)) if player.now() > stop => SeekTarget::At(stop),
         (Some(SeekTarget::At(start)), _) if start <= player.now() => return Ok(player),

@@ -1,16 +1,16 @@
 //! The output of `check --captions`: each caption with the state that readers see above it.
 
 use super::write_rows::write_rows;
-use crate::RunSource;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{
     CoordinationState, Job, LogEntry, Micros, NodeSet, ProcessId, RequestOutcome, ShortText, Simulation, Status,
 };
-use conclave_render::export::ReplayError;
+use conclave_formats::RunSource;
+use conclave_formats::replay::{ReplayError, player_at};
 use conclave_render::model::describe_node;
 use conclave_render::picture::{Layers, StageState};
-use conclave_render::story::{Story, player_at};
+use conclave_render::story::Story;
 use conclave_text::headline::headline;
 use conclave_text::narrators::patroni::report_rows;
 use conclave_text::{Words, format_instant, format_node_set, printable, with_names};

@@ -1,9 +1,9 @@
 //! The fields of a run's JSON summary that list its elections, outages and overlapping leaders.
 
 use super::json_types::ProcessJson;
-use crate::syntax::OrderedMap;
 use conclave_engine::sim::facts::{Election, Periods};
 use conclave_engine::sim::{Micros, Simulation};
+use conclave_formats::syntax::OrderedMap;
 use serde::Serialize;
 
 #[derive(Serialize)]

@@ -2,12 +2,12 @@
 
 use super::event_lines::{DisabledRulesLine, EventLine};
 use super::shiviz::{MAX_SHIVIZ_EVENTS, ShivizWriter};
-use crate::syntax::append_json_line;
 use conclave_engine::playback::headless::{run_fast, run_to};
 use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, Scheduler};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::{DEFAULT_CAPACITY, Event, Simulation};
+use conclave_formats::syntax::append_json_line;
 
 /// A download from the web app ends after this many events, which is about 200 MB.
 pub const MAX_EXPORTED_EVENTS: u64 = 1_000_000;

@@ -1,8 +1,6 @@
 //! Events as JSON Lines: one object per event, with the same field names for every protocol. See `docs/documents.md`.
 
 use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, read_result};
-use crate::document::action_to_json;
-use crate::syntax::parser::Json;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::network::message::ABSENT;
@@ -10,6 +8,8 @@ use conclave_engine::sim::{
     ClusterLabels, Event, EventId, EventKind, Initiator, LossReason, MessageRef, Micros, RequestId, RequestOutcome,
     Response, Rule, ShortText, Simulation,
 };
+use conclave_formats::document::action_to_json;
+use conclave_formats::syntax::parser::Json;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use serde_json::value::RawValue;

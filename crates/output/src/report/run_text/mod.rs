@@ -13,13 +13,13 @@ mod write_rows;
 
 pub use storyboard::describe_captions;
 
-use crate::RunSource;
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::Simulation;
 use conclave_engine::sim::facts::Period;
-use conclave_render::export::ReplayError;
+use conclave_formats::RunSource;
+use conclave_formats::replay::ReplayError;
 use conclave_render::story::Story;
 use conclave_text::{
     Words, describe_disabled_rules, format_duration, format_instant, format_list, printable, with_names,

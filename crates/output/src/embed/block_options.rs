@@ -1,10 +1,10 @@
 //! Parses the options of a Markdown code block, such as `start=2s loop caption="A crash"`. They are the custom
 //! element's attributes plus `still`, and every site generator passes them here unparsed.
 
-use crate::document::{DocumentError, unknown_name_message};
-use crate::url::playback_parameters::parse_time;
-use crate::url::{AppRoute, ViewOptions, percent_encode};
 use conclave_engine::sim::Micros;
+use conclave_formats::document::{DocumentError, unknown_name_message};
+use conclave_formats::url::playback_parameters::parse_time;
+use conclave_formats::url::{AppRoute, ViewOptions, percent_encode};
 use conclave_text::{printable, t};
 
 /// The line that a problem with an option has: the opening fence, which precedes the scenario's first line.

@@ -2,9 +2,9 @@
 //! can be concatenated.
 
 use super::spreadsheet::{cell_matches, format_cell, parse_integer, read_rows};
-use crate::document::DocumentError;
-use crate::syntax::encoding_and_file_type::{DecodeError, decode_text_or_legacy};
 use conclave_engine::lab::{CENSORED, Experiment, NOT_STARTED, Samples, Unit};
+use conclave_formats::document::DocumentError;
+use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text_or_legacy};
 use conclave_text::t;
 use std::fmt::Write;
 

@@ -1,12 +1,13 @@
 //! Turns a code block into HTML for a documentation site. The CLI and the npm package both use it.
 
 use super::block_options::BlockOptions;
-use super::snippets::escape_html;
 use super::still::{Embed, Still};
-use crate::document::DocumentError;
-use crate::run_source::{RunSource, RunSourceError};
-use crate::url::percent_encode;
+use crate::authoring_warnings::with_authoring_warnings;
 use conclave_engine::sim::Micros;
+use conclave_formats::document::DocumentError;
+use conclave_formats::embed::escape_html;
+use conclave_formats::url::percent_encode;
+use conclave_formats::{RunSource, RunSourceError};
 use conclave_render::export::ImageSize;
 use conclave_text::t;
 
@@ -74,13 +75,14 @@ impl Block<'_> {
     /// # Errors
     /// Fails if the text doesn't describe a valid run.
     pub fn source(self) -> Result<RunSource, Vec<DocumentError>> {
-        RunSource::parse(self.text).map(|source| source.with_authoring_warnings(self.text)).map_err(|error| match error
-        {
-            // The npm package has no JavaScript sandbox.
-            _ if error.pending_code().is_some() => vec![DocumentError::at_line(1, t!("error-code-needs-cli"))],
-            RunSourceError::Document(errors) => errors,
-            _ => error.messages().iter().map(|message| DocumentError::at_line(1, message)).collect(),
-        })
+        RunSource::parse(self.text).map(|source| with_authoring_warnings(source, self.text)).map_err(
+            |error| match error {
+                // The npm package has no JavaScript sandbox.
+                _ if error.pending_code().is_some() => vec![DocumentError::at_line(1, t!("error-code-needs-cli"))],
+                RunSourceError::Document(errors) => errors,
+                _ => error.messages().iter().map(|message| DocumentError::at_line(1, message)).collect(),
+            },
+        )
     }
 }
 

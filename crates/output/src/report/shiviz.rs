@@ -1,9 +1,9 @@
 //! Writes logs for ShiViz (<https://bestchai.bitbucket.io/shiviz/>), in which every event has a vector clock. Each
 //! event merges the clock of the event that caused it.
 
-use crate::syntax::to_json_line;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{Event, ProcessId, Simulation, Topology};
+use conclave_formats::syntax::to_json_line;
 use conclave_text::{Words, describe_disabled_rules, describe_event, printable};
 use std::fmt::Write;
 

@@ -3,13 +3,13 @@
 use super::block_options::option_problem;
 use super::scenario_html::{Block, Checked};
 use super::still::Still;
-use crate::document::{DocumentError, parse_duration};
-use crate::export_span::{SpanKind, SpanRequest};
+use crate::export_span::{SpanKind, SpanRequest, still_player};
 use crate::report::{describe_captions, describe_controls, describe_run, story_end};
-use crate::run_source::RunSource;
-use crate::syntax::encoding_and_file_type::decode_text;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{MILLISECOND, Micros};
+use conclave_formats::RunSource;
+use conclave_formats::document::{DocumentError, parse_duration};
+use conclave_formats::syntax::encoding_and_file_type::decode_text;
 use conclave_render::Theme;
 use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_animation, export_snapshot};
 use conclave_text::messages::describe_scenario_error;
@@ -168,7 +168,7 @@ impl Job {
                 let request = SpanRequest { kind: SpanKind::Animation, at, from, to };
                 request.export(source, export_animation, &context).map_err(failure)?
             }
-            _ => export_snapshot(source.still_player(recording, at).map_err(failure)?.sim(), &context),
+            _ => export_snapshot(still_player(source, recording, at).map_err(failure)?.sim(), &context),
         };
         Ok((Value::Text(svg), warnings))
     }

@@ -7,17 +7,15 @@
 mod clock;
 mod stage;
 
-use super::event_tracker::EventTracker;
-use super::protocol::Event;
-use crate::link::base64_checksum::encode_base64;
-use crate::setup::Setup;
 use conclave_engine::sim::Micros;
+use conclave_formats::Setup;
+use conclave_formats::embed::{Event, EventTracker};
+use conclave_formats::link::base64_checksum::encode_base64;
 use conclave_render::export::is_right_to_left;
 use conclave_render::figure::{FIGURE_WIDTH_PX, FigureStage, NARROW_FIGURE_WIDTH_PX};
 use conclave_render::picture::{Boxes, StageOptions};
 use conclave_render::recorded::{ClickTargets, Track, click_targets, record_stages, recording_css};
-use conclave_render::story::SPEEDS;
-use conclave_render::story::{FigureStory, RecordError};
+use conclave_render::story::{FigureStory, RecordError, SPEEDS, default_speed};
 use conclave_text::{printable, t};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use serde_json::{Value, json};
@@ -99,7 +97,7 @@ fn encode_run(
         captions.record(cue.at.max(span.from), printable(&cue.text));
     }
     let button = story.pressed_at.zip(scenario.button());
-    let (numerator, denominator) = SPEEDS[Setup::from_scenario(scenario.clone()).default_speed()];
+    let (numerator, denominator) = SPEEDS[default_speed(&Setup::from_scenario(scenario.clone()))];
     Ok(json!({
         "label": printable(label),
         "link": link,

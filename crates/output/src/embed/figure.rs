@@ -4,13 +4,13 @@ use super::block_options::BlockOptions;
 use super::figure_html::{CaptionList, FigureContent, Line};
 use super::recorded::{FigureInfo, FigureRun, record};
 use super::still::{Embed, describe_option};
-use crate::document::DocumentError;
-use crate::run_source::RunSource;
 use conclave_engine::playback::{CaptionTrack, SeekTarget};
 use conclave_engine::sim::Micros;
-use conclave_render::export::replay_until;
+use conclave_formats::RunSource;
+use conclave_formats::document::DocumentError;
+use conclave_formats::replay::{player_at, replay_until};
 use conclave_render::figure::FigureStage;
-use conclave_render::story::{FigureStory, RecordError, key_moment, player_at};
+use conclave_render::story::{FigureStory, RecordError, key_moment};
 use conclave_text::t;
 
 /// A figure's part of an `Embed`.

@@ -1,9 +1,6 @@
 //! A step-by-step report of a counterexample, for the web app and the command line.
 
 use super::event_log::{replay_events, replay_to};
-use crate::counterexample::{Consequence, Counterexample, Harm, HarmView, RuleStep};
-use crate::document::format_scenario_json_until;
-use crate::run_source::DEFAULT_RUN_DURATION;
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
@@ -12,6 +9,9 @@ use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{
     DEFAULT_CAPACITY, Event, EventKind, MILLISECOND, Micros, Note, ProcessId, Simulation, Status,
 };
+use conclave_formats::DEFAULT_RUN_DURATION;
+use conclave_formats::counterexample::{Consequence, Counterexample, Harm, HarmView, RuleStep};
+use conclave_formats::document::format_scenario_json_until;
 use conclave_text::headline::{describe_violation, headline};
 use conclave_text::messages::search;
 use conclave_text::{EventLine, Topic, Words, describe_event, message_kind, t, with_names};

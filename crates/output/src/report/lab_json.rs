@@ -1,7 +1,7 @@
 //! Lab statistics as JSON, with one object per case and metric.
 
-use crate::syntax::{OrderedMap, RawNumber};
 use conclave_engine::lab::{Experiment, Metric, QUANTILES, Samples, Summary, Unit};
+use conclave_formats::syntax::{OrderedMap, RawNumber};
 use serde::Serialize;
 
 /// A JSON line with one metric's statistics for one configuration of a lab experiment. Times are in microseconds.

@@ -2,13 +2,13 @@
 
 use super::facts_json::FactsJson;
 use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, TermJson, read_result};
-use crate::syntax::OrderedMap;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
     ClientHistory, DisplayValue, EventId, FIRST_STORE_KIND, Job, Kernel, LinearizabilityReport, Micros, ProcessId,
     Promotion, RequestId, RequestOutcome, STORE_KINDS, ShortText, Simulation, StaleRead, Status, Verdict, Violation,
     WriteStats, check_linearizability, disabled_rule_ids,
 };
+use conclave_formats::syntax::OrderedMap;
 use conclave_text::describe_stale_read;
 use serde::{Serialize, Serializer};
 

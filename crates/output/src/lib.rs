@@ -1,0 +1,12 @@
+//! What Conclave produces from a run: reports, the HTML of embeds, and warnings for authors.
+//!
+//! This crate combines the parsers in `conclave-formats` with the drawing and pacing in `conclave-render`.
+//! Its tests are in `crates/formats/tests`, which saves a test executable.
+
+mod authoring_warnings;
+pub mod embed;
+mod export_span;
+pub mod report;
+
+pub use authoring_warnings::{authoring_warnings, with_authoring_warnings};
+pub use export_span::{SpanKind, SpanRequest, still_player};
