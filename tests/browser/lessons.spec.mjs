@@ -13,32 +13,20 @@ async function openLesson(page, route) {
   return lesson;
 }
 
-test("Page Down and Page Up move between steps and update the URL, and Replay repeats a step", async ({ page }) => {
+test("Page Down and Page Up move between steps and update the URL", async ({ page }) => {
   const lesson = await openLesson(page, "heartbeats/1");
   await expect(lesson.title).toContainText("Heartbeats");
   await lesson.expectStep(1);
-  const start = await lesson.time();
   await page.keyboard.press("PageDown");
   await page.keyboard.press("PageDown");
   await lesson.expectStep(2);
   await lesson.expectMode("Held");
   await expect(page).toHaveURL(/#\/learn\/heartbeats\/2$/);
-  await expect.poll(() => lesson.time()).toBeGreaterThan(start);
 
   await page.keyboard.press("PageUp");
   await lesson.expectStep(1);
-  await expect.poll(() => lesson.time()).toBe(start);
   await page.goBack();
   await lesson.expectStep(2);
-  await lesson.expectMode("Held");
-  await expect.poll(() => lesson.time()).toBeGreaterThan(start);
-
-  const end = await lesson.time();
-  await lesson.replay.click();
-  await lesson.expectMode("Running");
-  await expect.poll(() => lesson.time()).toBeLessThan(end);
-  await lesson.expectMode("Held");
-  await expect.poll(() => lesson.time()).toBe(end);
 });
 
 test("a wrong prediction gets the correct answer, the deciding event and its causes", async ({ page }) => {
@@ -75,26 +63,17 @@ test("the first lesson shows only what it has taught, until free play starts", a
   await expect(picture).not.toContainText(/term|token|timer|quorum/i);
 });
 
-test("a step says what to watch before it moves, and has its caption only at its end", async ({ page }) => {
-  const lesson = await openLesson(page, "split-vote/4");
-  const start = await lesson.time();
-  await lesson.next.evaluate((next) => {
-    next.click();
-    document.querySelector(".step-scrubber button").click();
-  });
-  await lesson.expectStep(5);
+test("Replay, the scrubber and Space control a step, and its text follows", async ({ page }) => {
+  const lesson = await openLesson(page, "split-vote/5");
   await expect(lesson.main).toContainText("Step 5 of 6");
-  await expect(page).toHaveURL(/split-vote\/5$/);
+  await lesson.replay.click();
   const { watch } = JSON.parse(readRepoFile("assets/lessons/split-vote.en.json")).steps[4];
   await expect(lesson.caption).toHaveText(watch);
-  expect(await lesson.time()).toBe(start);
 
   await lesson.position.press("End");
   await expect(lesson.caption).toContainText("is now the leader");
-  await expect(lesson.stage.leader).toHaveCount(1);
   await lesson.position.fill("100");
   await expect(lesson.caption).toHaveText(watch);
-  await expect(lesson.stage.leader).toHaveCount(0);
   await page.keyboard.press("Space");
   await expect(lesson.caption).toContainText("is now the leader");
 });
@@ -118,22 +97,16 @@ test("a question leaves the stage its size, and its answer retires the caption",
   }
 });
 
-test("Escape or a fault starts free play, and leaving it restores the step", async ({ page }) => {
+test("Escape starts free play, which has the action bar and its Partition shortcut", async ({ page }) => {
   const lesson = await openLesson(page, "raft-election/5");
-  await lesson.expectStep(5);
-  const start = await lesson.time();
+  const cancel = lesson.actionBar.getByRole("button", { name: "Cancel" });
+  await page.keyboard.press("x");
   await page.keyboard.press("Escape");
-  await lesson.expectMode("Free");
-  await page.keyboard.press("k");
-  await expect(lesson.actionBar).toBeVisible();
-  await lesson.nextChange.click();
-  await expect.poll(() => lesson.time()).toBeGreaterThan(start);
-  await lesson.leaveFreePlay.click();
-  await lesson.expectMode("Held");
-  await expect.poll(() => lesson.time()).toBe(start);
-
-  await page.keyboard.press("k");
-  await lesson.expectMode("Free");
+  await expect(lesson.nextChange).toBeVisible();
+  await expect(lesson.actionBar.getByRole("button", { name: "Partition" })).toBeVisible();
+  await expect(cancel).toBeHidden();
+  await page.keyboard.press("x");
+  await expect(cancel).toBeVisible();
 });
 
 test("free play fast-forwards through idle time", async ({ page }) => {

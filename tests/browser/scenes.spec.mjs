@@ -49,8 +49,6 @@ test("Page Down and Page Up move between a locked scene and an interactive one",
   await showOn(page, "desktop");
   await page.keyboard.press("k");
   await expect(scenes.stepTitle).not.toHaveText("Break it");
-  await scenes.leaveFreePlay.click();
-  await expect(scenes.stepTitle).toHaveText("Break it");
   await page.keyboard.press("PageUp");
   await expect(scenes.stepTitle).toHaveText("Cut off");
 });

@@ -7,6 +7,7 @@ mod gesture_plan;
 pub mod grading;
 pub mod job_queue;
 pub mod lab;
+pub mod lesson;
 pub mod open_run;
 mod read_lease;
 pub mod scenario_menu;

@@ -64,11 +64,11 @@ impl OpenRun {
         }
     }
 
-    pub(super) fn announce(&mut self, text: String) {
+    pub(crate) fn announce(&mut self, text: String) {
         self.update.outcomes.push(Outcome::Announcement(text));
     }
 
-    pub(super) fn show_notice(&mut self, text: String) {
+    pub(crate) fn show_notice(&mut self, text: String) {
         self.update.outcomes.push(Outcome::Notice(text));
     }
 

@@ -7,6 +7,7 @@ mod grading;
 mod job_queue;
 mod lab;
 mod lab_verdicts;
+mod lesson;
 mod menus;
 mod open_run;
 mod scenario_texts;

@@ -16,7 +16,7 @@ use super::interview::plan::StudyPlanPage;
 use super::interview::plan_navigation::{ActivePlan, PlanControls};
 use super::lesson::keys;
 use super::lesson::page::{LessonPage, offer_scenes};
-use super::lesson::player::{LessonMode, LessonPlayer};
+use super::lesson::player::LessonPlayer;
 use super::lesson::teacher_notes::TeacherNotesPage;
 use super::practice::PracticePage;
 use super::real_systems::{SystemListPage, SystemPage};
@@ -40,6 +40,7 @@ use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
 use conclave_formats::url::{LearnPage, ViewOptions};
+use conclave_state::lesson::LessonMode;
 use conclave_text::t;
 use leptos::prelude::*;
 

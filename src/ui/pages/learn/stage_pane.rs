@@ -1,7 +1,7 @@
 //! The simulation pane that all Learn pages share: headline, stage, timeline and playback controls.
 
 use super::exercises::toolbar::LearnActionBar;
-use super::lesson::player::{LessonMode, LessonPlayer};
+use super::lesson::player::LessonPlayer;
 use super::lesson::step_navigation::FreePlayButton;
 use super::lesson::step_scrubber::StepScrubber;
 use crate::ui::browser::reactive::render_effect;
@@ -18,6 +18,7 @@ use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::session::Session;
 use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
 use conclave_render::picture::BoardTopic;
+use conclave_state::lesson::LessonMode;
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -93,12 +93,13 @@ impl Session {
         self.0.get_value()
     }
 
-    pub(super) fn with_run<R>(self, read: impl FnOnce(&OpenRun) -> R) -> R {
+    /// Reads the run without subscribing the caller.
+    pub fn with_run<R>(self, read: impl FnOnce(&OpenRun) -> R) -> R {
         read(&self.state().run.borrow())
     }
 
     /// Runs a command and publishes its effects.
-    pub(super) fn change<R>(self, command: impl FnOnce(&mut OpenRun) -> R) -> R {
+    pub fn change<R>(self, command: impl FnOnce(&mut OpenRun) -> R) -> R {
         let result = command(&mut self.state().run.borrow_mut());
         self.publish();
         result

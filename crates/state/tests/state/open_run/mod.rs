@@ -19,7 +19,7 @@ use conclave_formats::Setup;
 use conclave_formats::url::{AppRoute, Page};
 use conclave_state::open_run::{OpenRun, Outcome, Pacer};
 
-const FRAME: Micros = 20 * MILLISECOND;
+pub const FRAME: Micros = 20 * MILLISECOND;
 const FIGURE_8: &str = "raft?scenario=raft-figure-8";
 /// The index in `SPEEDS` at which simulated time is real time.
 const REAL_TIME: usize = 10;
@@ -32,7 +32,7 @@ fn setup(path: &str) -> Setup {
     run.setup()
 }
 
-fn paused_at(path: &str, at: Micros) -> OpenRun {
+pub fn paused_at(path: &str, at: Micros) -> OpenRun {
     let mut run = OpenRun::new(setup(path), true);
     run.pause();
     run.seek(at);
@@ -41,11 +41,11 @@ fn paused_at(path: &str, at: Micros) -> OpenRun {
 }
 
 /// The default run, paused after one second. N1 leads it.
-fn raft() -> OpenRun {
+pub fn raft() -> OpenRun {
     paused_at("raft", SECOND)
 }
 
-fn crash(node: u8) -> Fault {
+pub fn crash(node: u8) -> Fault {
     Fault::Crash(Target::Process(ProcessId::Node(node)))
 }
 
@@ -87,7 +87,7 @@ fn told(run: &mut OpenRun) -> String {
 }
 
 #[track_caller]
-fn assert_told(run: &mut OpenRun, expected: &str) {
+pub fn assert_told(run: &mut OpenRun, expected: &str) {
     let text = told(run);
     assert!(text.contains(expected), "expected {expected:?} in:\n{text}");
 }

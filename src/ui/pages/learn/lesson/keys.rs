@@ -1,10 +1,11 @@
 //! Keyboard shortcuts for Learn: Page Up and Page Down (as sent by presentation remotes), the arrows, Space and Escape.
 
-use super::player::{LessonMode, LessonPlayer};
+use super::player::LessonPlayer;
 use crate::ui::browser::dom::target_element;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::pages::learn::route::LearnRoute;
 use conclave_formats::url::LearnPage;
+use conclave_state::lesson::LessonMode;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;
 

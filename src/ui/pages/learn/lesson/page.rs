@@ -1,6 +1,6 @@
 //! The lesson page: the current step's text and question, and the navigation bar.
 
-use super::player::{LessonMode, LessonPlayer};
+use super::player::LessonPlayer;
 use super::step_navigation::{FreePlayButton, Pager, StepDots, StepQuestion};
 use super::step_text::{LessonHeading, StepText};
 use crate::ui::features::overlays::Overlays;
@@ -11,6 +11,7 @@ use crate::ui::pages::learn::trainer::storage;
 use conclave_formats::url::LearnPage;
 use conclave_learn::course::{Course, lesson_key};
 use conclave_learn::lesson::{Lesson, parse_lesson};
+use conclave_state::lesson::LessonMode;
 use conclave_text::t;
 use leptos::prelude::*;
 

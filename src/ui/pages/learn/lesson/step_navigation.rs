@@ -1,11 +1,12 @@
 //! Walkthrough components: step dots, the question, and the Back and Next buttons.
 
-use super::player::{LessonMode, LessonPlayer};
+use super::player::LessonPlayer;
 use super::prediction::Prediction;
 use super::step_text::StepText;
 use crate::ui::browser::timers::on_next_frame;
 use crate::ui::pages::learn::stage_toggle::ShowStageButton;
 use conclave_learn::lesson::walkthrough::Stop;
+use conclave_state::lesson::LessonMode;
 use conclave_text::t;
 use leptos::prelude::*;
 

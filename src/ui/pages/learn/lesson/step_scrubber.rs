@@ -1,8 +1,9 @@
 //! The Pause button and the scrubber below the stage, which cover the current step.
 
-use super::player::{LessonMode, LessonPlayer};
+use super::player::LessonPlayer;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::sim::MILLISECOND;
+use conclave_state::lesson::LessonMode;
 use conclave_text::{format_duration, t};
 use leptos::prelude::*;
 

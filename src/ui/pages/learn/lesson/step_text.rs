@@ -1,7 +1,8 @@
 //! The text that goes with the picture: what to watch while a step plays, and then its caption.
 
-use super::player::{LessonMode, LessonPlayer};
+use super::player::LessonPlayer;
 use conclave_render::model::escape_xml;
+use conclave_state::lesson::LessonMode;
 use conclave_text::t;
 use leptos::prelude::*;
 
