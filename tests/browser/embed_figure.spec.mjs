@@ -45,9 +45,6 @@ test("a figure is small, takes the page's style, and plays its button's action",
   await expect(player.crashMarks).toHaveCount(1);
   await expect(player.figureButton).toHaveText("Replay", { timeout: 30_000 });
   expect((await root.boundingBox()).height).toBe(height);
-  await player.figureButton.press("Enter");
-  await expect(player.figureButton).toHaveText("Crash it");
-  await expect(player.crashMarks).toHaveCount(0);
 });
 
 test("a figure replaces its still without a shift, and plays only once it is seen", async ({ page }) => {
@@ -67,24 +64,22 @@ test("a figure replaces its still without a shift, and plays only once it is see
 
   await root.scrollIntoViewIfNeeded();
   await expect(player.figureButton).toHaveText("Pause");
-  await expect(player.caption, "a minute of idle time is skipped").toHaveText("<b>Gone</b>.", { timeout: 20_000 });
+  await expect.poll(() => page.evaluate(() => Math.max(...window.times))).toBeGreaterThan(1050);
   await page.emulateMedia({ media: "print" });
   await expect(fallbackImage).toBeVisible();
   await expect(frame).toBeHidden();
 });
 
-test("with reduced motion, a figure rests on its key moment until it is played", async ({ page }) => {
+test("with reduced motion, a figure keeps its still until it is played", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const html = `<leader-election src="run.yaml">${STILL}</leader-election>`;
   const { player, fallbackImage } = (await ElementHost.open(page, html, FIGURE_FILE)).element();
   await expect(player.figureButton).toHaveText("Play");
-  await expect(player.crashMarks).toHaveCount(1);
+  await expect(player.caption).toHaveText("<b>Gone</b>.");
   await expect(player.figureButton).toBeVisible();
   await expect(fallbackImage, "the author's still stays").toBeVisible();
   await player.figureButton.click();
   await expect(fallbackImage).toBeHidden();
-  await expect(player.caption).toHaveText("Calm.");
-  await expect(player.figureButton).toHaveText("Pause");
 });
 
 test("a player shows captions in place of its headline, fits its slide and hands keys back", async ({ page }) => {

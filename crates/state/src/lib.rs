@@ -3,6 +3,7 @@
 pub mod base_url;
 pub mod code_drafts;
 pub mod export_range;
+pub mod figure_playback;
 mod gesture_plan;
 pub mod grading;
 pub mod job_queue;
@@ -15,3 +16,4 @@ pub mod scenario_texts;
 pub mod search;
 pub mod selection;
 pub mod step_choices;
+pub mod story_pacer;

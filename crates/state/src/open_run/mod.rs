@@ -48,6 +48,7 @@ pub struct OpenRun {
     player: Player,
     setup: Setup,
     generation: u32,
+    restart_count: u32,
     is_own_run: bool,
     is_playing: bool,
     speed: usize,
@@ -77,6 +78,7 @@ impl OpenRun {
             speed: setup.default_speed(),
             setup,
             generation: 0,
+            restart_count: 0,
             is_own_run: false,
             is_playing: is_playing && !opens_paused,
             is_speed_fixed: false,
@@ -126,6 +128,11 @@ impl OpenRun {
     /// The number of times that the run has been replaced.
     pub fn generation(&self) -> u32 {
         self.generation
+    }
+
+    /// The number of times that the run has started over with [`Self::restart_recording`].
+    pub fn restart_count(&self) -> u32 {
+        self.restart_count
     }
 
     pub fn selected(&self) -> Option<Selection> {
@@ -186,6 +193,7 @@ impl OpenRun {
     pub fn restart_recording(&mut self, recording: Recording, at: Micros) {
         let Ok(player) = Player::new(recording) else { return };
         self.player = player;
+        self.restart_count += 1;
         self.player.seek_bounded(SeekTarget::At(at));
         self.finish_jump();
     }

@@ -3,6 +3,7 @@
 mod base_url;
 mod code_drafts;
 mod export_range;
+mod figure_playback;
 mod grading;
 mod job_queue;
 mod lab;

@@ -1,6 +1,6 @@
 //! A figure: the stage alone, the author's caption and at most one button.
 
-use super::figure_playback::{ButtonState, FigurePlayback};
+use super::figure_playback::FigurePlayback;
 use super::pacing::{current_caption, is_skipping};
 use super::state::Embed;
 use crate::ui::browser::host_messages::post_height;
@@ -11,21 +11,14 @@ use crate::ui::features::stage::{StageSignals, StaticStage};
 use crate::ui::widgets::toast::Toast;
 use conclave_engine::playback::Placeholder;
 use conclave_engine::scenarios::Scenario;
-use conclave_engine::sim::Micros;
 use conclave_formats::url::Controls;
 use conclave_render::export::is_right_to_left;
 use conclave_render::figure::{FIGURE_WIDTH_PX, FigureStage};
 use conclave_render::picture::{Boxes, StageOptions};
+use conclave_state::figure_playback::{ButtonState, FigureRange};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
-
-/// The start and the end that the author chose. The story supplies the defaults.
-#[derive(Clone, Copy)]
-pub struct FigureRange {
-    pub start: Option<Micros>,
-    pub end: Option<Micros>,
-}
 
 chunk! { figure:
     pub fn preload() -> () {}
@@ -60,7 +53,7 @@ fn Figure(embed: Embed, range: FigureRange) -> impl IntoView {
     let picture = view! { <StaticStage signals options clickable on_click/> }.into_any();
     session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
     view! {
-        <div class="figure-page" class:skipping=move || is_skipping(session, playback.pacing.pace)>
+        <div class="figure-page" class:skipping=move || is_skipping(session, playback.pace())>
             {picture}
             <div node_ref=footer class="figure-footer">
                 <p class="figure-captions">
@@ -78,19 +71,18 @@ fn Figure(embed: Embed, range: FigureRange) -> impl IntoView {
 
 #[component]
 fn FigureButton(playback: FigurePlayback) -> impl IntoView {
-    let state = Memo::new(move |_| playback.button_state());
-    let label = move || match state.get() {
+    let label = move || match playback.button_state() {
         ButtonState::Action(label) | ButtonState::Busy(label) => label,
         ButtonState::Play => t!("playback-play").into(),
         ButtonState::Pause => t!("playback-pause").into(),
         ButtonState::Replay => t!("embed-replay").into(),
     };
-    let class = move || match state.get() {
+    let class = move || match playback.button_state() {
         ButtonState::Action(_) => "figure-button main-action",
         ButtonState::Pause => "figure-button plain",
         _ => "figure-button",
     };
-    let is_busy = move || matches!(state.get(), ButtonState::Busy(_)).then_some("true");
+    let is_busy = move || matches!(playback.button_state(), ButtonState::Busy(_)).then_some("true");
     view! {
         <button class=class data-act="FigureButton" aria-disabled=is_busy on:click=move |_| playback.press()>
             <span>{label}</span>

@@ -1,6 +1,6 @@
 //! Opens the run that the iframe's URL or a `load` command names. A run that can't be opened is never replaced by another.
 
-use super::figure::{self, FigureRange};
+use super::figure;
 use super::state::Embed;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history;
@@ -21,6 +21,7 @@ use conclave_formats::embed::{Event, missing_run_message};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec, ViewOptions};
 use conclave_render::story::default_start;
+use conclave_state::figure_playback::FigureRange;
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::tick;

@@ -116,7 +116,7 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
     let class = format!("embed controls-{}", controls.name());
     let lane_style = move || format!("--lanes:{}", session.setup().with(lane_count));
     view! {
-        <div class="embed-page" class:skipping=move || !has_code.get() && is_skipping(session, pace)>
+        <div class="embed-page" class:skipping=move || !has_code.get() && is_skipping(session, pace.get())>
         <div class=class style=lane_style>
             <header class="embed-top">
                 <h1 title=title>{title}</h1>

@@ -9,9 +9,10 @@ use crate::ui::browser::preferences::Preferences;
 use conclave_formats::embed::{Command, Event, EventTracker, MAX_SEEK_TIME};
 use conclave_render::Theme;
 use conclave_render::story::SPEEDS;
+use conclave_state::open_run::OpenRun;
 use conclave_text::t;
 use leptos::prelude::*;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 /// Connects the embed to the host page for the lifetime of the iframe.
 pub fn connect(embed: Embed, preferences: Preferences) {
@@ -27,7 +28,13 @@ pub fn connect(embed: Embed, preferences: Preferences) {
     let time = Memo::new(move |_| embed.has_run().then(|| session.panel_tick().get()));
     Effect::new(move |_| time.get().map(|at| post_event(&Event::Time { at })));
     let tracker = RefCell::new(EventTracker::default());
+    let seen_restarts = Cell::new(0);
     session.subscribe(move |sim, changes| {
+        // A figure that starts over reports its leader again.
+        let restarts = session.with_run(OpenRun::restart_count);
+        if seen_restarts.replace(restarts) != restarts {
+            tracker.take();
+        }
         if changes.role_states || changes.slots == u64::MAX || changes.network {
             tracker.borrow_mut().poll(sim).iter().for_each(post_event);
         }

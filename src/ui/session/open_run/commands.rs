@@ -38,10 +38,6 @@ impl Session {
         self.change(|run| run.replay_variant(recording, from));
     }
 
-    pub fn restart_recording(&self, recording: Recording, at: Micros) {
-        self.change(|run| run.restart_recording(recording, at));
-    }
-
     pub fn set_figure(&self, captions: Vec<Caption>, figure: Option<Figure>) {
         self.change(|run| run.set_figure(captions, figure));
     }
