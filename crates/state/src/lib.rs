@@ -17,3 +17,4 @@ pub mod search;
 pub mod selection;
 pub mod step_choices;
 pub mod story_pacer;
+pub mod timeline;

@@ -13,3 +13,4 @@ mod menus;
 mod open_run;
 mod scenario_texts;
 mod search;
+mod timeline;

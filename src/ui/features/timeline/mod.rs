@@ -5,7 +5,6 @@ mod canvas;
 mod diagram;
 mod diagram_tools;
 pub mod timeline_bar;
-mod viewport;
 
 pub use canvas::{Palette, paint};
 pub use diagram::{Scrubber, Timeline, lane_count};

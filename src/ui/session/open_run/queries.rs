@@ -5,8 +5,6 @@ use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{ProcessId, Simulation};
 use conclave_formats::link::ShareLink;
-use conclave_render::timeline::TimelineScene;
-use conclave_render::timeline::layout::TimelineLayout;
 use conclave_state::open_run::{OpenRun, RunSummary};
 use conclave_text::messages::captions::disabled_rules_note;
 use conclave_text::{Words, with_names};
@@ -26,22 +24,6 @@ impl Session {
     /// Reads the recording and the playback position without copying the recording.
     pub fn with_recording<R>(&self, f: impl FnOnce(&Recording, Moment) -> R) -> R {
         self.with_run(|run| f(run.recording(), run.player().moment()))
-    }
-
-    /// Calls `f` with the data needed to draw the timeline.
-    pub fn with_timeline_scene<R>(&self, layout: &TimelineLayout, f: impl FnOnce(&TimelineScene<'_>) -> R) -> R {
-        self.with_run(|run| {
-            f(&TimelineScene {
-                words: &run.words(),
-                sim: run.sim(),
-                index: run.player().timeline(),
-                milestones: run.player().milestones(),
-                layout,
-                now: run.now(),
-                latest: run.latest_time(),
-                selected: run.target(),
-            })
-        })
     }
 
     pub fn words(&self) -> Words {
@@ -92,10 +74,6 @@ impl Session {
     /// The current branch's number within the session.
     pub fn run_number(&self) -> u32 {
         self.with_run(|run| run.player().branch_number())
-    }
-
-    pub fn has_client_requests(&self) -> bool {
-        self.with_run(|run| run.player().timeline().clients.count() > 0)
     }
 
     /// Whether the recording has user actions after the current moment.
