@@ -50,18 +50,14 @@ test("a dropped export is graded locally, with replay links, a filter and a down
   await expect(page).toHaveURL(/#\/learn\/grade$/);
 });
 
-test("an ambiguous sheet is graded only after the teacher chooses the columns", async ({ page }) => {
+test("the column menus change what is graded", async ({ page }) => {
   const grade = await openGrading(page, "?exercise=two-leaders");
   await grade.pasteField.fill(`Ann Lee\tDr Wu\t${playLink(WRONG)}\t${playLink(RIGHT)}`);
   await grade.gradePasted.click();
   await expect(grade.main).toContainText("Which column holds the students' names?");
   await grade.nameColumn.selectOption("0");
   await grade.removeColumn.first().click();
-  await expect(grade.selectedOption(grade.answerColumn)).toHaveText([/^D/]);
-  await expect(grade.selectedOption(grade.exercise)).toHaveText("Choose…");
-  await expectResults(grade, []);
   await grade.exercise.selectOption({ index: 1 });
-  await expectResults(grade, ["Ann Lee: Solved"]);
   await grade.answerColumn.selectOption("2");
   await expectResults(grade, ["Ann Lee: Not solved"]);
 });

@@ -5,6 +5,7 @@ mod code_drafts;
 mod export_range;
 mod figure_playback;
 mod grading;
+mod grading_results;
 mod job_queue;
 mod lab;
 mod lab_verdicts;

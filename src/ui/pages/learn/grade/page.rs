@@ -4,11 +4,12 @@ use super::columns::ColumnSettings;
 use super::drop_and_paste;
 use super::results::Results;
 use super::source::{SourceBar, SourcePicker};
-use super::state::{GradeState, Progress};
+use super::state::GradeState;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::pages::learn::content_loader::{LoadState, fetch, render_loaded};
 use conclave_learn::exercise::{Exercise, parse_exercise, parse_index};
 use conclave_learn::gradebook::{ExerciseLink, Library};
+use conclave_state::grading::Progress;
 use conclave_text::t;
 use leptos::prelude::*;
 

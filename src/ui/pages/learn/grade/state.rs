@@ -1,15 +1,13 @@
-//! The state of the grading page. The results are recomputed whenever its `GradingSetup` changes.
+//! The reactive handle to the grading page's state. `conclave_state::grading` makes the decisions.
 
 use super::time_slice::TimeSlice;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
+use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::{LatestTask, Scope, spawn};
 use conclave_formats::syntax::encoding_and_file_type::decode_text;
-use conclave_learn::gradebook::{
-    ExerciseError, GradedAnswer, Library, MAX_FILE_BYTES, Sheet, SheetReader, Table, TableError, grade_rows,
-    read_tables, sample_csv,
-};
-use conclave_state::grading::{GradingSetup, Source};
+use conclave_learn::gradebook::{ExerciseError, GradedAnswer, Library, MAX_FILE_BYTES, TableError, sample_csv};
+use conclave_state::grading::{Grading, GradingSetup, OpenError, Progress};
 use conclave_text::t;
 use leptos::prelude::*;
 use std::sync::Arc;
@@ -18,7 +16,8 @@ use web_sys::File;
 
 #[derive(Clone, Copy)]
 pub struct GradeState {
-    setup: RwSignal<GradingSetup>,
+    state: StoredValue<Grading>,
+    revision: RwSignal<u32>,
     results: RwSignal<Option<Arc<Vec<GradedAnswer>>>>,
     is_latest_only: RwSignal<bool>,
     reading: RwSignal<Option<Progress>>,
@@ -28,26 +27,11 @@ pub struct GradeState {
     scope: Scope,
 }
 
-#[derive(Clone, Copy, Default)]
-pub struct Progress {
-    pub done: usize,
-    pub total: usize,
-}
-
-#[derive(Debug, thiserror::Error)]
-enum OpenError {
-    #[error("{}", t!("gradebook-unreadable-file"))]
-    Unreadable,
-    #[error("{}", t!("gradebook-empty"))]
-    Empty,
-    #[error(transparent)]
-    Table(#[from] TableError),
-}
-
 impl GradeState {
     pub fn new(library: Library) -> GradeState {
         let state = GradeState {
-            setup: RwSignal::new(GradingSetup::new(library)),
+            state: StoredValue::new(Grading::new(library)),
+            revision: RwSignal::new(0),
             results: RwSignal::new(None),
             is_latest_only: RwSignal::new(false),
             reading: RwSignal::new(None),
@@ -60,11 +44,27 @@ impl GradeState {
         state
     }
 
-    pub fn setup(self) -> GradingSetup {
-        self.setup.get()
+    /// Runs a command and publishes its effects.
+    fn update<R>(self, command: impl FnOnce(&mut Grading) -> R) -> R {
+        let result = command(&mut self.state.write_value());
+        self.publish();
+        result
     }
 
-    /// The graded answers. `None` while grading is in progress or the teacher has yet to make a choice.
+    fn publish(self) {
+        let state = self.state.read_value();
+        self.revision.set_if_changed(state.revision());
+        self.results.set_if_changed(state.results());
+        self.reading.set_if_changed(state.reading_progress());
+        self.grading.set_if_changed(state.grading_progress());
+        self.error.set_if_changed(state.error().to_owned());
+    }
+
+    pub fn setup(self) -> GradingSetup {
+        self.revision.track();
+        self.state.read_value().setup().clone()
+    }
+
     pub fn results(self) -> Option<Arc<Vec<GradedAnswer>>> {
         self.results.get()
     }
@@ -82,14 +82,13 @@ impl GradeState {
         self.grading.into()
     }
 
-    /// Why the last file or link couldn't be opened. Empty if it could.
     pub fn error(self) -> String {
         self.error.get()
     }
 
     /// Applies one of the setup's commands, and grades again.
     pub fn change(self, command: impl FnOnce(&mut GradingSetup)) {
-        self.setup.update(command);
+        self.update(|state| state.change(command));
     }
 
     pub fn set_latest_only(self, is_on: bool) {
@@ -97,7 +96,7 @@ impl GradeState {
     }
 
     pub fn show_error(self, message: String) {
-        self.error.set(message);
+        self.update(|state| state.set_error(message));
     }
 
     pub fn open_file(self, file: File) {
@@ -109,68 +108,41 @@ impl GradeState {
     }
 
     pub fn open_sample(self) {
-        let text = sample_csv(&self.setup.get_untracked().library(), &app_base_url());
+        let text = sample_csv(&self.state.read_value().setup().library(), &app_base_url());
         self.open(t!("gradebook-source-sample").into(), true, async move { Ok(text.into_bytes()) });
     }
 
     fn open(self, name: String, is_sample: bool, bytes: impl Future<Output = Result<Vec<u8>, OpenError>> + 'static) {
-        self.error.set(String::new());
+        self.show_error(String::new());
         self.reader.start(async move {
-            let file = bytes.await.and_then(|bytes| Ok(read_tables(&bytes)?));
-            let source = match file {
-                Ok(file) => {
-                    let sheets = self.read_sheets(file.tables).await;
-                    let is_empty = sheets.iter().all(|sheet| sheet.student_count() == 0);
-                    let source =
-                        Source { name: name.clone(), sheets, is_legacy_encoding: file.is_legacy_encoding, is_sample };
-                    if is_empty { Err(OpenError::Empty) } else { Ok(source) }
-                }
-                Err(error) => Err(error),
-            };
-            self.reading.set(None);
-            match source {
-                Ok(source) => self.change(|setup| setup.open(source)),
-                Err(reason) => self.error.set(t!("gradebook-file-error", name, reason)),
+            let bytes = bytes.await;
+            self.state.write_value().start_reading(&name, is_sample, bytes);
+            let mut slice = TimeSlice::start();
+            while self.state.write_value().read_row() {
+                self.pause_if_due(&mut slice).await;
             }
+            self.publish();
         });
     }
 
-    /// Decodes the answers in `tables`, pausing regularly so that the page stays responsive.
-    async fn read_sheets(self, tables: Vec<Table>) -> Vec<Sheet> {
-        let mut slice = TimeSlice::start();
-        let mut progress = Progress { done: 0, total: tables.iter().map(Table::row_count).sum() };
-        let mut sheets = Vec::new();
-        for table in tables {
-            let mut reader = SheetReader::new(table);
-            while reader.read_row() {
-                progress.done += 1;
-                if slice.is_over() {
-                    slice.pause().await;
-                    self.reading.set(Some(progress));
-                }
-            }
-            sheets.push(reader.finish());
+    /// Lets the page respond and show the progress, if `slice` is used up.
+    async fn pause_if_due(self, slice: &mut TimeSlice) {
+        if slice.is_over() {
+            slice.pause().await;
+            self.publish();
         }
-        sheets
     }
 
     pub fn close(self) {
         self.reader.cancel();
-        self.reading.set(None);
-        self.error.set(String::new());
-        self.change(GradingSetup::close);
+        self.update(Grading::close);
     }
 
-    /// Like `GradingSetup::use_exercise`. A failure leaves the results on screen.
     pub fn use_exercise(
         self,
         add: impl FnOnce(&mut Library) -> Result<usize, ExerciseError>,
     ) -> Result<usize, ExerciseError> {
-        let mut setup = self.setup.get_untracked();
-        let exercise = setup.use_exercise(add)?;
-        self.setup.set(setup);
-        self.error.set(String::new());
-        Ok(exercise)
+        self.update(|state| state.use_exercise(add))
     }
 
     /// Adds the exercise in `file`. Passes its index to `on_done`, unless the calling component is gone by then.
@@ -188,24 +160,15 @@ impl GradeState {
 
     /// Runs in an effect, whose next run cancels the grading in progress.
     fn regrade(self) {
-        self.results.set(None);
-        self.grading.set(None);
-        let setup = self.setup();
-        let Some((sheet, names)) = setup.gradable() else { return };
-        let total = sheet.student_count();
-        self.grading.set(Some(Progress { done: 0, total }));
+        self.revision.track();
+        let Some(job) = self.state.read_value().job() else { return };
         spawn(async move {
             let mut slice = TimeSlice::start();
-            let mut results = Vec::new();
-            for (answers, done) in grade_rows(&sheet, &setup.library(), &names, setup.assignments()).zip(1..) {
-                results.extend(answers);
-                if slice.is_over() {
-                    slice.pause().await;
-                    self.grading.set(Some(Progress { done, total }));
-                }
+            for row in job.rows() {
+                self.state.write_value().record_row(&job, row);
+                self.pause_if_due(&mut slice).await;
             }
-            self.grading.set(None);
-            self.results.set(Some(Arc::new(results)));
+            self.update(|state| state.finish(&job));
         });
     }
 }

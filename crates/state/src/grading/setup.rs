@@ -1,19 +1,11 @@
 //! What the grading page grades: the open file, and the detected or chosen sheet, columns and exercises.
 
+use super::source::Source;
 use conclave_learn::gradebook::{
     Assignment, Basis, ExerciseError, Library, NameColumns, Sheet, Target, assign_exercise, detect_assignments,
     detect_name_columns, sheets_with_answers,
 };
 use std::sync::Arc;
-
-/// A file or pasted text that has been read.
-pub struct Source {
-    pub name: String,
-    pub sheets: Vec<Sheet>,
-    pub is_legacy_encoding: bool,
-    /// Whether these are the built-in sample answers, to which the teacher's exercise doesn't apply.
-    pub is_sample: bool,
-}
 
 /// The inputs of grading. The large ones are shared, so a clone is cheap.
 #[derive(Clone)]
