@@ -15,6 +15,7 @@ use conclave_formats::Setup;
 use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_formats::link::ShareLink;
 use conclave_formats::syntax::encoding_and_file_type::{self, detect_text_format};
+use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_formats::url::{AppRoute, Page, RunSpec, Url};
 use conclave_learn::validate::{Document, validate};
 use conclave_logs::detection::looks_like_log;
@@ -23,8 +24,6 @@ use conclave_text::t;
 use leptos::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
-
-const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
 
 pub enum ImportSource {
     File(File),
@@ -50,7 +49,7 @@ pub fn import(session: Session, overlays: Overlays, alerts: Alerts, source: Impo
 fn read_file(session: Session, overlays: Overlays, alerts: Alerts, file: &File) {
     let name = file.name();
     let error_list = if overlays.files.get_untracked() { alerts.file_dialog } else { alerts.page };
-    if file.size() > MAX_FILE_BYTES {
+    if file.size() > MAX_INPUT_BYTES as f64 {
         error_list.set(vec![t!("files-too-large", name)]);
         return;
     }

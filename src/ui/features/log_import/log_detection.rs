@@ -7,22 +7,21 @@ use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::scope::spawn;
 use crate::ui::session::Session;
 use crate::ui::widgets::alert_bar::Alerts;
+use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_logs::detection::is_log_file_name;
 use js_sys::{Array, Uint8Array};
 use leptos::prelude::*;
 use web_sys::{DataTransfer, DragEvent, File};
 
-/// A larger file can't be a scenario file, so it is treated as a log.
-const MAX_DOCUMENT_BYTES: f64 = 4.0 * 1_048_576.0;
-
 /// Starts importing the dropped files if they include a folder, or their number, size or names suggest logs.
+/// A file that is too large for a scenario counts as a log.
 /// Returns whether it did.
 pub fn try_import_logs(session: Session, alerts: Alerts, transfer: &DataTransfer) -> bool {
     let files = transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
     let folders = dropped_folders(transfer);
     let is_log = folders.is_some()
         || files.len() > 1
-        || files.iter().any(|file| file.size() > MAX_DOCUMENT_BYTES || is_log_file_name(&file.name()));
+        || files.iter().any(|file| file.size() > MAX_INPUT_BYTES as f64 || is_log_file_name(&file.name()));
     if is_log {
         import_logs(session, alerts, files, folders);
     }

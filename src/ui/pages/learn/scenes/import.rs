@@ -6,6 +6,7 @@ use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::scope::spawn;
 use conclave_formats::document::DocumentError;
 use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text};
+use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_learn::scenes::import::import_scenes;
 use conclave_text::t;
 use js_sys::Reflect;
@@ -13,8 +14,6 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, DragEvent, Element, File, HtmlInputElement};
-
-const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
 
 #[component]
 pub fn ImportForm(list: SceneList) -> impl IntoView {
@@ -98,7 +97,7 @@ enum FileError {
 }
 
 async fn read_file_text(file: &File) -> Result<String, FileError> {
-    if file.size() > MAX_FILE_BYTES {
+    if file.size() > MAX_INPUT_BYTES as f64 {
         return Err(FileError::TooLarge(file.name()));
     }
     let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| FileError::Unreadable(file.name()))?;
