@@ -17,7 +17,7 @@ use crate::ui::features::faults::links_dialog::LinksDialog;
 use crate::ui::features::faults::more_menu::MoreMenu;
 use crate::ui::features::faults::proposal_dialog::{DuelDialog, ProposalDialog};
 use crate::ui::features::faults::stage_menus::StageMenus;
-use crate::ui::features::import_export::{EditorDialog, FilesDialog};
+use crate::ui::features::import_export::{EditorDialog, FilesDialog, Importer};
 use crate::ui::features::keyboard::shortcuts_dialog::ShortcutsDialog;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::presentation::{PresentationOverlay, Subtitle};
@@ -42,7 +42,7 @@ chunk! { dialogs:
     fn load_event_log(session: Session) -> ViewFn { ViewFn::from(move || view! { <EventLogDialog session/> }) }
 }
 chunk! { dialogs:
-    fn load_files(session: Session) -> ViewFn { ViewFn::from(move || view! { <FilesDialog session/> }) }
+    fn load_files(importer: Importer) -> ViewFn { ViewFn::from(move || view! { <FilesDialog importer/> }) }
 }
 chunk! { dialogs:
     fn load_subtitle(session: Session) -> ViewFn { ViewFn::from(move || view! { <Subtitle session/> }) }
@@ -70,7 +70,7 @@ chunk! { share:
     fn load_share(session: Session) -> ViewFn { ViewFn::from(move || view! { <ShareDialog session/> }) }
 }
 chunk! { text:
-    fn load_editor(session: Session) -> ViewFn { ViewFn::from(move || view! { <EditorDialog session/> }) }
+    fn load_editor(importer: Importer) -> ViewFn { ViewFn::from(move || view! { <EditorDialog importer/> }) }
 }
 chunk! { search:
     fn load_rules(session: Session, dialog: RulesDialogState) -> ViewFn {
@@ -103,7 +103,7 @@ fn LazyOverlay(open: RwSignal<bool>, #[prop(into)] load: ViewLoader) -> impl Int
 
 /// All dialogs and menus of the Play and Learn pages, each loaded when it first opens.
 #[component]
-pub fn LazyDialogs(session: Session) -> impl IntoView {
+pub fn LazyDialogs(session: Session, importer: Importer) -> impl IntoView {
     let overlays = Overlays::from_context();
     let has_menu =
         Signal::derive(move || matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::More)));
@@ -116,8 +116,8 @@ pub fn LazyDialogs(session: Session) -> impl IntoView {
             <LazyOverlay open=overlays.cluster load=move || load_cluster_setup(session)/>
             <LazyOverlay open=overlays.duel load=move || load_duel(session, overlays.duel)/>
             <LazyOverlay open=overlays.network load=move || load_network(session)/>
-            <LazyOverlay open=overlays.files load=move || load_files(session)/>
-            <LazyOverlay open=overlays.editor load=move || load_editor(session)/>
+            <LazyOverlay open=overlays.files load=move || load_files(importer)/>
+            <LazyOverlay open=overlays.editor load=move || load_editor(importer)/>
             <LazyOverlay open=overlays.share load=move || load_share(session)/>
             <LazyOverlay open=overlays.event_log load=move || load_event_log(session)/>
             <Lazy when=Preferences::from_context().presentation load=load_presentation_overlay/>

@@ -1,12 +1,9 @@
 //! The import and export dialog.
 
-use super::editor;
 use super::export::{HistoryFormat, export_history, export_run};
 use super::import::{ImportSource, import};
+use super::importer::Importer;
 use super::run_list::RunList;
-use crate::ui::features::overlays::Overlays;
-use crate::ui::session::Session;
-use crate::ui::widgets::alert_bar::Alerts;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_formats::link::LONG_LINK_CHARS;
 use conclave_text::messages::import_export;
@@ -15,19 +12,17 @@ use leptos::html;
 use leptos::prelude::*;
 
 #[component]
-pub fn FilesDialog(session: Session) -> impl IntoView {
-    let overlays = Overlays::from_context();
+pub fn FilesDialog(importer: Importer) -> impl IntoView {
     view! {
-        <Dialog open=overlays.files title=t!("menu-import-export")>
-            <FilesDialogBody session/>
+        <Dialog open=importer.overlays.files title=t!("menu-import-export")>
+            <FilesDialogBody importer/>
         </Dialog>
     }
 }
 
 #[component]
-fn FilesDialogBody(session: Session) -> impl IntoView {
-    let overlays = Overlays::from_context();
-    let alerts = Alerts::from_context();
+fn FilesDialogBody(importer: Importer) -> impl IntoView {
+    let Importer { session, overlays, alerts, .. } = importer;
     let input: NodeRef<html::Input> = NodeRef::new();
     let open_picker = move |_| {
         if let Some(input) = input.get_untracked() {
@@ -37,7 +32,7 @@ fn FilesDialogBody(session: Session) -> impl IntoView {
     let on_file_chosen = move |_| {
         let Some(input) = input.get_untracked() else { return };
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            import(session, overlays, alerts, ImportSource::File(file));
+            import(importer, ImportSource::File(file));
         }
         // Reset the input, so that the same file can be chosen again.
         input.set_value("");
@@ -46,7 +41,7 @@ fn FilesDialogBody(session: Session) -> impl IntoView {
         // Open a file that failed to import, so that the user can fix it.
         let import_failed = alerts.file_dialog.with_untracked(|lines| !lines.is_empty());
         overlays.files.set(false);
-        if import_failed { editor::show_failed_import(overlays) } else { editor::show(overlays, None) }
+        if import_failed { importer.edit_failed_import() } else { importer.open_editor(None) }
     };
     alerts.file_dialog.set(Vec::new());
     let error_text = move || alerts.file_dialog.with(|lines| lines.join("\n"));

@@ -1,12 +1,10 @@
 //! Imports files that are dropped anywhere on the page, and text that is pasted outside input fields.
 
 use super::import::{ImportSource, import};
+use super::importer::Importer;
 use crate::ui::browser::file_input::has_files;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::features::log_import::log_detection;
-use crate::ui::features::overlays::Overlays;
-use crate::ui::session::Session;
-use crate::ui::widgets::alert_bar::Alerts;
 use conclave_text::t;
 use js_sys::Reflect;
 use leptos::prelude::*;
@@ -15,9 +13,9 @@ use web_sys::{DataTransfer, DragEvent, Element, Event};
 
 /// Installs the drop and paste handlers, and shows an overlay while a file is dragged over the page.
 #[component]
-pub fn DropOverlay(session: Session) -> impl IntoView {
+pub fn DropOverlay(importer: Importer) -> impl IntoView {
     let is_dragging = RwSignal::new(false);
-    listen(session, Overlays::from_context(), Alerts::from_context(), is_dragging);
+    listen(importer, is_dragging);
     view! {
         <div class="held">
             <Show when=move || is_dragging.get()>
@@ -28,7 +26,7 @@ pub fn DropOverlay(session: Session) -> impl IntoView {
 }
 
 /// Installs the drop and paste handlers for the lifetime of the page.
-fn listen(session: Session, overlays: Overlays, alerts: Alerts, is_dragging: RwSignal<bool>) {
+fn listen(importer: Importer, is_dragging: RwSignal<bool>) {
     let on_dragover = move |event: DragEvent| {
         if event.data_transfer().is_some_and(|transfer| has_files(&transfer)) {
             event.prevent_default();
@@ -45,11 +43,11 @@ fn listen(session: Session, overlays: Overlays, alerts: Alerts, is_dragging: RwS
         is_dragging.set(false);
         let Some(transfer) = event.data_transfer().filter(has_files) else { return };
         event.prevent_default();
-        if log_detection::try_import_logs(session, alerts, &transfer) {
+        if log_detection::try_import_logs(importer.session, importer.alerts, &transfer) {
             return;
         }
         if let Some(file) = transfer.files().and_then(|files| files.get(0)) {
-            import(session, overlays, alerts, ImportSource::File(file));
+            import(importer, ImportSource::File(file));
         }
     };
     let on_paste = move |event: Event| {
@@ -60,7 +58,7 @@ fn listen(session: Session, overlays: Overlays, alerts: Alerts, is_dragging: RwS
         }
         let text = transfer.and_then(|transfer| transfer.get_data("text")).unwrap_or_default();
         if !text.trim().is_empty() {
-            import(session, overlays, alerts, ImportSource::Pasted(text));
+            import(importer, ImportSource::Pasted(text));
         }
     };
     add_listener(&document(), "dragover", on_dragover);

@@ -3,13 +3,12 @@
 use super::code_area::{CodeArea, Diagnostic, select_line};
 use super::editor_texts::EditorTexts;
 use super::import::{ImportSource, import, pending_code};
+use super::importer::Importer;
 use crate::ui::browser::loading::protocols;
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::timers::{Timer, on_next_frame};
 use crate::ui::features::code_editor::{self, Arrival};
-use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use crate::ui::widgets::alert_bar::Alerts;
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::playback::Recording;
@@ -26,33 +25,23 @@ const VALIDATION_DEBOUNCE_MS: u32 = 300;
 /// Minimum window width for showing the editor beside the cluster view. In a narrower window, it covers that view.
 const SIDE_BY_SIDE_MIN_WIDTH_PX: f64 = 1_000.0;
 
-/// Opens the editor with `initial_text`, or else with the current run.
-pub fn show(overlays: Overlays, initial_text: Option<String>) {
-    overlays.editor_text.set_value(initial_text);
-    overlays.editor.set(true);
-}
-
-/// Opens the editor with the last scenario file that failed to import.
-pub fn show_failed_import(overlays: Overlays) {
-    show(overlays, overlays.failed_import.write_value().take());
-}
-
 #[component]
-pub fn EditorDialog(session: Session) -> impl IntoView {
+pub fn EditorDialog(importer: Importer) -> impl IntoView {
+    let session = importer.session;
     let texts = EditorTexts::load(session);
     session.resume_edit_history();
     view! {
-        <Dialog open=Overlays::from_context().editor title=t!("menu-edit-as-text") class="as-text">
-            <Editor session texts/>
+        <Dialog open=importer.overlays.editor title=t!("menu-edit-as-text") class="as-text">
+            <Editor importer texts/>
         </Dialog>
     }
 }
 
 #[component]
-fn Editor(session: Session, texts: EditorTexts) -> impl IntoView {
+fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
+    let Importer { session, overlays, .. } = importer;
     session.pause();
-    let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
-    let initial_text = overlays.editor_text.write_value().take();
+    let initial_text = importer.editor_text.write_value().take();
     let text = RwSignal::new(initial_text.unwrap_or_else(|| texts.latest_text(&session.recording())));
     let diagnostics = RwSignal::new(Vec::<Diagnostic>::new());
     let status = RwSignal::new(String::new());
@@ -148,7 +137,7 @@ fn Editor(session: Session, texts: EditorTexts) -> impl IntoView {
     let on_file_chosen = move |_| {
         let Some(input) = input.get_untracked() else { return };
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            import(session, overlays, alerts, ImportSource::File(file));
+            import(importer, ImportSource::File(file));
         }
         input.set_value("");
     };

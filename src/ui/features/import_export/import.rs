@@ -1,14 +1,12 @@
 //! Imports a scenario file or a link, from a file or from pasted text.
 
-use super::editor;
+use super::importer::{ImportTarget, Importer};
 use crate::ui::browser::loading::chunk_macro::{self, chunk};
 use crate::ui::browser::loading::protocols;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::features::code_editor::{self, Arrival};
 use crate::ui::features::log_import::log_detection;
-use crate::ui::features::overlays::Overlays;
-use crate::ui::session::{Session, autosave};
-use crate::ui::widgets::alert_bar::Alerts;
+use crate::ui::session::autosave;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
@@ -31,22 +29,23 @@ pub enum ImportSource {
 }
 
 chunk! { text:
-    fn start_import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) -> () {
+    fn start_import(importer: Importer, source: ImportSource) -> () {
         match source {
-            ImportSource::File(file) => read_file(session, overlays, alerts, &file),
-            ImportSource::Pasted(text) => import_bytes(session, overlays, alerts, t!("files-pasted-text").into(), text.into_bytes()),
+            ImportSource::File(file) => read_file(importer, &file),
+            ImportSource::Pasted(text) => import_bytes(importer, t!("files-pasted-text").into(), text.into_bytes()),
         }
     }
 }
 
 /// Imports a file or pasted text. Errors appear in the dialog if it is open, and otherwise in the alert bar.
-pub fn import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) {
-    session.spawn(async move {
-        drop(start_import(session, overlays, alerts, source).await);
+pub fn import(importer: Importer, source: ImportSource) {
+    importer.session.spawn(async move {
+        drop(start_import(importer, source).await);
     });
 }
 
-fn read_file(session: Session, overlays: Overlays, alerts: Alerts, file: &File) {
+fn read_file(importer: Importer, file: &File) {
+    let Importer { session, overlays, alerts, .. } = importer;
     let name = file.name();
     let error_list = if overlays.files.get_untracked() { alerts.file_dialog } else { alerts.page };
     if file.size() > MAX_INPUT_BYTES as f64 {
@@ -56,14 +55,15 @@ fn read_file(session: Session, overlays: Overlays, alerts: Alerts, file: &File) 
     let reading = JsFuture::from(file.array_buffer());
     session.spawn(async move {
         match reading.await {
-            Ok(bytes) => import_bytes(session, overlays, alerts, name, js_sys::Uint8Array::new(&bytes).to_vec()),
+            Ok(bytes) => import_bytes(importer, name, js_sys::Uint8Array::new(&bytes).to_vec()),
             Err(_) => error_list.set(vec![t!("files-unreadable", name)]),
         }
     });
 }
 
 /// Detects the type of the content and opens it. Every import goes through this function.
-fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: String, bytes: Vec<u8>) {
+fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
+    let Importer { session, overlays, alerts, .. } = importer;
     let from_dialog = overlays.files.get_untracked();
     let error_list = if from_dialog { alerts.file_dialog } else { alerts.page };
     let is_script = name.to_ascii_lowercase().ends_with(".js");
@@ -85,7 +85,7 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
             }
         }
         let errors = match (&text, loaded) {
-            (Ok(text), Ok(())) => autosave::with_history_entry(session, || import_text(session, text)),
+            (Ok(text), Ok(())) => autosave::with_history_entry(session, || import_text(importer, text)),
             (Ok(_), Err(chunk_macro::ChunkLoadError)) => vec![t!("notice-load-failed").into()],
             (Err(error), _) => vec![error.to_string()],
         };
@@ -94,7 +94,7 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
             error_list.set(Vec::new());
             session.show_notice(t!("files-imported", name));
             if overlays.editor.get_untracked() {
-                editor::show(overlays, None);
+                importer.open_editor(None);
             }
             return;
         }
@@ -106,9 +106,9 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
             && detect_text_format(&text).is_none()
             && text.contains([':', '{'])
         {
-            overlays.failed_import.set_value(Some(text));
+            importer.failed_import.set_value(Some(text));
             if !from_dialog {
-                editor::show_failed_import(overlays);
+                importer.edit_failed_import();
             }
         }
     });
@@ -125,19 +125,18 @@ pub fn pending_code(text: &str) -> Option<Algorithm> {
 }
 
 /// Replaces the current run with the scenario or link in `text`. Returns the errors or warnings to show as alerts.
-fn import_text(session: Session, text: &str) -> Vec<String> {
+fn import_text(importer: Importer, text: &str) -> Vec<String> {
+    let Importer { session, target, .. } = importer;
     let navigate = |fragment: &str| {
         let _ = window().location().set_hash(fragment);
         Vec::new()
     };
-    // The Compare page can't replace one of its runs, so it navigates to Play instead.
-    let is_compare_page = document().query_selector(".compare").ok().flatten().is_some();
     if Url::looks_like_url(text) {
         let route = AppRoute::parse(text);
         let errors: Vec<String> = route.errors.iter().map(ToString::to_string).collect();
         return match &route.page {
             _ if !errors.is_empty() => errors,
-            Page::Play(RunSpec::Shared(link)) if !is_compare_page => {
+            Page::Play(RunSpec::Shared(link)) if target == ImportTarget::CurrentRun => {
                 session.open_link(link, route.view.start).unwrap_or_else(|error| vec![describe_scenario_error(&error)])
             }
             _ => navigate(&route.to_string()),
@@ -154,13 +153,13 @@ fn import_text(session: Session, text: &str) -> Vec<String> {
         && !text.contains("algorithm")
         && let Some(url) = Url::find_in_text(text)
     {
-        return import_text(session, &url);
+        return import_text(importer, &url);
     }
     let (recording, warnings) = match parsed {
         Ok(parsed) => parsed,
         Err(errors) => return errors.iter().map(ToString::to_string).collect(),
     };
-    if is_compare_page {
+    if target == ImportTarget::PlayPage {
         let last = recording.actions.last().map_or(0, |action| action.at);
         return navigate(&format!("/play?s={}", ShareLink::from_recording(recording, last).encode()));
     }

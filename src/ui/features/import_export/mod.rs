@@ -7,9 +7,11 @@ mod editor;
 mod editor_texts;
 mod export;
 pub mod import;
+mod importer;
 mod run_list;
 
 pub use crate::ui::widgets::alert_bar::AlertBar;
 pub use dialog::FilesDialog;
 pub use drag_and_drop::DropOverlay;
 pub use editor::EditorDialog;
+pub use importer::{ImportTarget, Importer};

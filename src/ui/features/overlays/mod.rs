@@ -32,10 +32,6 @@ pub struct Overlays {
     pub files: RwSignal<bool>,
     /// Whether the scenario text editor is open.
     pub editor: RwSignal<bool>,
-    /// Text to show instead of the current run when the scenario text editor next opens.
-    pub editor_text: StoredValue<Option<String>>,
-    /// The text of the last scenario file that failed to import.
-    pub failed_import: StoredValue<Option<String>>,
     pub menu: RwSignal<Option<Menu>>,
     pub stage_menu: RwSignal<Option<StageMenu>>,
     pub panels: OpenPanels,
@@ -69,8 +65,6 @@ impl Overlays {
             share: closed(),
             files: closed(),
             editor: closed(),
-            editor_text: StoredValue::new(None),
-            failed_import: StoredValue::new(None),
             menu: RwSignal::new(None),
             stage_menu: RwSignal::new(None),
             panels: OpenPanels::load(),

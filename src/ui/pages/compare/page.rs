@@ -16,7 +16,7 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::fencing::loader::LazyFencingTab;
 use crate::ui::features::header::site_header::SiteHeader;
-use crate::ui::features::import_export::{AlertBar, DropOverlay};
+use crate::ui::features::import_export::{AlertBar, DropOverlay, ImportTarget, Importer};
 use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
@@ -120,7 +120,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
                 </TimelineBar>
             </Show>
         </div>
-        <DropOverlay session/>
+        <DropOverlay importer=Importer::new(session, ImportTarget::PlayPage)/>
         <LazyShortcuts/>
         <LazyStageMenus session/>
     }

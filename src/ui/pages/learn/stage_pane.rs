@@ -7,6 +7,7 @@ use super::lesson::step_scrubber::StepScrubber;
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::features::headline::is_alarming;
+use crate::ui::features::import_export::{ImportTarget, Importer};
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
 use crate::ui::features::pseudocode::PseudocodeAccess;
 use crate::ui::features::run_dialogs::LazyDialogs;
@@ -82,7 +83,7 @@ pub fn StagePane(
                 <Show when=move || show_fast_forward.get()><FastForwardIndicator sessions=vec![session]/></Show>
             </TimelineBar>
         </div>
-        <LazyDialogs session/>
+        <LazyDialogs session importer=Importer::new(session, ImportTarget::CurrentRun)/>
         <GlossaryTooltips track_text/>
     }
 }

@@ -19,7 +19,7 @@ use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::headline::{HeadlineView, is_alarming};
 use crate::ui::features::hints::hint::Hint;
 use crate::ui::features::import_export::import::{ImportSource, import};
-use crate::ui::features::import_export::{AlertBar, DropOverlay};
+use crate::ui::features::import_export::{AlertBar, DropOverlay, ImportTarget, Importer};
 use crate::ui::features::keyboard::shortcuts;
 use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
@@ -183,7 +183,8 @@ chunk! { controls:
         }
         RulesDialogState::provide();
         SearchDialogState::provide();
-        let on_open_file = Callback::new(move |file| import(session, overlays, alerts, ImportSource::File(file)));
+        let importer = Importer::new(session, ImportTarget::CurrentRun);
+        let on_open_file = Callback::new(move |file| import(importer, ImportSource::File(file)));
         Callback::new(move |region| match region {
             Region::Alerts => view! { <AlertBar/> }.into_any(),
             Region::Editor => view! { <LazyCodePanel session on_open_file/> }.into_any(),
@@ -212,8 +213,8 @@ chunk! { controls:
             .into_any(),
             Region::Dialogs => view! {
                 <div class="held">
-                    <LazyDialogs session/>
-                    <DropOverlay session/>
+                    <LazyDialogs session importer/>
+                    <DropOverlay importer/>
                     <Lazy when=needs_autosave load=move || load_autosave(session, is_default_route)/>
                     <GlossaryTooltips track_text=move || session.headline().track()/>
                 </div>
