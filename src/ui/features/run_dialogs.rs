@@ -67,7 +67,9 @@ chunk! { proposal:
     fn load_duel(session: Session, open: RwSignal<bool>) -> ViewFn { ViewFn::from(move || view! { <DuelDialog session open/> }) }
 }
 chunk! { share:
-    fn load_share(session: Session) -> ViewFn { ViewFn::from(move || view! { <ShareDialog session/> }) }
+    fn load_share(session: Session, shows_answers: Signal<bool>) -> ViewFn {
+        ViewFn::from(move || view! { <ShareDialog session shows_answers/> })
+    }
 }
 chunk! { text:
     fn load_editor(importer: Importer) -> ViewFn { ViewFn::from(move || view! { <EditorDialog importer/> }) }
@@ -103,7 +105,13 @@ fn LazyOverlay(open: RwSignal<bool>, #[prop(into)] load: ViewLoader) -> impl Int
 
 /// All dialogs and menus of the Play and Learn pages, each loaded when it first opens.
 #[component]
-pub fn LazyDialogs(session: Session, importer: Importer) -> impl IntoView {
+pub fn LazyDialogs(
+    session: Session,
+    importer: Importer,
+    /// Whether the stage says who can be elected, which shared images then do too.
+    #[prop(optional, into)]
+    shows_answers: Signal<bool>,
+) -> impl IntoView {
     let overlays = Overlays::from_context();
     let has_menu =
         Signal::derive(move || matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::More)));
@@ -118,7 +126,7 @@ pub fn LazyDialogs(session: Session, importer: Importer) -> impl IntoView {
             <LazyOverlay open=overlays.network load=move || load_network(session)/>
             <LazyOverlay open=overlays.files load=move || load_files(importer)/>
             <LazyOverlay open=overlays.editor load=move || load_editor(importer)/>
-            <LazyOverlay open=overlays.share load=move || load_share(session)/>
+            <LazyOverlay open=overlays.share load=move || load_share(session, shows_answers)/>
             <LazyOverlay open=overlays.event_log load=move || load_event_log(session)/>
             <Lazy when=Preferences::from_context().presentation load=load_presentation_overlay/>
             {RulesDialogState::from_context().map(|dialog| view! {

@@ -52,18 +52,27 @@ impl From<ChunkLoadError> for NotLoaded {
     }
 }
 
+/// What the code panel reports to its page.
+#[derive(Clone, Copy)]
+pub struct CodePanelOutput {
+    /// Whether a coding task is open.
+    pub has_task: RwSignal<bool>,
+    /// The bug that a search has found, for the page to show next to the stage.
+    pub result: RwSignal<Option<ViewFn>>,
+}
+
 /// The code panel, which loads when a run first has code.
 #[component]
-pub fn LazyCodePanel(session: Session, on_open_file: Callback<File>) -> impl IntoView {
+pub fn LazyCodePanel(session: Session, on_open_file: Callback<File>, output: CodePanelOutput) -> impl IntoView {
     let has_code = Signal::derive(move || session.has_code());
-    view! { <Lazy when=has_code load=move || load_panel(session, on_open_file)/> }
+    view! { <Lazy when=has_code load=move || load_panel(session, on_open_file, output)/> }
 }
 
 chunk! { custom:
-    fn load_panel(session: Session, on_open_file: Callback<File>) -> ViewFn {
+    fn load_panel(session: Session, on_open_file: Callback<File>, output: CodePanelOutput) -> ViewFn {
         ViewFn::from(move || {
             let workspace = CodeWorkspace::start(session);
-            view! { <Show when=move || session.has_code()><CodePanel workspace on_open_file/></Show> }
+            view! { <Show when=move || session.has_code()><CodePanel workspace on_open_file output/></Show> }
         })
     }
 }

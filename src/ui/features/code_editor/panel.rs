@@ -1,6 +1,5 @@
 //! The code panel on the Play page: the editor, its errors, and the buttons around it.
 
-use super::NotLoaded;
 use super::code_mirror::{CodeMirror, LineError, Marks};
 use super::draft_controls::{DraftButtons, DraftNotes};
 use super::find_bug::{FindBug, Finder};
@@ -8,6 +7,7 @@ use super::handler_calls::{CallTracer, HandlerCall};
 use super::reference::ApiReference;
 use super::tasks::CourseTask;
 use super::workspace::CodeWorkspace;
+use super::{CodePanelOutput, NotLoaded};
 use crate::ui::browser::loading::js_modules;
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -40,7 +40,7 @@ fn current_problem(workspace: CodeWorkspace) -> Option<Problem> {
 }
 
 #[component]
-pub fn CodePanel(workspace: CodeWorkspace, on_open_file: Callback<File>) -> impl IntoView {
+pub fn CodePanel(workspace: CodeWorkspace, on_open_file: Callback<File>, output: CodePanelOutput) -> impl IntoView {
     provide_context(workspace);
     Finder::provide();
     let tracer = CallTracer::new(workspace);
@@ -70,7 +70,7 @@ pub fn CodePanel(workspace: CodeWorkspace, on_open_file: Callback<File>) -> impl
                 <h2 id="code-title">{t!("code-title")}</h2>
                 <DraftButtons on_open_file/>
             </div>
-            <CourseTask/>
+            <CourseTask has_task=output.has_task/>
             <DraftNotes/>
             <Editor editor marks/>
             <p class="code-error" role="alert">
@@ -89,7 +89,7 @@ pub fn CodePanel(workspace: CodeWorkspace, on_open_file: Callback<File>) -> impl
                 >
                     <Icon glyph=Glyph::Play/>{t!("code-run")}
                 </button>
-                <FindBug/>
+                <FindBug result_slot=output.result/>
                 <p class="code-status" class:edited=move || !is_running.get()>
                     {move || if is_running.get() { t!("code-status-running") } else { t!("code-status-edited") }}
                 </p>

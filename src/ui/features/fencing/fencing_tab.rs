@@ -5,7 +5,6 @@ use super::loader::has_workload;
 use super::sequencer::SequencerSwitch;
 use super::workload_picker::start_with_workload;
 use crate::ui::browser::dom;
-use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::sim::Job;
 use conclave_text::messages::store_writes::{workload_description, workload_name};
@@ -13,7 +12,13 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
-pub fn FencingTab(session: Session, locked: bool, can_restart: bool, name: &'static str) -> impl IntoView {
+pub fn FencingTab(
+    session: Session,
+    locked: bool,
+    can_restart: bool,
+    hides_replay: Signal<bool>,
+    name: &'static str,
+) -> impl IntoView {
     let model = use_ledger_model(session);
     let has_store = Memo::new(move |_| has_workload(session));
     let can_restart = can_restart && !locked;
@@ -24,14 +29,13 @@ pub fn FencingTab(session: Session, locked: bool, can_restart: bool, name: &'sta
             panel.set_scroll_top(0);
         }
     });
-    let hint_has_replay = Overlays::from_context().hint_has_replay;
     let controls = move || {
         view! {
             <FencingSwitch session model/>
             <p class="hint">{t!("store-fencing-about")}</p>
             <SequencerSwitch session/>
             <IssueTokensSwitch session model/>
-            <Show when=move || !hint_has_replay.get()><ReplayButton session/></Show>
+            <Show when=move || !hides_replay.get()><ReplayButton session/></Show>
         }
     };
     let content = move || match has_store.get() {

@@ -17,8 +17,14 @@ pub fn has_workload(session: Session) -> bool {
 }
 
 chunk! { store:
-    fn load_tab(session: Session, locked: bool, can_restart: bool, name: &'static str) -> ViewFn {
-        ViewFn::from(move || view! { <FencingTab session locked can_restart name/> })
+    fn load_tab(
+        session: Session,
+        locked: bool,
+        can_restart: bool,
+        hides_replay: Signal<bool>,
+        name: &'static str
+    ) -> ViewFn {
+        ViewFn::from(move || view! { <FencingTab session locked can_restart hides_replay name/> })
     }
 }
 
@@ -30,11 +36,14 @@ pub fn LazyFencingTab(
     locked: bool,
     /// Offers the workloads, each of which starts a new run.
     can_restart: bool,
+    /// Leaves out the replay button, while the page shows it elsewhere.
+    #[prop(optional)]
+    hides_replay: Signal<bool>,
     /// The ledger's accessible name.
     #[prop(default = t!("stage-store-label"))]
     name: &'static str,
 ) -> impl IntoView {
-    view! { <Lazy load=move || load_tab(session, locked, can_restart, name)/> }
+    view! { <Lazy load=move || load_tab(session, locked, can_restart, hides_replay, name)/> }
 }
 
 chunk! { store:

@@ -17,11 +17,19 @@ use conclave_text::t;
 use leptos::prelude::window;
 use leptos::prelude::*;
 
+/// Lets the menu add the current moment of a lesson to My scenes.
+#[derive(Clone, Copy)]
+pub struct LessonMoment {
+    pub is_offered: Signal<bool>,
+    /// Gives the text of the lesson's step, unless the run has moved on from there.
+    pub caption: Callback<(), Option<String>>,
+}
+
 #[component]
-pub fn HeaderMenus(session: Option<Session>) -> impl IntoView {
+pub fn HeaderMenus(session: Option<Session>, lesson: Option<LessonMoment>) -> impl IntoView {
     view! {
         <ButtonMenu menu=Menu::Tools label=t!("nav-tools")>{tool_links()}{teaching_tools(session)}</ButtonMenu>
-        <ButtonMenu menu=Menu::Main label=t!("menu-title")>{main_items(session)}</ButtonMenu>
+        <ButtonMenu menu=Menu::Main label=t!("menu-title")>{main_items(session, lesson)}</ButtonMenu>
     }
 }
 
@@ -52,7 +60,7 @@ fn tool_links() -> impl IntoView {
     .collect_view()
 }
 
-fn main_items(session: Option<Session>) -> Vec<AnyView> {
+fn main_items(session: Option<Session>, lesson: Option<LessonMoment>) -> Vec<AnyView> {
     let (overlays, preferences, page) =
         (Overlays::from_context(), Preferences::from_context(), history::current_page());
     let played = session.filter(|_| page == PageKind::Play);
@@ -64,9 +72,9 @@ fn main_items(session: Option<Session>) -> Vec<AnyView> {
         items.push(dialog_item(t!("menu-import-export"), Some("O"), overlays.files));
         items.push(dialog_item(t!("menu-edit-as-text"), Some("Y"), overlays.editor));
     }
-    let lesson = overlays.lesson_caption.get_value();
+    let lesson = lesson.filter(|lesson| lesson.is_offered.get_untracked());
     if let Some(session) = session.filter(|session| (played.is_some() || lesson.is_some()) && !session.has_code()) {
-        let add = move || saved_scenes::add_current_moment(session, lesson.and_then(|caption| caption.run(())));
+        let add = move || saved_scenes::add_current_moment(session, lesson.and_then(|lesson| lesson.caption.run(())));
         items.push(item(t!("scenes-add-moment"), None, add));
         if played.is_some() {
             let route = move || format!("/learn/homework?s={}", session.link().encode());

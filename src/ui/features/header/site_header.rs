@@ -1,7 +1,7 @@
 //! The header of every page: the name, the pages, Search, Share and the menu.
 //! `scripts/pages/header.mjs` writes the same header for the static pages.
 
-use super::menus::{HeaderMenus, copy_page_link};
+use super::menus::{HeaderMenus, LessonMoment, copy_page_link};
 use super::search_field::SearchField;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
@@ -22,7 +22,9 @@ use web_sys::MouseEvent;
 const SKIP_TARGETS: [&str; 3] = ["#learn-text,#lab-main,#logs-main", ".stage [data-slot][tabindex='0']", "main"];
 
 chunk! { menus:
-    fn load_menus(session: Option<Session>) -> ViewFn { ViewFn::from(move || view! { <HeaderMenus session/> }) }
+    fn load_menus(session: Option<Session>, lesson: Option<LessonMoment>) -> ViewFn {
+        ViewFn::from(move || view! { <HeaderMenus session lesson/> })
+    }
 }
 
 chunk! { menus:
@@ -37,10 +39,12 @@ pub fn SiteHeader(
     /// Whether the page handles Share itself, through `Overlays::share`. Otherwise Share copies the page's URL.
     #[prop(optional, into)]
     shares_run: Signal<bool>,
+    #[prop(optional, into)] has_coding_task: Signal<bool>,
+    #[prop(optional)] lesson: Option<LessonMoment>,
 ) -> impl IntoView {
     let (overlays, current) = (Overlays::from_context(), history::current_page());
     // The code editor is on the Play page, but is listed under Tools, and its tasks under Learn.
-    let section = move || if overlays.has_coding_task.get() { PageKind::Learn } else { current };
+    let section = move || if has_coding_task.get() { PageKind::Learn } else { current };
     let is_tool = Memo::new(move |_| match section() {
         PageKind::Play => session.is_some_and(|session| session.has_code()),
         section => !matches!(section, PageKind::Learn | PageKind::Search),
@@ -83,7 +87,7 @@ pub fn SiteHeader(
             <button class="header-item" data-act="Share" on:click=share>{t!("nav-share")}</button>
             <MenuButton menu=Menu::Main label=t!("menu-title") class="header-item"/>
             <div class="held" aria-live="polite"><Toast notice on_expire=move || notice.set(None)/></div>
-            <Lazy when=has_menu on_error=Callback::new(move |()| overlays.menu.set(None)) load=move || load_menus(session)/>
+            <Lazy when=has_menu on_error=Callback::new(move |()| overlays.menu.set(None)) load=move || load_menus(session, lesson)/>
         </header>
     }
     .into_any()

@@ -2,7 +2,6 @@
 //! that it would get.
 
 use crate::ui::browser::loading::chunk_macro::chunk;
-use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::{InitialState, Scenario};
@@ -13,8 +12,8 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 chunk! { panels:
-    pub fn load_candidate_picker(session: Session) -> ViewFn {
-        ViewFn::from(move || view! { <CandidatePicker session/> })
+    pub fn load_candidate_picker(session: Session, shows_answers: RwSignal<bool>) -> ViewFn {
+        ViewFn::from(move || view! { <CandidatePicker session shows_answers/> })
     }
 }
 
@@ -34,8 +33,7 @@ fn starting_without(mut scenario: Scenario, down: NodeSet) -> Scenario {
 }
 
 #[component]
-fn CandidatePicker(session: Session) -> impl IntoView {
-    let shows_answers = Overlays::from_context().shows_answers;
+fn CandidatePicker(session: Session, shows_answers: RwSignal<bool>) -> impl IntoView {
     let scenario = Memo::new(move |_| session.setup().with(|setup| setup.scenario.clone()));
     // Each new question starts without its answers.
     Effect::new(move |_| scenario.with(|_| shows_answers.set(false)));

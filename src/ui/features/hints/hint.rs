@@ -16,7 +16,14 @@ use leptos::prelude::*;
 
 /// `introduces` opens with an introduction, which stays until the user acts.
 #[component]
-pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
+pub fn Hint(
+    session: Session,
+    introduces: bool,
+    /// Set while the hint shows the button for the fencing replay.
+    has_replay: WriteSignal<bool>,
+    /// Switched by the Show answers button, in a run that asks who can be elected.
+    shows_answers: RwSignal<bool>,
+) -> impl IntoView {
     let is_dismissed = RwSignal::new(false);
     Effect::new(move |_| set_guiding(session, !is_dismissed.get() && !session.has_code()));
     on_cleanup(move || set_guiding(session, false));
@@ -53,7 +60,7 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
         if has_captions.get() {
             view! { <Lazy load=move || load_caption(session)/> }.into_any()
         } else if picks_candidate.get() {
-            view! { <Lazy load=move || load_candidate_picker(session)/> }.into_any()
+            view! { <Lazy load=move || load_candidate_picker(session, shows_answers)/> }.into_any()
         } else if is_introduction.get() {
             let text = t!("hint-introduction", click = click_verb());
             view! { <p><b>{t!("hint-introduction-title")}</b>" "{text}</p> }.into_any()
@@ -76,7 +83,7 @@ pub fn Hint(session: Session, introduces: bool) -> impl IntoView {
     view! {
         <div class="hint-card" tabindex="-1" class:described=has_own_text hidden=is_hidden>
             {content}
-            <NextStep session suggestion is_held is_finished=has_seen_fencing/>
+            <NextStep session suggestion is_held is_finished=has_seen_fencing has_replay/>
             {move || has_outcomes.get().then(|| view! { <Lazy load=move || load_outcome_picker(session)/> })}
             {link}
             <button

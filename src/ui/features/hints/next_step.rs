@@ -23,6 +23,7 @@ pub fn NextStep(
     suggestion: Memo<Option<Suggestion>>,
     is_held: Memo<bool>,
     is_finished: Memo<bool>,
+    has_replay: WriteSignal<bool>,
 ) -> impl IntoView {
     let overlays = Overlays::from_context();
     let offers_replay = move || suggestion.get() == Some(Suggestion::EnableFencing);
@@ -56,7 +57,7 @@ pub fn NextStep(
             observe_size(&element, move |entry| is_shown.set(entry.content_rect().width() > 0.0));
         }
     });
-    Effect::new(move |_| overlays.hint_has_replay.set(offers_replay() && is_shown.get()));
+    Effect::new(move |_| has_replay.set(offers_replay() && is_shown.get()));
     view! {
         <div node_ref=element class="next-step" on:click:capture=|_| focus_next_step()>
             <span class="held" hidden=move || !offers_replay()>

@@ -35,18 +35,8 @@ pub struct Overlays {
     pub menu: RwSignal<Option<Menu>>,
     pub stage_menu: RwSignal<Option<StageMenu>>,
     pub panels: OpenPanels,
-    /// Whether the hint shows the fencing replay, which the Fencing tab then leaves out.
-    pub hint_has_replay: RwSignal<bool>,
-    /// Whether the board says who can be elected, in a run that asks this.
-    pub shows_answers: RwSignal<bool>,
     /// The "Why?" question whose explanation covers the side panel, if any.
     pub question: RwSignal<Option<Question>>,
-    /// Whether a coding task is open, which has no use for a store.
-    pub has_coding_task: RwSignal<bool>,
-    /// What the code editor shows in the side panel's Result tab, if anything.
-    pub code_result: RwSignal<Option<ViewFn>>,
-    /// While a lesson is open, gives the text of its step, unless the run has moved on from there.
-    pub lesson_caption: StoredValue<Option<Callback<(), Option<String>>>>,
 }
 
 impl Overlays {
@@ -68,12 +58,7 @@ impl Overlays {
             menu: RwSignal::new(None),
             stage_menu: RwSignal::new(None),
             panels: OpenPanels::load(),
-            hint_has_replay: closed(),
-            shows_answers: closed(),
             question: RwSignal::new(None),
-            has_coding_task: closed(),
-            code_result: RwSignal::new(None),
-            lesson_caption: StoredValue::new(None),
         };
         provide_context(overlays.menu);
         provide_context(overlays);

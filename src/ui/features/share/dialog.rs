@@ -14,8 +14,9 @@ use conclave_text::messages::share_dialog;
 use conclave_text::t;
 use leptos::prelude::*;
 
+/// With `shows_answers`, exported images say who can be elected, in a run that asks this.
 #[component]
-pub fn ShareDialog(session: Session) -> impl IntoView {
+pub fn ShareDialog(session: Session, shows_answers: Signal<bool>) -> impl IntoView {
     let open = Overlays::from_context().share;
     let tab = RwSignal::new(0_usize);
     let base_url = BaseUrl::new();
@@ -37,17 +38,22 @@ pub fn ShareDialog(session: Session) -> impl IntoView {
         })
         .collect_view()
     };
+    let content = move || {
+        let shows_answers = shows_answers.get_untracked();
+        match tab.get() {
+            0 => view! { <LinkTab session base_url/> }.into_any(),
+            1 => view! { <EmbedTab session base_url/> }.into_any(),
+            2 => view! { <Lazy load=move || load_figure_tab(session, base_url, shows_answers, typed_caption)/> }
+                .into_any(),
+            _ => view! { <ImageTab session base_url shows_answers/> }.into_any(),
+        }
+    };
     view! {
         <Dialog open title=t!("share-title") class="share">
             <div class="share-tabs" role="tablist" on:keydown=|event| move_roving_focus(&event, "[role=tab]", true)>{tabs()}</div>
             <BaseUrlField base_url/>
             <div class="share-tab" role="tabpanel" tabindex="-1">
-                {move || match tab.get() {
-                    0 => view! { <LinkTab session base_url/> }.into_any(),
-                    1 => view! { <EmbedTab session base_url/> }.into_any(),
-                    2 => view! { <Lazy load=move || load_figure_tab(session, base_url, typed_caption)/> }.into_any(),
-                    _ => view! { <ImageTab session base_url/> }.into_any(),
-                }}
+                {content}
             </div>
         </Dialog>
     }

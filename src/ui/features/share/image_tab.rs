@@ -70,7 +70,7 @@ fn played_steps(session: Session) -> Option<(Recording, TimeSpan)> {
 }
 
 #[component]
-pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
+pub fn ImageTab(session: Session, base_url: BaseUrl, shows_answers: bool) -> impl IntoView {
     let selected = RwSignal::new(Some(if has_steps(session) { ImageKind::Sequence } else { ImageKind::Still }));
     let is_gif = Memo::new(move |_| selected.get().is_none());
     let kind = Memo::new(move |_| selected.get().unwrap_or(ImageKind::Still));
@@ -85,15 +85,15 @@ pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     view! {
         <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
         {move || match is_gif.get() {
-            true => view! { <Lazy load=move || load_gif_panel(session, base_url, gif_run())/> }.into_any(),
-            false => view! { <SvgPanel session base_url kind/> }.into_any(),
+            true => view! { <Lazy load=move || load_gif_panel(session, base_url, shows_answers, gif_run())/> }.into_any(),
+            false => view! { <SvgPanel session base_url shows_answers kind/> }.into_any(),
         }}
     }
 }
 
 /// The options, preview and buttons for every export type except GIF.
 #[component]
-fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl IntoView {
+fn SvgPanel(session: Session, base_url: BaseUrl, shows_answers: bool, kind: Memo<ImageKind>) -> impl IntoView {
     let sheets = RwSignal::new(None::<AppStyles>);
     spawn(async move { sheets.set(Some(AppStyles::load().await)) });
     let theme = RwSignal::new(Theme::Auto);
@@ -114,8 +114,14 @@ fn SvgPanel(session: Session, base_url: BaseUrl, kind: Memo<ImageKind>) -> impl 
     // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
     let render = move |kind: Option<ImageKind>| -> Option<Result<String, ExportError>> {
         sheets.with(|sheets| {
-            let context =
-                export_context(sheets.as_ref()?, session, &recording.read_value(), theme.get(), base_url.url.get());
+            let context = export_context(
+                sheets.as_ref()?,
+                session,
+                &recording.read_value(),
+                theme.get(),
+                base_url.url.get(),
+                shows_answers,
+            );
             let context = ExportContext { image_size: format.get(), ..context };
             match (kind, played_steps(session)) {
                 (None, Some((recording, span))) => return Some(export_mermaid(&recording, span, &context)),

@@ -2,7 +2,6 @@
 
 use crate::ui::browser::history::app_base_url;
 use crate::ui::features::image_export::style_sheets::AppStyles;
-use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::MILLISECOND;
@@ -77,12 +76,12 @@ pub fn export_context<'a>(
     run: &Recording,
     theme: Theme,
     base: String,
+    shows_answers: bool,
 ) -> ExportContext<'a> {
     let mut frame = EmbedConfig { base_url: base, ..default_embed(session) };
     if !frame.run_query.starts_with("s=") {
         frame.options.push(("t", time_parameter(session)));
     }
-    let shows_answers = use_context::<Overlays>().is_some_and(|overlays| overlays.shows_answers.get_untracked());
     let prospects = match session.setup().with_untracked(Setup::asks_who_can_win) {
         false => Prospects::Explained,
         true if shows_answers => Prospects::Answered,

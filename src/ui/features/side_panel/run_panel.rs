@@ -26,7 +26,20 @@ chunk! { dialogs:
 
 /// `locked` leaves out the controls that change the run.
 #[component]
-pub fn RunPanel(session: Session, pseudocode: PseudocodeAccess, locked: bool) -> impl IntoView {
+pub fn RunPanel(
+    session: Session,
+    pseudocode: PseudocodeAccess,
+    locked: bool,
+    /// Whether a coding task is open, which has no use for a store.
+    #[prop(optional, into)]
+    has_coding_task: Signal<bool>,
+    /// What the Result tab shows for custom code, if anything.
+    #[prop(optional)]
+    code_result: RwSignal<Option<ViewFn>>,
+    /// Whether the Fencing tab leaves out its replay button.
+    #[prop(optional, into)]
+    hides_replay: Signal<bool>,
+) -> impl IntoView {
     let (overlays, search) = (Overlays::from_context(), SearchDialogState::from_context());
     overlays.panels.remember();
     // Only Play can start a run with a store, and only Play searches for counterexamples.
@@ -34,18 +47,18 @@ pub fn RunPanel(session: Session, pseudocode: PseudocodeAccess, locked: bool) ->
     let tabs = Signal::derive(move || {
         let is_built_in = !session.has_code();
         let has_counterexample = search.is_some_and(|search| search.has_result());
-        let can_add_store = is_play && session.elects_leader() && !overlays.has_coding_task.get();
+        let can_add_store = is_play && session.elects_leader() && !has_coding_task.get();
         let tabs = [
             (Tab::Fencing, can_add_store || has_workload(session)),
             (Tab::Pseudocode, is_built_in),
             (Tab::Log, is_built_in && session.words().election_only_reason().is_none()),
             (Tab::Inspect, true),
-            (Tab::Result, has_counterexample || overlays.code_result.with(Option::is_some)),
+            (Tab::Result, has_counterexample || code_result.with(Option::is_some)),
         ];
         tabs.into_iter().filter_map(|(tab, is_offered)| is_offered.then_some(tab)).collect::<Vec<_>>()
     });
     let content = Callback::new(move |tab| match tab {
-        Tab::Fencing => Some(view! { <LazyFencingTab session locked can_restart=is_play/> }.into_any()),
+        Tab::Fencing => Some(view! { <LazyFencingTab session locked can_restart=is_play hides_replay/> }.into_any()),
         Tab::Pseudocode => Some(view! { <LazyPseudocode session access=pseudocode/> }.into_any()),
         Tab::Inspect => Some(view! { <Lazy load=move || load_inspect(session)/> }.into_any()),
         _ => None,
@@ -56,7 +69,7 @@ pub fn RunPanel(session: Session, pseudocode: PseudocodeAccess, locked: bool) ->
             // A result keeps its place in its replay while another tab is open.
             <div class="panel-page result-page" hidden=move || !overlays.panels.is_open(Tab::Result)>
                 {search.map(|search| view! { <LazyCounterexample session search/> })}
-                <Loaded view=overlays.code_result/>
+                <Loaded view=code_result/>
             </div>
             <Lazy
                 when=Signal::derive(move || question.with(Option::is_some))

@@ -67,7 +67,7 @@ pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
 pub(super) fn prospects(ctx: StageContext) -> Prospects {
     match ctx.is_play_page && ctx.session.setup().with(Setup::asks_who_can_win) {
         false => Prospects::Explained,
-        true if ctx.overlays.shows_answers.get() => Prospects::Answered,
+        true if ctx.signals.shows_answers.get() => Prospects::Answered,
         true => Prospects::Asked,
     }
 }

@@ -43,6 +43,8 @@ pub struct StageSignals {
     pub layers: RwSignal<Layers>,
     /// Whether a question is open, whose answer the picture must not give away.
     pub hides_outcome: RwSignal<bool>,
+    /// Whether the board says who can be elected, in a run that asks this.
+    pub shows_answers: RwSignal<bool>,
     pub board_topic: RwSignal<BoardTopic>,
     pub(super) frame: StoredValue<FrameState, LocalStorage>,
 }
@@ -89,6 +91,7 @@ impl StageSignals {
             shows_legend: RwSignal::new(true),
             layers: RwSignal::new(Layers::default()),
             hides_outcome: RwSignal::new(false),
+            shows_answers: RwSignal::new(false),
             board_topic: RwSignal::default(),
             frame: StoredValue::new_local(frame),
         }

@@ -15,7 +15,7 @@ use super::interview::overview::InterviewIndexPage;
 use super::interview::plan::StudyPlanPage;
 use super::interview::plan_navigation::{ActivePlan, PlanControls};
 use super::lesson::keys;
-use super::lesson::page::{LessonPage, offer_scenes};
+use super::lesson::page::{LessonPage, lesson_moment};
 use super::lesson::player::LessonPlayer;
 use super::lesson::teacher_notes::TeacherNotesPage;
 use super::practice::PracticePage;
@@ -86,7 +86,6 @@ fn LearnApp() -> impl IntoView {
         location.track();
         update_tab_title();
     });
-    offer_scenes(player, location);
     ActivePlan::provide(route);
     let stage = StageCollapse::provide(location);
     let render_page = move |page| match page {
@@ -137,7 +136,7 @@ fn LearnApp() -> impl IntoView {
             class:stage-collapsed=stage.is_collapsed
             class:free=move || player.mode() == LessonMode::Free
         >
-            <SiteHeader session/>
+            <SiteHeader session lesson=lesson_moment(player, location)/>
             <main class="learn-text" id="learn-text" tabindex="-1">
                 <div class="learn-bar no-print"><PlanControls/><StageToggle/></div>
                 <UnsavedWarning/>

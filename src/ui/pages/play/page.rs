@@ -12,7 +12,7 @@ use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::spawn;
 use crate::ui::features::cluster_setup::pickers::Pickers;
-use crate::ui::features::code_editor::LazyCodePanel;
+use crate::ui::features::code_editor::{CodePanelOutput, LazyCodePanel};
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::features::faults::fault_bar::FaultBar;
 use crate::ui::features::header::site_header::SiteHeader;
@@ -70,6 +70,7 @@ pub fn PlayPage(
     provide_context(preferences);
     provide_context(alerts);
     let signals = StageSignals::new();
+    let has_coding_task = RwSignal::new(false);
     let controls = RwSignal::new(None::<Callback<Region, AnyView>>);
     let region = move |region: Region| {
         move || match controls.get() {
@@ -78,14 +79,16 @@ pub fn PlayPage(
         }
     };
     spawn(async move {
-        controls.set(load_controls(session, signals, reopen, appearance_query, locked, is_default_route).await.ok());
+        let loading =
+            load_controls(session, signals, has_coding_task, reopen, appearance_query, locked, is_default_route);
+        controls.set(loading.await.ok());
     });
     frame_loop::start(session, "stage");
     // The first screen has as few controls as possible.
     let defines_terms = move || !is_default_route || session.with_sim(|sim| !sim.history().actions.is_empty());
     view! {
         <div class="frame play" class:projecting=move || preferences.presentation.get()>
-            <SiteHeader session shares_run=true/>
+            <SiteHeader session shares_run=true has_coding_task/>
             {region(Region::Alerts)}
             {region(Region::Editor)}
             <main class="workspace">
@@ -158,6 +161,7 @@ chunk! { controls:
     fn load_controls(
         session: Session,
         stage: StageSignals,
+        has_coding_task: RwSignal<bool>,
         reopen: Callback<()>,
         appearance_query: String,
         locked: bool,
@@ -185,13 +189,16 @@ chunk! { controls:
         SearchDialogState::provide();
         let importer = Importer::new(session, ImportTarget::CurrentRun);
         let on_open_file = Callback::new(move |file| import(importer, ImportSource::File(file)));
+        let code = CodePanelOutput { has_task: has_coding_task, result: RwSignal::new(None) };
+        let (hint_has_replay, set_hint_has_replay) = signal(false);
+        let shows_answers = stage.shows_answers;
         Callback::new(move |region| match region {
             Region::Alerts => view! { <AlertBar/> }.into_any(),
-            Region::Editor => view! { <LazyCodePanel session on_open_file/> }.into_any(),
+            Region::Editor => view! { <LazyCodePanel session on_open_file output=code/> }.into_any(),
             Region::Pickers => view! { <Pickers session/> }.into_any(),
             Region::Hint => view! {
                 <Lazy when=shows_steps load=move || load_step_story(session)/>
-                <Hint session introduces=is_default_route/>
+                <Hint session introduces=is_default_route has_replay=set_hint_has_replay shows_answers/>
             }
             .into_any(),
             Region::Actions => view! {
@@ -199,9 +206,17 @@ chunk! { controls:
                 <FaultBar session/>
             }
             .into_any(),
-            Region::SidePanel => {
-                view! { <RunPanel session pseudocode=PseudocodeAccess::fixed(true, !locked) locked/> }.into_any()
+            Region::SidePanel => view! {
+                <RunPanel
+                    session
+                    pseudocode=PseudocodeAccess::fixed(true, !locked)
+                    locked
+                    has_coding_task
+                    code_result=code.result
+                    hides_replay=hint_has_replay
+                />
             }
+            .into_any(),
             Region::Timeline => view! {
                 <LazySubtitle session/>
                 <TimelineBar sessions=vec![session]>
@@ -213,7 +228,7 @@ chunk! { controls:
             .into_any(),
             Region::Dialogs => view! {
                 <div class="held">
-                    <LazyDialogs session importer/>
+                    <LazyDialogs session importer shows_answers/>
                     <DropOverlay importer/>
                     <Lazy when=needs_autosave load=move || load_autosave(session, is_default_route)/>
                     <GlossaryTooltips track_text=move || session.headline().track()/>

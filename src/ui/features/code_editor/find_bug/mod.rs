@@ -18,7 +18,7 @@ use leptos::tachys::reactive_graph::OwnedView;
 
 /// Its elements are children of the wrapping flex row `.code-actions`.
 #[component]
-pub fn FindBug() -> impl IntoView {
+pub fn FindBug(result_slot: RwSignal<Option<ViewFn>>) -> impl IntoView {
     let finder = Finder::from_context();
     // One button starts and stops, so that it keeps the focus.
     let on_click = move |_| if finder.is_searching() { finder.stop() } else { finder.find_bug() };
@@ -32,7 +32,7 @@ pub fn FindBug() -> impl IntoView {
         Phase::Found(finding) => Some(view! { <FindingView finder finding=*finding/> }),
         _ => None,
     };
-    show_in_side_panel(finder, pause_with_owner(ViewFn::from(move || finding)));
+    show_in_side_panel(finder, result_slot, pause_with_owner(ViewFn::from(move || finding)));
     view! {
         <button class="btn" data-act="FindBug" title=t!("find-button-hint") on:click=on_click>
             {move || if finder.is_searching() { t!("find-stop") } else { t!("find-button") }}
@@ -55,12 +55,12 @@ fn pause_with_owner(view: ViewFn) -> ViewFn {
 }
 
 /// Opens the Result tab for each finding, next to the stage that replays it.
-fn show_in_side_panel(finder: Finder, result: ViewFn) {
+fn show_in_side_panel(finder: Finder, slot: RwSignal<Option<ViewFn>>, result: ViewFn) {
     let overlays = Overlays::from_context();
     Effect::new(move |_| {
         let has_result = matches!(finder.phase(), Phase::Found(_));
-        if has_result != overlays.code_result.with_untracked(Option::is_some) {
-            overlays.code_result.set(has_result.then(|| result.clone()));
+        if has_result != slot.with_untracked(Option::is_some) {
+            slot.set(has_result.then(|| result.clone()));
         }
         if has_result {
             overlays.question.set(None);
@@ -69,7 +69,7 @@ fn show_in_side_panel(finder: Finder, result: ViewFn) {
             dom::query(".workspace").iter().for_each(|workspace| workspace.scroll_into_view());
         }
     });
-    on_cleanup(move || overlays.code_result.set(None));
+    on_cleanup(move || slot.set(None));
 }
 
 /// The result in one line.

@@ -3,17 +3,15 @@
 pub mod progress;
 
 use super::find_bug::{Finder, Phase, RerunNote};
-use crate::ui::features::overlays::Overlays;
 use conclave_custom::course::Task;
 use conclave_text::{format_number, t};
 use leptos::prelude::*;
 use progress::{ALL_TASKS_URL, is_solved, mark_solved, task_url};
 
 #[component]
-pub fn CourseTask() -> impl IntoView {
+pub fn CourseTask(has_task: RwSignal<bool>) -> impl IntoView {
     let finder = Finder::from_context();
     let id = Memo::new(move |_| finder.workspace().task());
-    let has_task = Overlays::from_context().has_coding_task;
     on_cleanup(move || _ = has_task.try_set(false));
     Effect::new(move |_| {
         let task = id.get().as_deref().and_then(Task::by_id);

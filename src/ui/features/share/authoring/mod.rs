@@ -28,9 +28,9 @@ use preview::{Preview, PreviewFrame};
 
 chunk! { authoring:
     /// `typed` holds the caption that hasn't been added yet, so that it outlasts the tab.
-    pub fn load_figure_tab(session: Session, base_url: BaseUrl, typed: RwSignal<String>) -> ViewFn {
+    pub fn load_figure_tab(session: Session, base_url: BaseUrl, shows_answers: bool, typed: RwSignal<String>) -> ViewFn {
         ViewFn::from(move || match history::current_page() {
-            PageKind::Play => view! { <FigureTab session base_url typed/> }.into_any(),
+            PageKind::Play => view! { <FigureTab session base_url shows_answers typed/> }.into_any(),
             // A lesson or an exercise replaces the run as it goes, which would discard the captions.
             _ => view! {
                 <p class="hint">{t!("authoring-needs-play")}</p>
@@ -42,7 +42,7 @@ chunk! { authoring:
 }
 
 #[component]
-fn FigureTab(session: Session, base_url: BaseUrl, typed: RwSignal<String>) -> impl IntoView {
+fn FigureTab(session: Session, base_url: BaseUrl, shows_answers: bool, typed: RwSignal<String>) -> impl IntoView {
     let draft = Draft::new(session);
     let preview = Preview::new(draft);
     let overlays = Overlays::from_context();
@@ -73,7 +73,7 @@ fn FigureTab(session: Session, base_url: BaseUrl, typed: RwSignal<String>) -> im
                     <button class="linkish" on:click=edit_as_text>{t!("authoring-edit-as-text")}</button>
                 </p>
             </div>
-            <Output draft base_url/>
+            <Output draft base_url shows_answers/>
         </div>
     }
 }

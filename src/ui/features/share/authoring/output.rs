@@ -20,7 +20,7 @@ enum Format {
 }
 
 #[component]
-pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
+pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl IntoView {
     let format = RwSignal::new(Format::CodeBlock);
     let hosts_script = RwSignal::new(false);
     let text = Memo::new(move |_| draft.figure().with(figure_text));
@@ -44,7 +44,8 @@ pub fn Output(draft: Draft, base_url: BaseUrl) -> impl IntoView {
         Format::Html => view! { <HtmlOutput text base_url hosts_script/> }.into_any(),
         Format::Gif => {
             let figure = draft.figure().get();
-            view! { <Lazy load=move || load_gif_panel(draft.session(), base_url, figure.clone())/> }.into_any()
+            let load = move || load_gif_panel(draft.session(), base_url, shows_answers, figure.clone());
+view! { <Lazy load/> }.into_any()
         }
     }
     };

@@ -12,7 +12,7 @@ use panel::GifPanel;
 
 chunk! { gif:
     /// `recording` is the session's run, or the figure that was made from it.
-    pub fn load_gif_panel(session: Session, base_url: BaseUrl, recording: Recording) -> ViewFn {
-        ViewFn::from(move || view! { <GifPanel session base_url recording=recording.clone()/> })
+    pub fn load_gif_panel(session: Session, base_url: BaseUrl, shows_answers: bool, recording: Recording) -> ViewFn {
+        ViewFn::from(move || view! { <GifPanel session base_url shows_answers recording=recording.clone()/> })
     }
 }

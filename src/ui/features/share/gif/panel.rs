@@ -34,7 +34,7 @@ enum Export {
 }
 
 #[component]
-pub fn GifPanel(session: Session, base_url: BaseUrl, recording: Recording) -> impl IntoView {
+pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, recording: Recording) -> impl IntoView {
     let assets = RwSignal::new(None::<Arc<(AppStyles, EmbeddedFont)>>);
     spawn(async move {
         let styles = AppStyles::load().await;
@@ -58,7 +58,8 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, recording: Recording) -> im
     let clip = Memo::new_with_compare(move |_| Clip::plan(&recording, range.span()).map(Arc::new), |_, _| true);
     let first_frame = move |clip: &Clip| {
         let (styles, font) = &*assets.get()?;
-        let context = export_context(styles, session, &run.read_value(), theme.get(), base_url.url.get());
+        let context =
+            export_context(styles, session, &run.read_value(), theme.get(), base_url.url.get(), shows_answers);
         let frame = clip.frames(&ExportContext { image_size: image_size.get(), ..context }).next()?;
         Some(svg_data_url(&font.add_to(&frame.svg)))
     };
@@ -98,7 +99,7 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, recording: Recording) -> im
         export.set(Export::Running(0));
         encoding.start(async move {
             let (styles, font) = &*assets;
-            let context = export_context(styles, session, &run.read_value(), theme, base_url.url.get());
+            let context = export_context(styles, session, &run.read_value(), theme, base_url.url.get(), shows_answers);
             let report = |done| export.set(Export::Running(done));
             match create_gif(&clip, &ExportContext { image_size, ..context }, font, width, report).await {
                 Ok(file) => {

@@ -3,7 +3,7 @@
 use super::player::LessonPlayer;
 use super::step_navigation::{FreePlayButton, Pager, StepDots, StepQuestion};
 use super::step_text::{LessonHeading, StepText};
-use crate::ui::features::overlays::Overlays;
+use crate::ui::features::header::menus::LessonMoment;
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
 use crate::ui::pages::learn::course::lesson_end::{LessonEnd, next_in_course};
 use crate::ui::pages::learn::route::{self, LearnRoute};
@@ -75,13 +75,12 @@ pub fn sync_step_with_url(player: LessonPlayer, route: RwSignal<LearnRoute>, pag
 
 /// Lets the menu add the current moment to My scenes while `location` is a lesson. A menu can stay open after the
 /// lesson is gone, so call this from the Learn page.
-pub fn offer_scenes(player: LessonPlayer, location: Memo<LearnPage>) {
-    let slot = Overlays::from_context().lesson_caption;
-    let caption = Callback::new(move |()| player.text_of_moment());
-    Effect::new(move |_| {
-        let is_lesson = location.with(|page| matches!(page, LearnPage::Lesson(_)));
-        slot.set_value((is_lesson && player.has_steps()).then_some(caption));
-    });
+pub fn lesson_moment(player: LessonPlayer, location: Memo<LearnPage>) -> LessonMoment {
+    let is_lesson = move || location.with(|page| matches!(page, LearnPage::Lesson(_)));
+    LessonMoment {
+        is_offered: Signal::derive(move || is_lesson() && player.has_steps()),
+        caption: Callback::new(move |()| player.text_of_moment()),
+    }
 }
 
 /// Saves the step that the learner is at, and marks the lesson as finished at its last step.
