@@ -76,6 +76,14 @@ impl Preferences {
         Area::Local.set(SHORTCUTS_KEY, if enabled { "on" } else { "off" });
     }
 
+    /// Whether the page is dark, by the user's choice or the system's.
+    pub fn is_dark(&self) -> bool {
+        match self.theme.get() {
+            Theme::Auto => self.system_is_dark.get(),
+            theme => theme == Theme::Dark,
+        }
+    }
+
     /// Subscribes the current effect to color changes, for code that paints on a canvas.
     pub fn track_colors(&self) {
         self.theme.track();
@@ -93,12 +101,6 @@ impl Preferences {
         if let Ok(Some(query)) = window().match_media("(prefers-color-scheme: dark)") {
             listeners::add_listener(&query, "change", move |_: web_sys::Event| system.set(prefers_dark()));
         }
-        render_effect(move || {
-            let dark = match self.theme.get() {
-                Theme::Auto => system.get(),
-                theme => theme == Theme::Dark,
-            };
-            dom::set_root_attribute("data-theme", if dark { "dark" } else { "light" });
-        });
+        render_effect(move || dom::set_root_attribute("data-theme", if self.is_dark() { "dark" } else { "light" }));
     }
 }

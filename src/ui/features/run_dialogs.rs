@@ -28,7 +28,11 @@ use crate::ui::widgets::menu_button::Menu;
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;
 
-chunk! { dialogs: fn load_shortcuts() -> ViewFn { ViewFn::from(ShortcutsDialog) } }
+chunk! { dialogs:
+    fn load_shortcuts(is_compare_page: bool) -> ViewFn {
+        ViewFn::from(move || view! { <ShortcutsDialog is_compare_page/> })
+    }
+}
 chunk! { dialogs: fn load_presentation_overlay() -> ViewFn { ViewFn::from(PresentationOverlay) } }
 chunk! { dialogs:
     fn load_advanced_settings(session: Session) -> ViewFn {
@@ -140,8 +144,8 @@ pub fn LazyDialogs(
 }
 
 #[component]
-pub fn LazyShortcuts() -> impl IntoView {
-    view! { <LazyOverlay open=Overlays::from_context().shortcuts load=load_shortcuts/> }
+pub fn LazyShortcuts(#[prop(optional)] is_compare_page: bool) -> impl IntoView {
+    view! { <LazyOverlay open=Overlays::from_context().shortcuts load=move || load_shortcuts(is_compare_page)/> }
 }
 
 /// The menus on the stage, and the dialog that a node's Propose item opens.

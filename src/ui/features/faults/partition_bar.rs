@@ -1,6 +1,6 @@
 //! Choosing a partition by taps or by keyboard: the nodes become toggles, and the action bar offers Cut and Cancel.
 
-use crate::ui::browser::dom::{self, focus_after_render};
+use crate::ui::browser::dom::focus_after_render;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
@@ -15,11 +15,8 @@ use leptos::prelude::*;
 /// The Partition button, which turns into Heal.
 const NETWORK_BUTTON: &str = ".action-bar :is([aria-keyshortcuts=X],[aria-keyshortcuts=H])";
 
-/// Starts with the selected node, or else the leader. Does nothing on a page without an action bar.
+/// Starts with the selected node, or else the leader. The page must be showing its action bar.
 pub fn start_partition(session: Session, overlays: Overlays) {
-    if dom::query(".action-bar").is_none() {
-        return;
-    }
     let first = session.target().unwrap_or(ProcessId::Node(1));
     session.select(None);
     overlays.partition.set(Some(vec![first]));

@@ -1,5 +1,5 @@
 //! The header of every page, with its menus and search field.
 
 pub mod menus;
-mod search_field;
+pub mod search_field;
 pub mod site_header;

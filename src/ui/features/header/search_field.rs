@@ -27,19 +27,33 @@ chunk! { site_search:
     }
 }
 
+/// What the `/` key focuses.
+#[derive(Clone, Copy, Default)]
+pub enum SearchShortcut {
+    #[default]
+    HeaderField,
+    /// The page's own search field, which has this selector.
+    PageField(&'static str),
+    Off,
+}
+
 #[component]
-pub fn SearchField() -> impl IntoView {
+pub fn SearchField(shortcut: SearchShortcut) -> impl IntoView {
     let is_enabled = Preferences::from_context().single_key_shortcuts;
     // Capturing, because Learn pages without a simulation stop single keys from reaching other listeners.
     listeners::add_capturing_listener(&document(), "keydown", move |event: KeyboardEvent| {
+        let field = match shortcut {
+            SearchShortcut::HeaderField => FIELD,
+            SearchShortcut::PageField(selector) => selector,
+            SearchShortcut::Off => return,
+        };
         // The code editor is in a shadow root, where `target` is only its host.
         let target = event.composed_path().get(0).dyn_into::<Element>();
         let is_typing = target.is_ok_and(|target| target.matches(TEXT_FIELDS).unwrap_or(false));
         let is_shortcut = event.key() == "/" && !event.ctrl_key() && !event.meta_key() && is_enabled.get_untracked();
-        if is_shortcut && !is_typing && dom::query("dialog[open],.framed").is_none() {
+        if is_shortcut && !is_typing && dom::query("dialog[open]").is_none() {
             event.prevent_default();
-            // The search page has a field of its own.
-            dom::focus(dom::query(".site-query input").or_else(|| dom::query(FIELD)));
+            dom::focus(dom::query(field));
         }
     });
     let submit = |event: SubmitEvent| {

@@ -2,7 +2,7 @@
 //! `scripts/pages/header.mjs` writes the same header for the static pages.
 
 use super::menus::{HeaderMenus, LessonMoment, copy_page_link};
-use super::search_field::SearchField;
+use super::search_field::{SearchField, SearchShortcut};
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::scope::spawn;
@@ -18,8 +18,8 @@ use conclave_text::t;
 use leptos::prelude::*;
 use web_sys::MouseEvent;
 
-/// Where the skip link leads: the first of these that the page has.
-const SKIP_TARGETS: [&str; 3] = ["#learn-text,#lab-main,#logs-main", ".stage [data-slot][tabindex='0']", "main"];
+/// The node on the stage that takes the keyboard focus.
+const STAGE_TAB_STOP: &str = ".stage [data-slot][tabindex='0']";
 
 chunk! { menus:
     fn load_menus(session: Option<Session>, lesson: Option<LessonMoment>) -> ViewFn {
@@ -41,6 +41,7 @@ pub fn SiteHeader(
     shares_run: Signal<bool>,
     #[prop(optional, into)] has_coding_task: Signal<bool>,
     #[prop(optional)] lesson: Option<LessonMoment>,
+    #[prop(optional)] search_shortcut: SearchShortcut,
 ) -> impl IntoView {
     let (overlays, current) = (Overlays::from_context(), history::current_page());
     // The code editor is on the Play page, but is listed under Tools, and its tasks under Learn.
@@ -60,22 +61,22 @@ pub fn SiteHeader(
         true => overlays.share.set(true),
         false => spawn(async move { drop(share_page(notice).await) }),
     };
-    let skip_target = match current {
-        PageKind::Lab => "#lab-main",
-        PageKind::Logs => "#logs-main",
-        PageKind::Learn => "#learn-text",
-        PageKind::Search => "#search-main",
-        _ => "#stage",
+    let main_content = match current {
+        PageKind::Lab => Some("#lab-main"),
+        PageKind::Logs => Some("#logs-main"),
+        PageKind::Learn => Some("#learn-text"),
+        PageKind::Search => Some("#search-main"),
+        _ => None,
     };
     // A normal jump to an anchor would overwrite the URL fragment, which holds the route.
-    let skip = |event: MouseEvent| {
+    let skip = move |event: MouseEvent| {
         event.prevent_default();
-        dom::focus(SKIP_TARGETS.into_iter().find_map(dom::query));
+        dom::focus(dom::query(main_content.unwrap_or(STAGE_TAB_STOP)).or_else(|| dom::query("main")));
     };
     let has_menu = Signal::derive(move || matches!(overlays.menu.get(), Some(Menu::Tools | Menu::Main)));
     view! {
         <header class="site-header">
-            <a class="skip-link" href=skip_target on:click=skip>{t!("nav-skip")}</a>
+            <a class="skip-link" href=main_content.unwrap_or("#stage") on:click=skip>{t!("nav-skip")}</a>
             <p class="brand"><Logo/><span>"Conclave"</span><small>{t!("nav-tagline")}</small></p>
             <nav aria-label=t!("nav-pages") class:on-tool=is_tool>
                 <a class="header-item online-only" href="guide/">{t!("nav-guide")}</a>
@@ -83,7 +84,7 @@ pub fn SiteHeader(
                 {link(PageKind::Learn, t!("nav-learn"), || "#/learn".into())}
                 <MenuButton menu=Menu::Tools label=t!("nav-tools") class="header-item"/>
             </nav>
-            <SearchField/>
+            <SearchField shortcut=search_shortcut/>
             <button class="header-item" data-act="Share" on:click=share>{t!("nav-share")}</button>
             <MenuButton menu=Menu::Main label=t!("menu-title") class="header-item"/>
             <div class="held" aria-live="polite"><Toast notice on_expire=move || notice.set(None)/></div>

@@ -20,8 +20,32 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlSelectElement, KeyboardEvent};
 
+/// Which of the single-key shortcuts a page has.
+#[derive(Clone, Copy)]
+pub enum ShortcutSet {
+    /// Choosing a partition needs the action bar, which a lesson shows only during free play.
+    Full { has_action_bar: Signal<bool> },
+    /// No faults or fault dialogs, because they would affect only one side.
+    Compare,
+    /// No dialogs or panels, for which an embed has no room.
+    Embed,
+}
+
+impl ShortcutSet {
+    /// Whether the lowercase `key` keeps its meaning. Digits select a node on every page.
+    fn allows(self, key: &str) -> bool {
+        match self {
+            ShortcutSet::Full { has_action_bar } => key != "x" || has_action_bar.get_untracked(),
+            ShortcutSet::Compare => matches!(key, "[" | "]" | "d" | "s" | "?"),
+            ShortcutSet::Embed => {
+                !matches!(key, "a" | "b" | "g" | "l" | "e" | "v" | "o" | "q" | "s" | "u" | "x" | "y" | "?")
+            }
+        }
+    }
+}
+
 /// Installs the shortcut handlers for the lifetime of the page. `locked` disables those that change the run.
-pub fn listen(session: Session, overlays: Overlays, preferences: Preferences, locked: bool) {
+pub fn listen(session: Session, overlays: Overlays, preferences: Preferences, set: ShortcutSet, locked: bool) {
     // True from the time Space is handled as a shortcut until it is released.
     let is_space_held = Rc::new(Cell::new(false));
     let space_held = is_space_held.clone();
@@ -29,7 +53,7 @@ pub fn listen(session: Session, overlays: Overlays, preferences: Preferences, lo
         if event.default_prevented() || is_handled_by_target(&event) || overlays.is_dialog_open() {
             return;
         }
-        if handle_key(&event, session, overlays, preferences, locked) {
+        if handle_key(&event, session, overlays, preferences, set, locked) {
             event.prevent_default();
             space_held.set(event.key() == " ");
         }
@@ -75,6 +99,7 @@ fn handle_key(
     session: Session,
     overlays: Overlays,
     preferences: Preferences,
+    set: ShortcutSet,
     locked: bool,
 ) -> bool {
     let key = event.key();
@@ -98,7 +123,7 @@ fn handle_key(
         ("Escape", _) => return handle_escape(session, overlays, preferences),
         _ => {
             return preferences.single_key_shortcuts.get_untracked()
-                && handle_character(&key, session, overlays, preferences, locked);
+                && handle_character(&key, session, overlays, preferences, set, locked);
         }
     }
     true
@@ -127,16 +152,16 @@ fn handle_escape(session: Session, overlays: Overlays, preferences: Preferences)
     true
 }
 
-fn handle_character(key: &str, session: Session, overlays: Overlays, preferences: Preferences, locked: bool) -> bool {
+fn handle_character(
+    key: &str,
+    session: Session,
+    overlays: Overlays,
+    preferences: Preferences,
+    set: ShortcutSet,
+    locked: bool,
+) -> bool {
     let key = key.to_ascii_lowercase();
-    let is_page = |class| dom::query(class).is_some();
-    // Embeds have no room for dialogs.
-    let needs_full_app = matches!(&*key, "a" | "b" | "g" | "l" | "e" | "v" | "o" | "q" | "s" | "u" | "x" | "y" | "?");
-    if is_page(".embed") && needs_full_app {
-        return false;
-    }
-    // The Compare page has no fault dialogs, because they would affect only one side.
-    if is_page(".compare") && !matches!(key.as_str(), "[" | "]" | "d" | "s" | "?") {
+    if !set.allows(&key) {
         return select_node(&key, session, overlays);
     }
     match key.as_str() {

@@ -1,6 +1,5 @@
 //! The keyboard shortcuts dialog.
 
-use crate::ui::browser::dom;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::widgets::dialog::Dialog;
@@ -9,14 +8,13 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
-pub fn ShortcutsDialog() -> impl IntoView {
+pub fn ShortcutsDialog(is_compare_page: bool) -> impl IntoView {
     let overlays = Overlays::from_context();
     let preferences = Preferences::from_context();
     let row = |(key, description): &(&'static str, &'static str)| {
         view! { <div class="key-row"><dt><kbd>{*key}</kbd></dt><dd>{*description}</dd></div> }
     };
     // The Compare page has no dialogs or per-run actions, so it supports fewer shortcuts.
-    let is_compare_page = dom::query(".compare").is_some();
     let is_available = move |(key, _): &&(&str, &str)| !is_compare_page || shortcuts::compare_page_keys().contains(key);
     view! {
         <Dialog open=overlays.shortcuts title=t!("menu-keyboard-shortcuts") class="narrow">

@@ -17,7 +17,7 @@ use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::fencing::loader::LazyFencingTab;
 use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::import_export::{AlertBar, DropOverlay, ImportTarget, Importer};
-use crate::ui::features::keyboard::shortcuts;
+use crate::ui::features::keyboard::shortcuts::{self, ShortcutSet};
 use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
@@ -51,7 +51,7 @@ fn build_page(route: AppRoute) -> AnyView {
     provide_context(preferences);
     provide_context(alerts);
     // Fault shortcuts are disabled, because they would affect only one side.
-    shortcuts::listen(session, Overlays::provide(), preferences, true);
+    shortcuts::listen(session, Overlays::provide(), preferences, ShortcutSet::Compare, true);
     panic_report::track_run(session);
     frame_loop::start(session, "stage");
     let request = CompareRequest { comparison, link, view };
@@ -121,7 +121,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
             </Show>
         </div>
         <DropOverlay importer=Importer::new(session, ImportTarget::PlayPage)/>
-        <LazyShortcuts/>
+        <LazyShortcuts is_compare_page=true/>
         <LazyStageMenus session/>
     }
     .into_any()

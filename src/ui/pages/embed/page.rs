@@ -6,7 +6,7 @@ use super::{controls, host_page, opening, post_message};
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::{history, host_messages, languages};
-use crate::ui::features::keyboard::shortcuts;
+use crate::ui::features::keyboard::shortcuts::{self, ShortcutSet};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::{Session, frame_loop, panic_report};
 use crate::ui::widgets::alert_bar::Alerts;
@@ -41,7 +41,7 @@ fn build_page(route: AppRoute) -> AnyView {
     provide_context(preferences);
     provide_context(alerts);
 
-    shortcuts::listen(session, overlays, preferences, route.view.locked);
+    shortcuts::listen(session, overlays, preferences, ShortcutSet::Embed, route.view.locked);
     panic_report::track_run(session);
     controls::pass_wheel_to_host();
     controls::enable_shortcuts_on_click(preferences);

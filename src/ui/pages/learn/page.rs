@@ -31,7 +31,7 @@ use super::trainer::page::TrainerPage;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::header::site_header::SiteHeader;
-use crate::ui::features::keyboard::shortcuts;
+use crate::ui::features::keyboard::shortcuts::{self, ShortcutSet};
 use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
@@ -69,7 +69,8 @@ fn LearnApp() -> impl IntoView {
     provide_context(preferences);
     ActiveExercise::provide();
     keys::listen(player, route);
-    shortcuts::listen(session, overlays, preferences, locked);
+    let has_action_bar = Signal::derive(move || !locked && player.mode() == LessonMode::Free);
+    shortcuts::listen(session, overlays, preferences, ShortcutSet::Full { has_action_bar }, locked);
     panic_report::track_run(session);
     sync_full_screen(session, preferences);
     // Watch the whole page rather than the stage, because a lesson waits on the run even when the stage is out of view.
@@ -142,7 +143,7 @@ fn LearnApp() -> impl IntoView {
                 <UnsavedWarning/>
                 {page}
             </main>
-            <StagePane session player locked is_lesson has_stage/>
+            <StagePane session player locked is_lesson has_stage has_action_bar/>
         </div>
         <LiveRegions announcer=session.announcer()/>
     }

@@ -30,6 +30,7 @@ pub fn StagePane(
     locked: bool,
     is_lesson: Memo<bool>,
     has_stage: Memo<bool>,
+    has_action_bar: Signal<bool>,
 ) -> impl IntoView {
     RulesDialogState::provide();
     let is_free_play = move || player.mode() == LessonMode::Free;
@@ -70,7 +71,7 @@ pub fn StagePane(
                     </div>
                 </div>
                 <SessionStage session signals mode=StageMode::from_locked(locked)/>
-                <Show when=move || !locked && is_free_play()><LearnActionBar session/></Show>
+                <Show when=move || has_action_bar.get()><LearnActionBar session/></Show>
             </div>
             <Show when=move || has_stage.get()>
                 <RunPanel session pseudocode=pseudocode_access(player, locked) locked/>

@@ -11,6 +11,7 @@ use super::timeline::LeadershipTimeline;
 use crate::ui::browser::history;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
+use crate::ui::features::header::search_field::SearchShortcut;
 use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::overlays::Overlays;
 use conclave_text::t;
@@ -27,6 +28,7 @@ fn LogsPage() -> impl IntoView {
     let is_embedded = embed::is_embedded();
     history::mark_active();
     let viewer = LogViewer::new(is_embedded, Overlays::provide());
+    let search_shortcut = if is_embedded { SearchShortcut::Off } else { SearchShortcut::HeaderField };
     let is_dragging = RwSignal::new(false);
     if is_embedded {
         embed::connect(viewer, preferences);
@@ -62,7 +64,7 @@ fn LogsPage() -> impl IntoView {
     };
     view! {
         <div class="frame logs" class:framed=is_embedded>
-            <SiteHeader/>
+            <SiteHeader search_shortcut/>
             {content}
             <div class="drop-veil" aria-hidden="true" hidden=move || !is_dragging.get()><p>{t!("logs-drop")}</p></div>
         </div>

@@ -20,7 +20,7 @@ use crate::ui::features::headline::{HeadlineView, is_alarming};
 use crate::ui::features::hints::hint::Hint;
 use crate::ui::features::import_export::import::{ImportSource, import};
 use crate::ui::features::import_export::{AlertBar, DropOverlay, ImportTarget, Importer};
-use crate::ui::features::keyboard::shortcuts;
+use crate::ui::features::keyboard::shortcuts::{self, ShortcutSet};
 use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
@@ -168,7 +168,8 @@ chunk! { controls:
         is_default_route: bool
     ) -> Callback<Region, AnyView> {
         let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
-        shortcuts::listen(session, overlays, Preferences::from_context(), locked);
+        let keys = ShortcutSet::Full { has_action_bar: Signal::stored(true) };
+        shortcuts::listen(session, overlays, Preferences::from_context(), keys, locked);
         panic_report::track_run(session);
         if !locked {
             session.offer_steps();

@@ -6,6 +6,7 @@ use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::scope::spawn;
 use crate::ui::browser::timers::on_next_frame;
 use crate::ui::browser::{dom, history, listeners};
+use crate::ui::features::header::search_field::SearchShortcut;
 use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::site_search;
@@ -16,6 +17,8 @@ use leptos::prelude::*;
 
 /// How many results are shown at first, and how many the button below them adds.
 const PAGE_SIZE: usize = 10;
+
+const QUERY_FIELD: &str = ".site-query input";
 
 chunk! { site_search: pub fn load_page() -> ViewFn { ViewFn::from(SearchPage) } }
 
@@ -61,11 +64,11 @@ fn SearchPage() -> impl IntoView {
     on_next_frame(move || {
         let is_empty = query.with_untracked(String::is_empty);
         let has_keyboard = window().match_media("(pointer:fine)").ok().flatten().is_some_and(|media| media.matches());
-        dom::focus(dom::query(if is_empty || has_keyboard { ".site-query input" } else { "#search-main" }));
+        dom::focus(dom::query(if is_empty || has_keyboard { QUERY_FIELD } else { "#search-main" }));
     });
     view! {
         <div class="site-search">
-            <SiteHeader/>
+            <SiteHeader search_shortcut=SearchShortcut::PageField(QUERY_FIELD)/>
             <main id="search-main" tabindex="-1">
                 <h1>{t!("site-search-heading")}</h1>
                 <form class="site-query" role="search" on:submit=submit>

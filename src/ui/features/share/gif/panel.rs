@@ -3,6 +3,7 @@
 use super::canvas::{GifFile, create_gif};
 use crate::ui::browser::dom;
 use crate::ui::browser::downloads::{download_url, svg_data_url};
+use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::scope::{LatestTask, spawn};
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::style_sheets::AppStyles;
@@ -51,7 +52,7 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
         Some(chosen) => TimeRange::new(chosen.span.from / MILLISECOND, chosen.span.to / MILLISECOND),
         None => TimeRange::new(0, now_ms(session)),
     };
-    let is_dark_page = dom::query("html[data-theme=dark]").is_some();
+    let is_dark_page = untrack(|| Preferences::from_context().is_dark());
     let theme = RwSignal::new(if is_dark_page { Theme::Dark } else { Theme::Light });
     let image_size = RwSignal::new(ImageSize::Desktop);
     let width = RwSignal::new(DEFAULT_GIF_WIDTH);
