@@ -2,9 +2,9 @@
 //! (`npm/engine.mjs`), so it must not use the DOM.
 
 use crate::ui::browser::loading::chunk_macro::chunk;
-use conclave_formats::embed::run_site_job;
 use conclave_learn::content::parse_content;
 use conclave_learn::lesson::walkthrough::Walkthrough;
+use conclave_output::embed::run_site_job;
 use js_sys::{Reflect, Uint8Array};
 use serde::Serialize;
 use std::error::Error;

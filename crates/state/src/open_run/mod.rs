@@ -37,7 +37,7 @@ use conclave_engine::playback::{MilestoneFilter, Recording, SeekTarget};
 use conclave_engine::scenarios::{Caption, Figure};
 use conclave_engine::sim::{Changes, EventId, Micros, ProcessId, Simulation, Target};
 use conclave_formats::{FIGURE_8_OUTCOMES, Setup};
-use conclave_render::story::Hold;
+use conclave_render::story::{Hold, default_speed};
 use conclave_text::headline::Headline;
 use conclave_text::{Words, t};
 use frame_throttle::FrameThrottle;
@@ -75,7 +75,7 @@ impl OpenRun {
         let opens_paused = setup.is_paper_figure();
         let mut run = OpenRun {
             player: new_player(&setup),
-            speed: setup.default_speed(),
+            speed: default_speed(&setup),
             setup,
             generation: 0,
             restart_count: 0,

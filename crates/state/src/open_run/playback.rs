@@ -3,7 +3,7 @@
 use super::{Frame, OpenRun, PacedFrame, Pacer};
 use conclave_engine::sim::{Changes, MILLISECOND, Micros};
 use conclave_formats::url::playback_parameters::nearest_speed;
-use conclave_render::story::SPEEDS;
+use conclave_render::story::{SPEEDS, default_speed};
 use conclave_text::messages::run_status;
 use conclave_text::t;
 
@@ -104,7 +104,7 @@ impl OpenRun {
 
     /// Plays at the speed that suits the scenario, and lets elections slow down.
     pub fn use_default_speed(&mut self) {
-        self.choose_speed(self.setup.default_speed(), false);
+        self.choose_speed(default_speed(&self.setup), false);
     }
 
     /// Slows down to `SPEEDS[fastest]` if playback is faster. An automatic speed stays automatic.

@@ -7,8 +7,7 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::builtin::{
     BuiltinScenario, ELECTION_SCENARIOS, FENCING_SCENARIOS, MEMBERSHIP_AND_READ_SCENARIOS,
 };
-use conclave_formats::Setup;
-use conclave_formats::proposals::SINGLE_DECREE_PRESET;
+use conclave_formats::{SINGLE_DECREE_PRESET, Setup};
 use conclave_state::scenario_menu::folded_scenarios;
 use conclave_text::{localized_scenario, t};
 use leptos::prelude::*;

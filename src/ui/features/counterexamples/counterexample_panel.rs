@@ -12,7 +12,7 @@ use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::search::turning_point::{Likelihood, ROLLOUTS, turning_point};
 use conclave_engine::sim::{Micros, SECOND};
-use conclave_formats::report::CounterexampleReport;
+use conclave_output::report::CounterexampleReport;
 use conclave_render::model::fmt_num;
 use conclave_text::headline::Severity;
 use conclave_text::messages::search;

@@ -4,7 +4,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::search::turning_point::Likelihood;
 use conclave_formats::link::ShareLink;
-use conclave_formats::report::CounterexampleReport;
+use conclave_output::report::CounterexampleReport;
 use leptos::prelude::*;
 
 /// Whether the dialog for disabling rules is open.

@@ -11,7 +11,7 @@ use conclave_engine::scenarios::{Scenario, ScenarioError};
 use conclave_engine::search::turning_point::Likelihood;
 use conclave_formats::counterexample::{Counterexample, ExampleError, builtin_example};
 use conclave_formats::document::{DocumentError, first_message, parse_scenario, parse_search_goal};
-use conclave_formats::report::CounterexampleReport;
+use conclave_output::report::CounterexampleReport;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;

@@ -3,7 +3,7 @@
 use crate::ui::session::Session;
 use crate::ui::session::file_saving::save_file;
 use conclave_formats::document::format_scenario_json;
-use conclave_formats::report::{EventLog, export_json_lines, export_shiviz};
+use conclave_output::report::{EventLog, export_json_lines, export_shiviz};
 use conclave_text::{format_number, t};
 use leptos::prelude::*;
 

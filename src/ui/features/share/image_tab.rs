@@ -16,10 +16,11 @@ use crate::ui::session::Session;
 use crate::ui::widgets::copy_button::CopyButton;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::MILLISECOND;
+use conclave_formats::replay::replay_until;
 use conclave_render::Theme;
 use conclave_render::export::{
     ExportContext, ExportError, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
-    export_snapshot, export_spacetime, export_steps, export_transcript, replay_until,
+    export_snapshot, export_spacetime, export_steps, export_transcript,
 };
 use conclave_render::story::{key_moment, key_span};
 use conclave_state::export_range;

@@ -6,9 +6,10 @@ use super::signals::StageSignals;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::reactive::render_effect;
+use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::ProcessId;
 use conclave_formats::Setup;
-use conclave_render::picture::{Boxes, Layers, PartKey, Prospects, StageLayer};
+use conclave_render::picture::{Boxes, Layers, PartKey, Prospects};
 use leptos::prelude::*;
 
 chunk! { board:

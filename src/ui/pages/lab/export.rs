@@ -2,7 +2,7 @@
 
 use super::state::LabState;
 use crate::ui::browser::downloads::{download, download_url};
-use conclave_formats::report::{csv_header, write_csv_rows};
+use conclave_output::report::{csv_header, write_csv_rows};
 use leptos::prelude::*;
 
 /// Downloads all results in the same CSV format that the CLI prints.

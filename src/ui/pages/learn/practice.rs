@@ -7,7 +7,7 @@ use super::trainer::storage;
 use super::trainer::tabs::PracticeTabs;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::Moment;
-use conclave_learn::prediction::practice::{
+use conclave_learn::practice::{
     PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate, studied,
 };
 use conclave_text::{Words, t};

@@ -2,6 +2,7 @@
 
 use super::*;
 use conclave_engine::playback::SeekTarget;
+use conclave_render::story::default_speed;
 use conclave_state::open_run::Update;
 
 #[test]
@@ -28,7 +29,7 @@ fn a_chosen_speed_lasts_until_the_algorithm_changes() {
     run.start_run(setup("raft?n=3"));
     assert_eq!(run.fixed_speed(), Some(2));
     run.start_run(setup("lease"));
-    assert_eq!((run.fixed_speed(), run.speed()), (None, setup("lease").default_speed()));
+    assert_eq!((run.fixed_speed(), run.speed()), (None, default_speed(&setup("lease"))));
 }
 
 #[test]

@@ -4,11 +4,12 @@ use super::steps::{random_step, stepping};
 use super::{crash, paused_at};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Pcg, SECOND};
-use conclave_formats::embed::Block;
 use conclave_formats::figure_draft::{actions_as_script, as_figure, figure_text};
+use conclave_formats::replay::player_at;
+use conclave_output::embed::Block;
 use conclave_render::Theme;
 use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, export_animation};
-use conclave_render::story::{Story, player_at};
+use conclave_render::story::Story;
 use conclave_state::open_run::OpenRun;
 
 /// Runs of every algorithm with a crash and twelve random steps, from the start and from a time that isn't a whole millisecond.

@@ -10,7 +10,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{Event, EventKind, Micros, SECOND, Simulation};
-use conclave_formats::report::replay_events;
+use conclave_output::report::replay_events;
 use conclave_text::{EventLine, Topic, Words, describe_event, format_instant, format_number, message_kind, t};
 use leptos::prelude::*;
 

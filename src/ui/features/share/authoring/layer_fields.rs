@@ -1,7 +1,7 @@
 //! Chooses the layers that the figure shows.
 
 use super::draft::Draft;
-use conclave_engine::scenarios::{FigureLayer, Scenario};
+use conclave_engine::scenarios::{Scenario, StageLayer};
 use conclave_engine::sim::Job;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -10,8 +10,8 @@ use leptos::prelude::*;
 pub fn LayerFields(draft: Draft) -> impl IntoView {
     let error = RwSignal::new(String::new());
     let is_shown = move |layer| draft.with_scenario(|scenario| scenario.figure_layers().contains(&layer));
-    let all = || FigureLayer::ALL.into_iter().map(|(layer, _)| layer);
-    let toggle = move |toggled: FigureLayer| {
+    let all = || StageLayer::ALL.into_iter().map(|(layer, _)| layer);
+    let toggle = move |toggled: StageLayer| {
         let layers = untrack(|| all().filter(|&layer| is_shown(layer) != (layer == toggled)).collect());
         draft.edit_figure(error, |figure| figure.show = Some(layers));
     };
@@ -34,24 +34,24 @@ pub fn LayerFields(draft: Draft) -> impl IntoView {
 }
 
 /// Whether the run has the store or the service that the layer draws.
-fn can_show(scenario: &Scenario, layer: FigureLayer) -> bool {
+fn can_show(scenario: &Scenario, layer: StageLayer) -> bool {
     match layer {
-        FigureLayer::Store | FigureLayer::Tokens => scenario.workload.job != Job::None,
-        FigureLayer::Service => scenario.topology().servers > 0,
+        StageLayer::Store | StageLayer::Tokens => scenario.workload.job != Job::None,
+        StageLayer::Service => scenario.topology().servers > 0,
         _ => true,
     }
 }
 
-fn layer_name(layer: FigureLayer) -> &'static str {
+fn layer_name(layer: StageLayer) -> &'static str {
     match layer {
-        FigureLayer::Roles => t!("authoring-layer-roles"),
-        FigureLayer::Terms => t!("authoring-layer-terms"),
-        FigureLayer::Timers => t!("authoring-layer-timers"),
-        FigureLayer::Votes => t!("authoring-layer-votes"),
-        FigureLayer::Messages => t!("authoring-layer-messages"),
-        FigureLayer::Store => t!("authoring-layer-store"),
-        FigureLayer::Tokens => t!("authoring-layer-tokens"),
-        FigureLayer::Log => t!("authoring-layer-log"),
-        FigureLayer::Service => t!("authoring-layer-service"),
+        StageLayer::Roles => t!("authoring-layer-roles"),
+        StageLayer::Terms => t!("authoring-layer-terms"),
+        StageLayer::Timers => t!("authoring-layer-timers"),
+        StageLayer::Votes => t!("authoring-layer-votes"),
+        StageLayer::Messages => t!("authoring-layer-messages"),
+        StageLayer::Store => t!("authoring-layer-store"),
+        StageLayer::Tokens => t!("authoring-layer-tokens"),
+        StageLayer::Log => t!("authoring-layer-log"),
+        StageLayer::Service => t!("authoring-layer-service"),
     }
 }

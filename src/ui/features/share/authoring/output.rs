@@ -7,8 +7,8 @@ use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::features::share::base_url::{BaseUrl, LocalUrlWarning};
 use crate::ui::features::share::gif::load_gif_panel;
 use crate::ui::widgets::copy_button::CopyField;
-use conclave_formats::embed::Block;
 use conclave_formats::figure_draft::{code_block, figure_text};
+use conclave_output::embed::Block;
 use conclave_text::t;
 use leptos::prelude::*;
 

@@ -4,7 +4,7 @@
 use super::editor::SceneList;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
 use conclave_formats::url::{AppRoute, LearnPage, Page};
-use conclave_learn::scenes::import::parse_url_payload;
+use conclave_learn::scene_import::parse_url_payload;
 use conclave_learn::scenes::{Scene, Scenes};
 use conclave_text::t;
 use leptos::prelude::*;

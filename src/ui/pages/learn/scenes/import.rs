@@ -7,7 +7,7 @@ use crate::ui::browser::scope::spawn;
 use conclave_formats::document::DocumentError;
 use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text};
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
-use conclave_learn::scenes::import::import_scenes;
+use conclave_learn::scene_import::import_scenes;
 use conclave_text::t;
 use js_sys::Reflect;
 use leptos::prelude::*;

@@ -9,7 +9,7 @@ use crate::ui::pages::learn::lesson::step_text::{LessonHeading, StepText};
 use crate::ui::pages::learn::route::LearnRoute;
 use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::url::LearnPage;
-use conclave_learn::scenes::import::{ImportError, parse_url_payload};
+use conclave_learn::scene_import::{ImportError, parse_url_payload};
 use conclave_learn::scenes::{Scenes, parse_scenes};
 use conclave_text::t;
 use leptos::prelude::*;

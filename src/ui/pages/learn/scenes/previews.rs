@@ -4,9 +4,9 @@ use crate::ui::browser::downloads::svg_data_url;
 use crate::ui::browser::scope::spawn;
 use crate::ui::browser::timers::after_delay;
 use crate::ui::features::image_export::style_sheets::AppStyles;
+use conclave_formats::replay::ReplayError;
 use conclave_learn::scenes::{Preview, Scene};
 use conclave_render::Theme;
-use conclave_render::export::ReplayError;
 use leptos::prelude::*;
 use std::collections::BTreeMap;
 
